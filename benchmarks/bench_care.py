@@ -50,11 +50,11 @@ def benchmark():
         from django.db import connection
 
         from association.reference.loading import load_vocabularies
-        from tests.care import making
+        from tests.care import factories as care_factories
         from tests.public_site import make_site, make_territory
 
         load_vocabularies()
-        making.pages(make_site().home)
+        care_factories.create_pages(make_site().home)
         make_territory()
         times = measuring.growth(measure, SIZES)
         services = measuring.growth(measure_services, SERVICES)
@@ -90,12 +90,14 @@ def measure(size):
 def measure_services(size):
     from care.models import CareService, Entry
     from care.sharing import open_data
-    from tests.care import making
+    from tests.care import factories as care_factories
 
     places = [entry.organisation for entry in Entry.objects.filter(directory="tumorboard")]
     with filling():
         for number in range(CareService.objects.count(), size):
-            making.service(f"Offre {number}", places[number % len(places)], care=CARES[number % len(CARES)])
+            care_factories.create_service(
+                f"Offre {number}", places[number % len(places)], care=CARES[number % len(CARES)]
+            )
     measuring.vacuum()
     actions = build_requests(SERVICE_PAGES) | {"export": lambda: open_data.get_rows("/aide/", None)}
     queries = measuring.count_warm_queries(actions)
@@ -118,12 +120,14 @@ def fill(count):
 
     from care.boards.rules.schedule import WEEKDAY_NAMES
     from care.models import BoardSession, TumorBoard
-    from tests.care import making
+    from tests.care import factories as care_factories
 
     with filling():
         for number in range(TumorBoard.objects.count(), count):
             site = SITES[number % len(SITES) if number >= 10 else 0]
-            making.board(site=site, schedule=f"{WEEKDAY_NAMES[number % 5]} {8 + number % 11} h")
+            care_factories.create_board(
+                site=site, schedule=f"{WEEKDAY_NAMES[number % 5]} {8 + number % 11} h"
+            )
     BoardSession.objects.filter(starts_at__gt=timezone.now() + timedelta(weeks=SESSIONS)).delete()
     measuring.vacuum()
 

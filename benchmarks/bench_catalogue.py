@@ -36,14 +36,14 @@ def benchmark():
 def create_site():
     """Create the two public pages and the adopted charter text."""
     from tests.public_site import make_site, publish
-    from tests.training import making
+    from tests.training import factories as training_factories
     from training.catalogue.models import CataloguePage
     from training.charter.models import FundingRegisterPage
 
     home = make_site().home
     publish(home, CataloguePage(title="Formations", slug="formations"))
     publish(home, FundingRegisterPage(title="Financements", slug="financements"))
-    making.adopted_text()
+    training_factories.get_or_adopt_text()
 
 
 def measure(size):
@@ -58,17 +58,19 @@ def fill(size):
     """Create sessions up to `size`, over at most COURSES courses that each have a funder."""
     from django.utils import timezone
 
-    from tests.training import making
+    from tests.training import factories as training_factories
     from training.catalogue.models import Course, CourseSession, SessionSlot
     from training.charter.models import Funder, FundingCharter
 
     wanted = min(size, COURSES)
-    payer = Funder.objects.first() or making.funder()
+    payer = Funder.objects.first() or training_factories.create_funder()
     if not Course.objects.exists():
-        making.online(making.course("Formation 0"), payers=[payer])
+        training_factories.publish_with_charter(
+            training_factories.create_course("Formation 0"), payers=[payer]
+        )
     model = FundingCharter.objects.get(course__title="Formation 0")
     for number in range(Course.objects.count(), wanted):
-        course = making.course(f"Formation {number}", team=False)
+        course = training_factories.create_course(f"Formation {number}", team=False)
         course.charters.all().delete()
         # Copy the first signed charter, because signing each one would mostly measure Typst.
         model.pk = None

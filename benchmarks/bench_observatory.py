@@ -27,17 +27,19 @@ def benchmark():
         from django.db import connection
 
         from association.reference.loading import load_vocabularies
-        from tests.care import making as care
-        from tests.observatory import making
+        from tests.care import factories as care_factories
+        from tests.observatory import factories as observatory_factories
         from tests.public_site import make_site, make_territory
 
         load_vocabularies()
-        making.page(make_site().home)
+        observatory_factories.create_page(make_site().home)
         make_territory()
         measuring.progress(f"Creating {BOARDS} boards")
-        centres = [care.centre() for _ in range(22)]
+        centres = [care_factories.create_centre() for _ in range(22)]
         for number in range(BOARDS):
-            making.board(centre=centres[number % 22]).sites.set(care.sites("digestif"))
+            observatory_factories.create_board(centre=centres[number % 22]).sites.set(
+                care_factories.get_tumour_site_ids("digestif")
+            )
         times = measuring.growth(measure, SIZES)
         largest = str(SIZES[1])
         return {

@@ -33,11 +33,11 @@ def benchmark():
         from django.db import connection
 
         from association.people.models import Profession
-        from tests.training import making
+        from tests.training import factories as training_factories
 
         measuring.progress("Creating the course")
         call_command("load_reference", verbosity=0)
-        course = making.published_course()
+        course = training_factories.create_published_course()
         answers = {
             "first_name": "Anne",
             "last_name": "Martin",
@@ -70,7 +70,7 @@ def post(port, path, form, hospital=0):
 
 
 def one_round(port, course, answers):
-    from tests.training import making
+    from tests.training import factories as training_factories
     from training.registration.models import SignUpRequest
     from training.registration.services.guests import SignUpLink
 
@@ -79,7 +79,9 @@ def one_round(port, course, answers):
         return post(port, path or f"/formation/session/{session.pk}/", form, hospital=rank // PEOPLE)
 
     SignUpRequest.objects.all().delete()  # Unconfirmed requests count against their IP address.
-    contested, *others = [making.session(course, days=60, capacity=PLACES) for _ in range(1 + SESSIONS)]
+    contested, *others = [
+        training_factories.create_session(course, days=60, capacity=PLACES) for _ in range(1 + SESSIONS)
+    ]
     asked, _ = map_concurrently(lambda rank: sign_up(contested, rank), range(PEOPLE))
     links = [SignUpLink(request).path for request in contested.sign_up_requests.order_by("?")]
     confirmed, confirming = map_concurrently(lambda link: post(port, link, {}), links)

@@ -156,9 +156,9 @@ def find_session_and_paths():
     from training.catalogue.models import CataloguePage, CourseSession
 
     if SMOKE:
-        from tests.training import making
+        from tests.training import factories as training_factories
 
-        making.session(making.published_course(), days=60, capacity=20)
+        training_factories.create_session(training_factories.create_published_course(), days=60, capacity=20)
         if not CataloguePage.objects.exists():
             home = apps.get_model("pages.HomePage").objects.get()
             home.add_child(instance=CataloguePage(title="Formations", slug="formations"))

@@ -3,7 +3,7 @@
 from datetime import date
 
 from benchmarks import measuring
-from demo.people import FIRST_NAMES, LAST_NAMES, rpps
+from demo.association.people.identities import FIRST_NAMES, LAST_NAMES, make_rpps
 
 ORGANISATIONS = 200
 #: One person in this many is a duplicate of another.
@@ -84,7 +84,7 @@ def build_person(rank):
     return Person(
         first_name=FIRST_NAMES[first],
         last_name=last.upper() if is_duplicate else last,
-        rpps=None if is_duplicate or rank % 3 == 0 else rpps(rank),
+        rpps=None if is_duplicate or rank % 3 == 0 else make_rpps(rank),
         source="Personne inventée pour une mesure",
     )
 

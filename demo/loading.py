@@ -16,59 +16,39 @@ from cms.core.errors import BusinessRuleError
 from cms.core.modules import Module, ModuleSwitch
 from cms.site.search import registry
 from cms.site.search.index_updates import refresh_on_commit
-from demo import (
-    activity,
-    agreements,
-    bank,
-    boards,
-    care_pages,
-    care_services,
-    confirmations,
-    congress,
-    crisis,
-    custom_fields,
-    dues,
-    editorial_work,
+from demo import steering
+from demo.association import custom_fields
+from demo.association.finance import bank_statements
+from demo.association.governance import bodies
+from demo.association.groups import deliverables, working_groups
+from demo.association.groups import meetings as group_meetings
+from demo.association.membership import applications, confirmations, dues, memberships, network, proposals
+from demo.association.organisations import care_statuses, organisations, real_facilities
+from demo.association.people import declarations, people, staff
+from demo.association.people.staff import ACCOUNTS
+from demo.care import care_services, tumor_boards
+from demo.cms.site import traffic
+from demo.cms.site.editorial import crisis, moderation
+from demo.cms.site.pages import (
+    care_sections,
     events,
-    facilities,
-    frame,
-    governance,
-    group_meetings,
-    group_works,
-    groups,
-    guidelines,
     home,
     images,
-    joining,
+    landing_pages,
+    layout,
     long_news,
-    memberships,
-    network,
+    network_pages,
     news,
-    newsletters,
-    organisations,
-    other_networks,
-    pages,
     past_news,
-    persons,
-    proposals,
-    quality,
-    registrations,
-    reports,
-    resources,
-    sales,
-    sentinels,
-    showcase,
-    site_pages,
-    staff,
-    statuses,
-    steering,
     survey_and_versions,
-    traffic,
-    trainings,
+    utility_pages,
 )
-from demo.indexing import defer_indexing
+from demo.knowledge import guidelines, other_networks, resources
+from demo.newsletter import newsletters
+from demo.observatory import activity, reports, sentinels
 from demo.size import SIZES, by_size, is_full_size
-from demo.staff import ACCOUNTS
+from demo.training import billing, catalogue, congress, quality, registration
+from demo.utils.indexing import defer_indexing
 
 
 class Outcome(Enum):
@@ -129,7 +109,7 @@ def load_demonstration(*, announce=None):
             announce(step, STEPS.index(step), len(STEPS))
 
     with defer_indexing(), images.defer_renditions():
-        _make(begin)
+        _create_data(begin)
         begin("Index de recherche")
     # Rebuild the public search index on commit, so that it includes rows created in bulk.
     for source in registry.get_sources():
@@ -145,12 +125,12 @@ def _analyze_tables():
             cursor.execute("ANALYZE")
 
 
-def _make(begin):
+def _create_data(begin):
     begin("Comptes et collèges")
     init_site()
     for module in Module:
         ModuleSwitch.objects.update_or_create(module=module, defaults={"is_enabled": True})
-    accounts = staff.make()
+    accounts = staff.create_staff_accounts()
     secretary = accounts["adhesions@demo.invalid"]
     officer = accounts["communication@demo.invalid"]
     clerk = accounts["instances@demo.invalid"]
@@ -159,73 +139,73 @@ def _make(begin):
     administrator = accounts["reseau@demo.invalid"]
     directory_manager = accounts["annuaires@demo.invalid"]
     observer = accounts["observatoire@demo.invalid"]
-    colleges, texts = network.make()
+    colleges, texts = network.set_up_network()
     begin("Établissements et organisations")
-    places = facilities.make(secretary)
-    invented = organisations.make()
-    organisations.make_partners()
-    organisations.make_duplicates()
+    places = real_facilities.import_facilities(secretary)
+    invented = organisations.create_organisations()
+    organisations.create_partners()
+    organisations.create_duplicates()
     begin("Adhésions")
-    memberships.make(colleges, texts, places, invented, secretary)
-    statuses.make()
-    organisations.make_notes(secretary)
+    memberships.create_memberships(colleges, texts, places, invented, secretary)
+    care_statuses.create_care_statuses()
+    organisations.create_notes(secretary)
     begin("Personnes")
-    posts = persons.make()
-    custom_fields.make()
+    posts = people.create_people()
+    custom_fields.create_custom_fields()
     begin("Groupes de travail")
-    groups.make(posts)
-    accounts = persons.open_accounts(posts)
-    agreements.make(posts)
-    proposals.make(accounts, secretary)
-    group_meetings.make(secretary)
-    group_works.make()
+    working_groups.create_groups(posts)
+    accounts = people.create_accounts(posts)
+    declarations.create_declarations_and_consents(posts)
+    proposals.create_proposals(accounts, secretary)
+    group_meetings.create_meetings(secretary)
+    deliverables.create_deliverables_and_actions()
     begin("Cotisations")
-    joining.make(colleges, secretary)
-    dues.make(colleges)
+    applications.create_applications_and_campaign(colleges, secretary)
+    dues.create_dues(colleges)
     begin("Instances et assemblées")
-    governance.make(colleges, posts, clerk)
-    confirmations.make(secretary)
+    bodies.create_governing_bodies(colleges, posts, clerk)
+    confirmations.create_confirmation_campaign(secretary)
     for mergeable in get_mergeables():
         scan(mergeable.label)
     begin("Pages du site")
-    pictures = images.make(officer)
-    index = pages.make(officer, pictures)
+    pictures = images.create_images(officer)
+    index = network_pages.create_network_pages(officer, pictures)
     begin("Référentiels et médicaments")
-    guidelines.make(officer, pictures)
+    guidelines.create_guidelines(officer, pictures)
     begin("Actualités et agenda")
-    news.publish(index, pictures, officer, news.ITEMS)
-    news.publish(index, pictures, officer, by_size(small=past_news.ITEMS[::4], full=past_news.ITEMS))
-    events.make(officer)
+    news.publish_news(index, pictures, officer, news.ITEMS)
+    news.publish_news(index, pictures, officer, by_size(small=past_news.ITEMS[::4], full=past_news.ITEMS))
+    events.create_events(officer)
     begin("Parcours et ressources")
-    site_pages.make(officer)
-    resources.make(officer)
-    care_pages.make(officer, pictures)
-    long_news.make(index, pictures, officer)
-    crisis.make(officer)
-    editorial_work.make(officer)
-    other_networks.make()
+    utility_pages.create_utility_pages(officer)
+    resources.create_resources_section(officer)
+    care_sections.create_care_sections(officer, pictures)
+    long_news.publish_long_news(index, pictures, officer)
+    crisis.create_archived_crisis(officer)
+    moderation.create_pending_pages(officer)
+    other_networks.create_followed_network()
     begin("Annuaires de soins")
-    boards.make(directory_manager)
-    care_services.make(directory_manager)
+    tumor_boards.create_tumor_boards(directory_manager)
+    care_services.create_care_services(directory_manager)
     begin("Formations")
-    trainings.make(posts, teacher, administrator, clerk)
-    registrations.make(posts)
-    sales.make()
-    bank.make()
-    quality.make(teacher)
-    congress.make(posts)
+    catalogue.create_courses(posts, teacher, administrator, clerk)
+    registration.create_registrations(posts)
+    billing.bill_sessions()
+    bank_statements.create_bank_statement()
+    quality.create_quality_records(teacher)
+    congress.create_congress(posts)
     if is_full_size():
         dues.close_first_year()
     begin("Newsletters")
-    newsletters.make(correspondent)
+    newsletters.create_newsletters(correspondent)
     begin("Observatoire")
-    activity.make(observer)
-    sentinels.make(observer)
-    steering.make(administrator, officer)
-    survey_and_versions.make(officer)
-    showcase.make(officer, pictures)
-    frame.make()
-    home.make(pictures)
-    traffic.make()
+    activity.create_activity(observer)
+    sentinels.create_sentinels(observer)
+    steering.create_steering_records(administrator, officer)
+    survey_and_versions.create_survey_and_versions(officer)
+    landing_pages.create_landing_pages(officer, pictures)
+    layout.fill_layout()
+    home.fill_home_page(pictures)
+    traffic.create_traffic()
     begin("Rapports d’activité")
-    reports.make(observer, administrator)
+    reports.create_reports(observer, administrator)

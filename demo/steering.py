@@ -11,8 +11,8 @@ from association.membership.models import FoundingText, Membership
 from association.organisations.models import Organisation
 from cms.core.dated import today
 from cms.site.pages.models import HomePage, NewsIndexPage
-from demo.drugs import document, render_demo_pdf
-from demo.writing import add_page, apply_typography
+from demo.cms.site.pages.text import add_page, apply_typography
+from demo.knowledge.drugs import create_document, render_demo_pdf
 from newsletter.issues.models import Newsletter
 from steering.acknowledgements import services as acknowledgements
 from steering.models import (
@@ -96,11 +96,11 @@ FOUNDING_ARTICLES = (
 )
 
 
-def day(days):
+def days_from_today(days):
     return today() + timedelta(days=days)
 
 
-def make(director, officer):
+def create_steering_records(director, officer):
     add_page(
         HomePage.objects.get(), officer, ProjectsPage, "Projets", "projets",
         "Ce que le réseau mène, étudie et fait évaluer.",
@@ -110,16 +110,24 @@ def make(director, officer):
         for role in GroupRole.objects.active().filter(role="lead").select_related("person").order_by("pk")
     ]
     content = render_demo_pdf("Texte de démonstration", "Démonstration", INVENTED, *AGREEMENT_ARTICLES)
-    projects = _projects(leads, content)
-    _agreements(projects["projet"], leads, director, content)
-    _funders(director, officer, content)
-    Call.objects.create(title="Innover en cancérologie", funder=FUNDER, closes_on=day(18), owner=director)
+    projects = _create_projects(leads, content)
+    _create_agreements(projects["projet"], leads, director, content)
+    _create_funders(director, officer, content)
     Call.objects.create(
-        title="Études en région", funder=FUNDER, closes_on=day(-600), project=projects["etude"],
+        title="Innover en cancérologie", funder=FUNDER, closes_on=days_from_today(18), owner=director
+    )
+    Call.objects.create(
+        title="Études en région",
+        funder=FUNDER,
+        closes_on=days_from_today(-600),
+        project=projects["etude"],
         owner=director,
-        submitted_on=day(-604), requested_amount=30_000, decided_on=day(-530), granted_amount=24_000,
-    )  # fmt: skip
-    _founding_texts(director)
+        submitted_on=days_from_today(-604),
+        requested_amount=30_000,
+        decided_on=days_from_today(-530),
+        granted_amount=24_000,
+    )
+    _create_acknowledgement_round(director)
     PublicationSchedule.objects.create(
         kind="page", page=NewsIndexPage.objects.get(), frequency="fortnightly", owner=officer
     )
@@ -128,11 +136,14 @@ def make(director, officer):
     )
     for title, source, days in WATCH:
         WatchItem.objects.create(
-            title=title, source=source, url=f"https://exemple.invalid/{days}", published_on=day(-days)
+            title=title,
+            source=source,
+            url=f"https://exemple.invalid/{days}",
+            published_on=days_from_today(-days),
         )
 
 
-def _projects(leads, content):
+def _create_projects(leads, content):
     invented = Organisation.objects.filter(
         finess="", pk__in=Membership.objects.values("organisation")
     ).order_by("pk")[:3]
@@ -150,10 +161,13 @@ def _projects(leads, content):
             **(steered if kind == "projet" else {}),
         )
         for name, days in phases:
-            project.phases.create(name=name, on=day(days))
+            project.phases.create(name=name, on=days_from_today(days))
         for person, (what, days, done) in zip(reversed(leads), steps, strict=False):
             project.steps.create(
-                title=what, responsible=person, due_on=day(days), done_on=day(days) if done else None
+                title=what,
+                responsible=person,
+                due_on=days_from_today(days),
+                done_on=days_from_today(days) if done else None,
             )
     for member in invented:
         created["plan"].partners.create(organisation=member, contribution="Une garde sur trois")
@@ -165,7 +179,7 @@ def _projects(leads, content):
     return created
 
 
-def _agreements(project, leads, director, content):
+def _create_agreements(project, leads, director, content):
     decision = Resolution.objects.filter(state="adopted").order_by("pk").first()
     for kind, title, start, last, terms in (
         ("label", "Label du réseau", -1000, 95,
@@ -185,13 +199,17 @@ def _agreements(project, leads, director, content):
         ("partenariat", "Partenariat pour l’information des patients", -200, 900, {"decision": decision}),
     ):  # fmt: skip
         created = Agreement.objects.create(
-            kind=kind, title=title, start_on=day(start), last_on=last and day(last), owner=director,
+            kind=kind,
+            title=title,
+            start_on=days_from_today(start),
+            last_on=last and days_from_today(last),
+            owner=director,
             **{"other_parties": FUNDER} | terms,
-        )  # fmt: skip
+        )
         created.attachments.create(title="Texte signé", file=ContentFile(content, f"{kind}.pdf"))
 
 
-def _funders(director, officer, content):
+def _create_funders(director, officer, content):
     add_page(
         HomePage.objects.get(), officer, FundersPage, "Qui nous finance", "qui-nous-finance",
         "Le réseau vit de subventions et des cotisations de ses membres. Voici ses financeurs.",
@@ -206,13 +224,13 @@ def _funders(director, officer, content):
         grant.attachments.create(title="Texte signé", file=ContentFile(content, "subvention.pdf"))
 
 
-def _founding_texts(director):
+def _create_acknowledgement_round(director):
     for text in FoundingText.objects.filter(document=None):
         content = render_demo_pdf(str(text), "Démonstration", INVENTED, *FOUNDING_ARTICLES)
-        text.document = document(str(text), slugify(str(text)), content, director)
+        text.document = create_document(str(text), slugify(str(text)), content, director)
         text.save(update_fields=["document"])
     rules = FoundingText.objects.get(kind="internal_rules")
     asked = acknowledgements.open_acknowledgement_round(
-        text=rules, audience="equipe", group=None, due_on=day(14), user=director
+        text=rules, audience="equipe", group=None, due_on=days_from_today(14), user=director
     )
     acknowledgements.acknowledge(round=asked, acknowledgements=list(asked.acknowledgements.all()[:5]))

@@ -6,9 +6,8 @@ from cms.ops.jobs.registry import periodic
 
 
 def keep_assemblies_ahead():
-    from demo.sittings_ahead import (
-        postpone_missed_assemblies,  # Imported here so that the demo's modules are not loaded at every start.
-    )
+    # Imported here so that the demo's modules are not loaded at every start.
+    from demo.association.governance.upcoming_meetings import postpone_missed_assemblies
 
     postpone_missed_assemblies()
 

@@ -10,8 +10,8 @@ from wagtail.images.models import Image
 from wagtail.rich_text import RichText
 
 from cms.site.pages.models import FormField, FormPage, HomePage, ImageCredit
-from tests.images import image_file
-from tests.public_site import document, publish
+from tests.images import make_image_file
+from tests.public_site import create_document, publish
 
 LONG = "Anticonstitutionnellement et pluridisciplinairement, personne ne raccourcira jamais ce texte " * 2
 
@@ -40,15 +40,15 @@ BARE = FillVariant(optional=False)
 TOO_LONG = FillVariant(long=True)
 
 
-def every_block(variant=FULL, *, pages):
+def build_all_blocks(variant=FULL, *, pages):
     """Return every block in chooser order. `pages` are the targets of their links."""
     return [(name, build(variant, pages)) for name, build in BUILDERS.items()]
 
 
-def an_image(variant):
+def build_image_value(variant):
     """Return the value of an image block, with its alternative text."""
     alt_text = variant.text("Un pont sur le Tarn")
-    image = Image.objects.create(title="Un pont", description=alt_text, file=image_file())
+    image = Image.objects.create(title="Un pont", description=alt_text, file=make_image_file())
     if variant.optional:
         ImageCredit.objects.create(image=image, author=variant.text("Claire Exemple", 120), licence="cc-by")
     image.contextual_alt_text = alt_text
@@ -56,13 +56,13 @@ def an_image(variant):
     return image
 
 
-def paragraph(variant, pages):
+def build_paragraph(variant, pages):
     text = variant.text("Coordonner les acteurs de la cancérologie.", len(LONG))
     title = variant.text("Comment")
     return RichText(f"<p>{text}</p><h2>{title}</h2><ul><li>{text}</li></ul><h3>{title}</h3><p>Ensemble.</p>")
 
 
-def callout(variant, pages):
+def build_callout(variant, pages):
     return {
         "tone": "warning",
         "title": variant.optional_text("Attention"),
@@ -70,26 +70,26 @@ def callout(variant, pages):
     }
 
 
-def quote(variant, pages):
+def build_quote(variant, pages):
     return {
         "text": variant.text("Personne ne soigne seul.", len(LONG)),
         "author": variant.optional_text("Une infirmière"),
     }
 
 
-def accordion(variant, pages):
+def build_accordion(variant, pages):
     item = {"title": variant.text("Puis-je venir accompagné ?", 160), "text": variant.rich_text("Oui.")}
     return {"folds": [item, item]}
 
 
-def picture(variant, pages):
+def build_picture(variant, pages):
     return {
-        "image": an_image(variant),
+        "image": build_image_value(variant),
         "caption": variant.optional_text("Le pont vieux", 250),
     }
 
 
-def video(variant, pages):
+def build_video(variant, pages):
     """Return a hosted video, or an external link for the minimal variant."""
     value = {
         "title": variant.text("Une journée au centre"),
@@ -100,19 +100,21 @@ def video(variant, pages):
         return value | {"captions": None, "poster": None, "transcript": RichText("")}
     return value | {
         "url": "",
-        "film": document("Film", "film.mp4", b"\x00\x00\x00\x18ftypmp42"),
-        "captions": document("Sous-titres", "film.vtt", b"WEBVTT\n\n00:00.000 --> 00:02.000\nBonjour.\n"),
-        "poster": an_image(variant),
+        "film": create_document("Film", "film.mp4", b"\x00\x00\x00\x18ftypmp42"),
+        "captions": create_document(
+            "Sous-titres", "film.vtt", b"WEBVTT\n\n00:00.000 --> 00:02.000\nBonjour.\n"
+        ),
+        "poster": build_image_value(variant),
         "transcript": variant.rich_text("Bonjour."),
     }
 
 
-def documents(variant, pages):
-    files = [document(variant.text(title, 200), f"{title}.pdf") for title in ("Plan", "Horaires")]
+def build_documents(variant, pages):
+    files = [create_document(variant.text(title, 200), f"{title}.pdf") for title in ("Plan", "Horaires")]
     return {"title": variant.optional_text("À télécharger"), "documents": files}
 
 
-def figures(variant, pages):
+def build_figures(variant, pages):
     figure = {"value": variant.text("49 120", 16), "label": variant.text("fiches en 2015", 90)}
     return {
         "figures": [figure] * (3 if variant.optional else 1),
@@ -120,7 +122,7 @@ def figures(variant, pages):
     }
 
 
-def table(variant, pages):
+def build_table(variant, pages):
     head = "\t".join(["Collège", *(variant.text(f"Année {number}", 40) for number in range(5))])
     rows = "\n".join(
         "\t".join([variant.text(name, 60), *("1 024" for _ in range(5))]) for name in ("Usagers", "Soignants")
@@ -133,7 +135,7 @@ def table(variant, pages):
     }
 
 
-def chart(variant, pages):
+def build_chart(variant, pages):
     rows = "\n".join(f"{variant.text(str(year), 60)}\t{year * 3}" for year in range(2010, 2015))
     return {
         "title": variant.text("Fiches par an", 160),
@@ -143,11 +145,11 @@ def chart(variant, pages):
     }
 
 
-def button(variant, pages):
+def build_button(variant, pages):
     return {"label": variant.text("Nous écrire", 80), "page": None, "url": "https://exemple.invalid/"}
 
 
-def form(variant, pages):
+def build_form(variant, pages):
     """Return a form block. Its one-question form page is created once and then reused."""
     form_page = FormPage.objects.filter(slug="une-question").first()
     if form_page is None:
@@ -157,16 +159,16 @@ def form(variant, pages):
     return {"title": variant.optional_text("Nous interroger"), "form": form_page}
 
 
-def related(variant, pages):
+def build_related(variant, pages):
     return {"title": variant.text("À lire aussi"), "pages": pages}
 
 
-def people(variant, pages):
+def build_people(variant, pages):
     person = {"name": variant.text("Claire Exemple"), "role": variant.text("Médecin", 160)}
     return {"title": variant.text("Pôle médical"), "people": [person, person]}
 
 
-def timeline(variant, pages):
+def build_timeline(variant, pages):
     entry = {
         "date": variant.text("1999", 40),
         "title": variant.text("Convention constitutive", 160),
@@ -175,7 +177,7 @@ def timeline(variant, pages):
     return [entry, entry]
 
 
-def places(variant, pages):
+def build_places(variant, pages):
     place = {
         "name": variant.text("Antenne de Toulouse"),
         "address": variant.optional_text("1 place de l’Exemple\n31000 Toulouse", 250),
@@ -188,20 +190,20 @@ def places(variant, pages):
 
 
 BUILDERS = {
-    "paragraph": paragraph,
-    "callout": callout,
-    "quote": quote,
-    "accordion": accordion,
-    "picture": picture,
-    "video": video,
-    "document": documents,
-    "figures": figures,
-    "table": table,
-    "chart": chart,
-    "button": button,
-    "form": form,
-    "related": related,
-    "people": people,
-    "timeline": timeline,
-    "places": places,
+    "paragraph": build_paragraph,
+    "callout": build_callout,
+    "quote": build_quote,
+    "accordion": build_accordion,
+    "picture": build_picture,
+    "video": build_video,
+    "document": build_documents,
+    "figures": build_figures,
+    "table": build_table,
+    "chart": build_chart,
+    "button": build_button,
+    "form": build_form,
+    "related": build_related,
+    "people": build_people,
+    "timeline": build_timeline,
+    "places": build_places,
 }

@@ -38,9 +38,16 @@ BROWSERS = ("chromium-headless-shell", "chromium", "chromium-browser")
 CHROMIUM = next(filter(None, map(shutil.which, BROWSERS)), None)
 PRIVATE_STORAGE = storages["private"]
 #: A test that uses one of these fixtures is slow: it makes HTTP requests, commits, or starts processes.
-SLOW_FIXTURES = {"client", "transactional_db", "live_server", "scratch_database", "house", "backed_up"}
+SLOW_FIXTURES = {
+    "client",
+    "transactional_db",
+    "live_server",
+    "scratch_database",
+    "installation",
+    "damaged_installation",
+}
 #: These fixtures start processes, which keep the time of the machine.
-REAL_CLOCK_FIXTURES = {"scratch_database", "house", "backed_up", "s3"}
+REAL_CLOCK_FIXTURES = {"scratch_database", "installation", "damaged_installation", "s3"}
 #: The slow tests of these folders lock many rows: they run on PostgreSQL, which is stricter than SQLite.
 LOCKING_FOLDERS = {"governance", "merging"}
 #: Search indexing stays enabled in these folders, whose tests use search or scan every table for a secret.
@@ -173,7 +180,7 @@ def _every_module_is_on(django_test_environment):
 
 
 @pytest.fixture
-def switch_off(db, monkeypatch):
+def disable_modules(db, monkeypatch):
     """Read the switches from the database, and return a function that leaves only the given modules off."""
     from cms.backoffice.module_settings import set_enabled_modules
 
@@ -259,11 +266,11 @@ def site():
 
 
 @shared_fixture
-def site_with_every_page():
-    """The large public site of tests/every_page.py."""
-    from tests.every_page import whole_site
+def full_site():
+    """The large public site of tests/full_site.py."""
+    from tests.full_site import create_full_site
 
-    return whole_site()
+    return create_full_site()
 
 
 @pytest.fixture
@@ -303,7 +310,7 @@ def empty_storages(settings, tmp_path, monkeypatch):
 
 
 @pytest.fixture
-def staff(db):
+def create_staff_user(db):
     """Return a function that creates a user with the given role."""
 
     def make(role, **fields):
@@ -318,18 +325,18 @@ def staff(db):
 
 
 @pytest.fixture
-def staff_client(client, staff):
+def staff_client(client, create_staff_user):
     """Return a function that signs the client in as a new user with the given role, and returns it."""
 
     def make(role):
-        client.force_login(staff(role))
+        client.force_login(create_staff_user(role))
         return client
 
     return make
 
 
 @pytest.fixture
-def officer(staff_client):
+def officer_client(staff_client):
     """A client signed in as the communication officer, who writes the pages."""
     from cms.backoffice.roles import Role
 
@@ -337,7 +344,7 @@ def officer(staff_client):
 
 
 @pytest.fixture
-def editor(staff_client):
+def editor_client(staff_client):
     """A client signed in as the editor in chief, who publishes the pages."""
     from cms.backoffice.roles import Role
 

@@ -40,7 +40,7 @@ class PersonFactory(factory.django.DjangoModelFactory):
     last_name = factory.Sequence(lambda n: f"Lafont {n}")
 
 
-def person(*, email=None, **fields):
+def create_person(*, email=None, **fields):
     """Create a person, with a preferred e-mail address if one is given."""
     new_person = PersonFactory(**fields)
     if email:
@@ -48,7 +48,7 @@ def person(*, email=None, **fields):
     return new_person
 
 
-def affiliation(person=None, organisation=None, start_on=date(2022, 1, 3), **fields):
+def create_affiliation(person=None, organisation=None, start_on=date(2022, 1, 3), **fields):
     """Create an affiliation, starting in January 2022 by default."""
     return Affiliation.objects.create(
         person=person or PersonFactory(),
@@ -58,7 +58,7 @@ def affiliation(person=None, organisation=None, start_on=date(2022, 1, 3), **fie
     )
 
 
-def representative(person=None, organisation=None, kind="holder", start_on=date(2024, 4, 1), **fields):
+def create_representative(person=None, organisation=None, kind="holder", start_on=date(2024, 4, 1), **fields):
     """Designate a representative of an organisation, from April 2024 by default."""
     return representatives.designate(
         person=person or PersonFactory(),
@@ -99,7 +99,7 @@ class FoundingTextFactory(factory.django.DjangoModelFactory):
     adopted_on = date(2018, 1, 1)
 
 
-def founding_texts():
+def create_founding_texts():
     """Return the two founding texts that every member signs."""
     kinds = models.FoundingText.Kind
     return [
@@ -108,23 +108,23 @@ def founding_texts():
     ]
 
 
-def candidate(organisation=None, college=None, on=date(2024, 1, 10)):
+def create_candidate(organisation=None, college=None, on=date(2024, 1, 10)):
     return memberships.apply_for_membership(
         organisation=organisation or OrganisationFactory(), college=college or CollegeFactory(), on=on
     )
 
 
-def sign_both(membership, on=date(2024, 2, 1)):
-    for text in founding_texts():
+def sign_founding_texts(membership, on=date(2024, 2, 1)):
+    for text in create_founding_texts():
         membership = memberships.sign_text(
             membership=membership, text=text, signed_on=on, signatory="Dominique Petit", capacity="directrice"
         )
     return membership
 
 
-def member(organisation=None, college=None, on=date(2024, 3, 15)):
+def create_member(organisation=None, college=None, on=date(2024, 3, 15)):
     """Create a membership with both founding texts signed, admitted on the given date."""
-    membership = sign_both(candidate(organisation, college, on), on)
+    membership = sign_founding_texts(create_candidate(organisation, college, on), on)
     return memberships.admit(membership=membership, on=on, decision="CA du 15 mars 2024, n° 2024-03")
 
 
@@ -137,17 +137,17 @@ class WorkingGroupFactory(factory.django.DjangoModelFactory):
     kind = WorkingGroup.Kind.TRANSVERSAL
 
 
-def working_group(*, since=date(2020, 1, 1), **fields):
+def create_working_group(*, since=date(2020, 1, 1), **fields):
     """Create a working group, active since January 2020 by default."""
     group = WorkingGroupFactory(**fields)
     StatusPeriod.objects.create(group=group, start_on=since)
     return group
 
 
-def group_role(group=None, person=None, role="member", start_on=date(2022, 1, 3), **fields):
+def create_group_role(group=None, person=None, role="member", start_on=date(2022, 1, 3), **fields):
     """Create a role in a working group, starting in January 2022 by default."""
     return GroupRole.objects.create(
-        group=group or working_group(),
+        group=group or create_working_group(),
         person=person or PersonFactory(),
         role=role,
         start_on=start_on,
@@ -155,12 +155,12 @@ def group_role(group=None, person=None, role="member", start_on=date(2022, 1, 3)
     )
 
 
-def group_meeting(group=None, *, in_days=10, **values):
+def create_group_meeting(group=None, *, in_days=10, **values):
     """Plan a two-hour group meeting, ten days from now by default."""
     starts_at = values.pop("starts_at", None) or timezone.now() + timedelta(days=in_days)
     return meetings.plan(
         **{
-            "group": group or working_group(),
+            "group": group or create_working_group(),
             "title": "Réunion d’essai",
             "starts_at": starts_at,
             "ends_at": starts_at + timedelta(hours=2),

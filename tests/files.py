@@ -15,7 +15,7 @@ SUBTITLES = "WEBVTT\n\n00:00.000 --> 00:02.000\nBonjour à tous.\n".encode()
 CSV_TEXT = "nom;ville\nClaire;Évry\n"
 
 
-def archive(*names, mimetype=None):
+def make_zip(*names, mimetype=None):
     """Return a zip file that contains entries with these names."""
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w") as zip_file:
@@ -26,7 +26,7 @@ def archive(*names, mimetype=None):
     return buffer.getvalue()
 
 
-def bomb(name, method, *others):
+def make_zip_bomb(name, method, *others):
     """Return a zip bomb: the named entry declares 40 bytes and expands to 50 MB."""
     buffer = io.BytesIO()
     part = zipfile.ZipInfo(name)
@@ -41,15 +41,15 @@ def bomb(name, method, *others):
     return buffer.getvalue()
 
 
-DOCX = archive("[Content_Types].xml", "word/document.xml")
-DOCX_WITH_MACROS = archive("[Content_Types].xml", "word/document.xml", "word/vbaProject.bin")
-XLSX = archive("[Content_Types].xml", "xl/workbook.xml")
-PPTX = archive("[Content_Types].xml", "ppt/presentation.xml")
-ODT = archive("content.xml", mimetype="application/vnd.oasis.opendocument.text")
-ODS = archive("content.xml", mimetype="application/vnd.oasis.opendocument.spreadsheet")
+DOCX = make_zip("[Content_Types].xml", "word/document.xml")
+DOCX_WITH_MACROS = make_zip("[Content_Types].xml", "word/document.xml", "word/vbaProject.bin")
+XLSX = make_zip("[Content_Types].xml", "xl/workbook.xml")
+PPTX = make_zip("[Content_Types].xml", "ppt/presentation.xml")
+ODT = make_zip("content.xml", mimetype="application/vnd.oasis.opendocument.text")
+ODS = make_zip("content.xml", mimetype="application/vnd.oasis.opendocument.spreadsheet")
 
 
-def png_with_declared_size(width, height):
+def make_png_with_declared_size(width, height):
     """Return a tiny PNG file whose header declares the given size, in pixels."""
 
     def chunk(kind, data):

@@ -52,7 +52,7 @@ class QueryGuard:
         if sql.lstrip().upper().startswith("SELECT") and not REPEATABLE_QUERIES.search(sql):
             self.seen[sql] += 1
             if self.seen[sql] == N_PLUS_ONE_THRESHOLD and not (
-                from_wagtail() or self.request.path.startswith(QUERY_PER_YEAR_PATH)
+                is_from_wagtail() or self.request.path.startswith(QUERY_PER_YEAR_PATH)
             ):
                 raise AssertionError(f"GET {self.request.path} repeats a query per row: {sql[:300]}")
         return execute(sql, params, many, context)
@@ -82,7 +82,7 @@ def is_security_alert_write():
     return any(frame.f_code.co_name == "send_alert" for frame, _ in walk_stack(None))
 
 
-def from_wagtail():
+def is_from_wagtail():
     """Return whether the statement comes from Wagtail's own templates or views, not the project's."""
     frame = sys._getframe(2)
     while frame:

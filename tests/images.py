@@ -8,17 +8,17 @@ from django.core.files.images import ImageFile
 from PIL import Image
 
 
-def png(width=640, height=480):
+def make_png(width=640, height=480):
     buffer = BytesIO()
     Image.new("RGB", (width, height), "#0b6e6e").save(buffer, "PNG")
     return buffer.getvalue()
 
 
-def image_file(name="un-pont.png"):
-    return ImageFile(ContentFile(png()), name=name)
+def make_image_file(name="un-pont.png"):
+    return ImageFile(ContentFile(make_png()), name=name)
 
 
-def photograph(width=4800, height=3200, image_format="JPEG"):
+def make_photograph(width=4800, height=3200, image_format="JPEG"):
     """Return a file like a portrait phone photo, with EXIF rotation and GPS data."""
     exif = Image.Exif()
     exif[0x0112] = 6  # Orientation: rotate 90° clockwise.
@@ -28,7 +28,7 @@ def photograph(width=4800, height=3200, image_format="JPEG"):
     return buffer.getvalue()
 
 
-def photograph_with_malformed_exif():
+def make_photograph_with_malformed_exif():
     """Return a JPEG with an EXIF rotation and a resolution tag that wrongly holds text."""
     tags = struct.pack("<HHI4s", 0x112, 3, 1, b"\x06") + struct.pack("<HHI4s", 0x11A, 2, 4, b"abc")
     buffer = BytesIO()

@@ -20,7 +20,7 @@ TYPES_WITH_OPTIONAL_KEYS = (BaseContext, BaseForm, HttpRequest, dict, str, int, 
 
 
 @contextmanager
-def missing_attributes():
+def collect_missing_attributes():
     """Yield a set that collects the failed attribute lookups of templates rendered in the block."""
     missing = set()
     resolve = Variable._resolve_lookup

@@ -16,7 +16,7 @@ from association.organisations.models import Department, OrganisationType, Terri
 from cms.site.pages.files.access import get_listed_files, has_public_use
 from cms.site.pages.models import EventPage, HomePage, NetworkSettings, NewsIndexPage, NewsPage, StandardPage
 from tests import factories
-from tests.images import png
+from tests.images import make_png
 
 PARIS = ZoneInfo("Europe/Paris")
 
@@ -36,15 +36,15 @@ def make_site():
     home = HomePage(title="Accueil", slug="site")
     home.body[0].value.update(title="Relier ceux qui soignent", text="Le réseau.")
     Page.objects.get(depth=1).add_child(instance=home)
-    about = add(home, StandardPage(title="Le réseau", slug="le-reseau", show_in_menus=True))
-    missions = add(
+    about = add_page(home, StandardPage(title="Le réseau", slug="le-reseau", show_in_menus=True))
+    missions = add_page(
         about, StandardPage(title="Missions", slug="missions", introduction="Ce que nous faisons.")
     )
     missions.body = PLAIN_BLOCKS
     missions.save_revision().publish()
-    news = add(home, NewsIndexPage(title="Actualités", slug="actualites", show_in_menus=True))
-    members = add(home, MembersPage(title="Adhérents", slug="adherents", show_in_menus=True))
-    legal = add(home, StandardPage(title="Mentions légales", slug="mentions-legales"))
+    news = add_page(home, NewsIndexPage(title="Actualités", slug="actualites", show_in_menus=True))
+    members = add_page(home, MembersPage(title="Adhérents", slug="adherents", show_in_menus=True))
+    legal = add_page(home, StandardPage(title="Mentions légales", slug="mentions-legales"))
     NetworkSettings.objects.create(
         name="Réseau d’essai", phone="0536490000", email="contact@exemple.invalid", legal_page=legal
     )
@@ -61,31 +61,31 @@ def make_site():
     return SimpleNamespace(**{name: type(page).objects.get(pk=page.pk) for name, page in pages.items()})
 
 
-def add(parent, page):
+def add_page(parent, page):
     return parent.add_child(instance=page)
 
 
 def publish(parent, page):
-    add(parent, page).save_revision().publish()
+    add_page(parent, page).save_revision().publish()
     return page
 
 
-def picture(title="Un fil"):
+def create_image(title="Un fil"):
     return Image.objects.create(
-        title=title, description=title, file=ImageFile(ContentFile(png()), name=f"{title}.png")
+        title=title, description=title, file=ImageFile(ContentFile(make_png()), name=f"{title}.png")
     )
 
 
-def document(title="Fiche", name="fiche.pdf", content=b"%PDF-1.4 essai", reserved=False):
+def create_document(title="Fiche", name="fiche.pdf", content=b"%PDF-1.4 essai", reserved=False):
     """Create a document with its file size and hash set, as an upload form does."""
-    collection = restricted_collection() if reserved else Collection.get_first_root_node()
+    collection = create_restricted_collection() if reserved else Collection.get_first_root_node()
     new_document = Document(title=title, file=ContentFile(content, name=name), collection=collection)
     new_document._set_document_file_metadata()
     new_document.save()
     return new_document
 
 
-def link_to(file):
+def build_file_block(file):
     """Return a block that links to a document or shows an image."""
     if isinstance(file, Image):
         return "picture", {"image": file}
@@ -94,20 +94,22 @@ def link_to(file):
 
 def show_on_site(*files):
     """Make documents and images public with a live page that uses them, and return that page."""
-    page = StandardPage(title="Annexes", slug=f"annexes-{Page.objects.count()}", body=[*map(link_to, files)])
-    return add(Site.objects.get().root_page, page)
+    page = StandardPage(
+        title="Annexes", slug=f"annexes-{Page.objects.count()}", body=[*map(build_file_block, files)]
+    )
+    return add_page(Site.objects.get().root_page, page)
 
 
-def public_document(*args, **kwargs):
+def create_public_document(*args, **kwargs):
     """Create a document that a live page links to."""
-    file = document(*args, **kwargs)
+    file = create_document(*args, **kwargs)
     show_on_site(file)
     return file
 
 
-def public_picture(*args):
+def create_public_image(*args):
     """Create an image that a live page shows."""
-    image = picture(*args)
+    image = create_image(*args)
     show_on_site(image)
     return image
 
@@ -119,7 +121,7 @@ def get_exposure(file):
     return "unlisted" if has_public_use(file) else "private"
 
 
-def restricted_collection(name="Interne"):
+def create_restricted_collection(name="Interne"):
     """Create a collection restricted to signed-in users."""
     collection = Collection.get_first_root_node().add_child(name=name)
     restricted = CollectionViewRestriction.LOGIN
@@ -127,7 +129,7 @@ def restricted_collection(name="Interne"):
     return collection
 
 
-def reserve(page):
+def restrict_to_signed_in(page):
     """Restrict a page to signed-in users."""
     return PageViewRestriction.objects.create(page=page, restriction_type=PageViewRestriction.LOGIN)
 
@@ -150,7 +152,7 @@ def add_news(site, count, year=2026, **fields):
     return last
 
 
-def soon(days=10, hour=9):
+def get_future_datetime(days=10, hour=9):
     day = timezone.localdate() + timedelta(days=days)
     return datetime(day.year, day.month, day.day, hour, 30, tzinfo=PARIS)
 
@@ -158,7 +160,7 @@ def soon(days=10, hour=9):
 def add_event(index, title="Journée régionale", days=10, **fields):
     """Publish a one-day event, from 9:30 to 17:30."""
     number = EventPage.objects.count()
-    fields = {"starts_at": soon(days), "ends_at": soon(days, hour=17)} | fields
+    fields = {"starts_at": get_future_datetime(days), "ends_at": get_future_datetime(days, hour=17)} | fields
     return publish(index, EventPage(title=title, slug=f"evenement-{number}", **fields))
 
 
@@ -176,5 +178,5 @@ def add_member(name, college=None, department=None, type_code=None, **fields):
     organisation = factories.OrganisationFactory(
         name=name, display_name=name, department=department, type=kind, **fields
     )
-    factories.member(organisation, college or factories.CollegeFactory(), on=date(2024, 3, 15))
+    factories.create_member(organisation, college or factories.CollegeFactory(), on=date(2024, 3, 15))
     return organisation

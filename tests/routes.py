@@ -7,7 +7,7 @@ from django.http import Http404
 from django.test import RequestFactory
 from wagtail.models import Page
 
-from tests.public_site import add, reserve
+from tests.public_site import add_page, restrict_to_signed_in
 
 
 def make_request(user=None, **query):
@@ -41,7 +41,7 @@ def filter_found(view, candidates):
 def add_hidden_pages(parent, model, **fields):
     """Add the two pages that no public listing may show: a draft, and one for signed-in users only."""
     number = Page.objects.count()
-    draft = add(parent, model(title="Brouillon", slug=f"brouillon-{number}", live=False, **fields))
-    restricted = add(parent, model(title="Réservée", slug=f"reservee-{number}", **fields))
-    reserve(restricted)
+    draft = add_page(parent, model(title="Brouillon", slug=f"brouillon-{number}", live=False, **fields))
+    restricted = add_page(parent, model(title="Réservée", slug=f"reservee-{number}", **fields))
+    restrict_to_signed_in(restricted)
     return [draft, restricted]

@@ -43,9 +43,9 @@ def copied_database(folder):
 def new_sqlite(folder, **environ):
     """Migrate a new SQLite database, whatever the test backend, and yield its URL. Its alias is "scratch"."""
     url = f"sqlite:///{folder / 'new.sqlite3'}"
-    env = environment(folder, url, **environ)
+    env = build_environment(folder, url, **environ)
     for command in ("create_tables", "createcachetable"):
-        if manage(command, env=env).wait(timeout=300):
+        if start_command(command, env=env).wait(timeout=300):
             raise RuntimeError(f"{command} failed")
     config = get_database_config(url, folder)
     connections[ALIAS] = ConnectionHandler({"default": config, ALIAS: config}).create_connection(ALIAS)
@@ -92,7 +92,7 @@ def _copied_postgresql(folder):
     admin.close()
 
 
-def environment(folder, url, **more):
+def build_environment(folder, url, **more):
     """Return the environment variables of a subprocess that uses this database URL and data folder."""
     inherited = {name: os.environ[name] for name in ("HOME", "LANG", "PATH") if name in os.environ}
     return {
@@ -107,10 +107,10 @@ def environment(folder, url, **more):
     }
 
 
-def python(*arguments, env, **options):
+def start_python(*arguments, env, **options):
     """Start the current Python interpreter with these arguments, from the project root."""
     return subprocess.Popen([sys.executable, *arguments], env=env, cwd=settings.BASE_DIR, **options)
 
 
-def manage(*arguments, env, **options):
-    return python("manage.py", *arguments, env=env, **options)
+def start_command(*arguments, env, **options):
+    return start_python("manage.py", *arguments, env=env, **options)

@@ -1,41 +1,41 @@
 """Sample values for the sections of the home page and of the landing pages."""
 
-from tests.body_blocks import FULL, an_image, figures
+from tests.body_blocks import FULL, build_figures, build_image_value
 
 
-def link(label, page=None, url=""):
+def build_link(label, page=None, url=""):
     return {"label": label, "page": page, "url": url}
 
 
-def audiences(*links, title="Patients et proches", text=""):
+def build_audiences(*links, title="Patients et proches", text=""):
     return ("audiences", {"audiences": [{"title": title, "text": text, "links": list(links)}]})
 
 
-def compose(page, *blocks):
+def publish_with_blocks(page, *blocks):
     """Publish the page with these blocks. What a block leaves out takes its default value."""
     page.body = list(blocks)
     page.save_revision().publish()
 
 
-def campaign_sections(variant=FULL, *, pages):
-    image = an_image(variant)
+def build_campaign_sections(variant=FULL, *, pages):
+    image = build_image_value(variant)
     title = variant.text("Octobre rose")
     text = variant.text("Parlons-en.", 300)
-    links = [link(variant.text("En savoir plus", 80), page) for page in pages[:2]]
+    links = [build_link(variant.text("En savoir plus", 80), page) for page in pages[:2]]
     column = {"title": title, "image": image, "text": variant.rich_text("Un dépistage tous les deux ans.")}
     return [
         ("hero", {"text": text, "image": image, "layout": "cover", "links": links}),
         ("featured", {"items": [{"page": page} for page in pages]}),
         ("banner", {"title": title, "text": text, "image": image, "colour": "pink", "links": links}),
         ("columns", {"title": title, "columns": [column] * 3}),
-        ("key_figures", figures(variant, pages)),
+        ("key_figures", build_figures(variant, pages)),
         ("courses", {}),
         ("logos", {"logos": [{"name": title, "image": image, "url": "https://a.invalid/"}, {"name": title}]}),
     ]
 
 
-def congress_sections(variant=FULL, *, course):
-    image = an_image(variant)
+def build_congress_sections(variant=FULL, *, course):
+    image = build_image_value(variant)
     title = variant.text("Ouverture de la journée")
     speaker = {"name": variant.text("Claire Exemple"), "role": variant.text("Oncologue", 160)}
     return [

@@ -5,7 +5,7 @@ from io import BytesIO
 
 from django.core.files.base import ContentFile
 
-from tests.images import png
+from tests.images import make_png
 
 SITE = "https://www.onco-exemple.invalid"
 UPLOADS = f"{SITE}/wp-content/uploads"
@@ -167,6 +167,6 @@ def make_site_files():
     files = dict.fromkeys(
         ["2024/03/referentiel-sein-2024.pdf", "2024/03/budget.pdf", "ftp/programmé.pdf"], PDF
     )
-    files |= dict.fromkeys(["2024/03/equipe.png", "2024/03/equipe-300x200.png"], png())
+    files |= dict.fromkeys(["2024/03/equipe.png", "2024/03/equipe-300x200.png"], make_png())
     files |= {"2024/03/faux.pdf": b"<html>", "gravity_forms/cv.pdf": PDF}
     return {"export": make_export(items), "archive": make_archive(files)}

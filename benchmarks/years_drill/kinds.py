@@ -9,7 +9,7 @@ from django.conf import settings
 from django.urls import Resolver404, resolve
 from wagtail.admin.viewsets import viewsets
 
-from tests.project.routes import Route, routes
+from tests.project.routes import Route, get_routes
 
 SUPERUSER = "superuser"
 
@@ -33,7 +33,7 @@ class Kind:
 
 def find_kinds() -> dict[str, Kind]:
     """Return every kind of action by name, but for Wagtail's own screens and for the choosers' dialogs."""
-    found = list(filter(_is_action, routes()))
+    found = list(filter(_is_action, get_routes()))
     by_namespace = {viewset.url_namespace: viewset for viewset in viewsets.viewsets if viewset.name}
     roles = read_allowed_roles()
     return {

@@ -10,7 +10,7 @@ from django.urls import Resolver404, resolve
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.kinds import read_allowed_roles
 from benchmarks.years_drill.pages import Page
-from tests.project.routes import routes
+from tests.project.routes import get_routes
 
 #: Signing in is the business of `Browser`, and the rest is not for people.
 IGNORED_PATHS = ("/admin/", "/compte/", "/espace/", "/api/", "/static/", "/media/", "/_util/", "/helloasso/")
@@ -34,7 +34,7 @@ class Outsiders:
         roles = read_allowed_roles()
         self.public_forms = [
             route.pattern
-            for route in routes()
+            for route in get_routes()
             if not route.parameters
             and "anonymous" in roles.get(route.pattern, ())
             and "." not in route.pattern

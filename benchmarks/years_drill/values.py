@@ -13,7 +13,7 @@ from pypdf import PdfWriter
 from stdnum import luhn
 
 from benchmarks.years_drill.pages import Upload
-from tests.images import png
+from tests.images import make_png
 from tests.wordpress_export import make_export, make_item
 
 FIRST_NAMES = ("Anne", "Benoît", "Chloé", "Driss", "Élise", "Farid", "Gaëlle", "Hugo", "Inès", "Jean-Luc")
@@ -91,7 +91,7 @@ class Values:
         return Upload(f"{self.code()}.pdf", file.getvalue())
 
     def image(self) -> Upload:
-        return Upload(f"{self.code()}.png", png(320, 240))
+        return Upload(f"{self.code()}.png", make_png(320, 240))
 
     def word_file(self) -> Upload:
         return Upload(f"{self.code()}.docx", _build_word_file())

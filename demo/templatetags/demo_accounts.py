@@ -4,7 +4,7 @@ from django import template
 from django.conf import settings
 
 from cms.core.demonstration import DEMO_PASSWORD
-from demo.staff import ESPACE_SIGN_INS, STAFF_SIGN_INS
+from demo.association.people.staff import ESPACE_SIGN_INS, STAFF_SIGN_INS
 
 register = template.Library()
 

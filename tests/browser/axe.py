@@ -19,7 +19,7 @@ SHAPES = Path(__file__).with_name("shapes.js").read_text()
 passed_shapes: set[str] = set()
 
 
-def violations(page: Page) -> list[dict]:
+def find_violations(page: Page) -> list[dict]:
     """Return the axe violations of the page at its current width."""
     new_shapes = set(page.evaluate(SHAPES).split(",")) - passed_shapes
     if not new_shapes:

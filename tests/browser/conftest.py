@@ -11,11 +11,11 @@ from playwright.sync_api import expect, sync_playwright
 
 from association.membership.representatives.services import representatives
 from tests import factories
-from tests.browser.axe import violations
+from tests.browser.axe import find_violations
 from tests.conftest import CHROMIUM
 from tests.public_site import add_member, make_site, make_territory
-from tests.training import making
-from tests.training.registration.writing import without_a_worker
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import run_notifications_inline
 
 PASSWORD = "un mot de passe de test"
 
@@ -141,12 +141,14 @@ def page(open_page):
 
 
 @pytest.fixture
-def defects():
-    """Return defects(page), which lists violations of WCAG 2.2 AA, axe's best practices and the CSP."""
+def find_defects():
+    """Return a function that lists a page's violations of WCAG 2.2 AA, axe's best practices and the CSP."""
 
     def find(page):
         wait_until_settled(page)
-        problems = [f"{page.url} {violation['id']}: {_nodes(violation)}" for violation in violations(page)]
+        problems = [
+            f"{page.url} {violation['id']}: {_nodes(violation)}" for violation in find_violations(page)
+        ]
         return problems + page.evaluate("window.refusals || []")
 
     return find
@@ -184,7 +186,7 @@ FROM_THE_TOP = """() => document.querySelectorAll('*')
 
 
 @pytest.fixture
-def defects_at_both_widths(defects):
+def find_defects_at_both_widths(find_defects):
     """Return a function of (page, fits=False) that lists defects at mobile, then desktop width.
 
     With `fits`, horizontal overflow is also a defect. The page keeps its width afterwards.
@@ -196,7 +198,7 @@ def defects_at_both_widths(defects):
         for viewport in (NARROW, WIDE):
             page.set_viewport_size(viewport)
             page.evaluate(FROM_THE_TOP)
-            problems += [f"at {viewport['width']}: {defect}" for defect in defects(page)]
+            problems += [f"at {viewport['width']}: {defect}" for defect in find_defects(page)]
             if fits and page.evaluate("document.documentElement.scrollWidth > window.innerWidth"):
                 problems.append(f"{page.url} is wider than {viewport['width']}")
         page.set_viewport_size(initial_viewport)
@@ -206,11 +208,11 @@ def defects_at_both_widths(defects):
 
 
 @pytest.fixture
-def sound(defects_at_both_widths):
-    """Return sound(page, fits=False), which asserts that the page has no defect on mobile or desktop."""
+def assert_accessible(find_defects_at_both_widths):
+    """Return a function of (page, fits=False) that fails on any defect, on mobile or desktop."""
 
     def check(page, fits=False):
-        assert defects_at_both_widths(page, fits) == []
+        assert find_defects_at_both_widths(page, fits) == []
 
     return check
 
@@ -223,8 +225,8 @@ def submit_login_form(page, email, password=PASSWORD):
 
 
 @pytest.fixture
-def signed_in(open_page, live_server):
-    """Return signed_in(user, viewport=WIDE), which opens a signed-in page without using the form."""
+def open_page_as_user(open_page, live_server):
+    """Return a function of (user, viewport=WIDE) that opens a signed-in page without using the form."""
 
     def make(user, viewport=WIDE, **options):
         client = Client()
@@ -238,9 +240,9 @@ def signed_in(open_page, live_server):
 
 
 @pytest.fixture
-def enter(signed_in, staff):
-    """Return enter(role, viewport=WIDE), which opens a page signed in as a new user with that role."""
-    return lambda role, *where, **options: signed_in(staff(role), *where, **options)
+def open_page_as_role(open_page_as_user, create_staff_user):
+    """Return a function of (role, viewport=WIDE) that opens a page as a new user with that role."""
+    return lambda role, *where, **options: open_page_as_user(create_staff_user(role), *where, **options)
 
 
 @pytest.fixture
@@ -267,16 +269,16 @@ def clinic(db):
 @pytest.fixture
 def course(live_server, monkeypatch):
     """A published course whose e-mails are sent immediately."""
-    without_a_worker(monkeypatch)
+    run_notifications_inline(monkeypatch)
     make_site()
-    return making.published_course()
+    return training_factories.create_published_course()
 
 
 @pytest.fixture
 def anne(clinic):
     """A professional who represents the clinic, with an account."""
     account = factories.UserFactory(email="anne@clinique.invalid")
-    person = factories.person(
+    person = factories.create_person(
         first_name="Anne", last_name="Martin", email="anne@clinique.invalid", user=account
     )
     representatives.designate(organisation=clinic, person=person, kind="holder", start_on=factories.today())

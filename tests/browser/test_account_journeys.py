@@ -9,7 +9,7 @@ from association.people.models import Person, User
 from association.people.services import staff as team
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.association.people.accounts.doing import code
+from tests.association.people.accounts.helpers import get_totp_code
 from tests.browser.conftest import NARROW, PASSWORD, submit_login_form
 from tests.public_site import make_site
 
@@ -37,12 +37,12 @@ def follow_email_link(page, subject):
 def set_up_totp(page):
     """Activate TOTP with the secret shown on the page."""
     secret = page.locator("#authenticator_secret").inner_text()
-    page.get_by_label(re.compile("^Code")).fill(code(secret))
+    page.get_by_label(re.compile("^Code")).fill(get_totp_code(secret))
     page.get_by_role("button", name="Activer").click()
 
 
 def test_professional_signs_up_and_is_linked_to_record(page):
-    person = factories.person(first_name="Anne", last_name="Martin-Roques", email=ADDRESS)
+    person = factories.create_person(first_name="Anne", last_name="Martin-Roques", email=ADDRESS)
     page.goto("/compte/login/")
     page.get_by_role("link", name="Créez-le").click()
     page.get_by_label("Prénom").fill("Anne")
@@ -62,8 +62,8 @@ def test_professional_signs_up_and_is_linked_to_record(page):
     assert Person.objects.count() == 1
 
 
-def test_a_colleague_is_invited_and_sets_a_second_factor(page, open_page, staff, settings):
-    florence = staff(Role.NETWORK_ADMINISTRATOR, first_name="Florence", last_name="Delmas")
+def test_a_colleague_is_invited_and_sets_a_second_factor(page, open_page, create_staff_user, settings):
+    florence = create_staff_user(Role.NETWORK_ADMINISTRATOR, first_name="Florence", last_name="Delmas")
     submit_login_form(page, florence.email)
     page.goto("/admin/equipe/")
     page.get_by_role("link", name="Inviter un collègue").click()
@@ -96,11 +96,11 @@ def test_a_colleague_is_invited_and_sets_a_second_factor(page, open_page, staff,
     assert team.get_roles(User.objects.get(email="lea.fabre@reseau.invalid")) == {Role.TRAINING_MANAGER}
 
 
-def test_two_factor_sign_in_works_by_keyboard(open_page, staff, settings):
-    from tests.association.people.accounts.doing import activate_totp
+def test_two_factor_sign_in_works_by_keyboard(open_page, create_staff_user, settings):
+    from tests.association.people.accounts.helpers import activate_totp
 
     settings.SECOND_FACTOR_REQUIRED = True
-    user = staff(Role.TRAINING_MANAGER)
+    user = create_staff_user(Role.TRAINING_MANAGER)
     activate_totp(user)
     page = open_page(NARROW)
     page.goto("/compte/login/")
@@ -111,7 +111,7 @@ def test_two_factor_sign_in_works_by_keyboard(open_page, staff, settings):
     page.keyboard.press("Enter")
     expect(page.get_by_role("heading", level=1)).to_have_text("Double authentification")
     tab_to(page, "#id_code")
-    page.keyboard.type(code())
+    page.keyboard.type(get_totp_code())
     page.keyboard.press("Tab")
     assert page.evaluate("document.activeElement.textContent").strip() == "Se connecter"
     page.keyboard.press("Enter")
@@ -147,9 +147,9 @@ def add_virtual_authenticator(page):
     chrome.send("WebAuthn.addVirtualAuthenticator", {"options": options})
 
 
-def test_passkey_alone_signs_in_to_back_office(page, staff, settings):
+def test_passkey_alone_signs_in_to_back_office(page, create_staff_user, settings):
     settings.SECOND_FACTOR_REQUIRED = True
-    user = staff(Role.TRAINING_MANAGER)
+    user = create_staff_user(Role.TRAINING_MANAGER)
     add_virtual_authenticator(page)
     submit_login_form(page, user.email)
     expect(page.get_by_role("heading", level=1)).to_have_text("Protégez votre compte")

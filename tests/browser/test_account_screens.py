@@ -10,9 +10,14 @@ from association.people.services import invitations
 from cms.backoffice.roles import Role
 from cms.settings.identity import get_psc_providers
 from tests import factories
-from tests.association.people.accounts.doing import PASSWORD, activate_totp, code, give_recovery_codes
+from tests.association.people.accounts.helpers import (
+    PASSWORD,
+    activate_totp,
+    get_totp_code,
+    give_recovery_codes,
+)
 from tests.browser.conftest import submit_login_form
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.public_site import make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -63,7 +68,7 @@ def _installed(settings, live_server):
 
 
 @pytest.fixture
-def wrongs(page, defects_at_both_widths):
+def wrongs(page, find_defects_at_both_widths):
     """Return wrongs(path), which lists a page's problems: status, accessibility, width and heading."""
 
     def visit(path):
@@ -71,7 +76,7 @@ def wrongs(page, defects_at_both_widths):
         return [f"{path}: {response.status}"] * (response.status not in (200, 401, 404)) + look(path)
 
     def look(name):
-        problems = defects_at_both_widths(page, fits=True)
+        problems = find_defects_at_both_widths(page, fits=True)
         return problems + [f"{name} has not one h1"] * (page.locator("h1").count() != 1)
 
     visit.look = look
@@ -113,10 +118,10 @@ def test_pages_linked_from_emails_are_accessible(page, wrongs, settings, live_se
             email=address, first_name="Léa", last_name="Fabre", roles=[Role.TRAINING_MANAGER], by=inviter
         )
     links = [
-        link_in(mailed(user.email)[0], "/compte/password/reset/key/"),
-        link_in(mailed(ADDRESS)[0], "/compte/confirm-email/"),
-        link_in(mailed("lea@reseau.invalid")[0], "/compte/invitation/"),
-        link_in(mailed(user.email)[-1], "/compte/invitation/"),
+        extract_link(get_emails_to(user.email)[0], "/compte/password/reset/key/"),
+        extract_link(get_emails_to(ADDRESS)[0], "/compte/confirm-email/"),
+        extract_link(get_emails_to("lea@reseau.invalid")[0], "/compte/invitation/"),
+        extract_link(get_emails_to(user.email)[-1], "/compte/invitation/"),
     ]
     assert collect_problems(wrongs, links) == []
     submit_login_form(page, user.email)
@@ -159,7 +164,7 @@ def test_second_factor_prompt_is_accessible(page, wrongs):
     page.get_by_role("button", name="Se connecter").click()
     page.locator(".field__error").wait_for()
     problems = wrongs.look("second factor, wrong")
-    page.get_by_label("Code").fill(code())
+    page.get_by_label("Code").fill(get_totp_code())
     page.get_by_role("button", name="Se connecter").click()
     page.wait_for_url("**/espace/")
     assert problems + collect_problems(wrongs, ["/compte/second-facteur/reauthenticate/"]) == []
@@ -175,9 +180,9 @@ def test_rate_limit_page_is_accessible(page, wrongs, settings):
     assert wrongs.look("too many tries") == []
 
 
-def test_team_screens_are_accessible(page, wrongs, staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR, first_name="Florence", last_name="Delmas")
-    louis = staff(Role.TRAINING_MANAGER, first_name="Louis", last_name="Fabre")
+def test_team_screens_are_accessible(page, wrongs, create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR, first_name="Florence", last_name="Delmas")
+    louis = create_staff_user(Role.TRAINING_MANAGER, first_name="Louis", last_name="Fabre")
     invitations.invite(
         email="lea@reseau.invalid",
         first_name="Léa",
@@ -186,7 +191,7 @@ def test_team_screens_are_accessible(page, wrongs, staff):
         by=administrator,
     )
     for _ in range(2):
-        factories.person(email="secretariat@chu.invalid")
+        factories.create_person(email="secretariat@chu.invalid")
     factories.UserFactory(email="secretariat@chu.invalid")
     submit_login_form(page, administrator.email)
     page.wait_for_url("**/admin/")

@@ -14,8 +14,9 @@ from playwright.sync_api import expect
 from cms.backoffice.roles import Role
 from observatory.activity.rules import first_day, get_fortnight
 from observatory.models import MeetingCount
-from tests.care import making as care
-from tests.observatory import doubtful_workbooks, files, honest_workbooks, making
+from tests.care import factories as care_factories
+from tests.observatory import ambiguous_workbooks, files, valid_workbooks
+from tests.observatory import factories as observatory_factories
 from tests.public_site import make_territory
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -44,7 +45,7 @@ ANSWER_ALL = """(position) => {
 @pytest.fixture
 def centre(site):
     make_territory()
-    return care.centre()
+    return care_factories.create_centre()
 
 
 def choose(page, name, content):
@@ -76,26 +77,28 @@ def submit_and_stay(page):
     return json.loads(fields["counts"][0]), answer.text()
 
 
-def test_raw_export_is_counted_in_the_page_and_answers_are_remembered(centre, signed_in, sound):
-    digestive = making.board("RCP digestive", centre)
-    breast = making.board("RCP sein", centre)
-    page = signed_in(care.secretary(centre))
+def test_raw_export_is_counted_in_the_page_and_answers_are_remembered(
+    centre, open_page_as_user, assert_accessible
+):
+    digestive = observatory_factories.create_board("RCP digestive", centre)
+    breast = observatory_factories.create_board("RCP sein", centre)
+    page = open_page_as_user(care_factories.create_secretary(centre))
     page.goto("/espace/activite/")
     page.get_by_role("link", name="Transmettre l’activité des RCP").click()
-    choose(page, *files.raw_export(form=files.as_xlsx))
+    choose(page, *files.build_raw_export(form=files.as_xlsx))
     expect(page.get_by_text("Il reste 2 lignes à compléter")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_label("TUBE").select_option(str(digestive.pk))
     page.get_by_role("button", name="Continuer").click()
     expect(page.get_by_text("30 dossiers en 4 séances, pour 2 RCP")).to_be_visible()
 
     page.goto("/espace/activite/deposer/")
-    name, content = files.raw_export(36, lambda rows: files.as_csv(rows, encoding="cp1252"))
+    name, content = files.build_raw_export(36, lambda rows: files.as_csv(rows, encoding="cp1252"))
     page.evaluate(DROP, [name, list(content)])
     expect(page.get_by_text("36 dossiers, pour 2 RCP")).to_be_visible()
     page.get_by_role("button", name="Continuer").click()
     expect(page.get_by_text("36 dossiers en 4 séances, pour 2 RCP")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Enregistrer ces chiffres").click()
     expect(page.get_by_text("les chiffres sont enregistrés")).to_be_visible()
     counts = MeetingCount.objects.filter(board=breast).values_list("cases", "first_presentations", "quorums")
@@ -103,18 +106,18 @@ def test_raw_export_is_counted_in_the_page_and_answers_are_remembered(centre, si
 
 
 def test_offline_counter_cannot_connect_and_its_file_and_the_template_are_read(
-    centre, enter, chromium, sound, tmp_path
+    centre, open_page_as_role, chromium, assert_accessible, tmp_path
 ):
-    making.board("RCP sein", centre)
-    page = enter(Role.OBSERVATORY_MANAGER)
+    observatory_factories.create_board("RCP sein", centre)
+    page = open_page_as_role(Role.OBSERVATORY_MANAGER)
     page.goto("/admin/extract/deposer/")
     (tmp_path / "compteur.html").write_bytes(page.request.get("/admin/extract/compteur/").body())
     with chromium.new_context(locale="fr-FR") as context:
         counter = context.new_page()
         counter.goto((tmp_path / "compteur.html").as_uri())
-        choose(counter, *files.raw_export(form=files.as_xlsx))
+        choose(counter, *files.build_raw_export(form=files.as_xlsx))
         counter.get_by_label("TUBE").select_option("ignored")
-        sound(counter, fits=True)
+        assert_accessible(counter, fits=True)
         with counter.expect_download() as download:
             counter.get_by_role("button", name="Enregistrer le fichier de totaux").click()
         totals = download.value.path().read_bytes()
@@ -122,7 +125,7 @@ def test_offline_counter_cannot_connect_and_its_file_and_the_template_are_read(
         assert counter.evaluate(fetch, page.url) == "forbidden"
     assert files.find_patient_traces([("totals", totals.decode())]) == []
     choose(page, "totaux.csv", totals)
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     assert [(row["cases"], row["first_presentations"]) for row in submit_and_stay(page)[0]] == [(10, 3)] * 2
 
     headings, line = page.request.get(f"{page.url}?modele").text().splitlines()
@@ -148,13 +151,13 @@ HONEST_ANSWERS = {
 }
 
 
-def test_twenty_honest_workbooks_are_read_exactly(centre, enter):
-    boards = {title: making.board(title, centre).pk for title in files.TITLES}
-    page = enter(Role.OBSERVATORY_MANAGER)
+def test_twenty_honest_workbooks_are_read_exactly(centre, open_page_as_role):
+    boards = {title: observatory_factories.create_board(title, centre).pk for title in files.TITLES}
+    page = open_page_as_role(Role.OBSERVATORY_MANAGER)
     page.goto("/admin/extract/deposer/")
     # Some files write no year, so they must be recent.
     monday = first_day(get_fortnight(date.fromisoformat(page.evaluate("getToday()"))) - 2)
-    for workbook in honest_workbooks.get_workbooks(monday, list(boards)):
+    for workbook in valid_workbooks.get_workbooks(monday, list(boards)):
         choose(page, workbook.name, workbook.content)
         answer_questions(page, *HONEST_ANSWERS.get(workbook.name, ()))
         for name, title in workbook.aliases.items():
@@ -174,17 +177,23 @@ def test_twenty_honest_workbooks_are_read_exactly(centre, enter):
         assert f"{sum(meeting.files for meeting in workbook.expected)} dossiers" in answer, workbook.name
 
 
-def test_seventeen_shapes_give_the_right_total_or_a_question(centre, enter):
+def test_seventeen_shapes_give_the_right_total_or_a_question(centre, open_page_as_role):
     for title in files.TITLES[::2]:
-        making.board(title, centre)
+        observatory_factories.create_board(title, centre)
     for month in range(1, 13):  # Numbers of departments, which the date in a sheet's name must not match.
-        making.board("RCP thorax", centre, care.facility(display_name=f"Institut du {month:02}"))
-    north = making.board("RCP sein", centre, care.facility(display_name="Hôpital Nord"))
-    south = making.board("RCP sein de recours", centre, care.facility(display_name="Clinique Sud"))
-    page = enter(Role.OBSERVATORY_MANAGER)
+        observatory_factories.create_board(
+            "RCP thorax", centre, care_factories.create_facility(display_name=f"Institut du {month:02}")
+        )
+    north = observatory_factories.create_board(
+        "RCP sein", centre, care_factories.create_facility(display_name="Hôpital Nord")
+    )
+    south = observatory_factories.create_board(
+        "RCP sein de recours", centre, care_factories.create_facility(display_name="Clinique Sud")
+    )
+    page = open_page_as_role(Role.OBSERVATORY_MANAGER)
     page.goto("/admin/extract/deposer/")
     monday = first_day(get_fortnight(date.fromisoformat(page.evaluate("getToday()"))) - 3)
-    shapes = doubtful_workbooks.get_shapes(monday)
+    shapes = ambiguous_workbooks.get_shapes(monday)
     assert len(shapes) == 17
     for shape in shapes:
         choose(page, shape.name, shape.content)
@@ -201,12 +210,14 @@ def test_seventeen_shapes_give_the_right_total_or_a_question(centre, enter):
     assert files.find_patient_traces([("storage", page.evaluate("JSON.stringify(localStorage)"))]) == []
 
 
-def test_name_shared_by_two_facilities_is_never_given_to_one_in_silence(centre, signed_in):
+def test_name_shared_by_two_facilities_is_never_given_to_one_in_silence(centre, open_page_as_user):
     north, south = (
-        making.board("RCP urologie", centre, care.facility(display_name=name)).pk
+        observatory_factories.create_board(
+            "RCP urologie", centre, care_factories.create_facility(display_name=name)
+        ).pk
         for name in ("Hôpital Nord", "Clinique Sud")
     )
-    page = signed_in(care.secretary(centre))
+    page = open_page_as_user(care_factories.create_secretary(centre))
     page.goto("/espace/activite/deposer/")
     lines = "RCP;Date;Dossiers;Nvx;Médecins;Quorum\n{}Uro;07/01/2025;14;5;4;oui\n{}Uro;09/01/2025;13;5;4;oui"
     for heading, answers in (("Etab.", []), ("Où", ["« Où »"])):
@@ -224,10 +235,10 @@ def test_name_shared_by_two_facilities_is_never_given_to_one_in_silence(centre, 
     expect(page.get_by_text("Il reste 2 lignes à compléter")).to_be_visible()
 
 
-def test_grid_is_corrected_before_and_after_the_preview(centre, signed_in, sound):
-    digestive = making.board("RCP digestive", centre)
-    breast = making.board("RCP sein", centre)
-    page = signed_in(care.secretary(centre))
+def test_grid_is_corrected_before_and_after_the_preview(centre, open_page_as_user, assert_accessible):
+    digestive = observatory_factories.create_board("RCP digestive", centre)
+    breast = observatory_factories.create_board("RCP sein", centre)
+    page = open_page_as_user(care_factories.create_secretary(centre))
     page.goto("/espace/activite/deposer/")
     lines = [
         "Date;RCP;Dossiers",
@@ -246,7 +257,7 @@ def test_grid_is_corrected_before_and_after_the_preview(centre, signed_in, sound
     page.get_by_label("Date, séance 5").fill("2025-01-14")
     page.get_by_label("Dossiers, séance 5").fill("7")
     expect(page.get_by_text("a déjà une ligne à cette date")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_label("Date, séance 5").fill("2025-01-17")
     page.get_by_role("button", name="Continuer").click()
     page.get_by_role("button", name="Corriger les lignes").click()
@@ -262,7 +273,7 @@ def test_grid_is_corrected_before_and_after_the_preview(centre, signed_in, sound
     page.get_by_label("Dossiers, séance 1").fill("10")
     page.get_by_role("button", name="Continuer").click()
     page.get_by_label("Oui, ne garder que celle du 09/01/2025").check()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Enregistrer ces chiffres").click()
     expect(page.get_by_text("les chiffres sont enregistrés")).to_be_visible()
     saved = MeetingCount.objects.current().order_by("on").values_list("board", "on__day", "cases")
@@ -334,9 +345,9 @@ MISLEADING_FILES = [
 ]
 
 
-def test_misleading_files_give_the_right_figure_or_a_note(centre, enter):
-    board = making.board("RCP sein", centre)
-    page = enter(Role.OBSERVATORY_MANAGER)
+def test_misleading_files_give_the_right_figure_or_a_note(centre, open_page_as_role):
+    board = observatory_factories.create_board("RCP sein", centre)
+    page = open_page_as_role(Role.OBSERVATORY_MANAGER)
     page.goto("/admin/extract/deposer/")
     for text, expected, note, *answers in MISLEADING_FILES:
         page.evaluate("localStorage.clear()")
@@ -358,11 +369,11 @@ def test_misleading_files_give_the_right_figure_or_a_note(centre, enter):
         expect(page.get_by_label("Tableau du service")).to_have_value(choice)
 
 
-def test_patient_data_never_leaves_the_browser(centre, enter, caplog, settings):
+def test_patient_data_never_leaves_the_browser(centre, open_page_as_role, caplog, settings):
     settings.ACCOUNT_RATE_LIMITS = settings.ACCOUNT_RATE_LIMITS | {"observatory_deposit": "1000/h/user"}
     for title in files.TITLES:
-        making.board(title, centre)
-    page = enter(Role.OBSERVATORY_MANAGER)
+        observatory_factories.create_board(title, centre)
+    page = open_page_as_role(Role.OBSERVATORY_MANAGER)
     requests = []
     received = []
     answers = []
@@ -406,4 +417,4 @@ def test_patient_data_never_leaves_the_browser(centre, enter, caplog, settings):
         {name: len(places) for name, places in figures.items()},
     )
     assert figures == dict.fromkeys(figures, [])
-    assert files.find_patient_traces([("control", files.raw_export()[1].decode())]) == ["control"]
+    assert files.find_patient_traces([("control", files.build_raw_export()[1].decode())]) == ["control"]

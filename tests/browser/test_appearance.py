@@ -6,18 +6,18 @@ from wagtail.images.models import Image
 
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
-from tests.every_page import fill_home_and_layout
-from tests.images import png
-from tests.public_site import add_news, picture
+from tests.full_site import fill_home_and_layout
+from tests.images import make_png
+from tests.public_site import add_news, create_image
 
 pytestmark = pytest.mark.browser
 
 
 # Yellow is darkened to the limit of the required contrast, and black gives the darkest tints.
 @pytest.mark.parametrize("theme", ["mesh", "journal", "pebble"])
-def test_theme_is_accessible_in_any_colour(page, site, sound, theme):
+def test_theme_is_accessible_in_any_colour(page, site, assert_accessible, theme):
     fill_home_and_layout(site)
-    news = add_news(site, 3, image=picture())
+    news = add_news(site, 3, image=create_image())
     for colour, path in (("#f2c230", "/"), ("#000000", "/"), ("#f2c230", news.url)):
         network = NetworkSettings.load()
         network.site_theme = theme
@@ -25,11 +25,11 @@ def test_theme_is_accessible_in_any_colour(page, site, sound, theme):
         network.save()
         page.goto(path)
         expect(page.locator("html")).to_have_attribute("data-theme", theme)
-        sound(page, fits=True)
+        assert_accessible(page, fits=True)
 
 
-def test_communication_officer_previews_then_chooses_theme_and_colour(enter, site):
-    page = enter(Role.COMMUNICATION_OFFICER)
+def test_communication_officer_previews_then_chooses_theme_and_colour(open_page_as_role, site):
+    page = open_page_as_role(Role.COMMUNICATION_OFFICER)
     page.goto("/admin/settings/pages/appearance/")
     page.get_by_label("Galet").check()
     page.locator("#id_accent").fill("#a8195c")
@@ -44,11 +44,11 @@ def test_communication_officer_previews_then_chooses_theme_and_colour(enter, sit
 
 
 @pytest.mark.parametrize("name", ["IMG_4021.png", "Portrait.png"])
-def test_upload_shows_crops_and_saves_chosen_point_and_credit(enter, site, name):
-    page = enter(Role.COMMUNICATION_OFFICER)
+def test_upload_shows_crops_and_saves_chosen_point_and_credit(open_page_as_role, site, name):
+    page = open_page_as_role(Role.COMMUNICATION_OFFICER)
     page.goto("/admin/images/multiple/add/")
     page.locator("#fileupload").set_input_files(
-        {"name": name, "mimeType": "image/png", "buffer": png(400, 600)}
+        {"name": name, "mimeType": "image/png", "buffer": make_png(400, 600)}
     )
     crop = page.locator(".image-crops figure img").first
     expect(crop).to_be_visible()
@@ -64,14 +64,14 @@ def test_upload_shows_crops_and_saves_chosen_point_and_credit(enter, site, name)
     assert 'value="Claire Exemple"' in page.request.get(f"/admin/images/{image.pk}/").text()
 
 
-def test_camera_file_name_is_refused_before_the_photo_is_sent(enter, site):
-    page = enter(Role.COMMUNICATION_OFFICER)
+def test_camera_file_name_is_refused_before_the_photo_is_sent(open_page_as_role, site):
+    page = open_page_as_role(Role.COMMUNICATION_OFFICER)
     page.goto(f"/admin/pages/{site.missions.pk}/edit/")
     page.get_by_role("tab", name="Référencement").click()
     page.get_by_role("button", name="Choisir une image").click()
     page.get_by_role("tab", name="Importer").click()
     page.locator(".modal [type=file]").set_input_files(
-        {"name": "IMG_2041.png", "mimeType": "image/png", "buffer": png(400, 600)}
+        {"name": "IMG_2041.png", "mimeType": "image/png", "buffer": make_png(400, 600)}
     )
     page.get_by_role("button", name="Importer").click()
     expect(title := page.locator("[data-file-name-pattern]:invalid")).to_be_focused()

@@ -11,7 +11,7 @@ from association.membership.joining.services import campaigns
 from association.membership.models import Membership, SignatureCampaign
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.association.membership.joining import typed
+from tests.association.membership.application_helpers import build_application_data
 from tests.association.membership.test_resignature import make_represented_member
 from tests.public_site import make_site, make_territory
 
@@ -23,8 +23,8 @@ def site(db):
     cache.clear()
     make_site()
     make_territory()
-    factories.founding_texts()
-    typed(college=factories.CollegeFactory(name="Usagers", short_name="Usagers"))
+    factories.create_founding_texts()
+    build_application_data(college=factories.CollegeFactory(name="Usagers", short_name="Usagers"))
 
 
 def open_mail(page, address, subject):
@@ -41,7 +41,7 @@ def fill(page, fieldset, **values):
         group.get_by_label(re.compile(rf"^{label}")).fill(value)
 
 
-def test_online_application_leads_to_membership(open_page, enter, sound):
+def test_online_application_leads_to_membership(open_page, open_page_as_role, assert_accessible):
     applicant_page = open_page(javascript=False)
     applicant_page.goto("/adherents/")
     applicant_page.get_by_role("link", name="Demander l’adhésion").click()
@@ -69,17 +69,17 @@ def test_online_application_leads_to_membership(open_page, enter, sound):
 
     applicant_page = open_page()
     open_mail(applicant_page, "anne@rubans.invalid", "Confirmez votre demande d’adhésion")
-    sound(applicant_page)
+    assert_accessible(applicant_page)
     applicant_page.get_by_role("button", name="Confirmer mon adresse").click()
     expect(applicant_page.locator("[aria-current=step]")).to_contain_text("Étude du dossier")
-    sound(applicant_page)
+    assert_accessible(applicant_page)
 
-    staff_page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+    staff_page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     staff_page.goto("/admin/")
     staff_page.get_by_role("link", name="Les Rubans").click()
-    sound(staff_page)
+    assert_accessible(staff_page)
     staff_page.get_by_role("link", name="Transmettre pour décision").first.click()
-    sound(staff_page)
+    assert_accessible(staff_page)
     staff_page.get_by_role("button", name="Transmettre pour décision").click()
     expect(staff_page.locator("main")).to_contain_text("Transmise pour décision")
     membership = Membership.objects.get()
@@ -89,24 +89,24 @@ def test_online_application_leads_to_membership(open_page, enter, sound):
     expect(staff_page.locator("main")).to_contain_text("Admis, signatures attendues")
 
     open_mail(applicant_page, "anne@rubans.invalid", "Votre organisation est admise")
-    sound(applicant_page)
+    assert_accessible(applicant_page)
     expect(applicant_page.get_by_label("Prénom et nom de la personne qui signe")).to_have_value("Anne Dupuis")
     applicant_page.get_by_label("Qualité").fill("Présidente")
     applicant_page.get_by_label("J’ai lu ces textes").check()
     applicant_page.get_by_role("button", name="Signer au nom de l’organisation").click()
     expect(applicant_page.locator("main")).to_contain_text("Signature enregistrée")
-    sound(applicant_page)
+    assert_accessible(applicant_page)
     membership.refresh_from_db()
     assert membership.status == "active"
     assert "Les Rubans" in applicant_page.request.get("/adherents/").text()
 
 
-def test_application_screens_are_accessible(enter, sound):
+def test_application_screens_are_accessible(open_page_as_role, assert_accessible):
     member = make_represented_member("Alpha", address="alpha@essais.invalid")
     text = factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=factories.today())
     campaign = SignatureCampaign.objects.create(text=text, deadline=factories.today() + timedelta(days=30))
     campaigns.open_campaign(campaign=campaign, user=None)
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     for url in (
         "/adherer/?q=alpha",
         "/adherer/demande/",
@@ -118,4 +118,4 @@ def test_application_screens_are_accessible(enter, sound):
         f"/admin/membership/resign/{member.pk}/",
     ):
         page.goto(url)
-        sound(page)
+        assert_accessible(page)

@@ -33,13 +33,13 @@ def test_template_is_checked_once_and_again_for_each_new_fault(chromium, monkeyp
         def check(html):
             page = context.new_page()
             page.set_content(html)
-            rules = {violation["id"] for violation in axe.violations(page)}
+            rules = {violation["id"] for violation in axe.find_violations(page)}
             return rules, page.evaluate("'axe' in window")
 
         assert check(PAGE) == (set(), True)
         assert check(PAGE.replace("Deux", "Un autre texte")) == (set(), False)
         greyed_out = '<p aria-disabled="true" role="button" style="color: #bbb">Inactif</p></main>'
         assert check(PAGE.replace("</main>", greyed_out))[0] == set()  # This does not clear its colour.
-        for rule, (sound, faulty) in FAULTS.items():
-            assert rule in check(PAGE.replace(sound, faulty))[0]
+        for rule, (assert_accessible, faulty) in FAULTS.items():
+            assert rule in check(PAGE.replace(assert_accessible, faulty))[0]
         assert check(PAGE.replace("#000", "#bbb"))[0] == {"color-contrast"}

@@ -7,7 +7,13 @@ from playwright.sync_api import expect
 from association.organisations.models import Organisation
 from cms.backoffice.roles import Role
 from cms.site.pages.models import EventIndexPage
-from tests.factories import CollegeFactory, OrganisationFactory, candidate, member, sign_both
+from tests.factories import (
+    CollegeFactory,
+    OrganisationFactory,
+    create_candidate,
+    create_member,
+    sign_founding_texts,
+)
 from tests.public_site import make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -16,9 +22,11 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 @pytest.fixture
 def records(live_server):
     OrganisationFactory(display_name="Hôpital Saint-Éloi", kind="site")
-    applicant = candidate(OrganisationFactory(display_name="Clinique des Tilleuls"))
-    active = member(OrganisationFactory(display_name="Centre hospitalier des Pins", latitude=43, longitude=1))
-    return {"candidate": sign_both(applicant), "member": active}
+    applicant = create_candidate(OrganisationFactory(display_name="Clinique des Tilleuls"))
+    active = create_member(
+        OrganisationFactory(display_name="Centre hospitalier des Pins", latitude=43, longitude=1)
+    )
+    return {"candidate": sign_founding_texts(applicant), "member": active}
 
 
 def screen_urls(records):
@@ -36,17 +44,19 @@ def screen_urls(records):
     yield reverse("membership:write")
 
 
-def test_member_screens_are_accessible(enter, records, defects_at_both_widths):
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_member_screens_are_accessible(open_page_as_role, records, find_defects_at_both_widths):
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     problems = []
     for url in screen_urls(records):
         page.goto(url)
-        problems += defects_at_both_widths(page)
+        problems += find_defects_at_both_widths(page)
     assert problems == []
 
 
-def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(enter, records, sound):
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR, unfolded=False)
+def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(
+    open_page_as_role, records, assert_accessible
+):
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR, unfolded=False)
     page.goto(records["member"].get_backoffice_url())
     summary, dues = (page.get_by_role("heading", name=name) for name in ("Identité", "Cotisations"))
     expect(dues).to_be_hidden()
@@ -59,7 +69,7 @@ def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(enter, reco
     page.reload()
     expect(dues).to_be_visible()
     expect(summary).to_be_hidden()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.emulate_media(media="print")
     expect(summary).to_be_visible()
     page.emulate_media(media="screen")
@@ -71,16 +81,16 @@ def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(enter, reco
     page.wait_for_url("**/suspend/*/")
 
 
-def test_detail_page_shows_everything_without_javascript(enter, records):
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR, javascript=False)
+def test_detail_page_shows_everything_without_javascript(open_page_as_role, records):
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR, javascript=False)
     page.goto(records["member"].get_backoffice_url())
     expect(page.get_by_role("heading", name="Cotisations")).to_be_visible()
     expect(page.get_by_role("link", name="Suspendre")).to_be_visible()
     expect(page.get_by_role("tablist")).to_be_hidden()
 
 
-def test_organisation_chooser_ignores_accents(enter, records):
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_organisation_chooser_ignores_accents(open_page_as_role, records):
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     college = CollegeFactory()
     page.goto(reverse("membership:add"))
     page.get_by_role("button", name="Choisir une organisation").click()
@@ -94,23 +104,23 @@ def test_organisation_chooser_ignores_accents(enter, records):
     assert Organisation.objects.get(display_name="Hôpital Saint-Éloi").memberships.count() == 1
 
 
-def test_sections_of_new_site_are_created_in_one_step(enter, sound):
+def test_sections_of_new_site_are_created_in_one_step(open_page_as_role, assert_accessible):
     make_site()
-    page = enter(Role.COMMUNICATION_OFFICER)
+    page = open_page_as_role(Role.COMMUNICATION_OFFICER)
     page.goto(reverse("site_sections:index"))
-    sound(page)
+    assert_accessible(page)
     page.get_by_label("Liens utiles").uncheck()
     page.get_by_role("button", name="Créer les rubriques cochées").click()
     expect(page.get_by_text("en brouillon. Relisez, complétez, puis publiez.")).to_be_visible()
-    sound(page)
+    assert_accessible(page)
     expect(page.get_by_label("Liens utiles")).to_be_visible()
     assert EventIndexPage.objects.get().live is False
 
 
 def test_global_search_opens_from_the_keyboard_and_updates_while_typing(
-    enter, records, defects_at_both_widths
+    open_page_as_role, records, find_defects_at_both_widths
 ):
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     page.goto(reverse("college:index"))
     search_box = page.get_by_role("textbox", name="Rechercher", exact=True)
     search_box.wait_for()
@@ -126,11 +136,11 @@ def test_global_search_opens_from_the_keyboard_and_updates_while_typing(
     page.wait_for_load_state()
     field.fill("hopital eloi")
     expect(page.get_by_role("link", name="Hôpital Saint-Éloi")).to_be_visible()
-    assert defects_at_both_widths(page) == []
+    assert find_defects_at_both_widths(page) == []
 
 
-def test_list_is_filtered_then_its_selection_is_admitted(enter, records, defects):
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_list_is_filtered_then_its_selection_is_admitted(open_page_as_role, records, find_defects):
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     page.goto(reverse("membership:index"))
     page.locator("summary", has_text="Statut").click()
     page.get_by_role("checkbox", name="Candidat", exact=True).check()
@@ -138,9 +148,9 @@ def test_list_is_filtered_then_its_selection_is_admitted(enter, records, defects
     page.keyboard.press("Escape")
     page.get_by_label("Sélectionner toute la page").check()
     expect(page.get_by_text("1 ligne sélectionnée")).to_be_visible()
-    assert defects(page) == []
+    assert find_defects(page) == []
     page.get_by_role("button", name="Admettre").click()
     page.get_by_label("Décision").fill("Conseil d’administration")
     page.get_by_role("button", name="Admettre").click()
     expect(page.get_by_role("row", name="Clinique des Tilleuls")).to_contain_text("admission est enregistrée")
-    assert defects(page) == []
+    assert find_defects(page) == []

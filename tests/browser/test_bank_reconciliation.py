@@ -11,7 +11,9 @@ from tests.association.finance.factories import make_invoice, make_statement
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def test_sixty_transfers_are_recorded_with_one_upload_and_one_confirmation(site, enter, sound):
+def test_sixty_transfers_are_recorded_with_one_upload_and_one_confirmation(
+    site, open_page_as_role, assert_accessible
+):
     invoices = [make_invoice(500, customer=Customer(f"Clinique {rank}")) for rank in range(60)]
     make_invoice(500, customer=Customer("Centre hospitalier de Dax"))
     make_invoice(180, customer=Customer("Léa Durand"))
@@ -19,7 +21,7 @@ def test_sixty_transfers_are_recorded_with_one_upload_and_one_confirmation(site,
         *((f"VIR SEPA TRESORERIE {invoice.number}", 500) for invoice in invoices),
         *[("VIR CH DAX ACOMPTE", 200), ("VIR ARS SUBVENTION", 40000), ("REMISE CHEQUE", 190), ("FRAIS", -9)],
     )
-    page = enter(Role.ACCOUNTANT)
+    page = open_page_as_role(Role.ACCOUNTANT)
     page.goto("/admin/bankline/rapprochement/")
 
     def upload(content):
@@ -31,10 +33,10 @@ def test_sixty_transfers_are_recorded_with_one_upload_and_one_confirmation(site,
     expect(page.get_by_text("Rien n’a été importé")).to_be_visible()
     upload(statement.replace("Date;Libellé;Montant".encode("cp1252"), b"Quand;Quoi;Combien"))
     expect(page.get_by_role("heading", name="64 opérations lues")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Importer le relevé").click()
     expect(page.get_by_role("heading", name="60 correspondances sûres")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Valider les correspondances cochées").click()
     expect(page.get_by_text("60 opérations traitées")).to_be_visible()
 
@@ -45,7 +47,7 @@ def test_sixty_transfers_are_recorded_with_one_upload_and_one_confirmation(site,
     expect(page.get_by_text("3 opérations traitées")).to_be_visible()
     page.get_by_role("link", name="Choisir les factures").click()
     page.get_by_label("Léa Durand").check()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Rapprocher", exact=True).click()
     expect(page.get_by_text("Aucune opération à rapprocher")).to_be_visible()
     upload(statement)
@@ -54,4 +56,4 @@ def test_sixty_transfers_are_recorded_with_one_upload_and_one_confirmation(site,
 
     page.get_by_role("link", name="Export comptable").click()
     expect(page.get_by_role("row", name="512000")).to_contain_text("30 390,00")
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)

@@ -11,9 +11,9 @@ from dataclasses import dataclass
 
 import pytest
 
-from tests.browser.axe import violations
+from tests.browser.axe import find_violations
 from tests.browser.conftest import wait_until_settled
-from tests.every_page import fill_home_and_layout, whole_site
+from tests.full_site import create_full_site, fill_home_and_layout
 from tests.project.markup import find_markup_errors
 from tests.public_site import make_site
 
@@ -56,7 +56,7 @@ OWN_BUDGETS = {
     "/aide/": MAP,
     "/adherents/hopital-de-la-garonne/": MAP,
 }
-#: Pages checked in addition to those of tests/every_page.py.
+#: Pages checked in addition to those of tests/full_site.py.
 OTHERS = ("/adherer/", "/nulle-part/", "/compte/login/", "/compte/password/reset/", "/compte/signup/")
 
 #: Pages where a font swap would change the line breaks.
@@ -72,7 +72,7 @@ TOP_OF_FOOT = "document.querySelector('.site-footer').getBoundingClientRect().to
 
 @pytest.fixture
 def site(live_server, transactional_db):
-    return whole_site()
+    return create_full_site()
 
 
 class Visit:
@@ -123,7 +123,7 @@ class Visit:
         self.page.set_viewport_size(viewport)
         wait_until_settled(self.page)
         width = viewport["width"]
-        axe_violations = violations(self.page)
+        axe_violations = find_violations(self.page)
         problems = [
             f"{violation['id']} at {width}: {violation['nodes'][0]['html'][:160]}"
             for violation in axe_violations

@@ -13,9 +13,9 @@ from care.models import CareService
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests.browser.conftest import NARROW
-from tests.care import making
-from tests.care.making import MENDE
-from tests.cms.documents.reading import read
+from tests.care import factories as care_factories
+from tests.care.factories import MENDE
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.public_site import make_territory
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -24,9 +24,9 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 @pytest.fixture
 def hospital(site):
     make_territory()
-    making.pages(site.home)
-    facility = making.facility("Hôpital du Gévaudan", **MENDE)
-    making.service("Écoute gratuite", facility, phone="04 65 71 00 01")
+    care_factories.create_pages(site.home)
+    facility = care_factories.create_facility("Hôpital du Gévaudan", **MENDE)
+    care_factories.create_service("Écoute gratuite", facility, phone="04 65 71 00 01")
     return facility
 
 
@@ -52,8 +52,8 @@ def link_in(kind):
 
 
 def test_mobile_visitor_finds_and_calls_free_psychological_help(open_page, hospital):
-    making.in_town()
-    making.service("À Toulouse")
+    care_factories.create_private_practice()
+    care_factories.create_service("À Toulouse")
     page = open_page(NARROW)
     page.goto("/aide/")
     page.get_by_role("link", name="Parler à quelqu’un").click()
@@ -80,7 +80,9 @@ def test_emergency_numbers_are_on_the_first_screen_of_a_phone(open_page, hospita
 
 
 def test_dietetics_search_works_by_keyboard_without_javascript(open_page, hospital):
-    making.service("Diététicienne", hospital, care="dietetique-nutrition", phone="04 65 71 00 02")
+    care_factories.create_service(
+        "Diététicienne", hospital, care="dietetique-nutrition", phone="04 65 71 00 02"
+    )
     page = open_page(javascript=False)
     page.goto("/aide/")
     page.get_by_role("link", name="Mieux manger").press("Enter")
@@ -95,7 +97,7 @@ def test_dietetics_search_works_by_keyboard_without_javascript(open_page, hospit
     expect(page.locator(":focus")).to_have_attribute("href", "tel:+33465710002")
 
 
-def test_nurse_prints_poster_and_clinic_embeds_list(page, hospital, chromium, sound):
+def test_nurse_prints_poster_and_clinic_embeds_list(page, hospital, chromium, assert_accessible):
     page.goto("/aide/")
     page.get_by_role("link", name="Dépliants et affiches").click()
     page.get_by_label("Votre établissement").select_option(label="Hôpital du Gévaudan, Mende")
@@ -103,7 +105,7 @@ def test_nurse_prints_poster_and_clinic_embeds_list(page, hospital, chromium, so
     poster = page.request.get(
         page.get_by_role("link", name="Affiche de l’établissement").get_attribute("href")
     )
-    assert "Écoute gratuite" in read(poster.body()).words
+    assert "Écoute gratuite" in parse_pdf(poster.body()).words
 
     embed_code = page.get_by_label("Code à intégrer").input_value()
     with serve_external_site(embed_code) as url, chromium.new_context() as context:
@@ -114,10 +116,12 @@ def test_nurse_prints_poster_and_clinic_embeds_list(page, hospital, chromium, so
         ).to_be_visible()
         assert context.cookies() == []
     page.get_by_role("link", name="Voir cette liste").click()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
 
 
-def test_private_psychologist_joins_confirms_and_withdraws(open_page, enter, hospital, sound):
+def test_private_psychologist_joins_confirms_and_withdraws(
+    open_page, open_page_as_role, hospital, assert_accessible
+):
     page = open_page(NARROW)
     page.goto("/aide/")
     page.get_by_role("link", name="Figurer dans l’annuaire").click()
@@ -129,7 +133,7 @@ def test_private_psychologist_joins_confirms_and_withdraws(open_page, enter, hos
     for label, text in field_values.items():
         page.get_by_label(label, exact=True).fill(text)
     expect(page.get_by_role("option", name="Mende")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     for key in ("ArrowDown", "Enter"):
         page.keyboard.press(key)
     expect(page.get_by_label("Code postal")).to_have_value("48000")
@@ -142,15 +146,15 @@ def test_private_psychologist_joins_confirms_and_withdraws(open_page, enter, hos
     page.get_by_role("button", name="Confirmer ma demande").click()
     expect(page.get_by_text("À vérifier par le réseau")).to_be_visible()
 
-    staff = enter(Role.DIRECTORY_MANAGER)
+    staff = open_page_as_role(Role.DIRECTORY_MANAGER)
     staff.goto("/admin/")
     staff.get_by_role("link", name="Claire Fabre, psychologue").click()
     staff.get_by_role("button", name="Enregistrer la vérification").click()
     expect(staff.get_by_text("En attente du prochain lot").first).to_be_visible()
-    making.validate()
+    care_factories.validate_changes()
 
     page.goto(link_in("care.published"))
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Tout est exact").click()
     expect(page.get_by_text("Merci, votre confirmation est enregistrée")).to_be_visible()
     page.get_by_role("link", name="Me retirer de l’annuaire").click()
@@ -161,14 +165,14 @@ def test_private_psychologist_joins_confirms_and_withdraws(open_page, enter, hos
     expect(page.get_by_text("Fabre")).to_have_count(0)
 
 
-def test_staff_report_missing_fertility_centres_to_authority(enter, hospital, sound):
+def test_staff_report_missing_fertility_centres_to_authority(open_page_as_role, hospital, assert_accessible):
     towns = {"Toulouse": "31000", "Montpellier": "34000", "Perpignan": "66000", "Carcassonne": "11000",
              "Tarbes": "65000", "Rodez": "12000", "Foix": "09000", "Auch": "32000"}  # fmt: skip
     for city, postcode in towns.items():
-        making.service(f"Centre, {city}", hospital, "fertilite", city=city, postcode=postcode)
-    page = enter(Role.DIRECTORY_MANAGER)
+        care_factories.create_service(f"Centre, {city}", hospital, "fertilite", city=city, postcode=postcode)
+    page = open_page_as_role(Role.DIRECTORY_MANAGER)
     page.goto("/admin/reports/region/")
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     row = page.locator(".bo-fact").filter(has_text="Centres de préservation de la fertilité").first
     expect(row).to_contain_text(re.compile(r"à moins de 60\skm\s: Lot \([^)]+\) et Lozère \([^)]+\)\."))
     row.get_by_role("link", name="Ajouter aux besoins").click()
@@ -179,4 +183,4 @@ def test_staff_report_missing_fertility_centres_to_authority(enter, hospital, so
     page.get_by_role("button", name="Envoyer à l’autorité").click()
     expect(page.get_by_text("L’e-mail à l’autorité de tutelle est en cours d’envoi")).to_be_visible()
     attachment = Message.objects.get(kind="care.needs").attachments.first()
-    assert "Lozère" in read(bytes(attachment.content)).words
+    assert "Lozère" in parse_pdf(bytes(attachment.content)).words

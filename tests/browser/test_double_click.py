@@ -32,7 +32,7 @@ def test_public_form_is_sent_once_and_again_after_a_change(open_page, site, java
         assert count_posts_of_double_click(page) == count
 
 
-def test_back_office_form_is_sent_once(enter):
-    page = enter(Role.NETWORK_ADMINISTRATOR)
+def test_back_office_form_is_sent_once(open_page_as_role):
+    page = open_page_as_role(Role.NETWORK_ADMINISTRATOR)
     page.goto(reverse("modules"))
     assert count_posts_of_double_click(page) == 1

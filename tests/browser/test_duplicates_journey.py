@@ -17,26 +17,26 @@ def twice(db):
     """Hélène Roux, entered twice by two secretaries."""
     make_site()
     organisation = factories.OrganisationFactory()
-    first = factories.person(
+    first = factories.create_person(
         first_name="Hélène", last_name="Roux", email="helene.roux@chu.invalid", phone="05 61 00 00 01"
     )
-    second = factories.person(
+    second = factories.create_person(
         first_name="Helene", last_name="ROUX", email="h.roux@chu.invalid", phone="05 61 00 00 02"
     )
     for person, function in ((first, "Oncologue"), (second, "Cheffe de service")):
-        factories.affiliation(person, organisation, function=function)
+        factories.create_affiliation(person, organisation, function=function)
     scan("people.Person")
     return first, second
 
 
-def test_duplicate_records_are_merged_then_unmerged(enter, twice, sound):
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_duplicate_records_are_merged_then_unmerged(open_page_as_role, twice, assert_accessible):
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     page.goto("/admin/doublons/")
     expect(page.locator("main")).to_contain_text("Hélène Roux")
-    sound(page)
+    assert_accessible(page)
     page.get_by_role("link", name="Comparer").first.click()
     expect(page.locator("main")).to_contain_text("À choisir")
-    sound(page)
+    assert_accessible(page)
     page.get_by_label("05 61 00 00 02").check()
     page.get_by_role("button", name="Fusionner").press("Enter")
     expect(page.locator(".messages")).to_contain_text("Annuler cette fusion")
@@ -45,7 +45,7 @@ def test_duplicate_records_are_merged_then_unmerged(enter, twice, sound):
 
     page.get_by_role("link", name="Annuler cette fusion").click()
     expect(page.locator("main")).to_contain_text("redevient une fiche distincte")
-    sound(page)
+    assert_accessible(page)
     page.get_by_role("button", name="Annuler la fusion").press("Enter")
     expect(page.locator(".messages")).to_contain_text("de nouveau une fiche distincte")
     assert phones() == {"05 61 00 00 01", "05 61 00 00 02"}

@@ -8,8 +8,8 @@ from playwright.sync_api import expect
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NewsPage
 from tests.browser.conftest import NARROW, fill_page_title
-from tests.cms.mail.reading import link_in, mailed
-from tests.public_site import picture
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.public_site import create_image
 
 pytestmark = pytest.mark.browser
 
@@ -18,9 +18,9 @@ def more_actions(page):
     page.get_by_role("button", name=re.compile("Plus d’actions|Plus d'actions|Actions")).last.click()
 
 
-def test_draft_is_autosaved(site, enter, settings):
+def test_draft_is_autosaved(site, open_page_as_role, settings):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = 500
-    officer = enter(Role.COMMUNICATION_OFFICER)
+    officer = open_page_as_role(Role.COMMUNICATION_OFFICER)
     officer.goto(f"/admin/pages/add/pages/newspage/{site.news.pk}/")
     officer.get_by_role("textbox", name="Titre").first.fill("Une maison des patients à Revel")
     for _ in range(60):  # Autosave misses text typed before the page's scripts are ready.
@@ -31,13 +31,15 @@ def test_draft_is_autosaved(site, enter, settings):
     assert NewsPage.objects.get(draft_title="Une maison des patients à Revel").live is False
 
 
-def test_article_is_written_reviewed_and_published(site, signed_in, staff, open_page, settings):
+def test_article_is_written_reviewed_and_published(
+    site, open_page_as_user, create_staff_user, open_page, settings
+):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = (
         0  # Disabled: whether it fires before the form is submitted depends on the machine's speed.
     )
-    picture("Le hall de la clinique")
-    officer = signed_in(staff(Role.COMMUNICATION_OFFICER, email="anais@reseau.invalid"))
-    editor = signed_in(staff(Role.EDITOR_IN_CHIEF, email="aline@reseau.invalid"))
+    create_image("Le hall de la clinique")
+    officer = open_page_as_user(create_staff_user(Role.COMMUNICATION_OFFICER, email="anais@reseau.invalid"))
+    editor = open_page_as_user(create_staff_user(Role.EDITOR_IN_CHIEF, email="aline@reseau.invalid"))
 
     officer.goto(f"/admin/pages/add/pages/newspage/{site.news.pk}/")
     fill_page_title(officer, "Une maison des patients à Revel")
@@ -61,10 +63,10 @@ def test_article_is_written_reviewed_and_published(site, signed_in, staff, open_
         assert visitor.request.get(path, headers={"If-None-Match": etag}).status == 304
 
     news = NewsPage.objects.get(draft_title="Une maison des patients à Revel")
-    (review_email,) = mailed("aline@reseau.invalid")
+    (review_email,) = get_emails_to("aline@reseau.invalid")
     editor.goto("/admin/")
     expect(editor.locator(".bo-today")).to_contain_text("Pages à approuver")
-    editor.goto(link_in(review_email, f"/admin/pages/{news.pk}/edit/"))
+    editor.goto(extract_link(review_email, f"/admin/pages/{news.pk}/edit/"))
     with editor.expect_navigation():
         editor.get_by_role("button", name="Approuver", exact=True).click()
     expect(editor.locator(".messages")).to_contain_text("La page est approuvée et publiée.")
@@ -81,4 +83,4 @@ def test_article_is_written_reviewed_and_published(site, signed_in, staff, open_
     visitor.goto("/recherche/?q=maison+revel")
     article_link = visitor.locator("main").get_by_role("link", name="Une maison des patients à Revel")
     expect(article_link).to_be_visible()
-    assert mailed("anais@reseau.invalid")[-1].subject.startswith("Publiée")
+    assert get_emails_to("anais@reseau.invalid")[-1].subject.startswith("Publiée")

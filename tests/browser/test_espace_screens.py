@@ -12,7 +12,7 @@ from association.people.services.declarations import declare_interests, log_decl
 from association.people.services.email_verification import add_own_email
 from association.people.services.public_profiles import VISIBILITY_FIELDS, set_public_profile
 from cms.backoffice.roles import Role
-from tests.factories import OrganisationFactory, UserFactory, affiliation, person, today
+from tests.factories import OrganisationFactory, UserFactory, create_affiliation, create_person, today
 from tests.public_site import make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -26,12 +26,12 @@ FORMS = ("espace_profile_edit", "espace_email_add", "espace_declare")
 
 def newcomer():
     """Create a newly linked person who has only a name."""
-    return person(first_name="Anne", last_name="Martin", user=UserFactory())
+    return create_person(first_name="Anne", last_name="Martin", user=UserFactory())
 
 
 def veteran():
     """Create a person with every kind of data and names of the maximum length."""
-    professional = person(
+    professional = create_person(
         first_name=LONG, last_name=LONG, title="pr", phone="05 61 00 00 00", palliative_care=True,
         email=f"{'x' * 60}@{'y' * 50}.invalid", user=UserFactory(),
     )  # fmt: skip
@@ -39,9 +39,9 @@ def veteran():
     professional.specialties.set(Specialty.objects.all()[:12])
     add_own_email(person=professional, address=f"{'z' * 60}@exemple.invalid", user=professional.user)
     hospital = OrganisationFactory(display_name=f"Centre hospitalier {LONG}"[:190])
-    affiliation(professional, hospital, function=LONG, service=LONG, main=True)
-    affiliation(professional, function="Interne", end_on=date(2024, 1, 1))
-    affiliation(professional, function="Vacataire", end_on=today() + timedelta(days=30))
+    create_affiliation(professional, hospital, function=LONG, service=LONG, main=True)
+    create_affiliation(professional, function="Interne", end_on=date(2024, 1, 1))
+    create_affiliation(professional, function="Vacataire", end_on=today() + timedelta(days=30))
     link = {
         "company": LONG,
         "nature": "trial",
@@ -79,20 +79,22 @@ def screen_urls(known):
 
 
 @pytest.mark.parametrize("persona", [newcomer, veteran])
-def test_every_page_is_accessible_and_fits_the_screen(signed_in, defects_at_both_widths, persona):
+def test_every_page_is_accessible_and_fits_the_screen(
+    open_page_as_user, find_defects_at_both_widths, persona
+):
     make_site()
     professional = persona()
-    page = signed_in(professional.user)
+    page = open_page_as_user(professional.user)
     problems = []
     for url in screen_urls(professional) if persona is veteran else map(reverse, LISTS):
         page.goto(url)
-        problems += defects_at_both_widths(page, fits=True)
+        problems += find_defects_at_both_widths(page, fits=True)
     assert problems == []
 
 
-def test_back_office_person_screens_are_accessible(enter, defects_at_both_widths):
+def test_back_office_person_screens_are_accessible(open_page_as_role, find_defects_at_both_widths):
     professional = veteran()
-    page = enter(Role.NETWORK_ADMINISTRATOR)
+    page = open_page_as_role(Role.NETWORK_ADMINISTRATOR)
     # The other actions use the same form as these, with fewer kinds of field.
     actions = ("affilier", "consentement", "declaration")
     declaration = professional.declarations.first()
@@ -102,11 +104,11 @@ def test_back_office_person_screens_are_accessible(enter, defects_at_both_widths
         reverse("declarations"), *(reverse(f"person:{action}", args=[professional.pk]) for action in actions),
     ):  # fmt: skip
         page.goto(url)
-        problems += defects_at_both_widths(page)
+        problems += find_defects_at_both_widths(page)
     page.goto(reverse("declaration_read", args=[declaration.pk]))
-    problems += defects_at_both_widths(page)
+    problems += find_defects_at_both_widths(page)
     page.get_by_label("Motif de la consultation").fill("Relecture du référentiel")
     page.get_by_role("button", name="Consulter").click()
     expect(page.get_by_text("Votre consultation est enregistrée")).to_be_visible()
-    problems += defects_at_both_widths(page)
+    problems += find_defects_at_both_widths(page)
     assert problems == []

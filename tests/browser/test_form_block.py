@@ -8,7 +8,7 @@ from wagtail.contrib.forms.models import FormSubmission
 from cms.site.pages.models import FormField, FormPage, StandardPage
 from tests.browser.conftest import NARROW
 from tests.cms.site.pages.test_form_pages import FIELDS
-from tests.public_site import add, make_site, publish
+from tests.public_site import add_page, make_site, publish
 
 pytestmark = pytest.mark.browser
 PAGE = "/le-reseau/participer/"
@@ -18,7 +18,9 @@ PAGE = "/le-reseau/participer/"
 def form(live_server, transactional_db):
     cache.clear()
     site = make_site()
-    form = add(site.home, FormPage(title="Nous écrire", slug="nous-ecrire", introduction="Une question ?"))
+    form = add_page(
+        site.home, FormPage(title="Nous écrire", slug="nous-ecrire", introduction="Une question ?")
+    )
     for field in FIELDS:
         FormField.objects.create(page=form, **field)
     body = [("form", {"title": title, "form": form}) for title in ("", "Ou écrivez-nous d’ici")]
@@ -38,7 +40,7 @@ def leave_time_to_read(page):
     page.wait_for_timeout(3200)
 
 
-def test_visitor_opens_and_submits_form_inline(open_page, form, sound):
+def test_visitor_opens_and_submits_form_inline(open_page, form, assert_accessible):
     page = open_page(NARROW)
     page.goto(PAGE)
     assert page.context.cookies() == []
@@ -48,7 +50,7 @@ def test_visitor_opens_and_submits_form_inline(open_page, form, sound):
     expect(first.get_by_label("Nom")).to_be_focused()
     buttons.click()  # Only the second form's button remains.
     expect(page.get_by_role("form", name="Ou écrivez-nous d’ici")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     assert page.url.endswith(PAGE)
     fill_in(first)
     leave_time_to_read(page)

@@ -8,35 +8,35 @@ from association.governance.meetings.services import answers, convocation, openi
 from association.governance.models import Body
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.association.governance.making import (
-    assembly,
-    bodies,
+from tests.association.governance.backoffice_helpers import meeting_action_url
+from tests.association.governance.factories import (
+    create_assembly,
+    create_bodies,
     create_draft_meeting,
+    create_mandate,
+    create_seat,
     get_participant,
-    mandate,
     move_start_to_now,
-    opened,
-    seat,
+    start_meeting,
 )
-from tests.association.governance.screens import meeting_action_url
 
 SECRETARY = Role.GOVERNANCE_SECRETARY
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def test_meeting_screens_are_accessible(enter, sound):
-    draft = assembly(per_college=1, convened=False)
+def test_meeting_screens_are_accessible(open_page_as_role, assert_accessible):
+    draft = create_assembly(per_college=1, convened=False)
     convened = create_draft_meeting(draft.body)
     held = create_draft_meeting(draft.body)
     for meeting in (convened, held):
         convocation.convene(meeting=meeting)
     answers.record_answer(participant=get_participant(convened, "Hôpitaux 1"), kind="present", via="link")
-    held = opened(held)
+    held = start_meeting(held)
     opening_and_closing.save_item_notes(
         item=held.items.get(kind="patients"), notes="Personne n’a demandé la parole."
     )
     opening_and_closing.close_meeting(meeting=held)
-    page = enter(SECRETARY)
+    page = open_page_as_role(SECRETARY)
     for meeting, screen in (
         (draft, "ordre-du-jour"),
         (draft, "convoquer"),
@@ -46,12 +46,12 @@ def test_meeting_screens_are_accessible(enter, sound):
         page.goto(meeting_action_url(meeting, screen))
         for details in page.locator("details").all()[:2]:
             details.locator("summary").click()
-        sound(page)
+        assert_accessible(page)
 
 
-def test_agenda_is_reordered_without_javascript(enter):
-    meeting = assembly(per_college=1, convened=False)
-    page = enter(SECRETARY, javascript=False)
+def test_agenda_is_reordered_without_javascript(open_page_as_role):
+    meeting = create_assembly(per_college=1, convened=False)
+    page = open_page_as_role(SECRETARY, javascript=False)
     page.goto(meeting_action_url(meeting, "ordre-du-jour"))
     titles = page.locator(".agenda-editor-title")
     second = titles.nth(1).text_content()
@@ -64,17 +64,17 @@ def test_agenda_is_reordered_without_javascript(enter):
     expect(page.get_by_role("link", name="Rapport", exact=True)).to_be_visible()
 
 
-def test_declaration_of_new_treasurer_to_prefecture_is_accessible(enter, sound):
-    all_bodies = bodies()
-    treasury = seat(all_bodies[Body.Kind.EXECUTIVE_BOARD], "Trésorerie", office="treasurer")
-    mandate(treasury, factories.person(), start_on=factories.today())
+def test_declaration_of_new_treasurer_to_prefecture_is_accessible(open_page_as_role, assert_accessible):
+    all_bodies = create_bodies()
+    treasury = create_seat(all_bodies[Body.Kind.EXECUTIVE_BOARD], "Trésorerie", office="treasurer")
+    create_mandate(treasury, factories.create_person(), start_on=factories.today())
     meeting = move_start_to_now(create_draft_meeting(all_bodies[Body.Kind.BOARD]))
     item = meeting.items.create(title="Élection", kind="election")
     election = item.resolutions.create(text="Élection du trésorier", kind="election", state="proclaimed")
     election.seats.add(treasury)
-    page = enter(SECRETARY)
+    page = open_page_as_role(SECRETARY)
     page.goto(reverse("prefecturedeclaration:add"))
     expect(page.get_by_role("link", name="Extrait du procès-verbal")).to_be_visible()
-    sound(page)
+    assert_accessible(page)
     page.get_by_role("link", name="Compléter les coordonnées").click()
-    sound(page)
+    assert_accessible(page)

@@ -9,7 +9,7 @@ from cms.backoffice.roles import Role
 from knowledge.guidelines.services import publication, reviews
 from tests import factories
 from tests.browser.conftest import NARROW
-from tests.knowledge import making
+from tests.knowledge import factories as knowledge_factories
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
@@ -29,15 +29,17 @@ def choose_person(page, name):
     expect(page.get_by_text(name).first).to_be_visible()
 
 
-def test_an_editor_publishes_a_guideline(open_page, site, enter, defects):
-    undeclared_author = making.author(declared=False, first_name="Lise", last_name="Oubli")
-    guideline = making.draft(site, authors=[undeclared_author], title="Cancer du côlon")
+def test_an_editor_publishes_a_guideline(open_page, site, open_page_as_role, find_defects):
+    undeclared_author = knowledge_factories.create_author(
+        declared=False, first_name="Lise", last_name="Oubli"
+    )
+    guideline = knowledge_factories.create_draft(site, authors=[undeclared_author], title="Cancer du côlon")
     reviews.submit(lifecycle=guideline)
-    review = reviews.request_review(lifecycle=guideline, stage="internal", person=factories.person())
+    review = reviews.request_review(lifecycle=guideline, stage="internal", person=factories.create_person())
     reviews.record_review_answer(lifecycle=guideline, review=review, answer="favourable")
     reviews.close_review(lifecycle=guideline)
-    factories.person(first_name="Relectrice", last_name="Externe")  # She has no e-mail address.
-    page = enter(Role.EDITOR_IN_CHIEF)
+    factories.create_person(first_name="Relectrice", last_name="Externe")  # She has no e-mail address.
+    page = open_page_as_role(Role.EDITOR_IN_CHIEF)
     page.goto(guideline.get_backoffice_url())
     expect(page.locator("main")).to_contain_text("Lise Oubli n’a pas de déclaration d’intérêts à jour.")
 
@@ -56,7 +58,7 @@ def test_an_editor_publishes_a_guideline(open_page, site, enter, defects):
 
     open_action(page, "Valider")
     page.get_by_label("Instance de validation").fill("Conseil scientifique d’essai")
-    making.declare_interests(person=undeclared_author, nothing_to_declare=True, source="paper")
+    knowledge_factories.declare_interests(person=undeclared_author, nothing_to_declare=True, source="paper")
     confirm(page, "Valider")
     open_action(page, "Publier")
     confirm(page, "Publier")
@@ -71,14 +73,16 @@ def test_an_editor_publishes_a_guideline(open_page, site, enter, defects):
     reader.get_by_label("Vous êtes").select_option("professional")
     reader.get_by_label(re.compile("aide-t-il")).select_option("yes")
     reader.get_by_label("Votre avis", exact=True).fill("Très clair.")
-    assert defects(reader) == []
+    assert find_defects(reader) == []
     reader.get_by_role("button", name="Envoyer").click()
     expect(reader.get_by_role("heading", level=1)).to_have_text("Merci de votre avis")
 
 
 def test_guideline_table_does_not_break_words_on_mobile(open_page, site):
     cells = "Quand\tQuoi\nTraitements\t" + "Le calendrier et la lettre de liaison. " * 4
-    guideline = making.published(site, body=[("table", {"caption": "Suivi", "cells": cells})])
+    guideline = knowledge_factories.create_published_guideline(
+        site, body=[("table", {"caption": "Suivi", "cells": cells})]
+    )
     page = open_page(NARROW)
     page.goto(guideline.page.url)
     count_lines = """cell => {
@@ -89,32 +93,36 @@ def test_guideline_table_does_not_break_words_on_mobile(open_page, site):
     assert page.get_by_text("Traitements", exact=True).evaluate(count_lines) == 1
 
 
-def test_wide_table_shows_every_row_and_keeps_its_header_and_labels(open_page, site, defects):
+def test_wide_table_shows_every_row_and_keeps_its_header_and_labels(open_page, site, find_defects):
     rows = ("\t".join([f"Ligne {row}", *["Oxaliplatine"] * 6]) for row in range(60))
     cells = "\n".join(["Nom\tA\tB\tC\tD\tE\tF", *rows])
     page = open_page(NARROW)
-    page.goto(making.published(site, body=[("table", {"cells": cells})]).page.url)
+    page.goto(
+        knowledge_factories.create_published_guideline(site, body=[("table", {"cells": cells})]).page.url
+    )
     expect(page.get_by_text("Tableau large").first).to_be_visible()
     frame = page.locator(".table-scroll--framed")
     assert frame.evaluate("frame => frame.scrollHeight - frame.clientHeight") == 0
-    assert defects(page) == []
+    assert find_defects(page) == []
     page.get_by_text("Ligne 50").scroll_into_view_if_needed()
     frame.evaluate("frame => frame.scrollTo(2000, 0)")
     expect(page.get_by_text("Ligne 50")).to_be_in_viewport()
     expect(page.get_by_role("columnheader", name="F", exact=True)).to_be_in_viewport()
 
 
-def test_editor_is_led_to_each_mark_and_sees_only_what_changed(site, enter):
+def test_editor_is_led_to_each_mark_and_sees_only_what_changed(site, open_page_as_role):
     same = "<p>Une phrase qui ne change pas.</p>" * 30
     text = f"<h2>Bilan</h2>{same}<p>Milieu.</p>{same}<p>Donner 85 mg.</p>"
-    guideline = making.published(site, body=[("paragraph", text), ("paragraph", "<p>Intact.</p>")])
+    guideline = knowledge_factories.create_published_guideline(
+        site, body=[("paragraph", text), ("paragraph", "<p>Intact.</p>")]
+    )
     publication.revise(lifecycle=guideline, trigger="evidence", reason="Nouvel essai")
     draft = guideline.page.get_latest_revision_as_object()
     first, second = draft.body.raw_data
     marks = "<p>[à vérifier : dose]</p><h2>Suivi</h2><p>[à compléter : rythme]</p>"
     draft.body = [first | {"value": text.replace("85", "65") + marks}, second]
     draft.save_revision()
-    page = enter(Role.EDITOR_IN_CHIEF)
+    page = open_page_as_role(Role.EDITOR_IN_CHIEF)
     page.goto(guideline.get_backoffice_url())
     open_action(page, "Voir les modifications")
     expect(page.get_by_label("Afficher aussi le texte inchangé")).to_be_visible()

@@ -8,15 +8,15 @@ from playwright.sync_api import expect
 from cms.backoffice.roles import Role
 from cms.site.pages.models import ImageCredit
 from tests.browser.conftest import NARROW, WIDE
-from tests.public_site import picture
-from tests.section_blocks import compose
+from tests.public_site import create_image
+from tests.section_blocks import publish_with_blocks
 
 pytestmark = pytest.mark.browser
 
 
-def test_banner_is_added_moved_previewed_and_published(site, enter, settings):
+def test_banner_is_added_moved_previewed_and_published(site, open_page_as_role, settings):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = 0
-    editor = enter(Role.EDITOR_IN_CHIEF)
+    editor = open_page_as_role(Role.EDITOR_IN_CHIEF)
     editor.goto(f"/admin/pages/{site.home.pk}/edit/")
     editor.get_by_role("button", name=re.compile("Insérer un bloc|Ajouter un bloc")).nth(1).click()
     editor.get_by_role("option", name="Bannière").click()
@@ -34,9 +34,9 @@ def test_banner_is_added_moved_previewed_and_published(site, enter, settings):
 
 
 def test_hero_photo_is_not_cropped_twice_and_has_its_credit_below(site, page):
-    image = picture()
+    image = create_image()
     ImageCredit.objects.create(image=image, author="Claire Exemple")
-    compose(site.home, ("hero", {"image": image, "layout": "side"}))
+    publish_with_blocks(site.home, ("hero", {"image": image, "layout": "side"}))
     page.goto("/")
     for viewport in (WIDE, NARROW):
         page.set_viewport_size(viewport)

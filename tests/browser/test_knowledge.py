@@ -5,8 +5,14 @@ from playwright.sync_api import expect
 
 from knowledge.guidelines.blocks import OUTLINE_EXAMPLE
 from tests.browser.conftest import NARROW
-from tests.knowledge import making
-from tests.knowledge.sheets import document, drug, drug_index, many_drugs, sheet
+from tests.knowledge import factories as knowledge_factories
+from tests.knowledge.drug_factories import (
+    create_document,
+    create_drug,
+    create_drug_index,
+    create_drug_sheet,
+    create_many_drugs,
+)
 from tests.public_site import make_site
 
 pytestmark = pytest.mark.browser
@@ -16,15 +22,22 @@ pytestmark = pytest.mark.browser
 def site(live_server, transactional_db):
     """Create a site with several drug sheets, one of which is overdue."""
     site = make_site()
-    index = drug_index(site)
-    demo_drug = drug(
+    index = create_drug_index(site)
+    demo_drug = create_drug(
         "Démotinib", ["thorax", "urologie"], brand_names="Démocta", cis_codes="60001234 60001235"
     )
-    sheet(index, demo_drug, pdf=document("Fiche", "demotinib-patients.pdf"), review_due="2020-01-01",
-          version="2", validated_on="2019-01-01", validator="Groupe d’essai")  # fmt: skip
-    sheet(index, demo_drug, "professionals")
-    sheet(index, drug("Vidolimus"), sections=[], slug="vide")
-    many_drugs(index, 16)
+    create_drug_sheet(
+        index,
+        demo_drug,
+        pdf=create_document("Fiche", "demotinib-patients.pdf"),
+        review_due="2020-01-01",
+        version="2",
+        validated_on="2019-01-01",
+        validator="Groupe d’essai",
+    )
+    create_drug_sheet(index, demo_drug, "professionals")
+    create_drug_sheet(index, create_drug("Vidolimus"), sections=[], slug="vide")
+    create_many_drugs(index, 16)
     return site
 
 
@@ -61,7 +74,9 @@ def test_facets_work_by_keyboard(open_page, site):
 
 
 def test_reader_steps_through_a_tree_without_javascript(open_page, site):
-    guideline = making.published(site, body=[("tree", {"title": "Arbre", "outline": OUTLINE_EXAMPLE})])
+    guideline = knowledge_factories.create_published_guideline(
+        site, body=[("tree", {"title": "Arbre", "outline": OUTLINE_EXAMPLE})]
+    )
     page = open_page(NARROW, javascript=False)
     page.goto(guideline.page.url)
     steps = page.locator(".decision-tree__steps")

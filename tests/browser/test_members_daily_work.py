@@ -8,7 +8,7 @@ from association.organisations.models import Department
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.dues import called
+from tests.association.membership.dues_factories import create_called_due
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
@@ -18,17 +18,19 @@ def make_member(name, college, department, holder_name):
     organisation = factories.OrganisationFactory(
         display_name=name, department=Department.objects.get(code=department)
     )
-    due = called(amount="500.00", organisation=organisation, college=college)
+    due = create_called_due(amount="500.00", organisation=organisation, college=college)
     email = f"{holder_name.lower()}@exemple.invalid"
-    holder = factories.person(first_name="Anne", last_name=holder_name, email=email, phone="05 36 49 00 01")
-    factories.affiliation(holder, organisation, function="Directrice")
-    factories.representative(holder, organisation)
+    holder = factories.create_person(
+        first_name="Anne", last_name=holder_name, email=email, phone="05 36 49 00 01"
+    )
+    factories.create_affiliation(holder, organisation, function="Directrice")
+    factories.create_representative(holder, organisation)
     return due.membership
 
 
 @pytest.fixture
 def members():
-    factories.member(factories.OrganisationFactory(display_name="Clinique à jour"))
+    factories.create_member(factories.OrganisationFactory(display_name="Clinique à jour"))
     first, second = (
         factories.CollegeFactory(name=name, short_name=name) for name in ("Collège 1", "Collège 2")
     )
@@ -40,8 +42,8 @@ def members():
 
 
 @pytest.fixture
-def secretary(enter, members):
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR, unfolded=False)
+def secretary(open_page_as_role, members):
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR, unfolded=False)
     page.goto(reverse("membership:index"))
     return page
 
@@ -53,7 +55,7 @@ def tick_filter(page, label, choice, result_count):
     page.keyboard.press("Escape")
 
 
-def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary, sound):
+def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary, assert_accessible):
     tick_filter(secretary, "Collège", "Collège 2", 2)
     tick_filter(secretary, "Département", "Gironde", 1)
     expect(secretary.get_by_role("row", name="Clinique du Médoc")).to_contain_text("martin@exemple.invalid")
@@ -73,7 +75,7 @@ def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary
     assert len(tops) == 1, "the tabs are on one line"
     secretary.get_by_role("tab", name="Représentants").click()
     expect(secretary.get_by_role("cell", name="Réunion en Gironde")).to_be_visible()
-    sound(secretary, fits=True)
+    assert_accessible(secretary, fits=True)
 
 
 def test_unpaid_dues_are_listed_with_whom_to_call(secretary):

@@ -13,8 +13,8 @@ from association.membership.models import Confirmation, Due
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
-from tests.association.finance.factories import IBAN, identify_network, pay
-from tests.association.membership.dues import rate
+from tests.association.finance.factories import IBAN, pay, set_network_identity
+from tests.association.membership.dues_factories import create_rate
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
@@ -27,21 +27,21 @@ def act(page, label, fields=None):
     page.locator("main form").get_by_role("button", name=label).click()
 
 
-def test_year_of_dues_from_the_call_to_the_write_off(enter, clinic, anne, sound):
-    identify_network()
+def test_year_of_dues_from_the_call_to_the_write_off(open_page_as_role, clinic, anne, assert_accessible):
+    set_network_identity()
     today = timezone.localdate()
     college = clinic.memberships.get().college_periods.get().college
-    rate(college, "1250.00", today.year)
+    create_rate(college, "1250.00", today.year)
     organisation = factories.OrganisationFactory(display_name="Hôpital des Prés", email="h@pres.invalid")
-    hospital = factories.member(organisation, college=college)
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+    hospital = factories.create_member(organisation, college=college)
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     main = page.locator("main")
     page.goto("/admin/due/annee/")
     act(page, "Préparer l’année")
     expect(main).to_contain_text("2 cotisations préparées")
     page.get_by_role("link", name="Appeler les cotisations").click()
     expect(main).to_contain_text("anne@clinique.invalid")
-    sound(page)
+    assert_accessible(page)
     page.get_by_label("IBAN du réseau").fill(IBAN)
     page.get_by_role("button", name="Appeler les cotisations").click()
     expect(main).to_contain_text("2 cotisations appelées. 2 e-mails non envoyés")
@@ -52,13 +52,13 @@ def test_year_of_dues_from_the_call_to_the_write_off(enter, clinic, anne, sound)
     page.goto(due.get_backoffice_url())
     act(page, "Réduire le montant", {"Nouveau montant": "1000", "Motif": "Décision du bureau"})
     expect(main).to_contain_text("reste 599,50")
-    sound(page)
+    assert_accessible(page)
 
     # The hospital is reminded, and in the end its dues are written off.
     late = hospital.dues.get().invoice
     Invoice.objects.filter(pk=late.pk).update(issued_on=today - timedelta(2), due_on=today - timedelta(1))
     page.goto("/admin/due/annee/")
-    sound(page)
+    assert_accessible(page)
     act(page, "Relancer")
     expect(page.locator("main form").get_by_role("button", name="Relancer")).to_have_count(0)
     assert Message.objects.get(kind="finance.reminder").address == "h@pres.invalid"
@@ -67,36 +67,38 @@ def test_year_of_dues_from_the_call_to_the_write_off(enter, clinic, anne, sound)
     expect(main).to_contain_text("Passée en perte")
 
 
-def test_member_corrects_data_by_confirmation_link_and_staff_read_it(open_page, enter, clinic, anne, sound):
-    staff_page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_member_corrects_data_by_confirmation_link_and_staff_read_it(
+    open_page, open_page_as_role, clinic, anne, assert_accessible
+):
+    staff_page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     main = staff_page.locator("main")
     staff_page.goto("/admin/confirmationcampaign/")
     staff_page.get_by_role("link", name="Ouvrir la confirmation annuelle").first.click()
     expect(main).to_contain_text("anne@clinique.invalid")
-    sound(staff_page)
+    assert_accessible(staff_page)
     deadline = timezone.localdate() + timedelta(days=30)
     staff_page.get_by_label("Date limite de réponse").fill(f"{deadline:%d/%m/%Y}")
     # The field's date picker covers the button.
     staff_page.get_by_role("button", name="Ouvrir la confirmation annuelle").dispatch_event("click")
     expect(main).to_contain_text("la confirmation est ouverte, ")
-    sound(staff_page)
+    assert_accessible(staff_page)
 
     link = re.search(r"/confirmation/\S+/", Message.objects.get(kind="membership.confirmation").text)[0]
     member_page = open_page()
     member_page.goto(link)
     expect(member_page.get_by_role("heading", level=1)).to_have_text("Clinique des Essais")
     expect(member_page.locator("main")).to_contain_text("Martin")
-    sound(member_page)
+    assert_accessible(member_page)
     member_page.get_by_role("link", name="Corriger les informations").click()
     member_page.get_by_label("Téléphone").first.fill("05 36 49 00 02")
     member_page.get_by_label("Changements de représentants").fill("Luc Roux devient suppléant.")
-    sound(member_page)
+    assert_accessible(member_page)
     member_page.get_by_role("button", name="Transmettre les corrections").click()
     expect(member_page.locator("main")).to_contain_text("vos corrections sont transmises")
-    sound(member_page)
+    assert_accessible(member_page)
 
     staff_page.goto(Confirmation.objects.get().get_backoffice_url())
     expect(main).to_contain_text("Luc Roux devient suppléant.")
-    sound(staff_page)
+    assert_accessible(staff_page)
     staff_page.get_by_role("link", name="Voir et décider").click()
     expect(main).to_contain_text("05 36 49 00 02")

@@ -34,15 +34,15 @@ def letter(live_server):
     )
 
 
-def test_the_local_mailbox_is_accessible(page, letter, defects_at_both_widths):
+def test_the_local_mailbox_is_accessible(page, letter, find_defects_at_both_widths):
     problems = []
     for url in ("/boite-locale/", f"/boite-locale/{letter.uuid}/"):
         page.goto(url)
-        problems += defects_at_both_widths(page)
+        problems += find_defects_at_both_widths(page)
     # The message's own URL blocks all scripts, including axe.
     page.goto("about:blank")
     page.set_content(letter.html)
-    problems += defects_at_both_widths(page)
+    problems += find_defects_at_both_widths(page)
     assert problems == []
 
 
@@ -57,14 +57,14 @@ def test_a_message_is_read_and_its_link_followed(open_page, letter):
     expect(popup.value.get_by_role("heading", level=1)).to_be_visible()
 
 
-def test_message_screens_are_accessible(enter, letter, defects_at_both_widths):
-    page = enter(Role.NETWORK_ADMINISTRATOR)
+def test_message_screens_are_accessible(open_page_as_role, letter, find_defects_at_both_widths):
+    page = open_page_as_role(Role.NETWORK_ADMINISTRATOR)
     problems = []
     for url in (reverse("message:index"), reverse("message:annuler", args=[letter.pk])):
         page.goto(url)
-        problems += defects_at_both_widths(page)
+        problems += find_defects_at_both_widths(page)
     Message.objects.update(state=State.UNCERTAIN, settled_at=letter.created_at)
     for url in (reverse("message:inspect", args=[letter.pk]), reverse("message:index")):
         page.goto(url)
-        problems += defects_at_both_widths(page)
+        problems += find_defects_at_both_widths(page)
     assert problems == []

@@ -48,10 +48,12 @@ def readers(newsletter):
     for name, specialty, department in (
         ("Anne", "SM36", "30"), ("Bruno", "SM45", "30"), ("Cléa", "SM36", "30"), ("David", "SM36", "34"),
     ):  # fmt: skip
-        person = factories.person(first_name=name, last_name="Martin", email=f"{name[0].lower()}@chu.invalid")
+        person = factories.create_person(
+            first_name=name, last_name="Martin", email=f"{name[0].lower()}@chu.invalid"
+        )
         person.specialties.add(Specialty.objects.get(code=specialty))
         hospital = factories.OrganisationFactory(department=Department.objects.get(code=department))
-        factories.affiliation(person, hospital)
+        factories.create_affiliation(person, hospital)
         people.append(person)
     record_preference(
         subscriber=people[2],
@@ -79,7 +81,7 @@ def tick(page, number, *labels):
         condition.get_by_role("checkbox", name=label, exact=True).check()
 
 
-def write_segment(page, sound):
+def write_segment(page, assert_accessible):
     """Create a segment of the Gard's oncologists and radiotherapists, checking the live recipient count."""
     page.goto(reverse("segment:add"))
     page.get_by_label("Nom").fill("Oncologues et radiothérapeutes du Gard")
@@ -97,13 +99,15 @@ def write_segment(page, sound):
     expect(count).to_contain_text("3 destinataires")
     page.get_by_label("Newsletter utilisée pour le décompte").select_option(label="La lettre du réseau")
     expect(count).to_contain_text("2 destinataires, 1 exclu")
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Enregistrer").click()
     expect(page.get_by_text("Gard (30)")).to_be_visible()
 
 
-def test_newsletter_is_built_from_site_news_and_delivered(newsletter, readers, enter, open_page, sound, sink):
-    page = enter(Role.NEWSLETTER_MANAGER)
+def test_newsletter_is_built_from_site_news_and_delivered(
+    newsletter, readers, open_page_as_role, open_page, assert_accessible, sink
+):
+    page = open_page_as_role(Role.NEWSLETTER_MANAGER)
     write_issue(page, newsletter)
     issue_url = page.url
     page.get_by_role("button", name="Ajouter des contenus").click()
@@ -111,10 +115,10 @@ def test_newsletter_is_built_from_site_news_and_delivered(newsletter, readers, e
     page.get_by_role("button", name="Tout décocher").click()
     expect(page.get_by_label("Le service déménage")).not_to_be_checked()
     page.get_by_role("button", name="Tout cocher").click()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Ajouter les contenus cochés").click()
 
-    write_segment(page, sound)
+    write_segment(page, assert_accessible)
     page.goto(issue_url)
     page.get_by_label("Oncologues et radiothérapeutes du Gard").check()
     page.get_by_role("button", name="Envoyer ou programmer").click()

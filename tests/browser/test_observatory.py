@@ -11,8 +11,8 @@ from observatory.models import Difficulty, ExcludedPeriod
 from observatory.sentinels import services
 from observatory.tasks import monitor_activity
 from tests.browser.conftest import NARROW
-from tests.care import making as care
-from tests.observatory import making
+from tests.care import factories as care_factories
+from tests.observatory import factories as observatory_factories
 from tests.public_site import make_territory
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -21,36 +21,41 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 @pytest.fixture(autouse=True)
 def observatory(site):
     make_territory()
-    making.page(site.home)
+    observatory_factories.create_page(site.home)
 
 
-def test_missing_centre_is_shown_to_staff_and_public(enter, sound):
+def test_missing_centre_is_shown_to_staff_and_public(open_page_as_role, assert_accessible):
     summary = "670 dossiers dans 2 RCP sur 3."
-    with time_machine.travel(care.at(2027, 2, 4, 9).timestamp()):
-        a, b, _ = making.three_centres()
-        making.deliver({making.NOW: {a: 980, b: 690}})
+    with time_machine.travel(care_factories.local_datetime(2027, 2, 4, 9).timestamp()):
+        a, b, _ = observatory_factories.create_three_centres()
+        observatory_factories.record_fortnights({observatory_factories.NOW: {a: 980, b: 690}})
         monitor_activity()
-        page = enter(Role.OBSERVATORY_MANAGER)
+        page = open_page_as_role(Role.OBSERVATORY_MANAGER)
         for url in ("/observatoire/", "/admin/reports/activite-des-rcp/"):
             page.goto(url)
             expect(page.get_by_text(summary)).to_be_visible()
-        sound(page, fits=True)
+        assert_accessible(page, fits=True)
 
 
-def test_manager_compares_two_periods_and_excludes_one(enter, sound):
-    boards = [making.board(centre=care.centre(display_name=f"3C {letter}")) for letter in "AB"]
+def test_manager_compares_two_periods_and_excludes_one(open_page_as_role, assert_accessible):
+    boards = [
+        observatory_factories.create_board(centre=care_factories.create_centre(display_name=f"3C {letter}"))
+        for letter in "AB"
+    ]
     meetings = [
         (board, date(2019, 3, 19) + timedelta(weeks=week), *((20, 8) if week < 52 else (15 + week % 2, 6)))
         for board in boards
         for week in range(56)
     ]
-    making.deposit(meetings, date(2019, 3, 18), date(2020, 4, 12), ("cases", "physicians"))
-    page = enter(Role.OBSERVATORY_MANAGER)
+    observatory_factories.record_extract(
+        meetings, date(2019, 3, 18), date(2020, 4, 12), ("cases", "physicians")
+    )
+    page = open_page_as_role(Role.OBSERVATORY_MANAGER)
     page.goto("/admin/reports/activite-des-rcp/")
     page.get_by_role("link", name="premier mois du confinement").click()
     expect(page.get_by_role("link", name="124 contre 160")).to_contain_text("−22,5")
     page.get_by_text("détail par 3C").click()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("link", name="3C B").click()
     expect(page.get_by_role("link", name="62 contre 80")).to_be_visible()
 
@@ -63,29 +68,29 @@ def test_manager_compares_two_periods_and_excludes_one(enter, sound):
     assert ExcludedPeriod.objects.get().last_on == date(2021, 1, 8)
 
 
-def test_sentinel_answers_on_mobile_and_summary_is_published(open_page, enter, sound):
-    anne, *others = (making.sentinel() for _ in range(4))
+def test_sentinel_answers_on_mobile_and_summary_is_published(open_page, open_page_as_role, assert_accessible):
+    anne, *others = (observatory_factories.create_sentinel() for _ in range(4))
     cycle = services.open_cycle()
-    making.answer(cycle, others[0])
+    observatory_factories.answer_survey(cycle, others[0])
     phone = open_page(NARROW, has_touch=True)
-    phone.goto(making.link(others[1]))
+    phone.goto(observatory_factories.get_sentinel_link(others[1]))
     expect(phone.get_by_role("button", name="Rien à signaler")).to_be_in_viewport()
     phone.get_by_role("button", name="Rien à signaler").tap()
     expect(phone.get_by_role("heading", name="Merci")).to_be_visible()
-    phone.goto(making.link(anne))
+    phone.goto(observatory_factories.get_sentinel_link(anne))
     phone.get_by_text("Chirurgie").tap()
     phone.get_by_role("radio", name="Des soins sont retardés").tap()
     phone.get_by_role("textbox", name="Précisions").fill("Une salle de bloc est fermée.")
-    sound(phone, fits=True)
+    assert_accessible(phone, fits=True)
     phone.get_by_role("button", name="Envoyer ma réponse").tap()
     expect(phone.get_by_role("heading", name="Merci")).to_be_visible()
     assert Difficulty.objects.get().severity == 2
 
-    page = enter(Role.OBSERVATORY_MANAGER)
+    page = open_page_as_role(Role.OBSERVATORY_MANAGER)
     page.goto(cycle.get_backoffice_url())
     expect(page.get_by_text("Une salle de bloc est fermée.")).to_be_visible()
     page.get_by_role("link", name="Publier la synthèse").click()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Publier la synthèse").click()
     expect(page.get_by_text("la synthèse est publiée")).to_be_visible()
     phone.goto("/observatoire/")

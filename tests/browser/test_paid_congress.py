@@ -22,12 +22,12 @@ from cms.mail.models import Message
 from tests.association.finance.factories import make_statement
 from tests.association.finance.test_card import get_balance
 from tests.browser.conftest import NARROW
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.public_site import publish
 from tests.search_index import indexing_disabled
-from tests.training.billing.selling import configure_invoicing
-from tests.training.registration.test_orders import FEE, place
-from tests.training.registration.writing import without_a_worker
+from tests.training.billing.helpers import configure_invoicing
+from tests.training.registration.helpers import run_notifications_inline
+from tests.training.registration.test_orders import FEE, create_confirmed_order
 from training.billing.services.card import get_card_offer
 from training.billing.services.fees import fees_to_invoice
 from training.catalogue.models import CataloguePage, CourseSession
@@ -103,7 +103,9 @@ def sell_the_other_seats(session, helloasso):
     unused_names = ("".join(parts).title() for parts in product(SYLLABLES, repeat=3))
     for rank in range(ORDER_COUNT):
         names = islice(unused_names, ORDER_SIZE)
-        order = place(session, *names, email=f"achats{rank}@chu.invalid", choices=choices, fee=FEE)
+        order = create_confirmed_order(
+            session, *names, email=f"achats{rank}@chu.invalid", choices=choices, fee=FEE
+        )
         fee = order.registrations.earliest("pk").fee
         offer = get_card_offer(fee)
         start_checkout(target=fee, amount=offer["amount_due"], label="Places", page_url=offer["link"].url)
@@ -125,7 +127,7 @@ def pay_by_card(page, euros):
     expect(page.get_by_text("Paiement reçu")).to_be_visible()
 
 
-def nurse_pays_her_seat(page, session, sound):
+def nurse_pays_her_seat(page, session, assert_accessible):
     page.goto(f"/formations/{session.course.slug}/")
     expect(page.get_by_text("Salle Pastel").first).to_be_visible()
     fill_person(page, "Martin", NURSE)
@@ -135,28 +137,28 @@ def nurse_pays_her_seat(page, session, sound):
     expect(page.get_by_label("Payer tout de suite")).to_be_hidden()
     page.get_by_label("Moi-même").check()
     page.get_by_label("Payer tout de suite").check()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="M’inscrire").click()
     expect(page.get_by_text("Consultez votre messagerie")).to_be_visible()
-    page.goto(link_in(mailed(NURSE)[0], "/inscription/"))
+    page.goto(extract_link(get_emails_to(NURSE)[0], "/inscription/"))
     page.get_by_role("button", name="Confirmer mon inscription").click()
     expect(page.get_by_text("Votre réservation est gardée jusqu’à")).to_be_visible()
     expect(page.get_by_role("link", name="Rejoindre la visio")).to_have_attribute("href", TEAMS_LINK)
-    assert len(TEAMS_LINK) >= 243 and TEAMS_LINK in mailed(NURSE)[-1].text
-    sound(page, fits=True)
+    assert len(TEAMS_LINK) >= 243 and TEAMS_LINK in get_emails_to(NURSE)[-1].text
+    assert_accessible(page, fits=True)
 
     page.get_by_role("button", name="par carte").click()
     page.get_by_role("link", name="Retour").click()
     expect(page.get_by_role("heading", name="Paiement de votre inscription")).to_be_visible()
     pay_by_card(page, 105)
     store_and_send_invoice.call(Invoice.objects.latest("pk").pk)
-    assert "il ne reste rien à régler" in mailed(NURSE)[-1].text
-    page.goto(link_in(mailed(NURSE)[-1], "/paiement/"))
+    assert "il ne reste rien à régler" in get_emails_to(NURSE)[-1].text
+    page.goto(extract_link(get_emails_to(NURSE)[-1], "/paiement/"))
     expect(page.get_by_role("link", name="Reçu n°")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
 
 
-def office_orders_for_eight(page, session, sound):
+def office_orders_for_eight(page, session, assert_accessible):
     page.goto(reverse("session_sign_up", args=[session.pk]))
     page.get_by_label("Lieu d’exercice").fill("Clinique du Parc")
     page.get_by_label("Lieu d’exercice").blur()
@@ -172,12 +174,12 @@ def office_orders_for_eight(page, session, sound):
     page.get_by_label("Indiquer le SIRET").check()
     page.get_by_label("Nom et adresse de facturation").fill("Clinique du Parc\n81000 Albi")
     page.get_by_label("Payer tout de suite").check()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_label("Référence de commande").press("Enter")
     expect(page.get_by_text("Dernière étape")).to_be_visible()
-    page.goto(link_in(mailed(OFFICE)[0], "/inscription/commande/"))
+    page.goto(extract_link(get_emails_to(OFFICE)[0], "/inscription/commande/"))
     expect(page.get_by_text("Total pour 8 personnes")).to_contain_text("640")
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Confirmer la commande").click()
     expect(page.get_by_text("Votre commande est enregistrée")).to_be_visible()
     pay_by_card(page, 640)
@@ -185,9 +187,9 @@ def office_orders_for_eight(page, session, sound):
     assert (invoice.lines.count(), invoice.order_number, invoice.email) == (8, "BC-81", OFFICE)
 
 
-def office_replaces_one_and_cancels_another(page, sound):
+def office_replaces_one_and_cancels_another(page, assert_accessible):
     payment_page = page.url
-    page.goto(link_in(mailed(OFFICE)[0], "/inscription/commande/"))
+    page.goto(extract_link(get_emails_to(OFFICE)[0], "/inscription/commande/"))
     page.get_by_role("link", name="Anne Aubry").click()
     fill_person(page.locator("main"), "Izard")
     page.get_by_role("button", name="Remplacer").click()
@@ -198,10 +200,10 @@ def office_replaces_one_and_cancels_another(page, sound):
     page.get_by_role("button", name="Annuler cette inscription").click()
     expect(page.get_by_text("Total des places attribuées")).to_contain_text("560")
     expect(page.get_by_role("link", name="Avoir")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.goto(payment_page)
     expect(page.get_by_text("vous la remboursera")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
 
 
 def accountant_refunds(page):
@@ -231,14 +233,14 @@ def manager_moves_the_date(page, session, participants):
     assert get_recipients_since(last_message) == Counter([*participants, *payers])
 
 
-def manager_writes_to_a_workshop(page, sound):
+def manager_writes_to_a_workshop(page, assert_accessible):
     last_message = Message.objects.latest("pk")
     page.get_by_role("link", name="Écrire aux inscrits").click()
     expect(page.get_by_text("349 destinataires")).to_be_visible()
     page.get_by_label("Nutrition").check()
     expect(page.get_by_text("8 destinataires")).to_be_visible()
     fill(page, {"Objet": "Votre atelier", "Message": "Apportez un menu de votre service."})
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Envoyer").click()
     expect(page.get_by_text("enregistré pour 8 destinataires")).to_be_visible()
     team = [f"{name.lower()}@parc.invalid" for name in ("Izard", *TEAM[2:])]
@@ -266,25 +268,27 @@ def accountant_reconciles_the_payout(page, amount):
     expect(page.get_by_text("Aucune opération à rapprocher")).to_be_visible()
 
 
-def test_congress_of_350(site, helloasso, open_page, enter, sound, monkeypatch, settings, live_server):
+def test_congress_of_350(
+    site, helloasso, open_page, open_page_as_role, assert_accessible, monkeypatch, settings, live_server
+):
     settings.SITE_URL = live_server.url
-    without_a_worker(monkeypatch)
+    run_notifications_inline(monkeypatch)
     configure_invoicing()
     publish(site.home, CataloguePage(title="Formations", slug="formations"))
-    manager = enter(Role.TRAINING_MANAGER)
-    accountant = enter(Role.ACCOUNTANT)
+    manager = open_page_as_role(Role.TRAINING_MANAGER)
+    accountant = open_page_as_role(Role.ACCOUNTANT)
     office = open_page(NARROW)
 
     session = publish_congress(manager)
     sell_the_other_seats(session, helloasso)
-    nurse_pays_her_seat(open_page(NARROW), session, sound)
-    office_orders_for_eight(office, session, sound)
+    nurse_pays_her_seat(open_page(NARROW), session, assert_accessible)
+    office_orders_for_eight(office, session, assert_accessible)
     assert CourseSession.objects.get().places_left == 0
-    office_replaces_one_and_cancels_another(office, sound)
+    office_replaces_one_and_cancels_another(office, assert_accessible)
     accountant_refunds(accountant)
     participants = export_addresses(manager, session)
     manager_moves_the_date(manager, session, participants)
-    manager_writes_to_a_workshop(manager, sound)
+    manager_writes_to_a_workshop(manager, assert_accessible)
     takings = 349 * 80 + 25
     accountant_reconciles_the_payout(accountant, takings)
 

@@ -9,10 +9,11 @@ from pypdf import PdfReader
 
 from cms.backoffice.roles import Role
 from cms.site.pages.models import FaqPage, PersonalDataPage
-from tests.cms.site.pages.test_listing_pages import questions
+from tests.cms.site.pages.test_listing_pages import build_questions
 from tests.factories import OrganisationFactory
-from tests.knowledge import making, sheets
-from tests.public_site import picture, publish
+from tests.knowledge import drug_factories
+from tests.knowledge import factories as knowledge_factories
+from tests.public_site import create_image, publish
 
 pytestmark = pytest.mark.browser
 
@@ -27,7 +28,7 @@ def assert_print_only(page, text):
 
 
 def test_faq_answers_personal_data_details_and_decision_trees_are_printed(page, site):
-    page.goto(publish(site.home, FaqPage(title="Questions", slug="faq", subjects=questions(3))).url)
+    page.goto(publish(site.home, FaqPage(title="Questions", slug="faq", subjects=build_questions(3))).url)
     for number in range(3):
         assert_print_only(page, f"Réponse {number}.")
     expect(page.get_by_text("Lien vers cette réponse").first).to_be_hidden()
@@ -36,18 +37,18 @@ def test_faq_answers_personal_data_details_and_decision_trees_are_printed(page, 
     page.goto(publish(site.home, PersonalDataPage(title="Données", slug="donnees")).url)
     assert_print_only(page, "Réponses à un formulaire du site (douze mois)")
 
-    trees = [("tree", making.TREE[1] | {"image": picture("Arbre")})]
-    guideline = making.published(site, body=trees)
+    trees = [("tree", knowledge_factories.TREE[1] | {"image": create_image("Arbre")})]
+    guideline = knowledge_factories.create_published_guideline(site, body=trees)
     page.goto(guideline.page.url)
     assert_print_only(page, "Si A, alors B.")
 
 
 def test_printed_drug_sheet_names_version_for_other_audience(page, site):
-    index = sheets.drug_index(site, site.home)
-    drug = sheets.drug("Démotinib", ["thorax"])
-    file = sheets.document("Fiche", "demotinib.pdf")
-    patient_sheet = sheets.sheet(index, drug, pdf=file)
-    sheets.sheet(index, drug, variant="professionals")
+    index = drug_factories.create_drug_index(site, site.home)
+    drug = drug_factories.create_drug("Démotinib", ["thorax"])
+    file = drug_factories.create_document("Fiche", "demotinib.pdf")
+    patient_sheet = drug_factories.create_drug_sheet(index, drug, pdf=file)
+    drug_factories.create_drug_sheet(index, drug, variant="professionals")
     page.goto(patient_sheet.url)
     page.emulate_media(media="print")
     expect(page.get_by_role("link", name="Lire la fiche professionnels")).to_be_visible()
@@ -61,10 +62,10 @@ def print_sheets(page):
 
 
 @pytest.mark.django_db(transaction=True)
-def test_back_office_prints_whole_with_its_title_and_without_its_buttons(enter):
+def test_back_office_prints_whole_with_its_title_and_without_its_buttons(open_page_as_role):
     name = "Centre hospitalier intercommunal des vallées et des coteaux du Midi"
     organisations = [OrganisationFactory(display_name=f"{name} R{rank:02}") for rank in range(40)]
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     page.goto(reverse("organisation:index"))
     printed = print_sheets(page)
     text = "".join(printed)

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from association.organisations.models import Department
 from tests import factories
 from tests.browser.conftest import NARROW
-from tests.every_page import members
+from tests.full_site import create_members
 from tests.public_site import add_member
 
 pytestmark = pytest.mark.browser
@@ -15,14 +15,14 @@ pytestmark = pytest.mark.browser
 @pytest.fixture
 def site(site):
     """The site with members on the map, two of which share a location."""
-    members(site)
+    create_members(site)
     gard = Department.objects.get(code="30")
     add_member("Hôpital voisin", department=gard, city="Nîmes", latitude=43.8, longitude=4.3)
     return site
 
 
-def test_staff_trigger_no_csp_violation(signed_in, site):
-    page = signed_in(factories.UserFactory(is_superuser=True))
+def test_staff_trigger_no_csp_violation(open_page_as_user, site):
+    page = open_page_as_user(factories.UserFactory(is_superuser=True))
     page.goto("/", wait_until="networkidle")
     expect(page.get_by_role("link", name="Administration")).to_be_visible()
     assert page.evaluate("window.refusals") == []
@@ -84,13 +84,13 @@ def test_map_is_navigable_by_keyboard(page, site):
     page.wait_for_url("**/adherents/hopital-de-la-garonne/")
 
 
-def test_map_groups_places_at_one_address_and_follows_the_filters(page, site, defects):
+def test_map_groups_places_at_one_address_and_follows_the_filters(page, site, find_defects):
     page.goto("/adherents/", wait_until="networkidle")
     page.get_by_role("button", name="2 lieux : Nîmes").click()
     popup = page.locator(".leaflet-popup")
     expect(popup.get_by_role("link", name="Ligue du Gard")).to_be_visible()
     expect(popup.get_by_role("link", name="Hôpital voisin")).to_be_visible()
-    assert defects(page) == []
+    assert find_defects(page) == []
 
     page.goto("/adherents/?departement=31", wait_until="networkidle")
     expect(page.locator(".place")).to_have_count(2)

@@ -13,13 +13,15 @@ from tests.browser.conftest import NARROW
 pytestmark = pytest.mark.browser
 
 
-def test_crisis_announcement_shows_banner_and_starts_email_campaign(site, enter, open_page, defects):
-    factories.person(email="anne@exemple.invalid")
+def test_crisis_announcement_shows_banner_and_starts_email_campaign(
+    site, open_page_as_role, open_page, find_defects
+):
+    factories.create_person(email="anne@exemple.invalid")
     visitor = open_page(NARROW)
     visitor.goto("/")
     expect(visitor.get_by_label("Information urgente")).to_have_count(0)
 
-    officer = enter(Role.COMMUNICATION_OFFICER)
+    officer = open_page_as_role(Role.COMMUNICATION_OFFICER)
     officer.goto("/admin/")
     officer.get_by_role("link", name="Annoncer une crise").click()
     officer.get_by_label("Titre").fill("Panne informatique")
@@ -41,4 +43,4 @@ def test_crisis_announcement_shows_banner_and_starts_email_campaign(site, enter,
     expect(banner).to_contain_text("Les soins continuent.")
     banner.get_by_role("link").click()
     expect(visitor.get_by_text("Apportez vos ordonnances.")).to_be_in_viewport()
-    assert defects(visitor) == []
+    assert find_defects(visitor) == []

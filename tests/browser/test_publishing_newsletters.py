@@ -17,7 +17,7 @@ from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.models import Campaign
 from newsletter.sending.services.campaign_actions import send_issue, start_due_campaigns
 from tests.cms.site.traffic.conftest import FIREFOX
-from tests.newsletter.conftest import add_news, journalists
+from tests.newsletter.conftest import add_news, create_press_contacts
 from tests.newsletter.conftest import sink as sink
 from tests.public_site import make_site, publish
 
@@ -38,7 +38,7 @@ def march(live_server, settings, sink):
     )  # fmt: skip
     for name, kind in (("Presse", "press"), ("Partenaires", "partner")):
         Segment.objects.create(name=name, contacts=[kind])
-    journalists(*(f"p{number}@presse.invalid" for number in range(5)))
+    create_press_contacts(*(f"p{number}@presse.invalid" for number in range(5)))
     Contact.objects.create(address="ars@exemple.invalid", kind="partner", source="Convention")
     text = {"title": "", "text": "<p>[[salutation]] voici le mois.</p>", "signature": ""}
     issue = IssuePage(title="Mars", newsletter=newsletter, preheader="À lire", body=[("editorial", text)])
@@ -48,8 +48,10 @@ def march(live_server, settings, sink):
     return issue
 
 
-def test_next_issue_is_written_tested_and_scheduled_in_ten_clicks(march, enter, open_page, sink, sound):
-    page = enter(Role.NEWSLETTER_MANAGER)
+def test_next_issue_is_written_tested_and_scheduled_in_ten_clicks(
+    march, open_page_as_role, open_page, sink, assert_accessible
+):
+    page = open_page_as_role(Role.NEWSLETTER_MANAGER)
     clicks = []
 
     def click(name, role="button"):
@@ -73,7 +75,7 @@ def test_next_issue_is_written_tested_and_scheduled_in_ten_clicks(march, enter, 
     fill("Date d’envoi", f"{timezone.localdate() + timedelta(days=5)}T09:00")
     click("Envoyer ou programmer")
     expect(page.get_by_text("6 personnes recevront")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     click("Programmer l’envoi")
     expect(page.get_by_text("La dernière version enregistrée sera alors envoyée")).to_be_visible()
     assert len(clicks) <= MAX_CLICKS

@@ -102,10 +102,12 @@ EXCEL = """<html><head><style>.xl65 {text-decoration:line-through;} .font5 {text
 
 
 @pytest.fixture
-def news_editor(site, signed_in, staff, settings):
+def news_editor(site, open_page_as_user, create_staff_user, settings):
     """Open the editor of a new news item, with the cursor in an empty text block."""
     settings.WAGTAIL_AUTOSAVE_INTERVAL = 0
-    page = signed_in(staff(Role.COMMUNICATION_OFFICER), permissions=["clipboard-read", "clipboard-write"])
+    page = open_page_as_user(
+        create_staff_user(Role.COMMUNICATION_OFFICER), permissions=["clipboard-read", "clipboard-write"]
+    )
     page.goto(f"/admin/pages/add/pages/newspage/{site.news.pk}/")
     fill_page_title(page, "Doses")
     page.locator(".public-DraftEditor-content").click()

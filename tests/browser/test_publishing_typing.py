@@ -7,7 +7,7 @@ from cms.backoffice.roles import Role
 from cms.site.pages.models import NewsPage
 from tests.browser.conftest import fill_page_title
 from tests.browser.test_publishing_paste import paste
-from tests.knowledge import making
+from tests.knowledge import factories as knowledge_factories
 
 pytestmark = pytest.mark.browser
 
@@ -51,9 +51,9 @@ def choose_from_plus_button(page, name):
     page.get_by_role("option", name=name).click()
 
 
-def test_typed_lines_are_published_unchanged(site, enter, settings):
+def test_typed_lines_are_published_unchanged(site, open_page_as_role, settings):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = 0
-    page = enter(Role.EDITOR_IN_CHIEF, permissions=["clipboard-read", "clipboard-write"])
+    page = open_page_as_role(Role.EDITOR_IN_CHIEF, permissions=["clipboard-read", "clipboard-write"])
     page.goto(f"/admin/pages/add/pages/newspage/{site.news.pk}/")
     fill_page_title(page, "Doses")
     page.locator("textarea#id_summary").fill("Un rappel.")
@@ -73,10 +73,10 @@ def test_typed_lines_are_published_unchanged(site, enter, settings):
     assert published == [*LINES, "Puis 1 mg/h", *pasted]
 
 
-def test_field_outside_a_block_keeps_its_last_keys(site, enter, settings):
+def test_field_outside_a_block_keeps_its_last_keys(site, open_page_as_role, settings):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = 0
-    guideline = making.draft(site)
-    page = enter(Role.EDITOR_IN_CHIEF)
+    guideline = knowledge_factories.create_draft(site)
+    page = open_page_as_role(Role.EDITOR_IN_CHIEF)
     page.goto(f"/admin/pages/{guideline.page.pk}/edit/")
     editor = page.locator(f"[data-contentpath=patient_summary] {EDITOR}")
     editor.click()

@@ -11,10 +11,10 @@ from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
 from tests.browser.conftest import NARROW
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.public_site import make_site, publish
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up, without_a_worker
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people, run_notifications_inline
 from training.catalogue.models import CataloguePage
 from training.registration.models import Certificate
 from training.registration.services import attendance
@@ -26,35 +26,37 @@ TITLE = "Annoncer une maladie grave"
 
 @pytest.fixture
 def session(live_server, monkeypatch):
-    without_a_worker(monkeypatch)
+    run_notifications_inline(monkeypatch)
     site = make_site()
     publish(site.home, CataloguePage(title="Formations", slug="formations"))
-    course = making.course(TITLE)
-    making.online(course)
-    return making.session(course, capacity=1)
+    course = training_factories.create_course(TITLE)
+    training_factories.publish_with_charter(course)
+    return training_factories.create_session(course, capacity=1)
 
 
-def test_cancelled_seat_goes_to_first_on_waiting_list(session, signed_in, open_page, sound):
-    first = professional(1)
-    second = professional(2)
-    cancelling_page = signed_in(first.user, NARROW)
+def test_cancelled_seat_goes_to_first_on_waiting_list(
+    session, open_page_as_user, open_page, assert_accessible
+):
+    first = create_professional(1)
+    second = create_professional(2)
+    cancelling_page = open_page_as_user(first.user, NARROW)
     cancelling_page.goto("/formations/")
     cancelling_page.get_by_role("link", name=TITLE).click()
-    sound(cancelling_page, fits=True)
+    assert_accessible(cancelling_page, fits=True)
     cancelling_page.get_by_role("button", name="M’inscrire").click()  # One tap is enough.
     expect(cancelling_page.get_by_text("Votre place est réservée")).to_be_visible()
-    [email] = mailed("pro1@exemple.invalid")
+    [email] = get_emails_to("pro1@exemple.invalid")
     assert [file.name for file in email.attachments.all()] == ["rendez-vous.ics"]
 
-    page = signed_in(second.user)
+    page = open_page_as_user(second.user)
     page.goto(f"/formations/{session.course.slug}/")
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Rejoindre la liste d’attente").click()
     expect(page.get_by_text("sur la liste d’attente")).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
 
     cancelling_page.goto(reverse("espace_trainings"))
-    sound(cancelling_page, fits=True)
+    assert_accessible(cancelling_page, fits=True)
     cancelling_page.get_by_role("link", name=TITLE).click()
     cancelling_page.get_by_text("Je ne peux pas venir").click()
     cancelling_page.get_by_label("Motif").select_option(label="Empêchement professionnel")
@@ -62,11 +64,11 @@ def test_cancelled_seat_goes_to_first_on_waiting_list(session, signed_in, open_p
     expect(cancelling_page.get_by_text("Votre inscription est annulée")).to_be_visible()
 
     offer_page = open_page()
-    offer_page.goto(link_in(mailed("pro2@exemple.invalid")[-1], "/inscription/"))
-    sound(offer_page, fits=True)
+    offer_page.goto(extract_link(get_emails_to("pro2@exemple.invalid")[-1], "/inscription/"))
+    assert_accessible(offer_page, fits=True)
     offer_page.get_by_role("button", name="Accepter la place").click()
     expect(offer_page.get_by_text("Votre place est réservée")).to_be_visible()
-    confirmation_email = mailed("pro2@exemple.invalid")[-1]
+    confirmation_email = get_emails_to("pro2@exemple.invalid")[-1]
     assert [file.name for file in confirmation_email.attachments.all()] == ["rendez-vous.ics"]
 
 
@@ -89,9 +91,11 @@ def is_attendance_answer(response):
     return response.request.method == "POST" and "/presence/" in response.url
 
 
-def test_training_day_produces_its_evidence(session, enter, open_page, sound, tmp_path):
+def test_training_day_produces_its_evidence(
+    session, open_page_as_role, open_page, assert_accessible, tmp_path
+):
     type(session).objects.update(capacity=5)
-    attendee, absentee = signed_up(session, professional(1), professional(2))
+    attendee, absentee = register_people(session, create_professional(1), create_professional(2))
     trainer = open_page()
     trainer.add_init_script(SLOW_FIRST_ANSWER)
     attendance_path = AttendanceSheetLink(session, *get_session_trainers(session)).path
@@ -119,9 +123,9 @@ def test_training_day_produces_its_evidence(session, enter, open_page, sound, tm
         attendance.sign(slot=afternoon, signatory="Dr Durand")
 
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
-        manager = enter(Role.TRAINING_MANAGER)
+        manager = open_page_as_role(Role.TRAINING_MANAGER)
         manager.goto(session.get_backoffice_url())
-        sound(manager)
+        assert_accessible(manager)
         manager.get_by_role("link", name="Clôturer les présences et délivrer les certificats").click()
         manager.get_by_role("button", name="Clôturer les présences").click()
         expect(manager.get_by_role("link", name="1 certificat délivré")).to_be_visible()
@@ -129,7 +133,7 @@ def test_training_day_produces_its_evidence(session, enter, open_page, sound, tm
             manager.get_by_role("link", name="Dossier complet (ZIP)").click()
         zip_download.value.save_as(tmp_path / "preuves.zip")
         manager.goto(reverse("training_yearly") + f"?annee={session.starts_at.year}")
-        sound(manager)
+        assert_accessible(manager)
         expect(manager.get_by_text("1 personne formée")).to_be_visible()
         with manager.expect_download() as xlsx_download:
             manager.get_by_role("link", name="Télécharger en XLSX").click()
@@ -141,4 +145,4 @@ def test_training_day_produces_its_evidence(session, enter, open_page, sound, tm
     visitor.get_by_label("Code du certificat").fill(Certificate.objects.get().code)
     visitor.get_by_role("button", name="Vérifier").click()
     expect(visitor.get_by_text("Certificat authentique")).to_be_visible()
-    sound(visitor, fits=True)
+    assert_accessible(visitor, fits=True)

@@ -13,8 +13,8 @@ from observatory.indicators.services import install_default_indicators, store_ye
 from observatory.models import Edition, Submission
 from observatory.reports.services.deliveries import queue_pending_edition_emails
 from tests import factories
-from tests.care import making as care
-from tests.observatory import making
+from tests.care import factories as care_factories
+from tests.observatory import factories as observatory_factories
 from tests.public_site import make_territory
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -23,22 +23,24 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 @pytest.fixture
 def year(site):
     make_territory()
-    making.page(site.home)
+    observatory_factories.create_page(site.home)
     install_default_indicators()
     return factories.today().year - 1
 
 
-def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(year, signed_in, enter, sound):
-    centre = care.centre(display_name="3C Sud")
-    hospital = care.facility("Hôpital des Essais")
+def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(
+    year, open_page_as_user, open_page_as_role, assert_accessible
+):
+    centre = care_factories.create_centre(display_name="3C Sud")
+    hospital = care_factories.create_facility("Hôpital des Essais")
     for number in range(10):
-        making.board(f"RCP {number}", centre, hospital)
+        observatory_factories.create_board(f"RCP {number}", centre, hospital)
     TumorBoard.objects.update(
-        opened_on=care.LONG_AGO, schedule="tous les jeudis, 17 h 30", phone="05 36 49 00 01"
+        opened_on=care_factories.LONG_AGO, schedule="tous les jeudis, 17 h 30", phone="05 36 49 00 01"
     )
-    making.value("pps.remis", year - 1, 200, organisation=centre)
-    page = signed_in(care.secretary(centre))
-    making.collection("pps.remis", "annonce.acces", "support.acces", year=year)
+    observatory_factories.create_indicator_value("pps.remis", year - 1, 200, organisation=centre)
+    page = open_page_as_user(care_factories.create_secretary(centre))
+    observatory_factories.create_collection("pps.remis", "annonce.acces", "support.acces", year=year)
     page.goto("/espace/")
     expect(page.get_by_role("link", name="Voir et confirmer")).to_have_count(0)
     expect(page.get_by_role("link", name="Mon organisation")).to_have_count(0)
@@ -60,12 +62,12 @@ def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(year, sig
     assert page.evaluate("sessionStorage.clicks") == "2"
     assert TumorBoard.objects.filter(confirmations__isnull=False, reviews__quorum_met="always").count() == 10
 
-    staff = enter(Role.OBSERVATORY_MANAGER)
+    staff = open_page_as_role(Role.OBSERVATORY_MANAGER)
     staff.goto(Submission.objects.get().get_backoffice_url())
     staff.get_by_label("Corrections demandées").fill(
         "Les programmes sont comptés par la direction des soins."
     )
-    sound(staff, fits=True)
+    assert_accessible(staff, fits=True)
     staff.get_by_role("button", name="Renvoyer pour correction").click()
     expect(staff.get_by_role("heading", name="Renvoyé pour correction (1)")).to_be_visible()
     page.reload()
@@ -75,20 +77,22 @@ def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(year, sig
     page.get_by_role("button", name="Envoyer au réseau").click()
     expect(programmes).to_contain_text("De 200 à 410")
     page.get_by_text("Corriger la fiche ou le bilan").first.click()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
 
 
-def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in, page, sound):
-    clinic = factories.member().organisation
+def test_report_is_written_frozen_sent_requested_and_read(
+    year, open_page_as_role, open_page_as_user, page, assert_accessible
+):
+    clinic = factories.create_member().organisation
     account = factories.UserFactory()
-    anne = factories.person(email="anne@clinique.invalid", user=account)
+    anne = factories.create_person(email="anne@clinique.invalid", user=account)
     representatives.designate(organisation=clinic, person=anne, kind="holder", start_on=factories.today())
-    making.value("rcp.dossiers", year - 1, 50_000)
-    making.value("rcp.dossiers", year, 48_000)
-    report = making.report(year)
+    observatory_factories.create_indicator_value("rcp.dossiers", year - 1, 50_000)
+    observatory_factories.create_indicator_value("rcp.dossiers", year, 48_000)
+    report = observatory_factories.create_report(year)
     report.chapters.filter(topic="mot").update(text="")
 
-    staff = enter(Role.NETWORK_ADMINISTRATOR)
+    staff = open_page_as_role(Role.NETWORK_ADMINISTRATOR)
     staff.goto(report.get_backoffice_url())
     staff.get_by_role("link", name="Mot de la présidence").click()
     editor = staff.locator("[contenteditable=true]")
@@ -102,7 +106,7 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
     expect(staff.locator("#id_text")).to_have_value(re.compile("rcp.dossiers.evolution"))
     staff.get_by_role("button", name="Enregistrer et vérifier").click()
     expect(staff.get_by_text("« hausse » est écrit à côté de −4,0 %.")).to_be_visible()
-    sound(staff, fits=True)
+    assert_accessible(staff, fits=True)
     expect(editor.locator(".quoted-figure")).to_have_text("−4,0 %")
     editor.get_by_text("Les dossiers").click()
     staff.keyboard.press("Home")
@@ -112,7 +116,7 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
     expect(staff.locator("#id_text")).to_have_value(re.compile("baisse"))
     staff.get_by_role("button", name="Enregistrer et vérifier").click()
     staff.get_by_role("link", name="Revenir au rapport").click()
-    sound(staff, fits=True)
+    assert_accessible(staff, fits=True)
     store_yearly_values()  # As the hourly job does. Curves that change at validation must be read again.
     for action in ("Valider la version définitive", "Publier", "Envoyer"):
         staff.get_by_role("link", name=action, exact=True).first.click()
@@ -125,16 +129,16 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
     expect(page.get_by_text("Une baisse de 4,0 % (48 000 contre 50 000")).to_be_visible()
     page.get_by_role("link", name="Le recevoir par e-mail").click()
     page.get_by_label("Votre adresse e-mail").fill("presse@exemple.invalid")
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Recevoir ce document").click()
     expect(page.get_by_role("heading", name="Votre demande est enregistrée")).to_be_visible()
     recipients = Message.objects.filter(kind__startswith="observatory.").values_list("address", flat=True)
     assert sorted(recipients) == ["anne@clinique.invalid", "presse@exemple.invalid"]
 
-    member = signed_in(account)
+    member = open_page_as_user(account)
     member.goto("/espace/")
     member.get_by_role("link", name="Mon organisation", exact=True).click()
     member.get_by_role("link", name="Données et rapports").click()
     member.get_by_role("link", name="Tous les rapports").click()
     expect(member.get_by_role("link", name=f"Rapport d’activité {year}")).to_be_visible()
-    sound(member, fits=True)
+    assert_accessible(member, fits=True)

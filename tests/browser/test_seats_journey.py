@@ -7,18 +7,18 @@ from playwright.sync_api import expect
 
 from association.governance.models import GovernancePage
 from cms.backoffice.roles import Role
-from tests.association.governance.making import college, member
-from tests.public_site import add, make_site
+from tests.association.governance.factories import create_college, create_member
+from tests.public_site import add_page, make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def test_new_body_and_seat_appear_on_public_site(enter, sound):
+def test_new_body_and_seat_appear_on_public_site(open_page_as_role, assert_accessible):
     site = make_site()
-    add(site.home, GovernancePage(title="Instances", slug="instances", show_in_menus=True))
-    member(college("Hôpitaux", board_seats=3), "Clinique des Essais")
+    add_page(site.home, GovernancePage(title="Instances", slug="instances", show_in_menus=True))
+    create_member(create_college("Hôpitaux", board_seats=3), "Clinique des Essais")
 
-    page = enter(Role.GOVERNANCE_SECRETARY)
+    page = open_page_as_role(Role.GOVERNANCE_SECRETARY)
     page.goto("/admin/body/")
     page.get_by_role("link", name="Créer les instances proposées").click()
     since = page.get_by_label("Date de vos statuts")
@@ -42,6 +42,6 @@ def test_new_body_and_seat_appear_on_public_site(enter, sound):
     expect(page).to_have_url(re.compile(r"#siege-\d+$"))
     expect(page.locator(".bo-seat:target")).to_contain_text("Alix de Clinique des Essais")
     expect(main).to_contain_text("1 siège pourvu sur 3")
-    sound(page)
+    assert_accessible(page)
 
     assert "Alix de Clinique des Essais" in page.request.get("/instances/conseil-d-administration/").text()

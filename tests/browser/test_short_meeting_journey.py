@@ -10,8 +10,13 @@ from playwright.sync_api import expect
 from association.governance.models import Body, Meeting, Seat
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.association.governance.making import bodies, mandate, move_start_to_now, seat
-from tests.association.governance.minutes_lines import assert_pdf_lines, get_docx_lines
+from tests.association.governance.factories import (
+    create_bodies,
+    create_mandate,
+    create_seat,
+    move_start_to_now,
+)
+from tests.association.governance.minutes_helpers import assert_pdf_lines, get_docx_lines
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
@@ -77,14 +82,18 @@ MINUTES = [
 ]
 
 
-def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, sound):
-    board = bodies()[Body.Kind.EXECUTIVE_BOARD]
+def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(
+    open_page_as_user, create_staff_user, assert_accessible
+):
+    board = create_bodies()[Body.Kind.EXECUTIVE_BOARD]
     for first_name, last_name, office in MEMBERS:
-        person = factories.person(
+        person = factories.create_person(
             first_name=first_name, last_name=last_name, email=f"{last_name}@essais.invalid"
         )
-        mandate(seat(board, office.label if office else f"Siège {last_name[0]}", office=office), person)
-    page = signed_in(staff(Role.GOVERNANCE_SECRETARY), unfolded=False)
+        create_mandate(
+            create_seat(board, office.label if office else f"Siège {last_name[0]}", office=office), person
+        )
+    page = open_page_as_user(create_staff_user(Role.GOVERNANCE_SECRETARY), unfolded=False)
     clicks = []
 
     def click(name, role="button", within=page):
@@ -116,7 +125,7 @@ def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, 
     expect(page.get_by_text("Quorum atteint")).to_be_visible()
     approval = page.get_by_role("region", name="Approbation du procès-verbal")
     click("Adopté à l’unanimité", within=approval)
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     preparation = page.get_by_role("region", name="Préparation du conseil")
     preparation.get_by_label("Résumé des débats").fill("Le conseil se réunira en mars.")
     for title in DECISIONS:

@@ -7,7 +7,7 @@ from cms.site.pages.audiences import Audience
 from cms.site.pages.models import NewsPage, Theme
 from cms.site.search import index_rebuild
 from tests.browser.conftest import NARROW
-from tests.public_site import add, add_member, make_site
+from tests.public_site import add_member, add_page, make_site
 
 pytestmark = pytest.mark.browser
 
@@ -21,7 +21,7 @@ def site(live_server, transactional_db):
         item.summary = "Un texte très long sur le dépistage organisé. " * 6
         item.audience = Audience.PATIENTS if number % 2 else Audience.PROFESSIONALS
         item.themes.set([theme])
-        add(site.news, item)
+        add_page(site.news, item)
     add_member("Centre de dépistage des Essais")
     index_rebuild.rebuild()
     return site
@@ -61,7 +61,7 @@ def test_filters_work_on_mobile_without_javascript(open_page, site):
     expect(page.get_by_role("heading", name="Centre de dépistage des Essais")).to_be_visible()
 
 
-def test_enter_opens_the_chosen_suggestion_or_else_submits_the_search(page, site, defects):
+def test_enter_opens_the_chosen_suggestion_or_else_submits_the_search(page, site, find_defects):
     page.goto("/le-reseau/missions/")
     field = page.get_by_role("combobox", name="Rechercher sur le site")
     field.press_sequentially("centre de dep")
@@ -71,7 +71,7 @@ def test_enter_opens_the_chosen_suggestion_or_else_submits_the_search(page, site
     field.press("ArrowDown")
     expect(option).to_have_attribute("aria-selected", "true")
     assert field.get_attribute("aria-activedescendant") == option.get_attribute("id")
-    assert defects(page) == []
+    assert find_defects(page) == []
     field.press("Escape")
     expect(option).to_be_hidden()
     expect(field).to_have_value("centre de dep")

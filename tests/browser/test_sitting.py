@@ -7,16 +7,16 @@ from association.governance.meetings.models.participants import Presence
 from association.governance.meetings.services import attendance
 from association.governance.meetings.services.badge_codes import make_badge_code
 from cms.backoffice.roles import Role
-from tests.association.governance.making import (
-    assembly,
+from tests.association.governance.console_helpers import console_url
+from tests.association.governance.factories import (
+    create_assembly,
     create_deputy,
     get_participant,
     move_start_to_now,
-    opened,
+    start_meeting,
 )
-from tests.association.governance.sitting import console_url
 from tests.browser.conftest import NARROW
-from tests.browser.console_and_telephones import open_agenda_item, write_resolution
+from tests.browser.vote_helpers import open_agenda_item, write_resolution
 
 SECRETARY = Role.GOVERNANCE_SECRETARY
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -26,13 +26,13 @@ POLL_TIMEOUT_MS = 20_000
 
 @pytest.fixture
 def meeting(live_server):
-    return move_start_to_now(assembly(per_college=3))
+    return move_start_to_now(create_assembly(per_college=3))
 
 
-def test_two_secretaries_see_each_others_check_ins(enter, meeting):
+def test_two_secretaries_see_each_others_check_ins(open_page_as_role, meeting):
     create_deputy(get_participant(meeting, "Libéraux 1").organisation, "Renaud")
-    first = enter(SECRETARY)
-    other = enter(SECRETARY, NARROW)
+    first = open_page_as_role(SECRETARY)
+    other = open_page_as_role(SECRETARY, NARROW)
     first.goto(console_url(meeting))
     other.goto(console_url(meeting))
     # The field has the focus, so typing and pressing Enter checks a member in.
@@ -73,8 +73,8 @@ def test_two_secretaries_see_each_others_check_ins(enter, meeting):
     expect(first.get_by_text("La connexion est interrompue")).to_be_hidden(timeout=POLL_TIMEOUT_MS)
 
 
-def test_click_survives_concurrent_update_by_other_secretary(enter, meeting):
-    page = enter(SECRETARY)
+def test_click_survives_concurrent_update_by_other_secretary(open_page_as_role, meeting):
+    page = open_page_as_role(SECRETARY)
     page.goto(console_url(meeting))
     page.get_by_role("button", name="Arrivé : Hôpitaux 1").hover()
     page.mouse.down()
@@ -86,18 +86,18 @@ def test_click_survives_concurrent_update_by_other_secretary(enter, meeting):
     expect(page.get_by_role("button", name="Parti : Hôpitaux 2")).to_be_visible()
 
 
-def test_sitting_screens_are_accessible(enter, meeting, sound):
-    page = enter(SECRETARY)
+def test_sitting_screens_are_accessible(open_page_as_role, meeting, assert_accessible):
+    page = open_page_as_role(SECRETARY)
     for name in ("console", "projector"):
         page.goto(console_url(meeting, name))
-        sound(page)
+        assert_accessible(page)
 
 
-def test_item_in_hand_takes_the_main_column(enter, meeting, sound):
+def test_item_in_hand_takes_the_main_column(open_page_as_role, meeting, assert_accessible):
     for name in ("Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"):
         attendance.record_arrival(participant=get_participant(meeting, name))
-    opened(meeting)
-    page = enter(SECRETARY)
+    start_meeting(meeting)
+    page = open_page_as_role(SECRETARY)
     page.goto(console_url(meeting))
     page.set_viewport_size({"width": 1280, "height": 500})
     page.get_by_role("region", name="Émargement").get_by_role("button").last.scroll_into_view_if_needed()
@@ -111,4 +111,4 @@ def test_item_in_hand_takes_the_main_column(enter, meeting, sound):
     with page.expect_response("**/note/"):
         item.get_by_label("Résumé des débats").fill("Aucune question.")
     assert meeting.items.get(title="Rapport moral").notes == "Aucune question."
-    sound(page)
+    assert_accessible(page)

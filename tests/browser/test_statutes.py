@@ -5,19 +5,19 @@ from playwright.sync_api import expect
 
 from association.governance.models import RuleSet
 from cms.backoffice.roles import Role
-from tests.association.governance.making import assembly
+from tests.association.governance.factories import create_assembly
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture
-def secretary(enter):
-    return enter(Role.GOVERNANCE_SECRETARY)
+def secretary(open_page_as_role):
+    return open_page_as_role(Role.GOVERNANCE_SECRETARY)
 
 
-def test_draft_rules_preview_their_changes(secretary, sound):
+def test_draft_rules_preview_their_changes(secretary, assert_accessible):
     page = secretary
-    meeting = assembly(convened=False)
+    meeting = create_assembly(convened=False)
     page.goto(meeting.rule_set.get_backoffice_url())
     page.get_by_role("link", name="Préparer la version suivante").click()
     page.get_by_role("button", name="Préparer une version").click()
@@ -31,9 +31,9 @@ def test_draft_rules_preview_their_changes(secretary, sound):
         "Il faut un tiers des membres ayant voix délibérative"
     )
     assert RuleSet.objects.get(version=2).decision_rules.get(regime="ordinary").quorum_denominator == 4
-    sound(page)
+    assert_accessible(page)
     page.get_by_role("button", name="Enregistrer les règles").click()
     expect(page.get_by_text("les règles sont enregistrées")).to_be_visible()
-    sound(page)
+    assert_accessible(page)
     page.get_by_role("link", name="Fixer la date d’effet").click()
-    sound(page)
+    assert_accessible(page)

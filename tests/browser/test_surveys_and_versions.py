@@ -4,21 +4,23 @@ import pytest
 
 from cms.backoffice.roles import Role
 from cms.site.pages.models import FormPage, StandardPage
-from demo import survey_and_versions
-from tests.public_site import add
+from demo.cms.site.pages import survey_and_versions
+from tests.public_site import add_page
 
 pytestmark = pytest.mark.browser
 
 
-def test_survey_totals_and_page_versions_are_accessible(site, signed_in, staff, sound):
-    officer = staff(Role.COMMUNICATION_OFFICER)
-    diagnosis = add(site.home, StandardPage(title="Après l’annonce", slug="apres-l-annonce"))
-    survey_and_versions.make(officer)
-    page = signed_in(officer)
+def test_survey_totals_and_page_versions_are_accessible(
+    site, open_page_as_user, create_staff_user, assert_accessible
+):
+    officer = create_staff_user(Role.COMMUNICATION_OFFICER)
+    diagnosis = add_page(site.home, StandardPage(title="Après l’annonce", slug="apres-l-annonce"))
+    survey_and_versions.create_survey_and_versions(officer)
+    page = open_page_as_user(officer)
     page.goto(diagnosis.url)
     page.get_by_role("link", name="Version facile à lire").click()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     survey = FormPage.objects.get(slug="votre-avis")
     page.goto(f"/admin/forms/submissions/{survey.pk}/")
     page.get_by_text("Moyenne").wait_for()
-    sound(page)
+    assert_accessible(page)

@@ -40,7 +40,7 @@ def visit_page(page, address):
     assert beacon.value.status == 204
 
 
-def test_visit_and_download_are_counted_in_report(open_page, site, enter, sound):
+def test_visit_and_download_are_counted_in_report(open_page, site, open_page_as_role, assert_accessible):
     phone = open_page(viewport=NARROW)
     visit_page(phone, "/le-reseau/missions/")
     visit_page(phone, "/le-reseau/missions/")
@@ -50,29 +50,31 @@ def test_visit_and_download_are_counted_in_report(open_page, site, enter, sound)
     assert phone.context.cookies() == []
     load_traffic_counts()
 
-    officer = enter(Role.COMMUNICATION_OFFICER)
+    officer = open_page_as_role(Role.COMMUNICATION_OFFICER)
     officer.goto("/admin/reports/frequentation/")
     row = officer.get_by_role("row").filter(has=officer.get_by_role("link", name="Missions"))
     expect(row).to_contain_text("2")
     row = officer.get_by_role("row").filter(has=officer.get_by_role("link", name="Livret d’accueil"))
     expect(row).to_contain_text("1")
     expect(officer.get_by_role("heading", name="Visiteurs uniques par mois")).to_contain_text("+389,1")
-    sound(officer)
+    assert_accessible(officer)
 
 
 @pytest.mark.search_index
-def test_failed_search_is_listed_then_solved_by_a_synonym(open_page, site, enter, sound):
+def test_failed_search_is_listed_then_solved_by_a_synonym(
+    open_page, site, open_page_as_role, assert_accessible
+):
     SearchSettings.load()
     index_rebuild.rebuild()
     visitor = open_page(viewport=NARROW)
     visit_page(visitor, "/recherche/?q=Vocation")
     load_traffic_counts()
 
-    officer = enter(Role.COMMUNICATION_OFFICER)
+    officer = open_page_as_role(Role.COMMUNICATION_OFFICER)
     officer.goto("/admin/reports/frequentation/")
     officer.get_by_role("link", name="Recherche du site").click()
     expect(officer.get_by_role("link", name="vocation")).to_be_visible()
-    sound(officer)
+    assert_accessible(officer)
     officer.get_by_role("textbox", name="Synonymes et abréviations").fill("vocation > missions")
     officer.get_by_role("button", name="Enregistrer").click()
     expect(officer.get_by_text("Aucune recherche sans résultat")).to_be_visible()
@@ -80,7 +82,7 @@ def test_failed_search_is_listed_then_solved_by_a_synonym(open_page, site, enter
     expect(visitor.locator(".result__title").first).to_have_text("Missions")
 
 
-def test_staff_and_opted_out_visitors_are_not_counted(open_page, site, enter):
+def test_staff_and_opted_out_visitors_are_not_counted(open_page, site, open_page_as_role):
     opted_out_page = open_page()
     opted_out_page.add_init_script("Object.defineProperty(navigator, 'globalPrivacyControl', {value: true})")
     requested_urls = []
@@ -89,6 +91,6 @@ def test_staff_and_opted_out_visitors_are_not_counted(open_page, site, enter):
     opted_out_page.wait_for_load_state("networkidle")
     assert not [url for url in requested_urls if url.endswith("/mesure/")]
 
-    editor = enter(Role.EDITOR_IN_CHIEF)
+    editor = open_page_as_role(Role.EDITOR_IN_CHIEF)
     visit_page(editor, "/le-reseau/missions/")
     assert not list(buffer.get_directory().glob("*.events"))

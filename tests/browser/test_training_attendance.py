@@ -11,8 +11,8 @@ from cms.backoffice.roles import Role
 from tests import factories
 from tests.browser.conftest import NARROW
 from tests.public_site import make_site
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up, without_a_worker
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people, run_notifications_inline
 from training.registration.models import AttendanceMark
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink, get_session_trainers
@@ -23,17 +23,17 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 @pytest.fixture
 def session(live_server, monkeypatch):
     """A session with three participants whose morning has just begun."""
-    without_a_worker(monkeypatch)
+    run_notifications_inline(monkeypatch)
     make_site()
-    course = making.course("Annoncer une maladie grave")
-    making.online(course)
-    new_session = making.session(course)
-    signed_up(new_session, *(professional(number) for number in (1, 2, 3)))
+    course = training_factories.create_course("Annoncer une maladie grave")
+    training_factories.publish_with_charter(course)
+    new_session = training_factories.create_session(course)
+    register_people(new_session, *(create_professional(number) for number in (1, 2, 3)))
     with time_machine.travel(new_session.slots.first().starts_at + timedelta(minutes=5)):
         yield new_session
 
 
-def test_tap_is_saved_in_place_or_reported_as_not_saved(session, open_page, sound):
+def test_tap_is_saved_in_place_or_reported_as_not_saved(session, open_page, assert_accessible):
     first, second, third = attendance.get_expected_registrations(session)
     phone = open_page(NARROW)
 
@@ -54,7 +54,7 @@ def test_tap_is_saved_in_place_or_reported_as_not_saved(session, open_page, soun
     button("Présent", second).click()
     expect(phone.get_by_text("a été enregistré entre-temps par le réseau")).to_be_visible()
     expect(failure).to_be_visible()
-    sound(phone, fits=True)
+    assert_accessible(phone, fits=True)
 
     button("Présent", third).click()
     button("Absent", third).click()
@@ -64,9 +64,9 @@ def test_tap_is_saved_in_place_or_reported_as_not_saved(session, open_page, soun
     assert [presences[row.pk, slot.pk] for row in (first, second, third)] == [True, False, False]
 
 
-def test_staff_roll_call_stays_on_screen_without_a_connection(session, enter, sound):
+def test_staff_roll_call_stays_on_screen_without_a_connection(session, open_page_as_role, assert_accessible):
     first, *_ = attendance.get_expected_registrations(session)
-    manager = enter(Role.TRAINING_MANAGER)
+    manager = open_page_as_role(Role.TRAINING_MANAGER)
     manager.goto(reverse("registration:roll", args=[session.pk]))
     all_present_button, undo_button = (
         manager.get_by_role("button", name=name, exact=True)
@@ -78,7 +78,7 @@ def test_staff_roll_call_stays_on_screen_without_a_connection(session, enter, so
     expect(present.first).not_to_be_checked()
     all_present_button.click()
     manager.get_by_label("Absent", exact=True).last.check()
-    sound(manager, fits=True)
+    assert_accessible(manager, fits=True)
 
     manager.context.set_offline(True)
     manager.get_by_role("button", name="Saisir les présences").click()

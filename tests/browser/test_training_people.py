@@ -6,18 +6,18 @@ from playwright.sync_api import expect
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.browser.conftest import NARROW
-from tests.cms.mail.reading import link_in, mailed
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.registration.models import Registration
 from training.registration.services import attendance
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def test_walk_in_participant_is_recorded_and_certified(course, enter, sound):
-    yesterday = making.session(course, days=-1)
-    manager = enter(Role.TRAINING_MANAGER)
+def test_walk_in_participant_is_recorded_and_certified(course, open_page_as_role, assert_accessible):
+    yesterday = training_factories.create_session(course, days=-1)
+    manager = open_page_as_role(Role.TRAINING_MANAGER)
     manager.goto(yesterday.get_backoffice_url())
     manager.get_by_role("link", name="Ajouter un participant non inscrit").click()
     manager.get_by_role("button", name="Choisir une personne").click()
@@ -30,7 +30,7 @@ def test_walk_in_participant_is_recorded_and_certified(course, enter, sound):
     for slot in yesterday.slots.all():
         manager.get_by_label(str(slot)).check()
     manager.get_by_label("Justificatif").fill("A signé la feuille")
-    sound(manager)
+    assert_accessible(manager)
     manager.get_by_role("button", name="Ajouter un participant non inscrit").click()
     expect(manager.get_by_text("sa présence est enregistrée")).to_be_visible()
     for slot in yesterday.slots.all():
@@ -38,19 +38,19 @@ def test_walk_in_participant_is_recorded_and_certified(course, enter, sound):
     assert attendance.close(session=yesterday) == 1
 
 
-def test_participant_transfers_seat_to_colleague(course, open_page, sound):
-    session = making.session(course, capacity=1)
-    holder, _ = signed_up(session, professional(1), professional(2))
-    affiliation = factories.affiliation(holder.person, factories.OrganisationFactory())
+def test_participant_transfers_seat_to_colleague(course, open_page, assert_accessible):
+    session = training_factories.create_session(course, capacity=1)
+    holder, _ = register_people(session, create_professional(1), create_professional(2))
+    affiliation = factories.create_affiliation(holder.person, factories.OrganisationFactory())
     Registration.objects.filter(pk=holder.pk).update(organisation=affiliation.organisation)
     phone = open_page(viewport=NARROW)
-    phone.goto(link_in(mailed("pro1@exemple.invalid")[0], "/inscription/"))
+    phone.goto(extract_link(get_emails_to("pro1@exemple.invalid")[0], "/inscription/"))
     phone.get_by_text("Transférer ma place à un collègue").click()
     phone.locator("#id_last_name").fill("Petit")
     phone.locator("#id_first_name").fill("Noé")
     phone.get_by_label("Adresse e-mail").fill("noe@exemple.invalid")
     phone.get_by_label("Profession", exact=True).select_option(label="Infirmier")
-    sound(phone, fits=True)
+    assert_accessible(phone, fits=True)
     phone.get_by_role("button", name="Transférer ma place").click()
     expect(phone.get_by_text("Votre place a été transférée à Noé Petit")).to_be_visible()
-    assert "Votre place est réservée" in mailed("noe@exemple.invalid")[0].subject
+    assert "Votre place est réservée" in get_emails_to("noe@exemple.invalid")[0].subject

@@ -7,8 +7,8 @@ from playwright.sync_api import expect
 from association.people.models import Profession
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.charter.models import FundingLine
 from training.charter.services import funding
 from training.registration.services.walk_ins import add_past_participant
@@ -16,36 +16,46 @@ from training.registration.services.walk_ins import add_past_participant
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def test_dashboards_are_accessible_and_paper_sheet_is_entered_from_the_quality_one(course, enter, sound):
-    signed_up(making.session(course, days=4), professional(), factories.person(last_name="Petit"))
-    held = making.session(course, days=-3, external_seats_taken=2)
+def test_dashboards_are_accessible_and_paper_sheet_is_entered_from_the_quality_one(
+    course, open_page_as_role, assert_accessible
+):
+    register_people(
+        training_factories.create_session(course, days=4),
+        create_professional(),
+        factories.create_person(last_name="Petit"),
+    )
+    held = training_factories.create_session(course, days=-3, external_seats_taken=2)
     for number in (2, 3):
-        add_past_participant(session=held, person=professional(number))
-    manager = enter(Role.TRAINING_MANAGER)
+        add_past_participant(session=held, person=create_professional(number))
+    manager = open_page_as_role(Role.TRAINING_MANAGER)
     manager.goto(reverse("wagtailadmin_home"))
     expect(manager.get_by_text("Personnes à prévenir par téléphone")).to_be_visible()
-    sound(manager)
+    assert_accessible(manager)
     manager.get_by_role("main").get_by_role("link", name="Qualiopi").first.click()
-    sound(manager)
+    assert_accessible(manager)
     manager.get_by_role("link", name="Présences à signer pour 2 créneaux").click()
     manager.get_by_role("button", name="Tous présents", exact=True).click()
     manager.locator("[name=signatory]").fill("Dr Anne Martin")
     manager.locator("[name=sheet]").set_input_files(
         {"name": "feuille.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.4 feuille"}
     )
-    sound(manager)
+    assert_accessible(manager)
     manager.get_by_role("button", name="Saisir les présences").click()
     expect(manager.get_by_text("Feuille de présence signée")).to_be_visible()
 
 
-def test_funding_is_added_and_its_amendment_is_reviewed_accessibly(site, enter, sound):
-    course = making.course()
-    charter = making.online(course, payers=[making.funder("Laboratoires Fictiva")])
-    making.funder()
-    page = enter(Role.TRAINING_MANAGER)
+def test_funding_is_added_and_its_amendment_is_reviewed_accessibly(
+    site, open_page_as_role, assert_accessible
+):
+    course = training_factories.create_course()
+    charter = training_factories.publish_with_charter(
+        course, payers=[training_factories.create_funder("Laboratoires Fictiva")]
+    )
+    training_factories.create_funder()
+    page = open_page_as_role(Role.TRAINING_MANAGER)
     page.goto(reverse("fundingcharter:inspect", args=[charter.pk]))
     page.get_by_role("link", name="Ajouter un financement").first.click()
-    sound(page)
+    assert_accessible(page)
     page.get_by_role("button", name="Choisir un financeur").click()
     page.get_by_role("dialog").get_by_role("link", name="Laboratoire Exemple").click()
     page.get_by_label("Catégorie").select_option("grant")
@@ -56,14 +66,16 @@ def test_funding_is_added_and_its_amendment_is_reviewed_accessibly(site, enter, 
     expect(page.get_by_text("version 2").first).to_be_visible()
 
     funding.remove_line(line=FundingLine.objects.get(charter__version=2, funder__name="Laboratoires Fictiva"))
-    reviewer = enter(Role.TRAINING_MANAGER)
-    reviewer.goto(reverse("fundingcharter:relire", args=[making.ready_again(course).pk]))
+    reviewer = open_page_as_role(Role.TRAINING_MANAGER)
+    reviewer.goto(
+        reverse("fundingcharter:relire", args=[training_factories.complete_next_charter(course).pk])
+    )
     expect(reviewer.get_by_text("Financement retiré : Laboratoires Fictiva")).to_be_visible()
-    sound(reviewer)
+    assert_accessible(reviewer)
 
 
-def test_profession_is_found_by_partial_name(course, enter):
-    manager = enter(Role.TRAINING_MANAGER)
+def test_profession_is_found_by_partial_name(course, open_page_as_role):
+    manager = open_page_as_role(Role.TRAINING_MANAGER)
     manager.goto(reverse("course:edit", args=[course.pk]))
     professions = manager.locator("#id_professions")
     professions.get_by_role("searchbox").fill("infirm")

@@ -9,10 +9,10 @@ from playwright.sync_api import expect
 from association.people.models import Profession
 from tests import factories
 from tests.browser.conftest import NARROW
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.public_site import make_site, publish
-from tests.training import making
-from tests.training.registration.writing import without_a_worker
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import run_notifications_inline
 from training.catalogue.models import CataloguePage
 from training.registration.models import AttendanceMark, Registration
 from training.registration.services import attendance
@@ -44,10 +44,10 @@ class MobileUser:
 
 @pytest.fixture
 def course(live_server, monkeypatch):
-    without_a_worker(monkeypatch)
+    run_notifications_inline(monkeypatch)
     publish(make_site().home, CataloguePage(title="Formations", slug="formations"))
-    new_course = making.course(price=0)
-    making.online(new_course)
+    new_course = training_factories.create_course(price=0)
+    training_factories.publish_with_charter(new_course)
     return new_course
 
 
@@ -57,8 +57,8 @@ def open_course_page(open_page, course):
     return MobileUser(page)
 
 
-def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, open_page, sound):
-    session = making.session(course, capacity=20)
+def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, open_page, assert_accessible):
+    session = training_factories.create_session(course, capacity=20)
     hospital = factories.OrganisationFactory(finess="810000331", display_name="Centre hospitalier d’Albi")
     nurse = open_course_page(open_page, course)
     page = nurse.page
@@ -72,10 +72,10 @@ def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, ope
     nurse.tap("button", "M’inscrire")
     expect(page.get_by_text("Votre place est retenue pendant 30 minutes")).to_be_visible()
 
-    [email] = mailed(ADDRESS)
-    link = link_in(email, "/inscription/confirmer/")
+    [email] = get_emails_to(ADDRESS)
+    link = extract_link(email, "/inscription/confirmer/")
     page.goto(link)
-    sound(nurse.page, fits=True)
+    assert_accessible(nurse.page, fits=True)
     nurse.tap("button", "Confirmer mon inscription")
     expect(page.get_by_text("Votre place est réservée")).to_be_visible()
     assert (nurse.taps, nurse.fields) == (2, 5)
@@ -91,6 +91,6 @@ def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, ope
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
         attendance.close(session=session)
         page.goto(link)
-        sound(nurse.page, fits=True)
+        assert_accessible(nurse.page, fits=True)
         address = page.get_by_role("link", name="Télécharger mon certificat").get_attribute("href")
         assert page.request.get(address).body().startswith(b"%PDF")

@@ -11,7 +11,7 @@ from cms.core.dated import today
 from cms.site.pages.models import NetworkSettings
 from tests.browser.conftest import NARROW
 from tests.public_site import publish
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue.models import CataloguePage
 from training.charter.models import FundingRegisterPage
 
@@ -19,16 +19,18 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 TITLE = "Thérapies orales à domicile"
 
 
-def test_one_person_publishes_a_webinar_in_one_screen(site, signed_in, staff, sound):
+def test_one_person_publishes_a_webinar_in_one_screen(
+    site, open_page_as_user, create_staff_user, assert_accessible
+):
     """It takes eleven clicks from the dashboard: the link, seven fields, two boxes and the button."""
     publish(site.home, CataloguePage(title="Formations", slug="formations"))
     publish(site.home, FundingRegisterPage(title="Financements", slug="financements"))
     network = NetworkSettings.current()
     network.email = "contact@exemple.invalid"
     network.save()
-    speaker = making.trainer()
-    manager = staff(Role.TRAINING_MANAGER)
-    page = signed_in(manager, NARROW, unfolded=False)
+    speaker = training_factories.create_trainer()
+    manager = create_staff_user(Role.TRAINING_MANAGER)
+    page = open_page_as_user(manager, NARROW, unfolded=False)
 
     page.goto(reverse("wagtailadmin_home"))
     page.get_by_role("link", name="Publier une formation ou un événement").click()
@@ -44,7 +46,7 @@ def test_one_person_publishes_a_webinar_in_one_screen(site, signed_in, staff, so
         page.get_by_label(label).first.fill(value)
     page.get_by_label(str(speaker)).check()
     page.get_by_label("Je déclare qu’aucune entreprise").check()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.set_viewport_size(NARROW)
     page.get_by_role("button", name="Publier").click()
 

@@ -13,11 +13,11 @@ from cms.backoffice.roles import Role
 from cms.core.dated import today
 from tests import factories
 from tests.browser.conftest import NARROW
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.public_site import publish
-from tests.training import making
-from tests.training.billing.selling import configure_invoicing, employer
-from tests.training.registration.writing import professional, without_a_worker
+from tests.training import factories as training_factories
+from tests.training.billing.helpers import configure_invoicing, create_employer
+from tests.training.registration.helpers import create_professional, run_notifications_inline
 from training.catalogue.models import CataloguePage, Course, CourseSession
 from training.charter.models import FundingCharter
 from training.registration.models import Certificate
@@ -32,13 +32,13 @@ TRAINER = "intervenante@exemple.invalid"
 @pytest.fixture(autouse=True)
 def network(site, monkeypatch):
     """A network that is allowed to sell training and has no course yet."""
-    without_a_worker(monkeypatch)
+    run_notifications_inline(monkeypatch)
     publish(site.home, CataloguePage(title="Formations", slug="formations"))
     configure_invoicing()
-    making.provider()
-    making.adopted_text()
-    making.president()
-    factories.person(first_name="Hélène", last_name="Castan", email=TRAINER)
+    training_factories.create_provider()
+    training_factories.get_or_adopt_text()
+    training_factories.get_president_pk()
+    factories.create_person(first_name="Hélène", last_name="Castan", email=TRAINER)
 
 
 def open_charter_detail(page):
@@ -112,18 +112,18 @@ def record_course(manager):
     return Course.objects.get()
 
 
-def put_online(manager, reader, officer, trainer, sound):
+def put_online(manager, reader, officer, trainer, assert_accessible):
     """Publish the course after the trainer's declaration and the charter's review and signature."""
     expect(manager.get_by_text(re.compile("Pas en ligne.*n’est pas signé"))).to_be_visible()
     expect(manager.get_by_role("link", name="Indiquer le budget de la formation")).to_be_visible()
-    sound(manager)
+    assert_accessible(manager)
     manager.get_by_role("link", name="Voir le dossier de financement").click()
     expect(manager.get_by_role("link", name="Mettre en ligne")).to_have_count(0)
-    sound(manager)
+    assert_accessible(manager)
     declare_budget(manager)
     run_charter_action(manager, "Demander les liens d’intérêts")
-    trainer.goto(link_in(mailed(TRAINER)[-1], "/interets/"))
-    sound(trainer)
+    trainer.goto(extract_link(get_emails_to(TRAINER)[-1], "/interets/"))
+    assert_accessible(trainer)
     trainer.get_by_label("Je n’ai aucun lien").check()
     trainer.get_by_role("button", name="Déclarer sur l’honneur").click()
     expect(trainer.get_by_text("Votre déclaration est enregistrée")).to_be_visible()
@@ -135,7 +135,7 @@ def put_online(manager, reader, officer, trainer, sound):
     review_and_sign(reader, officer)
 
 
-def add_two_days(manager, course, sound):
+def add_two_days(manager, course, assert_accessible):
     day = today() + timedelta(days=30)
     while not (is_working_day(day) and is_working_day(day + timedelta(days=1))):
         day += timedelta(days=1)
@@ -146,7 +146,7 @@ def add_two_days(manager, course, sound):
     manager.get_by_role("button", name="Générer les demi-journées").click()
     expect(manager.locator("#id_slots-3-day")).to_have_value(f"{day + timedelta(days=1)}")
     expect(manager.locator("#id_slots-3-start")).to_have_value("13:30")
-    sound(manager)
+    assert_accessible(manager)
     for index in (2, 3):
         half_day = manager.locator(f"#inline_child_slots-{index}")
         half_day.get_by_text("Autre lieu").click()
@@ -158,14 +158,14 @@ def add_two_days(manager, course, sound):
     return CourseSession.objects.get()
 
 
-def sign_up(page, sound):
+def sign_up(page, assert_accessible):
     page.goto("/formations/")
     page.get_by_label("Thème").select_option("soins-de-support")
     with page.expect_navigation():
         page.get_by_role("button", name="Chercher").last.click()
     page.get_by_role("link", name=TITLE).click()
     page.get_by_label("Mon employeur").check()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     expect(page.get_by_label("N° SIRET de l’employeur")).to_be_hidden()
     page.get_by_role("button", name="M’inscrire").click()
     expect(page.get_by_text("Votre place est réservée")).to_be_visible()
@@ -187,22 +187,30 @@ def record_attendance(session):
             attendance.sign(slot=slot, signatory="Hélène Castan")
 
 
-def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_page, sound):
-    manager = enter(Role.TRAINING_MANAGER)
+def test_two_day_course_from_creation_to_paid_invoice(
+    open_page_as_role, open_page_as_user, open_page, assert_accessible
+):
+    manager = open_page_as_role(Role.TRAINING_MANAGER)
     trainer = open_page(NARROW)
     course = record_course(manager)
-    put_online(manager, enter(Role.TRAINING_MANAGER), enter(Role.GOVERNANCE_SECRETARY), trainer, sound)
-    session = add_two_days(manager, course, sound)
+    put_online(
+        manager,
+        open_page_as_role(Role.TRAINING_MANAGER),
+        open_page_as_role(Role.GOVERNANCE_SECRETARY),
+        trainer,
+        assert_accessible,
+    )
+    session = add_two_days(manager, course, assert_accessible)
 
-    organisation, representative = employer()
-    doctor = professional()
-    factories.affiliation(doctor, organisation, main=True)
-    sign_up(signed_in(doctor.user), sound)
+    organisation, representative = create_employer()
+    doctor = create_professional()
+    factories.create_affiliation(doctor, organisation, main=True)
+    sign_up(open_page_as_user(doctor.user), assert_accessible)
     issue_documents(manager, session, "convention")
-    sound(manager)
-    payer = signed_in(representative.user)
+    assert_accessible(manager)
+    payer = open_page_as_user(representative.user)
     payer.goto(reverse("espace_billing_documents"))
-    sound(payer, fits=True)
+    assert_accessible(payer, fits=True)
     payer.get_by_role("button", name="Donner notre accord").click()
     expect(payer.get_by_text("accord reçu")).to_be_visible()
 
@@ -210,7 +218,7 @@ def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_pag
 
     with time_machine.travel(session.ends_at + timedelta(days=1)):
         attendance.close(session=session)
-        manager = enter(Role.TRAINING_MANAGER)
+        manager = open_page_as_role(Role.TRAINING_MANAGER)
         assert Certificate.objects.get().hours == 14
 
         issue_documents(manager, session, "facture")

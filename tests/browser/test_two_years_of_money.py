@@ -44,9 +44,9 @@ Mail compta;Cotisation 2026;Payé le;Appelée le
 class Desk:
     """The browser of a member of staff, on the day that the story has reached."""
 
-    def __init__(self, page, sound):
+    def __init__(self, page, assert_accessible):
         self.page = page
-        self.sound = sound
+        self.assert_accessible = assert_accessible
 
     def open(self, url_name, *args):
         assert self.page.goto(reverse(url_name, args=args)).ok
@@ -71,7 +71,7 @@ class Desk:
             expect(self.page.locator("main")).to_contain_text(text)
 
     def check_screen(self):
-        self.sound(self.page, fits=True)
+        self.assert_accessible(self.page, fits=True)
 
     def download(self, url):
         response = self.page.request.get(url)
@@ -142,9 +142,9 @@ def import_members(desk):
     desk.press("Analyser le fichier")
     desk.press("Adhérents 2026")
     desk.page.get_by_label("Nb de lits").select_option(label="Créer un champ personnalisé (organisation)")
-    desk.sound(desk.page)
+    desk.assert_accessible(desk.page)
     desk.press("Valider les colonnes")
-    desk.sound(desk.page)
+    desk.assert_accessible(desk.page)
     desk.page.get_by_label("env. 300").select_option(index=1)
     desk.press("Enregistrer les réponses")
     desk.press(
@@ -258,22 +258,22 @@ def record_late_payments(desk):
 
 
 @pytest.fixture
-def on(signed_in, sound):
+def on(open_page_as_user, assert_accessible):
     """Return on(day, user), which moves the clock to a day and signs the user in again."""
     with time_machine.travel(datetime(2027, 1, 11, 9, tzinfo=UTC)) as clock:
 
         def move(day, user):
             clock.move_to(datetime.fromisoformat(f"{day}T09:00Z"))
-            return Desk(signed_in(user), sound)
+            return Desk(open_page_as_user(user), assert_accessible)
 
         yield move
 
 
-def test_closed_year_stays_the_same_through_the_next_one(on, staff):
+def test_closed_year_stays_the_same_through_the_next_one(on, create_staff_user):
     call_command("init_site", stdout=StringIO())
-    secretary = staff(Role.MEMBERSHIP_ADMINISTRATOR)
-    accountant = staff(Role.ACCOUNTANT)
-    set_up_network(on("2027-01-12", staff(Role.NETWORK_ADMINISTRATOR)))
+    secretary = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
+    accountant = create_staff_user(Role.ACCOUNTANT)
+    set_up_network(on("2027-01-12", create_staff_user(Role.NETWORK_ADMINISTRATOR)))
     desk = on("2027-01-13", secretary)
     change_finance_settings(desk, iban=IBAN, siret="732 829 320 00074")
     import_members(desk)

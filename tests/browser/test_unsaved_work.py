@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from wagtail.documents.models import Document
 
 from cms.backoffice.roles import Role
-from tests.association.groups.doing import held
+from tests.association.groups.helpers import create_held_meeting
 from tests.browser.conftest import PASSWORD
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -27,11 +27,13 @@ def sign_in_from_dialog(page, link, user):
     tab.close()
 
 
-def test_minutes_survive_leaving_and_an_expired_sign_in_for_their_writer_only(signed_in, staff, sound):
-    meeting = held("Durand")
-    writer = staff(Role.MEMBERSHIP_ADMINISTRATOR)
-    colleague = staff(Role.MEMBERSHIP_ADMINISTRATOR)
-    page = signed_in(writer)
+def test_minutes_survive_leaving_and_an_expired_sign_in_for_their_writer_only(
+    open_page_as_user, create_staff_user, assert_accessible
+):
+    meeting = create_held_meeting("Durand")
+    writer = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
+    colleague = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
+    page = open_page_as_user(writer)
     questions = []
 
     def stay(dialog):
@@ -51,7 +53,7 @@ def test_minutes_survive_leaving_and_an_expired_sign_in_for_their_writer_only(si
     Session.objects.all().delete()
     page.get_by_role("button", name="Enregistrer").click()
     expect(page.get_by_role("dialog", name="Votre session a expiré")).to_be_visible()
-    sound(page)
+    assert_accessible(page)
     sign_in_from_dialog(page, "Me reconnecter", colleague)
     page.get_by_role("button", name="Continuer").click()
     expect(page.get_by_role("dialog", name="Un autre compte est connecté")).to_be_visible()
@@ -63,8 +65,8 @@ def test_minutes_survive_leaving_and_an_expired_sign_in_for_their_writer_only(si
     assert questions == ["beforeunload"]
 
 
-def test_profile_survives_an_expired_token_and_a_conflict(signed_in, anne, sound):
-    page = signed_in(anne)
+def test_profile_survives_an_expired_token_and_a_conflict(open_page_as_user, anne, assert_accessible):
+    page = open_page_as_user(anne)
     page.goto(reverse("espace_profile_edit"))
     page.get_by_label("Téléphone professionnel").fill("05 36 49 00 02")
     anne.person.phone = "05 36 49 00 03"
@@ -72,15 +74,15 @@ def test_profile_survives_an_expired_token_and_a_conflict(signed_in, anne, sound
     page.context.clear_cookies(name=settings.CSRF_COOKIE_NAME)
     page.get_by_role("button", name="Enregistrer").click()
     page.get_by_role("radio", name="05 36 49 00 02").check()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
     page.get_by_role("button", name="Enregistrer").click()
     expect(page.get_by_text("Vos modifications sont enregistrées")).to_be_visible()
     anne.person.refresh_from_db()
     assert anne.person.phone == "05 36 49 00 02"
 
 
-def test_form_that_htmx_replaced_is_still_unsaved(enter):
-    page = enter(Role.NEWSLETTER_MANAGER)
+def test_form_that_htmx_replaced_is_still_unsaved(open_page_as_role):
+    page = open_page_as_role(Role.NEWSLETTER_MANAGER)
     page.goto(reverse("segment:add"))
     page.locator("#id_name").fill("Infirmières")
     page.locator("select[name$=criterion]").select_option("profession")
@@ -90,10 +92,12 @@ def test_form_that_htmx_replaced_is_still_unsaved(enter):
     expect(page.get_by_role("dialog", name="Votre session a expiré")).to_be_visible()
 
 
-def test_wagtail_autosave_and_upload_offer_to_sign_in_again(signed_in, staff, site, settings):
+def test_wagtail_autosave_and_upload_offer_to_sign_in_again(
+    open_page_as_user, create_staff_user, site, settings
+):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = 500
-    writer = staff(Role.EDITOR_IN_CHIEF)
-    editor = signed_in(writer)
+    writer = create_staff_user(Role.EDITOR_IN_CHIEF)
+    editor = open_page_as_user(writer)
     editor.goto(reverse("wagtailadmin_pages:edit", args=[site.about.pk]))
     upload = editor.context.new_page()
     upload.goto(reverse("wagtaildocs:add_multiple"))

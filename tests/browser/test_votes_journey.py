@@ -12,19 +12,25 @@ from association.governance.votes.services import resolutions
 from association.membership.models import College
 from cms.backoffice.roles import Role
 from cms.core.french import elide
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import assembly, get_participant, mark_present, opened, seat
+from tests.association.governance.backoffice_helpers import meeting_action_url
+from tests.association.governance.console_helpers import console_url
+from tests.association.governance.convocation_helpers import create_account_for
+from tests.association.governance.factories import (
+    create_assembly,
+    create_seat,
+    get_participant,
+    mark_present,
+    start_meeting,
+)
 from tests.association.governance.recount import recount
-from tests.association.governance.screens import meeting_action_url
-from tests.association.governance.sealing import run_verify_register
-from tests.association.governance.sitting import console_url
-from tests.association.governance.voting import votes
+from tests.association.governance.register_helpers import run_verify_register
+from tests.association.governance.vote_helpers import cast_member_vote
 from tests.browser.conftest import NARROW
-from tests.browser.console_and_telephones import (
+from tests.browser.vote_helpers import (
     CONSOLE_STATUS,
     POLL_TIMEOUT_MS,
     cast_phone_vote,
-    close_sitting,
+    close_meeting,
     draft_minutes,
     enter_count,
     enter_show_of_hands,
@@ -33,7 +39,7 @@ from tests.browser.console_and_telephones import (
     open_vote,
     write_resolution,
 )
-from tests.public_site import add, make_site
+from tests.public_site import add_page, make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 SECRETARY = Role.GOVERNANCE_SECRETARY
@@ -46,51 +52,51 @@ HOSPITALS = [f"Hôpitaux {number}" for number in range(1, 5)]
 def meeting(live_server):
     """An open assembly with all eight members present, a statutes amendment and two board seats to fill."""
     site = make_site()
-    add(site.home, GovernancePage(title="Instances", slug="instances"))
-    new_meeting = assembly(per_college=4, convened=False)
+    add_page(site.home, GovernancePage(title="Instances", slug="instances"))
+    new_meeting = create_assembly(per_college=4, convened=False)
     agendas.add_item(meeting=new_meeting, title=STATUTES, kind=ItemKind.DECISION, regime="extraordinary")
     agendas.add_item(meeting=new_meeting, title=ELECTION, kind=ItemKind.ELECTION)
     board = Body.objects.get(kind=Body.Kind.BOARD)
     college = College.objects.get(name="Hôpitaux")
     for number in (1, 2):
-        seat(board, f"Siège {number}", college)
+        create_seat(board, f"Siège {number}", college)
     convocation.convene(meeting=new_meeting)
     mark_present(new_meeting, *HOSPITALS, *[f"Libéraux {number}" for number in range(1, 5)])
-    return opened(new_meeting)
+    return start_meeting(new_meeting)
 
 
 def test_an_assembly_votes_elects_and_seals_its_register(
-    meeting, enter, signed_in, open_page, sound, defects, tmp_path
+    meeting, open_page_as_role, open_page_as_user, open_page, assert_accessible, find_defects, tmp_path
 ):
-    secretary = enter(SECRETARY)
-    assessor = enter(SECRETARY)
-    phone = signed_in(create_account_for(get_participant(meeting, HOSPITALS[0]).person), NARROW)
+    secretary = open_page_as_role(SECRETARY)
+    assessor = open_page_as_role(SECRETARY)
+    phone = open_page_as_user(create_account_for(get_participant(meeting, HOSPITALS[0]).person), NARROW)
     election_url = set_up_election(secretary, meeting)
 
     secretary.goto(console_url(meeting))
-    vote_by_show_of_hands(secretary, sound)
+    vote_by_show_of_hands(secretary, assert_accessible)
     declare_conflict_of_interest(secretary, phone, meeting)
-    vote_on_paper_with_double_count(secretary, assessor, meeting, sound)
+    vote_on_paper_with_double_count(secretary, assessor, meeting, assert_accessible)
 
     open_agenda_item(secretary, ELECTION)
     open_vote(secretary, "Secret, par téléphone")
     other_phone = sign_in_with_voting_code(secretary, open_page(NARROW), meeting, HOSPITALS[2])
     phone.goto("/espace/instances/voter/")
-    assert defects(phone) == defects(other_phone) == []
+    assert find_defects(phone) == find_defects(other_phone) == []
     cast_phone_vote(phone, "Alix de Hôpitaux 1", "Alix de Hôpitaux 2")
     cast_phone_vote(other_phone, "Alix de Hôpitaux 1", "Alix de Hôpitaux 3")
     election = meeting.items.get(title=ELECTION).resolutions.get()
     favourites = [str(candidate.pk) for candidate in election.candidates.order_by("pk")[:2]]
-    votes(election.ballots.get(), meeting, HOSPITALS[1], *favourites)
+    cast_member_vote(election.ballots.get(), meeting, HOSPITALS[1], *favourites)
     proclaim_election(secretary)
     expect(phone.get_by_text("Sièges obtenus")).to_be_visible(timeout=POLL_TIMEOUT_MS)
 
     secretary.goto(election_url)
-    sound(secretary)
+    assert_accessible(secretary)
     recount_result(secretary, tmp_path)
-    close_sitting(secretary, meeting)
+    close_meeting(secretary, meeting)
     approve_meeting_minutes(secretary, meeting)
-    verify_register_integrity(secretary, meeting, sound, tmp_path)
+    verify_register_integrity(secretary, meeting, assert_accessible, tmp_path)
 
     board_page = phone.request.get("/instances/conseil-d-administration/").text()
     assert "Alix de Hôpitaux 1" in board_page and "Alix de Hôpitaux 2" in board_page
@@ -118,11 +124,11 @@ def set_up_election(page, meeting):
     return detail_url
 
 
-def vote_by_show_of_hands(page, sound):
+def vote_by_show_of_hands(page, assert_accessible):
     open_agenda_item(page, "Budget et cotisations")
     write_resolution(page, "Le budget est adopté.")
     open_vote(page, "À main levée")
-    enter_show_of_hands(page, 2, sound)
+    enter_show_of_hands(page, 2, assert_accessible)
     expect_console_status(page, "Adoptée : 6 voix pour, 2 contre")
 
 
@@ -138,7 +144,7 @@ def declare_conflict_of_interest(page, phone, meeting):
     expect_console_status(page, "se retire de ce point")
 
 
-def vote_on_paper_with_double_count(page, other, meeting, sound):
+def vote_on_paper_with_double_count(page, other, meeting, assert_accessible):
     """Hold a paper vote that misses the two-thirds majority. The two counts agree on the second try."""
     write_resolution(page, "Les statuts sont modifiés.")
     open_vote(page, "Secret, sur papier")
@@ -147,7 +153,7 @@ def vote_on_paper_with_double_count(page, other, meeting, sound):
     other.goto(console_url(meeting))
     enter_count(other, Ensemble=(5, 2))
     expect(other.get_by_text("Les deux comptages diffèrent")).to_be_visible()
-    sound(other)
+    assert_accessible(other)
     enter_count(other, Ensemble=(4, 3))
     expect_console_status(other, "Rejetée : 4 voix pour, 3 contre")
 
@@ -199,14 +205,14 @@ def approve_meeting_minutes(page, meeting):
     expect(page.get_by_text("le procès-verbal est approuvé")).to_be_visible()
 
 
-def verify_register_integrity(page, meeting, sound, folder):
+def verify_register_integrity(page, meeting, assert_accessible, folder):
     """Verify the register on the site, then in an exported copy."""
     entry = RegisterEntry.objects.get(meeting=meeting)
     page.goto("/admin/register/")
-    sound(page)
+    assert_accessible(page)
     page.get_by_role("link", name=str(entry)).click()
     expect(page.get_by_text("Le registre est intact")).to_be_visible()
-    sound(page)
+    assert_accessible(page)
     assert run_verify_register() == "Assemblée générale (1) : intact.\n"
     copy = folder / "registre.zip"
     copy.write_bytes(page.request.get(f"/admin/register/copie/{meeting.body_id}/").body())

@@ -6,9 +6,13 @@ from playwright.sync_api import expect
 from association.governance.models import SecretVote
 from association.governance.votes.rules.tallies import AGAINST
 from association.governance.votes.services import ballots, voting_codes
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import get_participant
-from tests.association.governance.voting import resolution, sitting, votes
+from tests.association.governance.convocation_helpers import create_account_for
+from tests.association.governance.factories import get_participant
+from tests.association.governance.vote_helpers import (
+    cast_member_vote,
+    create_open_assembly,
+    create_resolution,
+)
 from tests.browser.conftest import NARROW
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -23,11 +27,11 @@ def vote_in_favour(phone):
     phone.get_by_role("button", name="Voter").click()
 
 
-def test_offline_vote_is_sent_once_on_reconnection(live_server, signed_in, sound):
-    meeting = sitting()
-    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
+def test_offline_vote_is_sent_once_on_reconnection(live_server, open_page_as_user, assert_accessible):
+    meeting = create_open_assembly()
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True, by_phone=True)
     phone, late_phone = (
-        signed_in(create_account_for(get_participant(meeting, f"Hôpitaux {number}").person), NARROW)
+        open_page_as_user(create_account_for(get_participant(meeting, f"Hôpitaux {number}").person), NARROW)
         for number in (1, 2)
     )
     phone.goto(PAGE)
@@ -43,12 +47,12 @@ def test_offline_vote_is_sent_once_on_reconnection(live_server, signed_in, sound
     expect(phone.get_by_text(LOST)).to_be_hidden()
     expect(phone.get_by_text("Reçu :")).to_be_visible()
     assert SecretVote.objects.count() == 1
-    sound(phone, fits=True)
+    assert_accessible(phone, fits=True)
 
     late_phone.context.set_offline(True)
     vote_in_favour(late_phone)
     expect(late_phone.get_by_text(LOST)).to_be_visible()
-    votes(ballot, meeting, "Libéraux 1", AGAINST)
+    cast_member_vote(ballot, meeting, "Libéraux 1", AGAINST)
     ballots.close_phone_voting(ballot=ballot)
     late_phone.context.set_offline(False)
     expect(late_phone.get_by_text("Ce vote est clos")).to_be_visible(timeout=POLL_TIMEOUT_MS)
@@ -56,9 +60,9 @@ def test_offline_vote_is_sent_once_on_reconnection(live_server, signed_in, sound
 
 
 def test_voting_code_allows_voting_without_an_account(live_server, open_page):
-    meeting = sitting()
+    meeting = create_open_assembly()
     code = voting_codes.issue_code(participant=get_participant(meeting, "Hôpitaux 1"))
-    ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     phone = open_page(NARROW)
     phone.goto("/vote/")
     phone.get_by_label("Code de vote").fill(code)

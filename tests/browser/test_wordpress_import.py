@@ -28,20 +28,22 @@ OLD_URLS = {
 }
 
 
-def test_wordpress_site_is_imported_with_its_old_urls_then_undone(site, enter, open_page, sound):
-    page = enter(Role.EDITOR_IN_CHIEF)
+def test_wordpress_site_is_imported_with_its_old_urls_then_undone(
+    site, open_page_as_role, open_page, assert_accessible
+):
+    page = open_page_as_role(Role.EDITOR_IN_CHIEF)
     page.goto("/admin/wordpress/")
     for name, file in make_site_files().items():
         payload = {"name": file.name, "mimeType": "application/octet-stream", "buffer": file.read()}
         page.locator(f"[name={name}]").set_input_files(payload)
-    sound(page)
+    assert_accessible(page)
     page.get_by_role("button", name="Voir l’aperçu").click()
     expect(page.locator("main")).to_contain_text("2 actualités")
     page.get_by_role("button", name="Lancer l’import").click()
     expect(page.get_by_role("progressbar")).to_be_visible()
     services.run_import.call(WordPressImport.objects.get().pk)
     expect(page.get_by_role("link", name="Journée régionale").first).to_be_visible()
-    sound(page, fits=True)
+    assert_accessible(page, fits=True)
 
     visitor = open_page()
     for old_url, new_url in OLD_URLS.items():
@@ -55,7 +57,7 @@ def test_wordpress_site_is_imported_with_its_old_urls_then_undone(site, enter, o
     visitor.goto("/2024/03/journee/")
     visitor.get_by_role("link", name="l’article").click()
     expect(visitor.get_by_role("link", name="notre histoire")).to_have_attribute("href", "/reseau/histoire/")
-    sound(visitor)
+    assert_accessible(visitor)
 
     page.get_by_role("link", name="Annuler l’import").click()
     page.get_by_role("button", name="Annuler l’import").click()

@@ -10,7 +10,7 @@ from django.conf import settings as project
 from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
-from tests.association.people.accounts.doing import activate_totp, code
+from tests.association.people.accounts.helpers import activate_totp, get_totp_code
 from tests.association.people.accounts.test_work_accounts import configure_provider
 from tests.browser.conftest import submit_login_form
 
@@ -61,15 +61,15 @@ def sign_in_at_provider(page, subject):
     page.get_by_role("button", name="Continue", exact=True).click()
 
 
-def test_staff_member_signs_in_with_work_account_and_second_factor(site, staff, provider, page):
-    florence = staff(Role.NETWORK_ADMINISTRATOR, email="florence@reseau.invalid")
+def test_staff_member_signs_in_with_work_account_and_second_factor(site, create_staff_user, provider, page):
+    florence = create_staff_user(Role.NETWORK_ADMINISTRATOR, email="florence@reseau.invalid")
     activate_totp(florence)
 
     sign_in_at_provider(page, "paul")
     expect(page.get_by_text("paul@reseau.invalid ne donne accès à aucun compte")).to_be_visible()
 
     sign_in_at_provider(page, "florence")
-    page.locator("[name=code]").fill(code())
+    page.locator("[name=code]").fill(get_totp_code())
     page.keyboard.press("Enter")
     expect(page.get_by_text("c’est votre seul moyen de connexion")).to_be_visible()
 

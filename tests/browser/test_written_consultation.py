@@ -10,8 +10,8 @@ from association.governance.votes.backoffice.consultations import DEFAULT_DURATI
 from cms.backoffice.roles import Role
 from cms.core.french import french_date
 from cms.mail.models import Message
-from tests.association.governance.coming_in import link
-from tests.association.governance.minutes_lines import assert_pdf_lines, get_docx_lines
+from tests.association.governance.convocation_helpers import get_emailed_link
+from tests.association.governance.minutes_helpers import assert_pdf_lines, get_docx_lines
 from tests.association.governance.test_written_votes import TEXT, create_bureau
 from tests.browser.conftest import NARROW
 from tests.public_site import make_site
@@ -52,10 +52,10 @@ Procès-verbal approuvé le 12 mars 2026.
 """
 
 
-def test_bureau_decides_in_writing(enter, open_page, sound):
+def test_bureau_decides_in_writing(open_page_as_role, open_page, assert_accessible):
     make_site()
     body = create_bureau()
-    office = enter(Role.GOVERNANCE_SECRETARY)
+    office = open_page_as_role(Role.GOVERNANCE_SECRETARY)
     office.goto(reverse("meeting:index"))
     office.get_by_role("link", name="Consulter par écrit").click()
     office.locator("#id_body").select_option(str(body.pk))
@@ -66,27 +66,27 @@ def test_bureau_decides_in_writing(enter, open_page, sound):
     office.locator("#id_documents").set_input_files(
         {"name": "projet_de_bail.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7\n%%EOF"}
     )
-    sound(office)
+    assert_accessible(office)
     office.get_by_role("button", name="Envoyer la consultation").click()
     expect(office.get_by_text("Le quorum n’est pas encore atteint")).to_be_visible()
     expect(office.get_by_role("link", name="Clore la consultation")).to_have_count(0)
 
     phone = open_page(NARROW)
     for name, choices in VOTES.items():
-        phone.goto(link(f"{name}@bureau.invalid"))
+        phone.goto(get_emailed_link(f"{name}@bureau.invalid"))
         expect(phone.get_by_role("link", name="Projet de bail")).to_be_visible()
         for fieldset, choice in zip(phone.locator(".written-vote").all(), choices, strict=True):
             fieldset.get_by_label(choice).check()
         phone.get_by_role("button", name="Voter", exact=True).click()
         expect(phone.get_by_text("Votre vote est enregistré")).to_be_visible()
-    sound(phone, fits=True)
+    assert_accessible(phone, fits=True)
 
     office.reload()
     for label in ("Clore la consultation", "Approuver le procès-verbal"):
         office.get_by_role("link", name=label).click()
         office.get_by_role("button", name=label).click()
     expect(office.get_by_text("le procès-verbal est approuvé")).to_be_visible()
-    sound(office)
+    assert_accessible(office)
     phone.reload()
     expect(phone.get_by_text("Rejetée : 1 voix pour, 2 contre, 1 abstention")).to_be_visible()
     assert "à l’unanimité" in Message.objects.filter(kind="governance.consultation_result").first().text

@@ -1,7 +1,7 @@
 import pytest
 import time_machine
 
-from tests.care import making
+from tests.care import factories as care_factories
 from tests.public_site import make_site, make_territory
 from tests.shared_fixtures import shared_fixture
 
@@ -9,7 +9,9 @@ from tests.shared_fixtures import shared_fixture
 @pytest.fixture
 def clock():
     """Time set to Monday 1 March 2027 at 09:00. Use clock.move_to() to change it."""
-    with time_machine.travel(making.at(2027, 3, 1, 9).timestamp(), tick=False) as traveller:
+    with time_machine.travel(
+        care_factories.local_datetime(2027, 3, 1, 9).timestamp(), tick=False
+    ) as traveller:
         yield traveller
 
 
@@ -17,5 +19,5 @@ def clock():
 def site():
     new_site = make_site()
     make_territory()
-    making.pages(new_site.home)
+    care_factories.create_pages(new_site.home)
     return new_site

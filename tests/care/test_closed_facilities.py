@@ -18,10 +18,10 @@ from care.sharing.news import changes_since
 from cms.mail.models import Message
 from cms.site.search import index_rebuild
 from cms.site.search.models import SearchEntry
-from tests.care import making
-from tests.care.making import days_held, fresh
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import imported, staged, states
+from tests.care import factories as care_factories
+from tests.care.factories import get_days_held, reload_entry
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import count_states, run_import, stage_rows
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("clock")]
 TODAY = date(2027, 3, 1)
@@ -31,7 +31,7 @@ SUSPENDED = {"suspended_from": TODAY, "suspended_until": date(2027, 3, 15)}
 
 @pytest.fixture
 def hospital():
-    return making.facility("Hôpital du Lac", "ME042")
+    return care_factories.create_facility("Hôpital du Lac", "ME042")
 
 
 @pytest.fixture
@@ -51,9 +51,9 @@ def associated_site(hospital):
         directory="associatedsite",
         slug="chimio",
         title="Chimiothérapie",
-        organisation=making.facility("Petit hôpital"),
+        organisation=care_factories.create_facility("Petit hôpital"),
         partner=hospital,
-        validated_on=making.LONG_AGO,
+        validated_on=care_factories.LONG_AGO,
     )
 
 
@@ -61,38 +61,42 @@ def associated_site(hospital):
 def test_entries_close_with_their_facility_in_python_and_in_sql(
     hospital, associated_site, update, days_ahead, is_closed
 ):
-    entries = [making.board(organisation=hospital), making.service(organisation=hospital), associated_site]
-    professional = making.in_town()
+    entries = [
+        care_factories.create_board(organisation=hospital),
+        care_factories.create_service(organisation=hospital),
+        associated_site,
+    ]
+    professional = care_factories.create_private_practice()
     update(hospital, closed_on=TODAY + timedelta(days=days_ahead))
     for entry in entries:
-        assert fresh(entry).is_closed is is_closed
+        assert reload_entry(entry).is_closed is is_closed
         assert type(entry).objects.public().filter(pk=entry.pk).exists() is not is_closed
     assert professional in CareService.objects.public()
 
 
 @pytest.mark.parametrize(("state", "march"), [(CLOSED, []), (SUSPENDED, [18, 25])])
 def test_sessions_follow_the_facility_without_waiting_for_the_daily_job(hospital, update, state, march):
-    board = making.board(organisation=hospital)
+    board = care_factories.create_board(organisation=hospital)
     update(hospital, **state)
-    assert days_held(board, 2027, 3) == march
+    assert get_days_held(board, 2027, 3) == march
     update(hospital, **dict.fromkeys(state))
-    assert days_held(board, 2027, 3) == [4, 11, 18, 25]
+    assert get_days_held(board, 2027, 3) == [4, 11, 18, 25]
 
 
 def test_backdated_closure_in_an_import_pauses_sessions(hospital, django_capture_on_commit_callbacks):
-    board = making.board(organisation=hospital)
+    board = care_factories.create_board(organisation=hospital)
     with django_capture_on_commit_callbacks(execute=True):
-        imported(
+        run_import(
             "organisations", {"Référence": hospital.reference, "Nom": hospital.name, "Fermé le": "04/01/2027"}
         )
     assert not board.sessions.held().exists()
 
 
 def test_closed_facility_is_absent_from_public_pages_and_calendars(client, site, hospital, update):
-    board = making.board("RCP du Lac", hospital)
-    shared = making.board("RCP partagée")
+    board = care_factories.create_board("RCP du Lac", hospital)
+    shared = care_factories.create_board("RCP partagée")
     shared.co_organisers.add(hospital)
-    centre = making.centre(hospital, shared.organisation)
+    centre = care_factories.create_centre(hospital, shared.organisation)
     update(hospital, **CLOSED)
     for path in (
         "/rcp/",
@@ -101,16 +105,16 @@ def test_closed_facility_is_absent_from_public_pages_and_calendars(client, site,
         "/etablissements/centres-de-coordination/",
         f"/etablissements/{centre.slug}/",
     ):
-        assert "du Lac" not in shown(client.get(path)), path
-    assert "n’existe plus depuis le 1" in shown(client.get(f"/rcp/{board.slug}/"))
-    assert "Autorisé pour" not in shown(client.get(f"/etablissements/{hospital.slug}/"))
+        assert "du Lac" not in get_html(client.get(path)), path
+    assert "n’existe plus depuis le 1" in get_html(client.get(f"/rcp/{board.slug}/"))
+    assert "Autorisé pour" not in get_html(client.get(f"/etablissements/{hospital.slug}/"))
     calendar = client.get(reverse("care_calendar", args=["rcp", board.slug])).text
     assert calendar.count("STATUS:CANCELLED") == calendar.count("BEGIN:VEVENT") > 0
 
 
 def test_suspended_facility_is_announced_wherever_it_is_listed(client, site, hospital, update):
-    board = making.board(organisation=hospital)
-    service = making.service(organisation=hospital)
+    board = care_factories.create_board(organisation=hospital)
+    service = care_factories.create_service(organisation=hospital)
     update(hospital, **SUSPENDED)
     for path in (
         f"/rcp/{board.slug}/",
@@ -120,8 +124,8 @@ def test_suspended_facility_is_announced_wherever_it_is_listed(client, site, hos
         f"/etablissements/{hospital.slug}/",
         reverse("care_embedded", args=[hospital.slug]),
     ):
-        assert "reprise le 15 mars 2027" in shown(client.get(path)), path
-    assert "Activité suspendue" in shown(client.get("/etablissements/"))
+        assert "reprise le 15 mars 2027" in get_html(client.get(path)), path
+    assert "Activité suspendue" in get_html(client.get("/etablissements/"))
     assert {row["status"] for row in open_data.get_rows("/aide/", "/rcp/")} == {"temporarily closed"}
     assert "Suspension" in confirmed_parts.describe_boards(hospital)[0]
 
@@ -130,17 +134,17 @@ def test_suspended_facility_is_announced_wherever_it_is_listed(client, site, hos
     ("state", "status", "news"), [(CLOSED, "Fermée", "Fermeture"), (SUSPENDED, "Suspendue", "Suspension")]
 )
 def test_inactive_facility_needs_no_confirmation_and_is_in_change_feed(hospital, update, state, status, news):
-    board = making.board(organisation=hospital)
-    TumorBoard.objects.update(validated_on=making.LONG_AGO)
+    board = care_factories.create_board(organisation=hospital)
+    TumorBoard.objects.update(validated_on=care_factories.LONG_AGO)
     assert get_unconfirmed_entries(TumorBoard.objects.all(), 11) == [board]
     update(hospital, **state)
     assert get_unconfirmed_entries(TumorBoard.objects.all(), 11) == []
-    assert get_entry_status(fresh(board)) == status
+    assert get_entry_status(reload_entry(board)) == status
     assert [event.description for event in changes_since(TODAY)] == [news]
 
 
 def test_closed_facility_boards_leave_yearly_confirmation_and_gap_report(hospital, update):
-    making.board(organisation=hospital)
+    care_factories.create_board(organisation=hospital)
     update(hospital, **CLOSED)
     assert confirmed_parts.describe_boards(hospital) == DirectoryGaps().boards == []
 
@@ -156,16 +160,16 @@ def test_associated_site_is_not_listed_while_its_partner_is_inactive(
 
 def test_associated_site_closes_when_the_drug_licence_of_its_partner_ends(hospital, associated_site):
     hospital.licences.update(end_on=TODAY + timedelta(days=1))
-    assert AssociatedSite.objects.public().exists() and not fresh(associated_site).is_closed
+    assert AssociatedSite.objects.public().exists() and not reload_entry(associated_site).is_closed
     hospital.licences.update(end_on=TODAY)
-    assert not AssociatedSite.objects.public().exists() and fresh(associated_site).is_closed
+    assert not AssociatedSite.objects.public().exists() and reload_entry(associated_site).is_closed
 
 
 @pytest.mark.search_index
 def test_site_search_drops_the_board_and_the_associated_site_of_a_closed_facility(
     site, hospital, associated_site, update
 ):
-    making.board(organisation=hospital)
+    care_factories.create_board(organisation=hospital)
     index_rebuild.rebuild()
     results = SearchEntry.objects.filter(source__in=("boards", "facilities"))
     assert results.count() == 3
@@ -174,20 +178,20 @@ def test_site_search_drops_the_board_and_the_associated_site_of_a_closed_facilit
 
 
 def test_changes_of_a_closed_facility_stay_out_of_batches_unless_the_board_moves(hospital, update):
-    making.draft("RCP nouvelle", hospital)
-    moving = making.board("RCP reprise", hospital)
+    care_factories.create_draft_board("RCP nouvelle", hospital)
+    moving = care_factories.create_board("RCP reprise", hospital)
     update(hospital, **CLOSED)
     assert not batches.get_next_batch_lines()
-    changes.propose(entry=moving, values={"organisation": making.facility().pk}, checked=True)
-    making.validate()
-    assert list(TumorBoard.objects.public()) == [moving] and days_held(moving, 2027, 3) == [4, 11, 18, 25]
+    changes.propose(entry=moving, values={"organisation": care_factories.create_facility().pk}, checked=True)
+    care_factories.validate_changes()
+    assert list(TumorBoard.objects.public()) == [moving] and get_days_held(moving, 2027, 3) == [4, 11, 18, 25]
     update(hospital, closed_on=None)
     assert batches.get_next_batch_lines().get().entry.title == "RCP nouvelle"
 
 
 def test_batch_sent_before_the_closure_warns_the_authority_and_publishes_nothing(hospital, update):
-    making.draft(organisation=hospital)
-    making.secretary(hospital)
+    care_factories.create_draft_board(organisation=hospital)
+    care_factories.create_secretary(hospital)
     batch = batches.make_batch()
     update(hospital, **CLOSED)
     assert (
@@ -201,4 +205,4 @@ def test_batch_sent_before_the_closure_warns_the_authority_and_publishes_nothing
 def test_import_refuses_a_board_of_a_closed_facility(hospital, update):
     update(hospital, **CLOSED)
     row = {"Nom": "RCP", "Établissement": hospital.name, "Commune": "Toulouse", "Rythme": "jeudi 8 h"}
-    assert states(staged("boards", row)) == {"refused": 1}
+    assert count_states(stage_rows("boards", row)) == {"refused": 1}

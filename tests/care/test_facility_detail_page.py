@@ -6,7 +6,7 @@ from django.urls import reverse
 from association.organisations.models import CancerActivity
 from care.models import AssociatedSite, DccDeployment, DeclaredActivity
 from cms.backoffice.roles import Role
-from tests.care import making
+from tests.care import factories as care_factories
 
 pytestmark = pytest.mark.django_db
 HEADINGS = {"Rattachements aux 3C", "Sites associés", "Activité déclarée", "Déploiement du DCC"}
@@ -18,10 +18,13 @@ def get_sections(client, organisation):
 
 
 def test_facility_lists_are_shown_to_directory_managers_only(staff_client):
-    hospital = making.facility()
-    making.centre(hospital)
+    hospital = care_factories.create_facility()
+    care_factories.create_centre(hospital)
     AssociatedSite.objects.create(
-        directory="associatedsite", slug="chimio", organisation=making.facility(), partner=hospital
+        directory="associatedsite",
+        slug="chimio",
+        organisation=care_factories.create_facility(),
+        partner=hospital,
     )
     DeclaredActivity.objects.create(
         organisation=hospital, activity=CancerActivity.objects.first(), year=2025, count=80
@@ -33,14 +36,14 @@ def test_facility_lists_are_shown_to_directory_managers_only(staff_client):
 
 
 def test_add_links_preselect_the_facility(staff_client):
-    hospital = making.facility("Hôpital du Lac", finess="310781406")
+    hospital = care_factories.create_facility("Hôpital du Lac", finess="310781406")
     manager = staff_client(Role.DIRECTORY_MANAGER)
     urls = [section.add_link[1] for section in get_sections(manager, hospital).values()]
     assert ["Hôpital du Lac" in manager.get(url).text for url in urls] == [True] * 4
 
 
 def test_forms_return_to_the_facility(staff_client):
-    hospital = making.facility()
+    hospital = care_factories.create_facility()
     manager = staff_client(Role.DIRECTORY_MANAGER)
     data = {"organisation": hospital.pk, "stage": "prevu", "trained_count": 0, "accounts": 0}
     added = manager.post(reverse("dccdeployment:add"), data)

@@ -14,10 +14,10 @@ from care.boards.rules.schedule import (
 from care.boards.services.week_53 import ask_about_week_53
 from care.models import TumorBoard
 from cms.mail.models import Message
-from tests.care import making
-from tests.care.making import at, days_held
-from tests.cms.backoffice.forms import edit_data
-from tests.cms.imports.files import imported
+from tests.care import factories as care_factories
+from tests.care.factories import get_days_held, local_datetime
+from tests.cms.backoffice.helpers import get_edit_data
+from tests.cms.imports.helpers import run_import
 
 EVEN_WEEKS = "jeudi des semaines paires, 17 h"
 
@@ -85,18 +85,18 @@ def test_no_rhythm_is_suggested_when_week_53_changes_nothing(schedule, on):
 
 
 def test_import_reads_a_fortnightly_rhythm_with_the_hour_in_its_own_column(db, clock):
-    clock.move_to(at(2026, 12, 1, 9).timestamp())
-    making.facility("Hôpital des Essais")
+    clock.move_to(local_datetime(2026, 12, 1, 9).timestamp())
+    care_factories.create_facility("Hôpital des Essais")
     row = {"Nom": "RCP", "Établissement": "Hôpital des Essais", "Commune": "Toulouse"}
-    imported("boards", row | {"Rythme": "Un jeudi sur deux à partir du 10/12/2026", "Heure": "17h"})
-    assert days_held(TumorBoard.objects.get(), 2027, 1) == [7, 21]
+    run_import("boards", row | {"Rythme": "Un jeudi sur deux à partir du 10/12/2026", "Heure": "17h"})
+    assert get_days_held(TumorBoard.objects.get(), 2027, 1) == [7, 21]
 
 
 def test_secretary_of_an_even_week_board_is_asked_once_and_can_switch_to_14_days(site, clock, client):
-    clock.move_to(at(2026, 12, 1, 9).timestamp())
-    board = making.board("RCP paire", schedule=EVEN_WEEKS)
-    making.board("RCP hebdomadaire", board.organisation)
-    client.force_login(making.secretary(board.organisation))
+    clock.move_to(local_datetime(2026, 12, 1, 9).timestamp())
+    board = care_factories.create_board("RCP paire", schedule=EVEN_WEEKS)
+    care_factories.create_board("RCP hebdomadaire", board.organisation)
+    client.force_login(care_factories.create_secretary(board.organisation))
     ask_about_week_53()
     ask_about_week_53()
     text = Message.objects.get(kind="care.week_53").text
@@ -105,6 +105,6 @@ def test_secretary_of_an_even_week_board_is_asked_once_and_can_switch_to_14_days
     page = reverse("espace_board", args=[board.pk])
     form = f"{reverse('espace_board_change', args=[board.pk])}?rythme=14-jours"
     assert form in client.get(page).text
-    client.post(form, edit_data(client, form))
+    client.post(form, get_edit_data(client, form))
     assert get_winter_days(board.changes.get(field="schedule").value) == ["10/12", "24/12", "07/01", "21/01"]
     assert form not in client.get(page).text

@@ -16,10 +16,10 @@ from cms.site.pages.sections.site_sections import get_all_sections
 from cms.site.search.synonyms import find_synonyms, get_default_table
 from newsletter.issues.issue_content import SECTION_BUILDERS
 from tests import factories
-from tests.care import making
-from tests.care.making import MENDE
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read
+from tests.care import factories as care_factories
+from tests.care.factories import MENDE
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.public_site import add_member
 from tests.queries import count_page_queries
 
@@ -33,7 +33,7 @@ def search_titles(client, query):
 
 
 def read_leaflet(client, name):
-    return read(client.get(reverse("care_leaflet", args=[name])).content)
+    return parse_pdf(client.get(reverse("care_leaflet", args=[name])).content)
 
 
 def get_public_outputs(client, service):
@@ -48,23 +48,25 @@ def get_public_outputs(client, service):
     responses = {path: client.get(path) for path in paths}
     assert {response.status_code for response in responses.values()} == {200}
     leaflets = ["departement-48", "theme-parler", *([f"affiche-{slug}"] if slug else [])]
-    texts = {path: shown(response) for path, response in responses.items()}
+    texts = {path: get_html(response) for path, response in responses.items()}
     return texts | {name: read_leaflet(client, name).words for name in leaflets}
 
 
 def test_results_are_sorted_by_open_to_all_then_free_nearby_then_distance(client):
-    making.service("Loin et gratuit")
-    making.service("Payant ici", making.facility(**MENDE), price="payant")
-    making.service("Gratuit à côté", making.facility(**MARVEJOLS))
-    making.service("Réservé ici", making.facility(**MENDE), open_to_all=False)
-    making.service("Diététicienne", making.facility(**MENDE), care="dietetique-nutrition")
+    care_factories.create_service("Loin et gratuit")
+    care_factories.create_service("Payant ici", care_factories.create_facility(**MENDE), price="payant")
+    care_factories.create_service("Gratuit à côté", care_factories.create_facility(**MARVEJOLS))
+    care_factories.create_service("Réservé ici", care_factories.create_facility(**MENDE), open_to_all=False)
+    care_factories.create_service(
+        "Diététicienne", care_factories.create_facility(**MENDE), care="dietetique-nutrition"
+    )
     pause = {"suspended_from": "2027-02-01", "suspension_reason": "Congé"}
-    making.service("Suspendu ici", making.facility(**MENDE), **pause)
-    making.service_draft("Pas validé", making.facility(**MENDE))
+    care_factories.create_service("Suspendu ici", care_factories.create_facility(**MENDE), **pause)
+    care_factories.create_draft_service("Pas validé", care_factories.create_facility(**MENDE))
     assert search_titles(client, "pour=parler&commune=mende") == [
         "Gratuit à côté", "Payant ici", "Loin et gratuit", "Réservé ici", "Suspendu ici",
     ]  # fmt: skip
-    page = shown(client.get("/aide/?pour=parler&commune=48000"))
+    page = get_html(client.get("/aide/?pour=parler&commune=48000"))
     assert "à vol d’oiseau" in page and re.search(r"à&nbsp;1\d&nbsp;km", page)
     assert search_titles(client, "pour=parler&departement=48&gratuit=oui")[0] == "Gratuit à côté"
     assert "Loin et gratuit" not in search_titles(client, "pour=parler&commune=lozere")
@@ -72,7 +74,7 @@ def test_results_are_sorted_by_open_to_all_then_free_nearby_then_distance(client
 
 
 def test_help_page_shows_emergency_numbers_and_no_advice_whatever_is_chosen(client):
-    making.service(care="activite-physique")
+    care_factories.create_service(care="activite-physique")
     for code in ("", "fatigue", "palliatifs"):
         page = client.get("/aide/", {"pour": code} if code else {}).text
         assert page.index('href="tel:15"') < page.index('href="tel:3114"') < page.index("<h1"), code
@@ -80,7 +82,7 @@ def test_help_page_shows_emergency_numbers_and_no_advice_whatever_is_chosen(clie
 
 
 def test_every_need_is_offered_and_typed_words_go_to_the_site_search(client):
-    making.service()
+    care_factories.create_service()
     page = client.get("/aide/").text
     assert re.findall(r'href="/aide/\?pour=([\w-]+)"', page) == list(NEEDS_BY_CODE)
     assert re.search(r'<form class="help-form" method="get" action="/recherche/"', page)
@@ -136,14 +138,14 @@ def test_list_names_whom_to_ask_for_what_it_lacks(client):
 
     assert "?type=domicile&amp;commune=Mende" in client.get("/aide/?pour=palliatifs&commune=Mende").text
     assert 'href="tel:3989"' in client.get("/aide/?pour=tabac").text
-    making.service("Loin")
+    care_factories.create_service("Loin")
     assert is_far("commune=Mende") and not is_far("commune=Toulouse") and not is_far("")
-    making.service("À domicile", towns_served="48")
+    care_factories.create_service("À domicile", towns_served="48")
     assert not is_far("commune=Mende")
 
 
 def test_distant_fertility_centre_is_to_be_called_now_and_shows_its_waiting_time(client):
-    making.service("Loin", kind="fertilite", waiting_time="48 heures")
+    care_factories.create_service("Loin", kind="fertilite", waiting_time="48 heures")
     for query in ("pour=fertilite", "type=fertilite"):
         page = client.get(f"/aide/?{query}&commune=Mende").text
         assert "dès maintenant" in page
@@ -151,7 +153,7 @@ def test_distant_fertility_centre_is_to_be_called_now_and_shows_its_waiting_time
 
 
 def test_misspelt_town_offers_suggestions(client):
-    making.service()
+    care_factories.create_service()
     for typed, offered in [
         ("mande", "Mende (48000)"),
         ("a coté de mende", "Mende (48000)"),
@@ -162,8 +164,8 @@ def test_misspelt_town_offers_suggestions(client):
 
 
 def test_coverage_map_shows_the_chosen_care_and_accounts_for_every_inhabitant(staff_client):
-    making.service("Centre", making.facility(**MENDE), "fertilite")
-    making.service("HAD", kind="domicile", towns_served="48")
+    care_factories.create_service("Centre", care_factories.create_facility(**MENDE), "fertilite")
+    care_factories.create_service("HAD", kind="domicile", towns_served="48")
     manager = staff_client(Role.DIRECTORY_MANAGER)
     default, at_home = (
         manager.get(reverse("care_coverage"), {"soin": code}).context["map"] for code in ("?", "domicile")
@@ -175,12 +177,14 @@ def test_coverage_map_shows_the_chosen_care_and_accounts_for_every_inhabitant(st
 
 def test_home_care_search_matches_town_and_hides_unauthorised_chemo(client):
     trained = {"kind": "domicile", "chemo_trained_on": "2026-01-05"}
-    making.service("Formée", towns_served="48", **trained)
-    making.service("Autorisée", towns_served="Mende (48000), 12", chemo_authorised_on="2026-06-01", **trained)
+    care_factories.create_service("Formée", towns_served="48", **trained)
+    care_factories.create_service(
+        "Autorisée", towns_served="Mende (48000), 12", chemo_authorised_on="2026-06-01", **trained
+    )
     assert search_titles(client, "type=domicile&commune=Marvejols") == ["Formée"]
     assert search_titles(client, "pour=chimio-domicile&commune=Mende") == ["Autorisée"]
     assert "autorisation attendue" not in client.get("/aide/?type=domicile").text
-    client.force_login(making.secretary(making.facility()))
+    client.force_login(care_factories.create_secretary(care_factories.create_facility()))
     assert search_titles(client, "pour=chimio-domicile&commune=Mende") == ["Autorisée", "Formée"]
     assert "formée, autorisation attendue" in client.get("/aide/?type=domicile").text
 
@@ -191,10 +195,10 @@ def test_trials_are_filtered_by_tumour_site_with_open_ones_first(client):
         ("B ouvert", "thorax", True),
         ("C", "os", True),
     ):
-        making.service(
+        care_factories.create_service(
             title,
             kind="essais",
-            sites=making.sites(site),
+            sites=care_factories.get_tumour_site_ids(site),
             is_recruiting=is_open,
             trial_number=f"NCT{title[0]}",
         )
@@ -210,31 +214,33 @@ def test_professional_and_staff_data_is_never_public(client, django_capture_on_c
         "notes": "secret", "contact_email": "secret@y.invalid", "crisis_access": "secret",
     }  # fmt: skip
     with django_capture_on_commit_callbacks(execute=True):
-        service = making.service(organisation=making.facility(**MENDE), **secrets)
-        making.service(
+        service = care_factories.create_service(
+            organisation=care_factories.create_facility(**MENDE), **secrets
+        )
+        care_factories.create_service(
             "HAD", service.organisation, "domicile", towns_served="48", chemo_trained_on="2026-01-05"
         )
         changes.propose(entry=service, values={"hours": "Le lundi", "referral": "secret 2"}, checked=True)
     for path, text in get_public_outputs(client, service).items():
         assert not re.search(r"secret|00.?66|formée|Pour adresser :", text), path
         assert "Psychologue" in text or "domicile" in path, path
-    client.force_login(making.secretary(making.facility()))
+    client.force_login(care_factories.create_secretary(care_factories.create_facility()))
     assert "secret 2" in client.get(f"/aide/{service.slug}/").text
 
 
 def test_closed_service_links_to_alternatives(client):
-    closed = making.service("Fermé", closed_on="2027-02-01")
-    making.service("Ouvert")
-    making.service("Autre soin", care="douleur")
+    closed = care_factories.create_service("Fermé", closed_on="2027-02-01")
+    care_factories.create_service("Ouvert")
+    care_factories.create_service("Autre soin", care="douleur")
     page = client.get(f"/aide/{closed.slug}/").text
     assert "n’est plus dans l’annuaire" in page and "Ouvert" in page and "Autre soin" not in page
 
 
-def test_query_count_is_independent_of_service_count(client, staff):
-    hospital = making.facility(**MENDE)
-    service = making.service(organisation=hospital)
+def test_query_count_is_independent_of_service_count(client, create_staff_user):
+    hospital = care_factories.create_facility(**MENDE)
+    service = care_factories.create_service(organisation=hospital)
     manager = type(client)()
-    manager.force_login(staff(Role.DIRECTORY_MANAGER))
+    manager.force_login(create_staff_user(Role.DIRECTORY_MANAGER))
     public_paths = (
         "/aide/?pour=parler&commune=Mende", "/aide/carte/lieux/", f"/aide/{service.slug}/",
         "/aide/depliants/",
@@ -247,15 +253,19 @@ def test_query_count_is_independent_of_service_count(client, staff):
     query_counts = []
     for count in (2, 8):
         for index in range(count):
-            new_service = making.service(f"Autre {count} {index}", hospital if index % 2 else None)
+            new_service = care_factories.create_service(
+                f"Autre {count} {index}", hospital if index % 2 else None
+            )
             changes.propose(entry=new_service, values={"hours": "Lundi"}, checked=True)
         query_counts.append({path: count_page_queries(user_client, path) for user_client, path in visits})
     assert query_counts[0] == query_counts[1]
 
 
 def test_open_data_has_date_licence_and_field_descriptions(client):
-    service = making.service(organisation=making.facility("Hôpital des Essais", **MENDE), summary="=1+1")
-    making.board(organisation=making.facility(latitude=43.1, longitude=-0.059))
+    service = care_factories.create_service(
+        organisation=care_factories.create_facility("Hôpital des Essais", **MENDE), summary="=1+1"
+    )
+    care_factories.create_board(organisation=care_factories.create_facility(latitude=43.1, longitude=-0.059))
     payload = client.get(reverse("care_json")).json()
     assert (payload["date"], payload["licence"]["name"]) == ("2027-03-01", "Licence Ouverte 2.0")
     first, board = payload["services"]
@@ -268,8 +278,8 @@ def test_open_data_has_date_licence_and_field_descriptions(client):
 
 
 def test_only_embedded_list_can_be_framed_and_it_is_anonymous(client, admin_client):
-    service = making.service(referral="Pour les professionnels")
-    making.service("D’un autre")
+    service = care_factories.create_service(referral="Pour les professionnels")
+    care_factories.create_service("D’un autre")
     response = admin_client.get(reverse("care_embedded", args=[service.organisation.slug]))
     assert "frame-ancestors *" in response["Content-Security-Policy"] and "X-Frame-Options" not in response
     assert not client.get(response.request["PATH_INFO"]).cookies
@@ -278,16 +288,18 @@ def test_only_embedded_list_can_be_framed_and_it_is_anonymous(client, admin_clie
 
 
 def test_changes_appear_in_page_feed_and_newsletter(client, clock):
-    old = making.service("Ancien")
-    board = making.board()
+    old = care_factories.create_service("Ancien")
+    board = care_factories.create_board()
     changes.propose(entry=old, values={"hours": "Lundi"}, checked=True)
     clock.shift(timedelta(days=60))
-    making.service_draft("Neuf")
+    care_factories.create_draft_service("Neuf")
     changes.propose(entry=board, values=NEW, checked=True)
-    changes.propose(entry=making.in_town(), values={"hours": "Lundi"}, checked=True)
-    changes.propose(entry=making.service("Attend"), values={"hours": "Lundi"}, checked=False)
-    making.validate()
-    section = SECTION_BUILDERS["directories"]({"title": "Annuaires", "weeks": 5}, making.at(2027, 5, 1))
+    changes.propose(entry=care_factories.create_private_practice(), values={"hours": "Lundi"}, checked=True)
+    changes.propose(entry=care_factories.create_service("Attend"), values={"hours": "Lundi"}, checked=False)
+    care_factories.validate_changes()
+    section = SECTION_BUILDERS["directories"](
+        {"title": "Annuaires", "weeks": 5}, care_factories.local_datetime(2027, 5, 1)
+    )
     assert sorted((item.title.split(" – ")[0], item.overline) for item in section.items) == [
         ("Neuf", "Nouveau"),
         ("RCP digestive", "Modifié : lieu"),
@@ -299,16 +311,20 @@ def test_changes_appear_in_page_feed_and_newsletter(client, clock):
 
 def test_poster_fits_one_page_and_adds_services_facility_lacks(client):
     long_name = "Anticonstitutionnellement pluridisciplinaire " * 4
-    hospital = making.facility(long_name[:150], **MENDE, phone="04 65 71 00 01")
-    making.service("Notre psychologue", hospital, open_to_all=False)
-    other = making.facility(long_name[1:150], **MARVEJOLS, phone="04 65 71 00 02")
-    care_ids = making.care_types(
+    hospital = care_factories.create_facility(long_name[:150], **MENDE, phone="04 65 71 00 01")
+    care_factories.create_service("Notre psychologue", hospital, open_to_all=False)
+    other = care_factories.create_facility(long_name[1:150], **MARVEJOLS, phone="04 65 71 00 02")
+    care_ids = care_factories.get_care_type_ids(
         *{code for need in NEEDS_BY_CODE.values() for code in need.care_types} - {"soins-palliatifs"}
     )
     for care in care_ids:
-        making.service(f"{care} {long_name}"[:120], other, care_types=[care], price="rembourse")
-    making.service(long_name[1:120], other, "information")
-    making.service("Chez eux seulement", making.facility(**MENDE), care="douleur", open_to_all=False)
+        care_factories.create_service(
+            f"{care} {long_name}"[:120], other, care_types=[care], price="rembourse"
+        )
+    care_factories.create_service(long_name[1:120], other, "information")
+    care_factories.create_service(
+        "Chez eux seulement", care_factories.create_facility(**MENDE), care="douleur", open_to_all=False
+    )
     poster = read_leaflet(client, f"affiche-{hospital.slug}")
     page = poster.words
     assert poster.tagged and poster.pages == 1
@@ -322,7 +338,7 @@ def test_poster_fits_one_page_and_adds_services_facility_lacks(client):
 
 def test_documents_list_current_members_and_groups(client):
     add_member("Clinique des Essais")
-    factories.working_group(name="Groupe sein", is_published=True)
+    factories.create_working_group(name="Groupe sein", is_published=True)
     users, professionals = (read_leaflet(client, name).words for name in leaflets.LEAFLET_TITLES)
     assert "Clinique des Essais" in users and "second avis" in users
     assert "Groupe sein" in professionals and "Groupe sein" not in users
@@ -330,8 +346,8 @@ def test_documents_list_current_members_and_groups(client):
 
 def test_board_held_in_dcc_links_to_dcc(client):
     DirectorySettings.objects.create(dcc_url="https://dcc.invalid/")
-    with_dcc = making.board(uses_dcc=True)
-    without_dcc = making.board()
+    with_dcc = care_factories.create_board(uses_dcc=True)
+    without_dcc = care_factories.create_board()
     assert client.get("/rcp/trouver/?localisation=digestif").text.count("dcc.invalid") == 1
     assert ["dcc.invalid" in client.get(f"/rcp/{board.slug}/").text for board in (with_dcc, without_dcc)] == [
         True,
@@ -340,8 +356,8 @@ def test_board_held_in_dcc_links_to_dcc(client):
 
 
 def test_services_for_professionals_are_listed_only_on_request(client):
-    making.service("Psychologue")
-    making.service("Tumorothèque", kind="tumorotheques")
+    care_factories.create_service("Psychologue")
+    care_factories.create_service("Tumorothèque", kind="tumorotheques")
     assert search_titles(client, "commune=Toulouse") == ["Psychologue"]
     assert search_titles(client, "type=tumorotheques") == ["Tumorothèque"]
     for_patients, for_professionals = client.get("/aide/").text.split("Annuaires destinés aux professionnels")
@@ -358,6 +374,8 @@ def test_new_help_page_says_who_can_help_until_a_search_is_made(client):
 
 
 def test_licence_is_named_without_its_acronym(client):
-    page = client.get(f"/etablissements/{making.facility('Hôpital du Lac', 'ME042').slug}/").text
+    page = client.get(
+        f"/etablissements/{care_factories.create_facility('Hôpital du Lac', 'ME042').slug}/"
+    ).text
     assert "Traitement médicamenteux de l’adulte" in page
     assert "TMSC" not in page

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from association.records.working_days import is_public_holiday
-from tests.care import making
+from tests.care import factories as care_factories
 
 GOOD_FRIDAY = date(2027, 3, 26)
 
@@ -25,6 +25,6 @@ def test_public_holidays_depend_on_the_department(day, departments):
 
 @pytest.mark.parametrize(("department", "state"), [("68", "holiday"), ("31", "planned")])
 def test_board_skips_good_friday_in_alsace_only(site, clock, department, state):
-    facility = making.facility(department_id=department)
-    board = making.board(organisation=facility, schedule="tous les vendredis, 12 h")
+    facility = care_factories.create_facility(department_id=department)
+    board = care_factories.create_board(organisation=facility, schedule="tous les vendredis, 12 h")
     assert board.sessions.get(planned_on=GOOD_FRIDAY).state == state

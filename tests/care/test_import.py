@@ -11,8 +11,8 @@ from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.undo import ImportUndoBlockedError, undo
 from tests import factories
-from tests.care import making
-from tests.cms.imports.files import imported, join_row_messages, staged, states, upload
+from tests.care import factories as care_factories
+from tests.cms.imports.helpers import count_states, join_row_messages, run_import, stage_rows, upload
 
 pytestmark = pytest.mark.django_db
 LINE = {
@@ -30,17 +30,17 @@ LINE = {
 
 @pytest.fixture(autouse=True)
 def hospital(db):
-    return making.facility("Hôpital des Essais")
+    return care_factories.create_facility("Hôpital des Essais")
 
 
 def test_row_creates_board_with_sessions_pending_approval(hospital):
-    centre = making.centre(hospital)
-    batch = imported("boards", LINE)
+    centre = care_factories.create_centre(hospital)
+    batch = run_import("boards", LINE)
     board = TumorBoard.objects.get()
     assert (board.centre, board.cutoff_hours, board.validated_on) == (centre, 48, None)
     assert (board.phone, board.professional_phone) == ("", "05 36 49 00 01")
     assert board.sessions.exists() and batches.get_next_batch_lines().get().entry_id == board.pk
-    assert states(staged("boards", LINE | {"Nom de la RCP": "rcp DIGESTIVE"})) == {"changed": 1}
+    assert count_states(stage_rows("boards", LINE | {"Nom de la RCP": "rcp DIGESTIVE"})) == {"changed": 1}
     undo(batch=batch, user=None)
     assert not TumorBoard.objects.exists()
 
@@ -58,7 +58,7 @@ def test_row_creates_board_with_sessions_pending_approval(hospital):
     ],
 )
 def test_preview_reports_errors(cells, state, expected_message):
-    row = staged("boards", LINE | cells).rows.get()
+    row = stage_rows("boards", LINE | cells).rows.get()
     assert row.state == state and expected_message in join_row_messages(row)
 
 
@@ -72,29 +72,34 @@ def test_preview_reports_errors(cells, state, expected_message):
     ],
 )
 def test_line_that_needs_no_attention_has_no_warning(cells):
-    row = staged("boards", LINE | cells).rows.get()
+    row = stage_rows("boards", LINE | cells).rows.get()
     assert (row.state, row.has_warning) == ("new", False), join_row_messages(row)
 
 
 def test_extension_is_kept_and_not_dialled():
-    imported("boards", LINE | {"Téléphone": "0536490001 p. 12345"})
+    run_import("boards", LINE | {"Téléphone": "0536490001 p. 12345"})
     number = TumorBoard.objects.get().professional_phone
     link = Template("{% load typography %}{{ number|tel }}").render(Context({"number": number}))
     assert (number, link) == ("05 36 49 00 01 poste 12345", "+33536490001")
 
 
 def test_room_change_is_immediate_kind_change_pending_both_undoable(hospital):
-    board = making.board(organisation=hospital, place="Salle A")
-    batch = imported(
+    board = care_factories.create_board(organisation=hospital, place="Salle A")
+    batch = run_import(
         "boards", {"Référence": board.reference, "Nom": board.title, "Lieu": "Salle B", "Type": "Recours"}
     )
-    assert (making.fresh(board).place, making.fresh(board).kind) == ("Salle B", "standard")
+    assert (care_factories.reload_entry(board).place, care_factories.reload_entry(board).kind) == (
+        "Salle B",
+        "standard",
+    )
     undo(batch=batch, user=None)
-    assert making.fresh(board).place == "Salle A" and not batches.get_next_batch_lines().exists()
+    assert (
+        care_factories.reload_entry(board).place == "Salle A" and not batches.get_next_batch_lines().exists()
+    )
 
 
 def test_import_under_authority_review_cannot_be_undone():
-    batch = imported("boards", LINE)
+    batch = run_import("boards", LINE)
     batches.make_batch()
     with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)
@@ -102,40 +107,42 @@ def test_import_under_authority_review_cannot_be_undone():
 
 
 def test_reimporting_export_changes_nothing(hospital):
-    making.board(
+    care_factories.create_board(
         organisation=hospital,
-        quorum=f"{making.TRIO}, anapath (avis écrit)",
+        quorum=f"{care_factories.TRIO}, anapath (avis écrit)",
         charter_signed_on="2025-02-03",
         access="Un\nDeux",
-        coordinator=factories.person().pk,
+        coordinator=factories.create_person().pk,
         video_url="https://visio.invalid/rcp",
     )
-    imported("boards", LINE | {"Nom de la RCP": "RCP foie", "Jour et heure": "À la demande"})
+    run_import("boards", LINE | {"Nom de la RCP": "RCP foie", "Jour et heure": "À la demande"})
     headings, rows = get_format("boards").export_rows()
-    assert states(upload("boards", [headings, *rows])) == {"unchanged": 2}
+    assert count_states(upload("boards", [headings, *rows])) == {"unchanged": 2}
 
 
 def test_new_name_for_the_site_and_rhythm_of_an_existing_board_is_questioned():
-    imported("boards", LINE)
+    run_import("boards", LINE)
     renamed = LINE | {"Nom de la RCP": "RCP Dig"}
-    row = staged("boards", renamed).rows.get()
+    row = stage_rows("boards", renamed).rows.get()
     assert row.has_warning and TumorBoard.objects.get().reference in join_row_messages(row)
     for cells in (LINE, renamed | {"Spécialité": "Uro"}, renamed | {"Jour et heure": "lundi 8h"}):
-        assert not staged("boards", cells).rows.get().has_warning, cells
+        assert not stage_rows("boards", cells).rows.get().has_warning, cells
 
 
 def test_facility_with_a_similar_name_is_offered_but_not_preselected():
-    making.facility("Institut des Essais")
-    row = staged("boards", LINE | {"Établissement": "CH des Essais"}).rows.get()
+    care_factories.create_facility("Institut des Essais")
+    row = stage_rows("boards", LINE | {"Établissement": "CH des Essais"}).rows.get()
     [question] = [message for message in row.messages if message.get("choices")]
     assert (len(question["choices"]), question["likely"]) == (2, False)
 
 
 def test_coordinator_with_an_account_or_a_namesake_must_be_confirmed(hospital):
     for last_name, user in (("Roux", factories.UserFactory()), ("Blanc", None), ("Blanc", None)):
-        factories.affiliation(organisation=hospital, person=factories.person(last_name=last_name, user=user))
+        factories.create_affiliation(
+            organisation=hospital, person=factories.create_person(last_name=last_name, user=user)
+        )
     for name in ("Dr Roux", "Dr Blanc"):
-        row = staged("boards", LINE | {"Coordonnateur": name}).rows.get()
+        row = stage_rows("boards", LINE | {"Coordonnateur": name}).rows.get()
         assert row.state == "asked" and "De qui s’agit-il" in join_row_messages(row)
 
 
@@ -197,9 +204,9 @@ def test_list_of_60_boards_as_a_secretary_keeps_it_imports_without_a_question():
         "Polyclinique Iris",
         "CHU Sud",
     ):
-        facility = making.facility(facility_name)
-        doctor = factories.person(first_name="Éva", last_name="Le Goff")
-        factories.affiliation(organisation=facility, person=doctor)
+        facility = care_factories.create_facility(facility_name)
+        doctor = factories.create_person(first_name="Éva", last_name="Le Goff")
+        factories.create_affiliation(organisation=facility, person=doctor)
         for title, speciality, sites, code in SUBJECTS:
             number = len(expected)
             *when, schedule = RHYTHMS[number % len(RHYTHMS)]
@@ -211,7 +218,9 @@ def test_list_of_60_boards_as_a_secretary_keeps_it_imports_without_a_question():
             coordinator = (None, f"Coordonnateur : {name}") if "P." in name else (doctor, "")
             expected[facility, title] = (sites, code, schedule, place, coordinator)
     batch = upload("boards", rows, name="RCP.xlsx")
-    assert states(batch) == {"new": 60}, [join_row_messages(row) for row in batch.rows.exclude(state="new")]
+    assert count_states(batch) == {"new": 60}, [
+        join_row_messages(row) for row in batch.rows.exclude(state="new")
+    ]
     confirm(batch=batch, user=None)
     assert expected == {
         (board.organisation, board.title): (
@@ -225,4 +234,4 @@ def test_list_of_60_boards_as_a_secretary_keeps_it_imports_without_a_question():
     }
     assert all(board.sessions.exists() != board.has_text_schedule for board in TumorBoard.objects.all())
     assert batches.get_next_batch_lines().count() == 55, "only the haematology boards lack a quorum"
-    assert states(upload("boards", rows, name="RCP.xlsx")) == {"unchanged": 60}
+    assert count_states(upload("boards", rows, name="RCP.xlsx")) == {"unchanged": 60}

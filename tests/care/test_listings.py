@@ -23,9 +23,16 @@ from care.sharing.news import changes_since
 from care.sharing.views import embedded_list
 from cms.core.query_filters import UnknownChoiceError
 from tests import factories
-from tests.care import making
-from tests.care.making import MENDE, centre, day, entry, facility, unlisted_entries
-from tests.public_site import add_member, reserve
+from tests.care import factories as care_factories
+from tests.care.factories import (
+    MENDE,
+    create_centre,
+    create_entry,
+    create_facility,
+    create_unlisted_entries,
+    days_from_today,
+)
+from tests.public_site import add_member, restrict_to_signed_in
 from tests.routes import filter_found, get_route_context, make_request
 
 pytestmark = pytest.mark.usefixtures("site")
@@ -33,17 +40,17 @@ PARIS = {"city": "Paris", "postcode": "75001", "department_id": "75"}
 
 
 def service(organisation=None, care="psychologique", **fields):
-    new_service = entry(CareService, organisation, **fields)
-    new_service.care_types.set(making.care_types(care))
+    new_service = create_entry(CareService, organisation, **fields)
+    new_service.care_types.set(care_factories.get_care_type_ids(care))
     return new_service
 
 
 def unlisted_services(organisation=None):
-    return [service(organisation, validated_on=None), service(organisation, closed_on=day(0))]
+    return [service(organisation, validated_on=None), service(organisation, closed_on=days_from_today(0))]
 
 
-def licensed(*codes, start_on=making.LONG_AGO, end_on=None, **fields):
-    organisation = facility(None, *codes, **fields)
+def licensed(*codes, start_on=care_factories.LONG_AGO, end_on=None, **fields):
+    organisation = create_facility(None, *codes, **fields)
     organisation.licences.update(start_on=start_on, end_on=end_on)
     return organisation
 
@@ -51,16 +58,18 @@ def licensed(*codes, start_on=making.LONG_AGO, end_on=None, **fields):
 class TestBoards:
     def test_search_lists_the_public_boards_that_match_each_filter(self):
         def code(number):
-            return making.BoardCode.objects.get(code=number)
+            return care_factories.BoardCode.objects.get(code=number)
 
-        ordinary = entry(sites=["digestif"])
-        remote = entry(organisation=facility(**MENDE), sites=["thorax"], modality="visio", kind="recours")
-        elderly = entry(sites=["polyvalente"], code=code("220"))
-        young = entry(sites=["aja"], code=code("221"))
-        rare = entry(sites=["sarcome"], code=code("216"))
-        ordinary.co_organisers.add(facility(**MENDE))
-        rare.co_organisers.add(facility(**MENDE, closed_on=day(0)), facility())
-        unlisted_entries(sites=["digestif", "senologie"])
+        ordinary = create_entry(sites=["digestif"])
+        remote = create_entry(
+            organisation=create_facility(**MENDE), sites=["thorax"], modality="visio", kind="recours"
+        )
+        elderly = create_entry(sites=["polyvalente"], code=code("220"))
+        young = create_entry(sites=["aja"], code=code("221"))
+        rare = create_entry(sites=["sarcome"], code=code("216"))
+        ordinary.co_organisers.add(create_facility(**MENDE))
+        rare.co_organisers.add(create_facility(**MENDE, closed_on=days_from_today(0)), create_facility())
+        create_unlisted_entries(sites=["digestif", "senologie"])
         everything = {ordinary, remote, elderly, young, rare}
         for query, boards in [
             ({}, everything),
@@ -84,30 +93,30 @@ class TestBoards:
                 BoardSearch({name: "x"})
 
     def test_elderly_patient_gets_the_nearest_board_of_the_organ_and_the_geriatric_one(self):
-        hospital = facility(**MENDE)
-        far = entry(sites=["digestif"])
-        near = entry(organisation=hospital, sites=["digestif"])
-        entry(organisation=hospital, sites=["digestif"], kind="pediatrique")
-        code = making.BoardCode.objects.get(code="220")
-        geriatric = entry(sites=["digestif"], code=code)
-        unlisted_entries(sites=["digestif"], code=code)
+        hospital = create_facility(**MENDE)
+        far = create_entry(sites=["digestif"])
+        near = create_entry(organisation=hospital, sites=["digestif"])
+        create_entry(organisation=hospital, sites=["digestif"], kind="pediatrique")
+        code = care_factories.BoardCode.objects.get(code="220")
+        geriatric = create_entry(sites=["digestif"], code=code)
+        create_unlisted_entries(sites=["digestif"], code=code)
         for place, boards in [({"commune": "Mende"}, [near, far]), ({"departement": "48"}, [near])]:
             search = BoardSearch({"situation": "personne-agee", "localisation": "digestif"} | place)
             assert [offer.board for offer in search.get_offers()] == boards
             assert [offer.board for offer in search.get_additional_offers()] == [geriatric]
 
     def test_board_of_the_organ_stays_a_main_result_when_it_also_takes_rare_cancers(self):
-        ordinary = entry(sites=["digestif", "cancers-rares"])
-        dedicated = entry(sites=["cancers-rares"])
+        ordinary = create_entry(sites=["digestif", "cancers-rares"])
+        dedicated = create_entry(sites=["cancers-rares"])
         search = BoardSearch({"situation": "cancer-rare", "localisation": "digestif"})
         assert [offer.board for offer in search.get_offers()] == [ordinary]
         assert [offer.board for offer in search.get_additional_offers()] == [dedicated]
 
     def test_board_of_a_situation_that_names_organs_is_offered_only_for_them(self):
-        general = entry(sites=["pediatrie"])
-        brain = entry(sites=["pediatrie", "neurologie"])
-        both = entry(sites=["pediatrie", "neurologie", "polyvalente"])
-        entry(sites=["cancers-rares", "sarcome"])
+        general = create_entry(sites=["pediatrie"])
+        brain = create_entry(sites=["pediatrie", "neurologie"])
+        both = create_entry(sites=["pediatrie", "neurologie", "polyvalente"])
+        create_entry(sites=["cancers-rares", "sarcome"])
         for situation, site, boards in [
             ("enfant", "urologie", {general, both}),
             ("enfant", "neurologie", {general, brain, both}),
@@ -117,20 +126,20 @@ class TestBoards:
 
     def test_closed_board_keeps_its_page_and_draft_has_none(self):
         page = BoardsPage.objects.get()
-        board = entry()
-        (draft, closed) = unlisted_entries()
+        board = create_entry()
+        (draft, closed) = create_unlisted_entries()
         shown = filter_found(lambda row: get_route_context(page, f"{row.slug}/"), [board, draft, closed])
         assert shown == {board, closed}
 
     def test_official_code_is_shown_only_if_the_board_has_one(self):
-        code = making.BoardCode.objects.get(code="202")
-        for board, shown in ((entry(code=code), [str(code)]), (entry(), [])):
+        code = care_factories.BoardCode.objects.get(code="202")
+        for board, shown in ((create_entry(code=code), [str(code)]), (create_entry(), [])):
             details = get_board_details(board, professional=False)
             assert [text for label, text, _ in details if label == "Code officiel"] == shown
 
     def test_coordinator_is_named_only_if_verified_present_and_consenting(self):
         def coordinator(published=True, show_affiliations=True, **fields):
-            person = factories.person(**fields)
+            person = factories.create_person(**fields)
             PublicProfile.objects.create(
                 person=person, slug=person.pk, published=published, show_affiliations=show_affiliations
             )
@@ -140,11 +149,11 @@ class TestBoards:
         assert TumorBoard(coordinator=named).public_coordinator == named
         for person in (
             None,
-            factories.person(),
+            factories.create_person(),
             coordinator(published=False),
             coordinator(show_affiliations=False),
             coordinator(to_confirm="identity"),
-            coordinator(departed_on=day(0)),
+            coordinator(departed_on=days_from_today(0)),
         ):
             assert TumorBoard(coordinator=person).public_coordinator is None
 
@@ -157,18 +166,18 @@ class TestBoards:
             text = serve_calendar(make_request(), *calendar).content.decode()
             return set(map(int, re.findall(r"UID:rcp-(\d+)@", text)))
 
-        own_centre = centre()
-        draft_centre = centre()
-        board = entry(sites=["digestif"], centre=own_centre)
-        draft = entry(sites=["digestif"], centre=draft_centre, validated_on=None)
+        own_centre = create_centre()
+        draft_centre = create_centre()
+        board = create_entry(sites=["digestif"], centre=own_centre)
+        draft = create_entry(sites=["digestif"], centre=draft_centre, validated_on=None)
         listed = {add_session(board), add_session(board, state="cancelled")}
         add_session(board, state="holiday")
         add_session(draft)
-        add_session(entry(sites=["thorax"]))
+        add_session(create_entry(sites=["thorax"]))
         calendars = [("rcp", board.slug), ("3c", own_centre.slug), ("localisation", "digestif")]
         assert [get_session_ids(calendar) for calendar in calendars] == [listed] * 3
         assert not filter_found(get_session_ids, [("rcp", draft.slug), ("3c", draft_centre.slug)])
-        reserve(BoardsPage.objects.get())
+        restrict_to_signed_in(BoardsPage.objects.get())
         assert not filter_found(get_session_ids, calendars)
 
 
@@ -179,9 +188,9 @@ class TestServices:
 
     def test_search_lists_the_public_services_that_match_each_filter(self):
         free = service(price="gratuit")
-        pain = service(facility(**MENDE), "douleur", modality="domicile")
+        pain = service(create_facility(**MENDE), "douleur", modality="domicile")
         visiting = service(care="douleur", towns_served="12", title="Zébulon")
-        for_professionals = entry(CareService, kind="tumorotheques", title="Zébulon")
+        for_professionals = create_entry(CareService, kind="tumorotheques", title="Zébulon")
         unlisted_services()
         for query, services in [
             ({}, {free, pain, visiting}),
@@ -194,20 +203,25 @@ class TestServices:
             assert self.find(**query) == services, query
 
     def test_need_is_met_by_a_kind_of_service_as_well_as_by_a_type_of_care(self):
-        trial = entry(CareService, kind="essais")
+        trial = create_entry(CareService, kind="essais")
         _ = service()
         assert self.find(pour="essai") == {trial}
 
     def test_trial_is_listed_for_its_tumour_sites_or_for_all_if_it_names_none(self):
         thorax, anywhere, _ = (
-            entry(CareService, kind="essais", sites=sites) for sites in (["thorax"], [], ["os"])
+            create_entry(CareService, kind="essais", sites=sites) for sites in (["thorax"], [], ["os"])
         )
         assert self.find(type="essais", localisation="thorax") == {thorax, anywhere}
 
     def test_team_trained_for_home_chemotherapy_is_shown_to_professionals_only_until_authorised(self):
-        authorised = entry(CareService, kind="domicile", chemo_authorised_on=day(0))
-        trained = entry(CareService, kind="domicile", chemo_trained_on=day(0), chemo_authorised_on=day(1))
-        entry(CareService, kind="domicile", chemo_trained_on=day(1))
+        authorised = create_entry(CareService, kind="domicile", chemo_authorised_on=days_from_today(0))
+        trained = create_entry(
+            CareService,
+            kind="domicile",
+            chemo_trained_on=days_from_today(0),
+            chemo_authorised_on=days_from_today(1),
+        )
+        create_entry(CareService, kind="domicile", chemo_trained_on=days_from_today(1))
         assert self.find(pour="chimio-domicile") == {authorised}
         assert self.find(pour="chimio-domicile", professional=True) == {authorised, trained}
 
@@ -230,7 +244,7 @@ class TestServices:
         assert [row for row in (own, other, *unlisted) if row.slug in text] == [own]
         without_list = service(validated_on=None).organisation
         assert not filter_found(lambda row: embedded_list(make_request(), row.slug), [without_list])
-        reserve(HelpPage.objects.get())
+        restrict_to_signed_in(HelpPage.objects.get())
         assert not filter_found(lambda row: embedded_list(make_request(), row.slug), [own.organisation])
 
 
@@ -243,7 +257,7 @@ class TestServices:
 )
 def test_contact_details_for_professionals_are_given_to_nobody_else(model, get_details, reserved):
     reserved = reserved | {"professional_phone": "+33536497777", "professional_email": "direct@x.invalid"}
-    row = entry(model, notes="Note interne", **reserved)
+    row = create_entry(model, notes="Note interne", **reserved)
     public, professional = (
         {text for _, text, _ in get_details(row, professional=flag)} for flag in (False, True)
     )
@@ -258,14 +272,22 @@ class TestFacilities:
         def find(**query):
             return {row.organisation for row in FacilitySearch(query).facilities()}
 
-        surgery = {licensed("ME030", start_on=day(0), end_on=day(1)), licensed("ME030", department_id=None)}
+        surgery = {
+            licensed("ME030", start_on=days_from_today(0), end_on=days_from_today(1)),
+            licensed("ME030", department_id=None),
+        }
         partner = licensed("ME042")
-        associated = entry(AssociatedSite, partner=partner).organisation
-        unlisted_entries(AssociatedSite, partner=partner)
-        entry(AssociatedSite, partner=partner, suspended_from=day(0))
-        entry(AssociatedSite, facility(**PARIS), partner=partner)
-        facility(cancer_status="authorised")
-        for reason in ({"start_on": day(1)}, {"end_on": day(0)}, {"closed_on": day(0)}, PARIS):
+        associated = create_entry(AssociatedSite, partner=partner).organisation
+        create_unlisted_entries(AssociatedSite, partner=partner)
+        create_entry(AssociatedSite, partner=partner, suspended_from=days_from_today(0))
+        create_entry(AssociatedSite, create_facility(**PARIS), partner=partner)
+        create_facility(cancer_status="authorised")
+        for reason in (
+            {"start_on": days_from_today(1)},
+            {"end_on": days_from_today(0)},
+            {"closed_on": days_from_today(0)},
+            PARIS,
+        ):
             licensed("ME030", **reason)
         assert find() == {*surgery, partner, associated}
         assert find(traitement="chirurgie", organe="sein") == surgery
@@ -273,71 +295,88 @@ class TestFacilities:
         assert find(age="enfants") == set()
 
     def test_organisation_has_a_page_only_while_a_directory_lists_it(self):
-        attached = facility()
-        detached = facility()
-        co_organiser = facility()
-        board = entry(centre=centre())
-        associated = entry(AssociatedSite, partner=facility())
+        attached = create_facility()
+        detached = create_facility()
+        co_organiser = create_facility()
+        board = create_entry(centre=create_centre())
+        associated = create_entry(AssociatedSite, partner=create_facility())
         board.co_organisers.add(co_organiser)
         listed = {
-            licensed("ME030"), attached, centre(attached), board.organisation, board.centre, co_organiser,
-            associated.organisation, associated.partner, service().organisation,
-        }  # fmt: skip
-        licensed("ME030", end_on=day(0))
-        centre(detached).attached_facilities.update(end_on=day(0))
-        unlisted_entries(centre=centre())[0].co_organisers.add(facility())
-        unlisted_entries(AssociatedSite, partner=facility())
+            licensed("ME030"),
+            attached,
+            create_centre(attached),
+            board.organisation,
+            board.centre,
+            co_organiser,
+            associated.organisation,
+            associated.partner,
+            service().organisation,
+        }
+        licensed("ME030", end_on=days_from_today(0))
+        create_centre(detached).attached_facilities.update(end_on=days_from_today(0))
+        create_unlisted_entries(centre=create_centre())[0].co_organisers.add(create_facility())
+        create_unlisted_entries(AssociatedSite, partner=create_facility())
         unlisted_services()
         assert set(get_organisations_with_page()) == listed
 
     def test_facility_page_lists_only_its_public_contacts_entries_and_open_attachments(self):
         page = FacilitiesPage.objects.get()
-        hospital = facility()
+        hospital = create_facility()
         contact, _ = (hospital.contacts.create(label="Accueil", public=flag) for flag in (True, False))
         hospital.save()
-        own_centre = centre(hospital, facility(closed_on=day(0)))
-        centre(facility())
-        board = entry(organisation=hospital)
+        own_centre = create_centre(hospital, create_facility(closed_on=days_from_today(0)))
+        create_centre(create_facility())
+        board = create_entry(organisation=hospital)
         own_service = service(hospital)
         associated = {
-            entry(AssociatedSite, hospital, partner=facility()),
-            entry(AssociatedSite, partner=hospital),
+            create_entry(AssociatedSite, hospital, partner=create_facility()),
+            create_entry(AssociatedSite, partner=hospital),
         }
-        for model, fields in ((TumorBoard, {}), (CareService, {}), (AssociatedSite, {"partner": facility()})):
-            entry(model, **fields)
-            unlisted_entries(model, hospital, **fields)
+        for model, fields in (
+            (TumorBoard, {}),
+            (CareService, {}),
+            (AssociatedSite, {"partner": create_facility()}),
+        ):
+            create_entry(model, **fields)
+            create_unlisted_entries(model, hospital, **fields)
         context = get_route_context(page, f"{hospital.slug}/")
         names = ("contacts", "boards", "services", "associated", "centres", "attached")
         expected = [{contact}, {board}, {own_service}, associated, {own_centre}, set()]
         assert [set(context[name]) for name in names] == expected
         context = get_route_context(page, f"{own_centre.slug}/")
         assert (context["centres"], context["attached"]) == ([], [hospital])
-        own_centre.closed_on = day(0)
+        own_centre.closed_on = days_from_today(0)
         own_centre.save()
         assert get_route_context(page, f"{hospital.slug}/")["centres"] == []
 
     def test_list_of_3c_holds_open_centres_with_their_public_contacts_and_open_facilities(self):
-        hospital = facility()
-        listed = centre(hospital, facility(closed_on=day(0)))
+        hospital = create_facility()
+        listed = create_centre(hospital, create_facility(closed_on=days_from_today(0)))
         contact, _ = (listed.contacts.create(label="Accueil", public=flag) for flag in (True, False))
         listed.save()
-        centre(facility(), closed_on=day(0))
-        centre(facility(closed_on=day(0)))
-        centre(facility()).attached_facilities.update(end_on=day(0))
+        create_centre(create_facility(), closed_on=days_from_today(0))
+        create_centre(create_facility(closed_on=days_from_today(0)))
+        create_centre(create_facility()).attached_facilities.update(end_on=days_from_today(0))
         [shown] = get_route_context(FacilitiesPage.objects.get(), "centres-de-coordination/")["centres"]
         assert (shown, list(shown.contacts.all())) == (listed, [contact])
         assert [attachment.facility for attachment in shown.attached_facilities.all()] == [hospital]
 
 
 def test_cancer_page_counts_only_what_the_directories_list_for_that_cancer():
-    for fields in ({}, {"department_id": None}, {"closed_on": day(0)}, {"end_on": day(0)}, PARIS):
+    for fields in (
+        {},
+        {"department_id": None},
+        {"closed_on": days_from_today(0)},
+        {"end_on": days_from_today(0)},
+        PARIS,
+    ):
         licensed("ME026", **fields)
     licensed("ME030")
     for model, fields in ((TumorBoard, {}), (CareService, {"kind": "essais"})):
         for site in ("thorax", "digestif"):
-            entry(model, sites=[site], **fields)
-        unlisted_entries(model, sites=["thorax"], **fields)
-    entry(CareService, kind="tumorotheques")
+            create_entry(model, sites=[site], **fields)
+        create_unlisted_entries(model, sites=["thorax"], **fields)
+    create_entry(CareService, kind="tumorotheques")
     offer = get_care_offer(TumourSite.objects.get(code="thorax"), "thorax")
     assert (offer.facility_count, offer.board_count) == (2, 1)
     assert [(kind.code, count) for kind, count in offer.services] == [("essais", 1)]
@@ -354,12 +393,12 @@ def test_site_search_and_open_data_hold_public_entries_while_their_directory_is_
         urls = get_directory_urls()
         return {row["name"] for row in open_data.get_rows(urls["careservice"], urls["tumorboard"])}
 
-    listed = entry(model)
-    not_asked = entry(model)
-    ids = [row.pk for row in (listed, *unlisted_entries(model))]
+    listed = create_entry(model)
+    not_asked = create_entry(model)
+    ids = [row.pk for row in (listed, *create_unlisted_entries(model))]
     assert [found.title for found in get_entries(ids)] == [str(listed)]
     assert get_exported() == {listed.title, not_asked.title}
-    reserve(page_type.objects.get())
+    restrict_to_signed_in(page_type.objects.get())
     assert list(get_entries(ids)) == []
     assert get_exported() == set()
 
@@ -367,9 +406,9 @@ def test_site_search_and_open_data_hold_public_entries_while_their_directory_is_
 def test_site_search_holds_listed_facilities_while_their_directory_is_public():
     listed = licensed("ME030")
     _ = licensed("ME030")
-    ids = [listed.pk, licensed("ME030", end_on=day(0)).pk]
+    ids = [listed.pk, licensed("ME030", end_on=days_from_today(0)).pk]
     assert [found.title for found in search.facility_entries(ids)] == [str(listed)]
-    reserve(FacilitiesPage.objects.get())
+    restrict_to_signed_in(FacilitiesPage.objects.get())
     assert list(search.facility_entries(ids)) == []
 
 
@@ -378,13 +417,18 @@ def test_error_can_be_reported_only_about_a_page_that_the_visitor_can_read():
         kind = "fiche" if isinstance(row, Entry) else "etablissement"
         ErrorReportView(request=make_request()).load_object(kind, row.slug)
 
-    board = entry()
+    board = create_entry()
     listed_service = service()
     readable = {BoardsPage: board, HelpPage: listed_service, FacilitiesPage: board.organisation}
-    rows = [*readable.values(), entry(validated_on=None), service(withdrawn_on=day(0)), facility()]
+    rows = [
+        *readable.values(),
+        create_entry(validated_on=None),
+        service(withdrawn_on=days_from_today(0)),
+        create_facility(),
+    ]
     for page_type in (BoardsPage, HelpPage, FacilitiesPage):
         assert filter_found(load, rows) == set(readable.values())
-        reserve(page_type.objects.get())
+        restrict_to_signed_in(page_type.objects.get())
         del readable[page_type]
     assert not filter_found(load, rows)
 
@@ -392,42 +436,51 @@ def test_error_can_be_reported_only_about_a_page_that_the_visitor_can_read():
 class TestNews:
     @staticmethod
     def changed(row, field="place", state="accepted", days_ago=0):
-        row.changes.create(field=field, label="Lieu", state=state, decided_on=day(-days_ago), reason="Motif")
+        row.changes.create(
+            field=field, label="Lieu", state=state, decided_on=days_from_today(-days_ago), reason="Motif"
+        )
         return row
 
     def test_news_hold_accepted_public_changes_of_validated_boards_and_services_of_facilities(self):
-        board = self.changed(entry(), days_ago=7)
+        board = self.changed(create_entry(), days_ago=7)
         changed_service = self.changed(service())
-        self.changed(entry(), days_ago=8)
-        self.changed(entry(), state="refused")
-        self.changed(entry(), "video_url")
+        self.changed(create_entry(), days_ago=8)
+        self.changed(create_entry(), state="refused")
+        self.changed(create_entry(), "video_url")
         self.changed(service(), "crisis_access")
-        self.changed(entry(validated_on=None))
-        self.changed(entry(AssociatedSite, partner=facility()))
+        self.changed(create_entry(validated_on=None))
+        self.changed(create_entry(AssociatedSite, partner=create_facility()))
         CareService.objects.filter(pk=self.changed(service()).pk).update(organisation=None)
-        assert [news.entry.pk for news in changes_since(day(-7))] == [changed_service.pk, board.pk]
-        reserve(BoardsPage.objects.get())
-        assert [news.entry.pk for news, _ in get_news_with_urls(day(-7))] == [changed_service.pk]
+        assert [news.entry.pk for news in changes_since(days_from_today(-7))] == [
+            changed_service.pk,
+            board.pk,
+        ]
+        restrict_to_signed_in(BoardsPage.objects.get())
+        assert [news.entry.pk for news, _ in get_news_with_urls(days_from_today(-7))] == [changed_service.pk]
 
     def test_news_announce_the_validated_entries_whose_facility_closed_or_paused_in_the_period(self):
-        closing = facility(closed_on=day(-7))
-        pausing = facility(suspended_from=day(0))
-        announced = {entry(organisation=closing).pk: "Fermeture", service(pausing).pk: "Suspension"}
-        entry(organisation=closing, validated_on=None)
-        entry(AssociatedSite, closing, partner=facility())
+        closing = create_facility(closed_on=days_from_today(-7))
+        pausing = create_facility(suspended_from=days_from_today(0))
+        announced = {create_entry(organisation=closing).pk: "Fermeture", service(pausing).pk: "Suspension"}
+        create_entry(organisation=closing, validated_on=None)
+        create_entry(AssociatedSite, closing, partner=create_facility())
         for place in (closing, pausing):
-            entry(organisation=place, closed_on=day(-8))
-        entry(organisation=facility(suspended_from=day(-8)))
-        entry(organisation=facility(suspended_from=day(-3), suspended_until=day(-1)))
-        assert {news.entry.pk: news.description for news in changes_since(day(-7))} == announced
+            create_entry(organisation=place, closed_on=days_from_today(-8))
+        create_entry(organisation=create_facility(suspended_from=days_from_today(-8)))
+        create_entry(
+            organisation=create_facility(
+                suspended_from=days_from_today(-3), suspended_until=days_from_today(-1)
+            )
+        )
+        assert {news.entry.pk: news.description for news in changes_since(days_from_today(-7))} == announced
 
 
 class TestLeaflets:
     def test_leaflets_list_public_running_services_open_to_all_while_the_directory_is_public(self):
-        hospital = facility(**MENDE)
+        hospital = create_facility(**MENDE)
         unlisted_services(hospital)
-        service(hospital, suspended_from=day(0))
-        service(facility(**MENDE), open_to_all=False)
+        service(hospital, suspended_from=days_from_today(0))
+        service(create_facility(**MENDE), open_to_all=False)
         for name in ("departement-48", "theme-parler"):
             assert leaflets.build_leaflet(name).lines == []
         assert leaflets.build_leaflet(f"affiche-{hospital.slug}") is None
@@ -435,12 +488,12 @@ class TestLeaflets:
         names = ("departement-48", "theme-parler", f"affiche-{hospital.slug}")
         for name in names:
             assert [row for _, row in leaflets.build_leaflet(name).lines] == [listed]
-        reserve(HelpPage.objects.get())
+        restrict_to_signed_in(HelpPage.objects.get())
         assert [leaflets.build_leaflet(name) for name in names] == [None] * 3
 
     def test_information_documents_name_only_members_and_published_bodies_and_groups(self):
         add_member("Clinique adhérente")
-        factories.candidate(facility("Clinique cachée"))
+        factories.create_candidate(create_facility("Clinique cachée"))
         for rank, (name, fields) in enumerate(
             [
                 ("Conseil visible", {}),
@@ -449,9 +502,11 @@ class TestLeaflets:
             ]
         ):
             Body.objects.create(name=name, short_name=name, slug=rank, kind="committee", **fields)
-        factories.working_group(name="Groupe sein", is_published=True)
-        factories.working_group(name="Groupe caché", is_published=False)
-        factories.working_group(name="Groupe clos et caché", is_published=True).periods.update(end_on=day(0))
+        factories.create_working_group(name="Groupe sein", is_published=True)
+        factories.create_working_group(name="Groupe caché", is_published=False)
+        factories.create_working_group(name="Groupe clos et caché", is_published=True).periods.update(
+            end_on=days_from_today(0)
+        )
         users, professionals = (str(leaflets.build_leaflet(name).parts) for name in leaflets.LEAFLET_TITLES)
         for text in (users, professionals):
             assert "Clinique adhérente" in text and "Conseil visible" in text and "caché" not in text

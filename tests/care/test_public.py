@@ -19,9 +19,9 @@ from cms.mail.models import Message
 from cms.site.search import index_rebuild
 from cms.site.search.models import SearchEntry
 from tests import factories
-from tests.care import making
-from tests.care.making import at
-from tests.cms.backoffice.forms import shown
+from tests.care import factories as care_factories
+from tests.care.factories import local_datetime
+from tests.cms.backoffice.helpers import get_html
 from tests.queries import count_page_queries, get_query_budget
 
 pytestmark = pytest.mark.usefixtures("site")
@@ -34,33 +34,35 @@ def get_listed_organisations(client, query):
 
 
 def test_finder_orders_boards_by_next_open_submission_deadline(client, clock):
-    making.board("RCP A", cutoff_hours=48)
-    making.board("RCP B", schedule="vendredi 12 h 30", cutoff_hours=24)
-    making.board("RCP sein", site="senologie", code="211")
-    clock.move_to(at(2027, 6, 2, 9).timestamp())
+    care_factories.create_board("RCP A", cutoff_hours=48)
+    care_factories.create_board("RCP B", schedule="vendredi 12 h 30", cutoff_hours=24)
+    care_factories.create_board("RCP sein", site="senologie", code="211")
+    clock.move_to(local_datetime(2027, 6, 2, 9).timestamp())
     response = client.get(FINDER)
     assert [offer.board.title for offer in response.context["offers"]] == ["RCP B", "RCP A"]
-    assert "Inscription jusqu’à demain 12 h 30" in shown(response)
-    assert "Jeudi 3 juin : inscriptions closes, prochaine le 10" in shown(response)
+    assert "Inscription jusqu’à demain 12 h 30" in get_html(response)
+    assert "Jeudi 3 juin : inscriptions closes, prochaine le 10" in get_html(response)
     assert "no-store" in response["Cache-Control"]
 
 
 def test_finder_shows_replacement_board_and_widens_empty_search(client, clock):
-    board = making.board(organisation=making.facility(**RODEZ))
-    other = making.board("RCP voisine", schedule="mardi 8 h")
-    sessions.cancel_sessions(session=making.session(board, 2027, 3, 4), substitute_board=other)
+    board = care_factories.create_board(organisation=care_factories.create_facility(**RODEZ))
+    other = care_factories.create_board("RCP voisine", schedule="mardi 8 h")
+    sessions.cancel_sessions(session=care_factories.get_session(board, 2027, 3, 4), substitute_board=other)
     near = client.get(f"{FINDER}&departement=12")
-    assert len(near.context["offers"]) == 1 and "dossiers redirigés vers" in shown(near)
-    assert "Aucune séance ouverte dans ce département" in shown(client.get(f"{FINDER}&departement=48"))
-    other.co_organisers.add(making.facility(department_id="48"))
+    assert len(near.context["offers"]) == 1 and "dossiers redirigés vers" in get_html(near)
+    assert "Aucune séance ouverte dans ce département" in get_html(client.get(f"{FINDER}&departement=48"))
+    other.co_organisers.add(care_factories.create_facility(department_id="48"))
     assert [offer.board for offer in client.get(f"{FINDER}&departement=48").context["offers"]] == [other]
 
 
 def test_finder_orders_boards_by_distance_from_a_town_to_their_nearest_organiser(client):
-    making.board("Toulouse")
-    making.board("Rodez", making.facility(**RODEZ))
-    making.board("Sans adresse", making.facility(city="", postcode=""))
-    making.board("Partagée").co_organisers.add(making.facility("Hôpital voisin", **making.MENDE))
+    care_factories.create_board("Toulouse")
+    care_factories.create_board("Rodez", care_factories.create_facility(**RODEZ))
+    care_factories.create_board("Sans adresse", care_factories.create_facility(city="", postcode=""))
+    care_factories.create_board("Partagée").co_organisers.add(
+        care_factories.create_facility("Hôpital voisin", **care_factories.MENDE)
+    )
     url = f"{FINDER}&commune=Marvejols"
     response = client.get(url)
     titles = [offer.board.title for offer in response.context["offers"]]
@@ -70,22 +72,22 @@ def test_finder_orders_boards_by_distance_from_a_town_to_their_nearest_organiser
 
 
 def test_finder_gives_the_last_working_day_before_a_weekend_deadline(client, clock):
-    making.board(schedule="mardi 18 h", cutoff_hours=48)
-    making.board()
-    clock.move_to(at(2027, 6, 2, 9).timestamp())
+    care_factories.create_board(schedule="mardi 18 h", cutoff_hours=48)
+    care_factories.create_board()
+    clock.move_to(local_datetime(2027, 6, 2, 9).timestamp())
     offers = client.get(FINDER).context["offers"]
     assert [offer.last_day_to_call for offer in offers] == [date(2027, 6, 4), None]
 
 
 def test_finder_shows_referral_guidance_of_active_group_for_tumour_site(client):
-    making.board()
-    sarcoma = making.board("RCP sarcomes", site="sarcome", code="216").sites.get()
+    care_factories.create_board()
+    sarcoma = care_factories.create_board("RCP sarcomes", site="sarcome", code="216").sites.get()
     url = "/rcp/trouver/?localisation=sarcome"
     assert "RCP standard" not in client.get(url).text and "Orientation" not in client.get(url).text
     group = WorkingGroup.objects.create(
         name="Sarcomes", slug="sarcomes", tumour_site=sarcoma, referral_guidance="Centre expert d’abord."
     )
-    period = group.periods.create(status="active", start_on=making.LONG_AGO)
+    period = group.periods.create(status="active", start_on=care_factories.LONG_AGO)
     assert "Centre expert d’abord." in client.get(url).text
     assert "Centre expert" not in client.get(FINDER).text
     period.end_on = date(2025, 1, 1)
@@ -94,12 +96,12 @@ def test_finder_shows_referral_guidance_of_active_group_for_tumour_site(client):
 
 
 def test_finder_stays_within_its_query_budget_with_guidance_and_a_second_search(client):
-    tumour_site = making.board().sites.get()
+    tumour_site = care_factories.create_board().sites.get()
     for name in ("Foie", "Pancréas"):
         group = WorkingGroup.objects.create(
             name=name, slug=name[:4].lower(), tumour_site=tumour_site, referral_guidance=f"Avis {name}."
         )
-        group.periods.create(status="active", start_on=making.LONG_AGO)
+        group.periods.create(status="active", start_on=care_factories.LONG_AGO)
     url = f"{FINDER}&departement=48"
     response = client.get(url)
     assert (
@@ -115,8 +117,8 @@ def test_referral_guidance_requires_a_tumour_site():
 
 
 def test_list_and_map_apply_the_filters_and_finder_says_when_no_board_is_dedicated(client):
-    making.entry(title="Sur place")
-    making.entry(title="De loin", modality="visio")
+    care_factories.create_entry(title="Sur place")
+    care_factories.create_entry(title="De loin", modality="visio")
     assert [board.title for board in client.get("/rcp/?visio=oui&page=99").context["page_obj"]] == ["De loin"]
     assert len(client.get("/rcp/carte/lieux/?visio=oui").json()["points"]) == 1
     assert "Aucune RCP dédiée" in client.get("/rcp/trouver/?situation=cancer-rare").text
@@ -127,19 +129,23 @@ def test_finder_shows_the_dedicated_board_after_the_first_board_of_the_organ(cli
         page = client.get("/rcp/trouver/?localisation=digestif&situation=personne-agee").text
         return re.findall(r"<h3><a [^>]+>([^<]+)", page)
 
-    making.entry(title="Gériatrie", sites=["polyvalente"], code=making.BoardCode.objects.get(code="220"))
+    care_factories.create_entry(
+        title="Gériatrie", sites=["polyvalente"], code=care_factories.BoardCode.objects.get(code="220")
+    )
     assert get_titles() == ["Gériatrie"]
-    making.entry(title="Côlon", sites=["digestif"])
-    making.entry(title="Foie", sites=["digestif"])
+    care_factories.create_entry(title="Côlon", sites=["digestif"])
+    care_factories.create_entry(title="Foie", sites=["digestif"])
     assert get_titles() == ["Côlon", "Gériatrie", "Foie"]
 
 
 def test_no_link_leads_a_child_to_the_boards_for_adults(client):
-    making.entry(title="Adultes", sites=["urologie"])
-    closed = making.entry(sites=["urologie"], kind="pediatrique", closed_on=making.day(0))
+    care_factories.create_entry(title="Adultes", sites=["urologie"])
+    closed = care_factories.create_entry(
+        sites=["urologie"], kind="pediatrique", closed_on=care_factories.days_from_today(0)
+    )
     url = "/rcp/trouver/?localisation=urologie&situation=enfant&commune=Rodez"
     pages = [client.get(url).text, client.get(f"/rcp/{closed.slug}/").text]
-    making.entry(title="Enfants", sites=["pediatrie"])
+    care_factories.create_entry(title="Enfants", sites=["pediatrie"])
     for page in (*pages, client.get(url).text):
         links = re.findall(r'href="([^"]*localisation=urologie[^"]*)">([^<]*)', page)
         assert links and {label for link, label in links if "situation=" not in link} <= {"Toutes"}
@@ -147,15 +153,15 @@ def test_no_link_leads_a_child_to_the_boards_for_adults(client):
 
 
 def test_finder_says_that_a_tumour_site_has_no_board(client):
-    making.entry(sites=["digestif"])
+    care_factories.create_entry(sites=["digestif"])
     assert "?localisation=thyroide" in client.get("/rcp/trouver/").text
     assert "Aucune RCP pour cette localisation" in client.get("/rcp/trouver/?localisation=thyroide").text
 
 
 def test_query_count_is_independent_of_board_count(client):
-    hospital = making.facility(None, "ME025")
-    centre = making.centre(hospital)
-    board = making.board(organisation=hospital, centre=centre.pk)
+    hospital = care_factories.create_facility(None, "ME025")
+    centre = care_factories.create_centre(hospital)
+    board = care_factories.create_board(organisation=hospital, centre=centre.pk)
     paths = [
         FINDER,
         "/rcp/",
@@ -168,9 +174,9 @@ def test_query_count_is_independent_of_board_count(client):
     ]
     baseline = {path: count_page_queries(client, path) for path in paths}
     for _ in range(3):
-        other = making.facility(None, "ME030")
-        making.centre(other)
-        making.board(organisation=other, centre=centre.pk, schedule="1er lundi 8 h")
+        other = care_factories.create_facility(None, "ME030")
+        care_factories.create_centre(other)
+        care_factories.create_board(organisation=other, centre=centre.pk, schedule="1er lundi 8 h")
     assert {path: count_page_queries(client, path) for path in paths} == baseline
 
 
@@ -181,12 +187,14 @@ def test_restricted_fields_are_absent_from_public_output(client):
         "professional_email": "direct@secret.invalid",
         "notes": "NOTE-INTERNE",
     }
-    hospital = making.facility(None, "ME026", cancer_status="authorised")
-    associated_facility = making.facility()
-    factories.member(hospital)
-    centre = making.centre(hospital)
-    doctor = factories.person(last_name="Discrète")
-    board = making.board(organisation=hospital, centre=centre.pk, coordinator=doctor.pk, **secrets)
+    hospital = care_factories.create_facility(None, "ME026", cancer_status="authorised")
+    associated_facility = care_factories.create_facility()
+    factories.create_member(hospital)
+    centre = care_factories.create_centre(hospital)
+    doctor = factories.create_person(last_name="Discrète")
+    board = care_factories.create_board(
+        organisation=hospital, centre=centre.pk, coordinator=doctor.pk, **secrets
+    )
     association = {
         "title": "Chimio",
         "organisation": associated_facility.pk,
@@ -194,7 +202,7 @@ def test_restricted_fields_are_absent_from_public_output(client):
         "agreed_on": "2025-01-06",
     }
     changes.create_entry(model=AssociatedSite, values=association | secrets, checked=True)
-    making.validate()
+    care_factories.validate_changes()
     thorax = CancerActivity.objects.get(code="ME026")
     declared = DeclaredActivity.objects.create(organisation=hospital, activity=thorax, year=2026, count=38)
     assert declared.threshold_status == "Sous le seuil de 40"
@@ -210,46 +218,46 @@ def test_restricted_fields_are_absent_from_public_output(client):
     ]  # fmt: skip
     forbidden = ("49 77 77", "497777", "secret.invalid", "NOTE-INTERNE", "Discrète", "seuil", ">38<")
     self_declared = factories.UserFactory()
-    factories.affiliation(factories.person(user=self_declared, to_confirm="identity"))
+    factories.create_affiliation(factories.create_person(user=self_declared, to_confirm="identity"))
     for reader in (None, self_declared):
         if reader:
             client.force_login(reader)
         for path in paths:
             response = client.get(path)
             assert response.status_code == 200, path
-            assert not [word for word in forbidden if word in shown(response).replace("\r\n ", "")], path
-    assert board.slug in shown(client.get("/recherche/?q=digestive"))
+            assert not [word for word in forbidden if word in get_html(response).replace("\r\n ", "")], path
+    assert board.slug in get_html(client.get("/recherche/?q=digestive"))
     assert not [word for word in forbidden if word in str(list(SearchEntry.objects.values()))]
     confirmed_user = factories.UserFactory()
-    factories.affiliation(factories.person(user=confirmed_user))
+    factories.create_affiliation(factories.create_person(user=confirmed_user))
     client.force_login(confirmed_user)
     for path in (f"/rcp/{board.slug}/", f"/etablissements/{associated_facility.slug}/"):
         response = client.get(path)
-        assert "05 36 49 77 77" in shown(response) and "NOTE-INTERNE" not in shown(response)
+        assert "05 36 49 77 77" in get_html(response) and "NOTE-INTERNE" not in get_html(response)
         assert "no-store" in response["Cache-Control"]
 
 
 def test_stale_board_is_flagged_and_closed_board_links_to_others(client, clock):
-    board = making.board()
+    board = care_factories.create_board()
     clock.shift(timedelta(days=366))
-    assert "à vérifier" in shown(client.get("/rcp/"))
+    assert "à vérifier" in get_html(client.get("/rcp/"))
     changes.propose(entry=board, values={"closed_on": "2028-03-01"}, checked=True)
-    making.validate()
-    page = shown(client.get(f"/rcp/{board.slug}/"))
+    care_factories.validate_changes()
+    page = get_html(client.get(f"/rcp/{board.slug}/"))
     assert "n’existe plus" in page and "trouver/?localisation=digestif" in page
-    assert board.title not in shown(client.get("/rcp/"))
+    assert board.title not in get_html(client.get("/rcp/"))
 
 
 def test_facilities_are_listed_by_distance_from_a_town(client):
-    making.facility("Loin", "ME030")
-    making.facility("Près", "ME030", **RODEZ)
-    making.facility("Autre organe", "ME025", **RODEZ)
+    care_factories.create_facility("Loin", "ME030")
+    care_factories.create_facility("Près", "ME030", **RODEZ)
+    care_factories.create_facility("Autre organe", "ME025", **RODEZ)
     assert get_listed_organisations(client, "organe=sein&commune=rodez") == ["Près", "Loin"]
-    assert "n’est pas reconnue" in shown(client.get("/etablissements/?commune=Zzz"))
+    assert "n’est pas reconnue" in get_html(client.get("/etablissements/?commune=Zzz"))
 
 
 def test_dashboard_shows_three_error_reports_and_counts_the_rest(django_assert_num_queries):
-    board = making.board()
+    board = care_factories.create_board()
     ErrorReport.objects.bulk_create(ErrorReport(entry=board, topic="hours", message="!") for _ in range(5))
     with django_assert_num_queries(2) as queries:
         panel = error_reports_panel(None)
@@ -258,17 +266,19 @@ def test_dashboard_shows_three_error_reports_and_counts_the_rest(django_assert_n
 
 
 def test_error_report_is_deduplicated_answered_then_purged(client, staff_client, clock):
-    board = making.board()
+    board = care_factories.create_board()
     form_data = {"topic": "hours", "message": "C’est à 18 h.", "email": "lecteur@exemple.invalid"}
     for _ in range(2):
-        assert "Merci" in shown(client.post(f"/annuaires/erreur/fiche/{board.slug}/", form_data, follow=True))
+        assert "Merci" in get_html(
+            client.post(f"/annuaires/erreur/fiche/{board.slug}/", form_data, follow=True)
+        )
     report = ErrorReport.objects.get()
     staff = staff_client(Role.DIRECTORY_MANAGER)
-    assert "Erreurs signalées dans les annuaires" in shown(staff.get("/admin/"))
-    assert board.get_backoffice_url() in shown(staff.get(reverse("errorreport:inspect", args=[report.pk])))
+    assert "Erreurs signalées dans les annuaires" in get_html(staff.get("/admin/"))
+    assert board.get_backoffice_url() in get_html(staff.get(reverse("errorreport:inspect", args=[report.pk])))
     answer_report(report=report, answer="L’heure est corrigée.")
     assert "L’heure est corrigée." in Message.objects.get(address=form_data["email"]).text
-    assert making.fresh(report).email == ""
+    assert care_factories.reload_entry(report).email == ""
     clock.shift(timedelta(days=366))
     delete_old_error_reports()
     assert not ErrorReport.objects.exists()
@@ -279,9 +289,9 @@ def test_facility_shows_the_operation_and_the_ages_that_it_is_licensed_for(clien
         page = client.get(f"/etablissements/?{query}").text
         return dict(re.findall(r'>(\w+)</a> (?:<span class="tag tag--teal">([^<]+)</span>)?</p>', page))
 
-    making.facility("Tous", "PTS05", "ME030", "ME037")
-    making.facility("Chimio", "PTS05", "ME044")
-    making.facility("Enfants", "ME037")
+    care_factories.create_facility("Tous", "PTS05", "ME030", "ME037")
+    care_factories.create_facility("Chimio", "PTS05", "ME044")
+    care_factories.create_facility("Enfants", "ME037")
     assert get_tags("organe=pancreas") == {"Tous": "Adultes et enfants", "Chimio": ""}
     assert get_tags("age=enfants&traitement=chirurgie") == {
         "Tous": "Adultes et enfants",
@@ -295,9 +305,9 @@ def test_facility_shows_the_operation_and_the_ages_that_it_is_licensed_for(clien
 
 
 def test_finder_says_which_cases_a_board_takes_and_claims_no_order_without_dates(client):
-    making.entry(title="RCP ORL", sites=["orl-cmf", "thyroide"])
+    care_factories.create_entry(title="RCP ORL", sites=["orl-cmf", "thyroide"])
     page = client.get("/rcp/trouver/?localisation=thyroide").text
     assert "Accepte les dossiers «&nbsp;Thyroïde&nbsp;»" in page
     assert "RCP sans date annoncée" in page and "classées par date" not in page
-    making.board()
+    care_factories.create_board()
     assert "classées par date" in client.get(FINDER).text

@@ -7,7 +7,7 @@ from care.models import DirectoryContact, RegionalNeed
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
-from tests.care import making
+from tests.care import factories as care_factories
 
 OURS = "/espace/besoins/"
 
@@ -15,8 +15,8 @@ OURS = "/espace/besoins/"
 @pytest.fixture
 def asking(site, client):
     """Sign the client in as a facility's contact, and return a function that submits a need on a topic."""
-    hospital = making.facility("Hôpital des Essais", email="accueil@hopital.invalid")
-    client.force_login(making.secretary(hospital))
+    hospital = care_factories.create_facility("Hôpital des Essais", email="accueil@hopital.invalid")
+    client.force_login(care_factories.create_secretary(hospital))
 
     def ask(topic):
         client.post(OURS, {"organisation": hospital.pk, "topic": topic, "title": "Un besoin"})
@@ -45,7 +45,9 @@ def test_answer_notifies_requester_once_or_facility_if_they_left(asking, staff_c
 
 
 def test_member_can_withdraw_only_own_request(asking, client):
-    other = RegionalNeed.objects.create(topic="dcc", title="Ailleurs", organisation=making.facility())
+    other = RegionalNeed.objects.create(
+        topic="dcc", title="Ailleurs", organisation=care_factories.create_facility()
+    )
     assert client.post(OURS, {"retirer": other.pk}).status_code == 404
     assert "Retirée" in client.post(OURS, {"retirer": asking("lieu").pk}, follow=True).text
 
@@ -61,8 +63,8 @@ def test_missing_recommendation_is_sent_to_inca_once(asking, staff_client):
 def test_board_coordinator_sees_only_own_requests_for_the_facility(asking, client):
     """A 3C's secretary can name herself coordinator, so that role must not expose the facility's requests."""
     facility_need = asking("visio")
-    coordinator = factories.person(user=factories.UserFactory())
-    board = making.board(organisation=facility_need.organisation)
+    coordinator = factories.create_person(user=factories.UserFactory())
+    board = care_factories.create_board(organisation=facility_need.organisation)
     type(board).objects.update(coordinator=coordinator)
     client.force_login(coordinator.user)
     assert list(client.get(OURS).context["needs"]) == []

@@ -31,12 +31,19 @@ from cms.mail.models import Message
 from cms.mail.services import queue_raw_email
 from cms.site.editorial.models import Crisis, CrisisPage
 from tests import factories
-from tests.care import making
-from tests.care.making import MENDE, at, fresh
+from tests.care import factories as care_factories
+from tests.care.factories import MENDE, local_datetime, reload_entry
 from tests.care.test_help import get_public_outputs, search_titles
-from tests.cms.backoffice.forms import edit_data, shown
-from tests.cms.imports.files import csv_bytes, imported, join_row_messages, staged, states, upload
-from tests.public_site import add
+from tests.cms.backoffice.helpers import get_edit_data, get_html
+from tests.cms.imports.helpers import (
+    count_states,
+    csv_bytes,
+    join_row_messages,
+    run_import,
+    stage_rows,
+    upload,
+)
+from tests.public_site import add_page
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("clock", "site")]
 
@@ -47,17 +54,23 @@ def link_in(kind):
 
 def join(client, **typed):
     form_data = {
-        "title": "Claire Fabre, psychologue", "contact_email": "Claire@ville.invalid", "price": "payant",
-        "care_types": making.care_types("psychologique"), "modality": "sur-place", "postcode": "48000",
-        "city": "mende", "phone": "0465710042", "agrees": "on",
-    }  # fmt: skip
+        "title": "Claire Fabre, psychologue",
+        "contact_email": "Claire@ville.invalid",
+        "price": "payant",
+        "care_types": care_factories.get_care_type_ids("psychologique"),
+        "modality": "sur-place",
+        "postcode": "48000",
+        "city": "mende",
+        "phone": "0465710042",
+        "agrees": "on",
+    }
     return client.post(reverse("care_join"), form_data | typed)
 
 
 @pytest.fixture
-def office(staff, client):
+def office(create_staff_user, client):
     other = type(client)()
-    other.force_login(staff(Role.DIRECTORY_MANAGER))
+    other.force_login(create_staff_user(Role.DIRECTORY_MANAGER))
     return other
 
 
@@ -98,14 +111,20 @@ def test_invalid_request_is_rejected(client, typed, expected_message):
 @pytest.mark.search_index
 def test_withdrawal_removes_professional_at_once_and_keeps_date(client, django_capture_on_commit_callbacks):
     with django_capture_on_commit_callbacks(execute=True):
-        service = making.in_town()
+        service = care_factories.create_private_practice()
         changes.propose(entry=service, values={"title": "Claire Fabre-Roux, psychologue"}, checked=True)
         changes.propose(
-            entry=service, values={"care_types": making.care_types("psychologique", "social")}, checked=True
+            entry=service,
+            values={"care_types": care_factories.get_care_type_ids("psychologique", "social")},
+            checked=True,
         )
-    making.validate({service.changes.get(field="care_types").pk: "Mme Fabre n’est pas assistante sociale"})
+    care_factories.validate_changes(
+        {service.changes.get(field="care_types").pk: "Mme Fabre n’est pas assistante sociale"}
+    )
     changes.propose(
-        entry=service, values={"care_types": making.care_types("sexualite", "psychologique")}, checked=True
+        entry=service,
+        values={"care_types": care_factories.get_care_type_ids("sexualite", "psychologique")},
+        checked=True,
     )
     batch = batches.make_batch()
     report_error(organisation=None, entry=service, topic="other", message="Fabre a déménagé", email="")
@@ -122,29 +141,29 @@ def test_withdrawal_removes_professional_at_once_and_keeps_date(client, django_c
         list(model.objects.values()) for model in (CareService, Change, AuditEntry, ContactLink, Message)
     ]
     assert not re.search("Fabre|ville.invalid|00 42", repr(stored_rows)) and not batch.lines.exists()
-    assert fresh(service).withdrawn_on == factories.today()
+    assert reload_entry(service).withdrawn_on == factories.today()
     with pytest.raises(BusinessRuleError, match="retirée"):
         changes.propose(entry=service, values={"title": "Claire Fabre"}, checked=False)
 
 
 def test_erasure_withdraws_practice_and_keeps_managed_service():
-    own = making.in_town(contact_email="cabinet@ville.invalid")
-    managed_service = making.service(contact_email="claire@ville.invalid")
+    own = care_factories.create_private_practice(contact_email="cabinet@ville.invalid")
+    managed_service = care_factories.create_service(contact_email="claire@ville.invalid")
     erase_person(
-        person=factories.person(first_name="Claire", last_name="Fabre", email="claire@ville.invalid")
+        person=factories.create_person(first_name="Claire", last_name="Fabre", email="claire@ville.invalid")
     )
-    assert fresh(own).withdrawn_on and (
-        fresh(managed_service).contact_email,
-        fresh(managed_service).closed_on,
+    assert reload_entry(own).withdrawn_on and (
+        reload_entry(managed_service).contact_email,
+        reload_entry(managed_service).closed_on,
     ) == ("", None)
 
 
 def test_update_link_covers_only_entries_of_its_contact(client, clock):
-    hospital = making.facility(email="direction@hopital.invalid")
-    making.secretary(hospital)
-    own_services = [making.service(title, hospital) for title in ("Un", "Deux")]
-    other = making.service("Trois", hospital, contact_email="autre@hopital.invalid")
-    clock.move_to(at(2028, 2, 2, 6).timestamp())
+    hospital = care_factories.create_facility(email="direction@hopital.invalid")
+    care_factories.create_secretary(hospital)
+    own_services = [care_factories.create_service(title, hospital) for title in ("Un", "Deux")]
+    other = care_factories.create_service("Trois", hospital, contact_email="autre@hopital.invalid")
+    clock.move_to(local_datetime(2028, 2, 2, 6).timestamp())
     remind_directory_contacts()
     remind_directory_contacts()
     messages = Message.objects.filter(kind="care.reminder")
@@ -157,7 +176,7 @@ def test_update_link_covers_only_entries_of_its_contact(client, clock):
     client.post(link, {"fiche": [record.pk for record in (*own_services, other)]})
     assert [record.confirmations.count() for record in (*own_services, other)] == [1, 1, 0]
     url = f"{link}{own_services[0].pk}/"
-    client.post(url, edit_data(client, url, hours="Le lundi", notes="x", contact_email="x@x.invalid"))
+    client.post(url, get_edit_data(client, url, hours="Le lundi", notes="x", contact_email="x@x.invalid"))
     assert [(record.field, record.state) for record in Change.objects.all()] == [("hours", "proposed")]
     assert client.get(f"{link}{other.pk}/").status_code == client.get(f"{url}retrait/").status_code == 404
     with pytest.raises(BusinessRuleError, match="fermeture"):
@@ -187,17 +206,17 @@ def test_stranger_cannot_replace_request_or_extend_old_link(client, clock):
 
 
 def test_contact_cannot_edit_draft_without_review(client):
-    draft = making.service_draft(price="", contact_email="a@hopital.invalid")
+    draft = care_factories.create_draft_service(price="", contact_email="a@hopital.invalid")
     url = f"{DirectoryContactLink(links.renew_contact_link('a@hopital.invalid')).path}{draft.pk}/"
-    assert "id_price_error" in client.post(url, edit_data(client, url, summary="Non relu")).text
-    client.post(url, edit_data(client, url, summary="Non relu", price="gratuit"))
+    assert "id_price_error" in client.post(url, get_edit_data(client, url, summary="Non relu")).text
+    client.post(url, get_edit_data(client, url, summary="Non relu", price="gratuit"))
     assert draft.changes.get().state == "proposed"
 
 
 def test_the_yearly_confirmation_of_a_member_shows_and_confirms_its_services(client):
-    service = making.service(hours="Le mardi matin")
-    factories.member(service.organisation)
-    representative = factories.representative(organisation=service.organisation).person
+    service = care_factories.create_service(hours="Le mardi matin")
+    factories.create_member(service.organisation)
+    representative = factories.create_representative(organisation=service.organisation).person
     confirmation = yearly.open_campaign(year=2027, deadline=date(2027, 4, 1)).confirmations.get()
     link = ConfirmationLink(confirmation, representative).path
     assert "Le mardi matin" in client.get(link).text
@@ -206,14 +225,14 @@ def test_the_yearly_confirmation_of_a_member_shows_and_confirms_its_services(cli
 
 
 def test_facility_merge_combines_services_needs_and_dcc_row():
-    merge_target = making.facility()
-    twin = making.facility()
-    service = making.service(organisation=twin)
+    merge_target = care_factories.create_facility()
+    twin = care_factories.create_facility()
+    service = care_factories.create_service(organisation=twin)
     RegionalNeed.objects.create(topic="visio", title="Caméra", organisation=twin)
     for organisation, stage in ((merge_target, "en-service"), (twin, "prevu")):
         DccDeployment.objects.create(organisation=organisation, stage=stage)
     merge(model=Organisation, survivor_id=merge_target.pk, absorbed_id=twin.pk, user=None)
-    assert fresh(service).organisation == RegionalNeed.objects.get().organisation == merge_target
+    assert reload_entry(service).organisation == RegionalNeed.objects.get().organisation == merge_target
     assert DccDeployment.objects.get().stage == "en-service"
 
 
@@ -225,17 +244,27 @@ def test_email_without_entries_receives_no_message(client):
 @pytest.mark.parametrize("kind", SERVICE_KINDS_BY_CODE)
 def test_each_service_kind_round_trips_through_validation(kind, office, client):
     sample_values = {
-        "care_types": making.care_types("douleur"), "price": "gratuit", "towns_served": "48",
+        "care_types": care_factories.get_care_type_ids("douleur"),
+        "price": "gratuit",
+        "towns_served": "48",
         "waiting_time": "48 heures",
-        "techniques": "Panel", "trial_number": "NCT1", "sites": making.sites("os"), "summary": "En bref",
-        "recourse_type": "avis", "access": "Appeler", "review_on": "2028-01-01",
-    }  # fmt: skip
+        "techniques": "Panel",
+        "trial_number": "NCT1",
+        "sites": care_factories.get_tumour_site_ids("os"),
+        "summary": "En bref",
+        "recourse_type": "avis",
+        "access": "Appeler",
+        "review_on": "2028-01-01",
+    }
     url = f"{reverse('careservice:add')}?nature={kind}"
     required_values = {name: sample_values[name] for name in SERVICE_KINDS_BY_CODE[kind].required}
     office.post(
-        url, edit_data(office, url, title="Offre", organisation=making.facility().pk, **required_values)
+        url,
+        get_edit_data(
+            office, url, title="Offre", organisation=care_factories.create_facility().pk, **required_values
+        ),
     )
-    making.validate()
+    care_factories.validate_changes()
     service = CareService.objects.public().get()
     assert search_titles(client, f"type={kind}") == ["Offre"]
     assert (
@@ -243,20 +272,20 @@ def test_each_service_kind_round_trips_through_validation(kind, office, client):
         == office.get(service.get_backoffice_url()).status_code
     )
     url = reverse("careservice:modifier", args=[service.pk])
-    assert office.post(url, edit_data(office, url)).status_code == 302 and service.changes.count() == 1
+    assert office.post(url, get_edit_data(office, url)).status_code == 302 and service.changes.count() == 1
     headings, rows = ServicesFormat().export_rows()
-    assert set(states(upload("services", csv_bytes([headings, *rows])))) == {"unchanged"}
+    assert set(count_states(upload("services", csv_bytes([headings, *rows])))) == {"unchanged"}
 
 
 def test_imported_service_awaits_validation_and_can_be_undone():
-    making.facility("Hôpital des Essais")
+    care_factories.create_facility("Hôpital des Essais")
     line = {"Nom": "HAD", "Établissement": "Hôpital des Essais", "Commune": "Toulouse", "Nature": "domicile"}
     contact_cells = {
         "Commune de l’offre": "Mende",
         "Code postal de l’offre": "48000",
         "Téléphone": "0465710001",
     }
-    batch = imported("services", line | contact_cells | {"Communes desservies": "48, meyrueis 48150"})
+    batch = run_import("services", line | contact_cells | {"Communes desservies": "48, meyrueis 48150"})
     service = CareService.objects.get()
     assert (service.towns_served, service.town, service.phone) == ("48, Meyrueis (48150)", "Mende", "")
     assert service.changes.get().state == "checked"
@@ -266,42 +295,44 @@ def test_imported_service_awaits_validation_and_can_be_undone():
         ({"Numéro de l’essai": "NCT1"}, "ne concerne pas"),
         ({"Nom": "Autre", "Nature": ""}, "sa nature"),
     ):
-        assert expected_message in join_row_messages(staged("services", line | cells).rows.get())
+        assert expected_message in join_row_messages(stage_rows("services", line | cells).rows.get())
     undo(batch=batch, user=None)
     assert not CareService.objects.exists()
 
 
 def test_crisis_directory_opens_at_once_and_is_still_reviewed(office, client, site):
     form_data = {"kind": "fertilite", "waiting_time": "48 h", "crisis_access": "Urgences seulement"}
-    confirmed = making.service("Connu", **form_data)
-    unconfirmed = making.service("Muet", **form_data)
-    accepted_draft = making.service_draft("Bon", **form_data)
-    rejected_draft = making.service_draft("Mauvais", **form_data)
+    confirmed = care_factories.create_service("Connu", **form_data)
+    unconfirmed = care_factories.create_service("Muet", **form_data)
+    accepted_draft = care_factories.create_draft_service("Bon", **form_data)
+    rejected_draft = care_factories.create_draft_service("Mauvais", **form_data)
     url = f"{reverse('careservice:crisis')}?nature=fertilite"
     assert "Aucune crise" in office.get(url, follow=True).text
-    page = add(site.home, CrisisPage(title="Épidémie", slug="epidemie"))
-    crisis = Crisis.objects.create(title="Épidémie", page=page, state="on", begun_at=at(2027, 3, 1))
+    page = add_page(site.home, CrisisPage(title="Épidémie", slug="epidemie"))
+    crisis = Crisis.objects.create(
+        title="Épidémie", page=page, state="on", begun_at=local_datetime(2027, 3, 1)
+    )
     assert "Crise en cours" in office.get("/admin/").text
     for _ in range(2):
         office.post(
             url, {"note": "Appelez avant", "services": [confirmed.pk, accepted_draft.pk, rejected_draft.pk]}
         )
     assert "/aide/?type=fertilite" in client.get(page.url).text
-    listing = shown(client.get("/aide/?type=fertilite"))
+    listing = get_html(client.get("/aide/?type=fertilite"))
     assert (listing.count("onfirmée le 1 mars 2027") + listing.count("onfirmée le 1er mars 2027")) == 3
     assert listing.count("Publiée en urgence") == 2 and listing.count("Urgences seulement") == 4
-    assert "Appelez avant" in listing and fresh(unconfirmed).confirmed_on is None
-    making.validate({rejected_draft.changes.get().pk: "Pas autorisé"})
+    assert "Appelez avant" in listing and reload_entry(unconfirmed).confirmed_on is None
+    care_factories.validate_changes({rejected_draft.changes.get().pk: "Pas autorisé"})
     assert search_titles(client, "type=fertilite") == ["Bon", "Connu", "Muet"]
-    Crisis.objects.filter(pk=crisis.pk).update(state="over", ended_at=at(2027, 3, 1, 8))
+    Crisis.objects.filter(pk=crisis.pk).update(state="over", ended_at=local_datetime(2027, 3, 1, 8))
     assert not re.search(
         "urgence,|Urgences seulement|Appelez avant", client.get("/aide/?type=fertilite").text
     )
 
 
 def test_need_is_unmet_when_most_of_department_lives_far_away():
-    making.service(kind="fertilite", organisation=making.facility(**MENDE))
-    making.service(kind="domicile", towns_served="48", chemo_trained_on="2026-01-05")
+    care_factories.create_service(kind="fertilite", organisation=care_factories.create_facility(**MENDE))
+    care_factories.create_service(kind="domicile", towns_served="48", chemo_trained_on="2026-01-05")
     coverage = RegionalCoverage()
     fertility, home, chemo = (
         next(measure for measure in coverage.measures if measure.code == code)
@@ -321,10 +352,10 @@ def test_need_is_unmet_when_most_of_department_lives_far_away():
 
 def test_member_need_is_sent_to_authority_once(office, client):
     url = reverse("regionalneed:send")
-    hospital = making.facility("Hôpital des Essais")
+    hospital = care_factories.create_facility("Hôpital des Essais")
     assert "Aucun besoin n’est en cours" in office.post(url, {"to": "ars@x.invalid"}).text
-    client.force_login(making.secretary(hospital))
-    for organisation in (hospital, hospital, making.facility()):
+    client.force_login(care_factories.create_secretary(hospital))
+    for organisation in (hospital, hospital, care_factories.create_facility()):
         client.post(
             reverse("espace_need"), {"organisation": organisation.pk, "topic": "visio", "title": "Caméra"}
         )
@@ -348,7 +379,7 @@ def test_contact_with_many_entries_cannot_request_another(client, monkeypatch):
 
 
 def test_withdrawal_removes_own_emails_despite_request_by_stranger():
-    service = making.in_town()
+    service = care_factories.create_private_practice()
     service_contacts.ask_to_confirm(service=service)
     service_contacts.ask_to_join(values=get_entry_values(service) | {"title": "Un inconnu"})
     assert Message.objects.filter(kind="care.confirm", address=service.contact_email).exists()

@@ -7,7 +7,7 @@ from care.care_services.search import ServiceSearch
 from care.facilities.directory import FacilitySearch
 from care.models import CareService, DirectorySettings
 from cms.core.query_filters import UnknownChoiceError
-from tests.care.making import MENDE, entry, facility
+from tests.care.factories import MENDE, create_entry, create_facility
 from tests.public_site import make_territory
 
 pytestmark = pytest.mark.django_db
@@ -21,12 +21,12 @@ def territories(db):
 
 
 def test_facilities_boards_and_services_belong_to_the_territory_of_their_address():
-    inside = facility(None, "ME030", **MENDE | {"postcode": "48001", "city": "Mende Cedex"})
-    outside = facility(None, "ME030", **MENDE | {"postcode": "48100", "city": "Marvejols"})
-    own, shared, _ = (entry(organisation=place) for place in (inside, outside, outside))
+    inside = create_facility(None, "ME030", **MENDE | {"postcode": "48001", "city": "Mende Cedex"})
+    outside = create_facility(None, "ME030", **MENDE | {"postcode": "48100", "city": "Marvejols"})
+    own, shared, _ = (create_entry(organisation=place) for place in (inside, outside, outside))
     shared.co_organisers.add(inside)
     local, visiting, _ = (
-        entry(CareService, place, towns_served=area)
+        create_entry(CareService, place, towns_served=area)
         for place, area in ((inside, ""), (outside, "12"), (outside, ""))
     )
     assert [row.organisation for row in FacilitySearch(NORTH).facilities()] == [inside]

@@ -16,11 +16,11 @@ from training.catalogue.models import Course
 from training.registration.models import FeedbackAnswer
 
 
-def number(text):
+def parse_number(text):
     return Decimal(text.replace(",", ".") or 0)
 
 
-class Screens:
+class BackOfficeExports:
     """Back-office exports for the current year.
 
     A figure that no export has is computed from the rows that detail pages show one by one.
@@ -38,7 +38,7 @@ class Screens:
         return [row for row in rows if all(row[name] in wanted.split("|") for name, wanted in equal.items())]
 
     def total(self, rows, column):
-        return sum(number(row[column]) for row in rows)
+        return sum(parse_number(row[column]) for row in rows)
 
     def members_on(self, day):
         view = self.client.get("/admin/reports/adherents-par-college/", {"le": day}).context["view"]
@@ -62,7 +62,7 @@ class Screens:
     def attendance(self):
         (row,) = self.rows("groupes/participation", query={"par": "year", "annee": self.year}) or [None]
         present, away = (
-            sum(number(row[name]) for name in names) if row else 0
+            sum(parse_number(row[name]) for name in names) if row else 0
             for names in (("Sur place", "À distance"), ("Excusé", "Absent"))
         )
         return present, present + away
@@ -103,7 +103,7 @@ class Screens:
         return rows.aggregate(total=Sum(column))["total"]
 
 
-def marks(s):
+def sum_ratings(s):
     ratings = [
         opinion.useful
         for opinion in FeedbackAnswer.objects.filter(stage="hot", session__starts_at__year=s.year)
@@ -112,7 +112,7 @@ def marks(s):
     return sum(ratings), len(ratings)
 
 
-def answers(s):
+def sum_answers(s):
     cycles = [
         cycle
         for cycle in s.client.get("/admin/cycle/").context["object_list"]
@@ -121,11 +121,11 @@ def answers(s):
     return sum(cycle.answered for cycle in cycles), sum(cycle.asked for cycle in cycles)
 
 
-def finances(s, *kinds):
+def sum_finances(s, *kinds):
     return s.sum_measure(FinanceLine.objects.filter(report__year=s.year, kind__in=kinds), "actual")
 
 
-def measures(s):
+def sum_measures(s):
     return tuple(
         s.sum_measure(PracticeMeasure.objects.filter(audit__ended_on__year=s.year), name)
         for name in ("compliant_count", "sample")
@@ -149,7 +149,7 @@ OF_THIS_YEAR = {
         sum(row["Sans quorum"] == "non" for row in s.sittings()),
         len(s.sittings()),
     ),
-    "instances.presence": Screens.voters,
+    "instances.presence": BackOfficeExports.voters,
     "instances.resolutions": lambda s: len(
         s.rows("resolution", "Date", Statut="Adoptée|Rejetée|Élection proclamée")
     ),
@@ -165,7 +165,7 @@ OF_THIS_YEAR = {
         }
     ),
     "groupes.reunions": lambda s: len(s.rows("groupmeeting", "Début", Statut="Tenue")),
-    "groupes.presence": Screens.attendance,
+    "groupes.presence": BackOfficeExports.attendance,
     "rcp.nombre": lambda s: len(s.rows("tumorboard")),
     # Too few boards submit their counts for this ratio to be known.
     "rcp.exhaustivite": lambda s: None,
@@ -181,8 +181,8 @@ OF_THIS_YEAR = {
     "audits.nombre": lambda s: sum(
         one.ended_on.year == s.year for one in s.client.get("/admin/practiceaudit/").context["object_list"]
     ),
-    "audits.conformite": measures,
-    "sentinelles.reponses": answers,
+    "audits.conformite": sum_measures,
+    "sentinelles.reponses": sum_answers,
     "sentinelles.difficultes": lambda s: sum(
         "déjà" not in row["Gravité"] and "Résolue" not in row["Gravité"]
         for row in s.rows("difficulty", "Enquête du")
@@ -199,10 +199,10 @@ OF_THIS_YEAR = {
     "formations.sessions": lambda s: len(s.sessions()),
     "formations.apprenants": lambda s: s.trainees("Nombre"),
     "formations.heures": lambda s: s.trainees("Heures"),
-    "formations.utilite": marks,
-    "formations.entreprises": Screens.industry,
-    "finances.produits": lambda s: finances(s, "subvention", "produit"),
-    "finances.charges": lambda s: finances(s, "charge"),
+    "formations.utilite": sum_ratings,
+    "formations.entreprises": BackOfficeExports.industry,
+    "finances.produits": lambda s: sum_finances(s, "subvention", "produit"),
+    "finances.charges": lambda s: sum_finances(s, "charge"),
 }
 #: The screens show tumor board activity by fortnight, so these indicators are compared as totals over all
 #: years.
@@ -217,5 +217,5 @@ OF_ALL_YEARS = {
 }
 
 
-def of_all_fortnights(columns):
+def sum_all_fortnights(columns):
     return tuple(FortnightTotal.objects.delivered().aggregate(total=Sum(name))["total"] for name in columns)

@@ -39,14 +39,14 @@ from cms.backoffice.first_steps import get_steps
 from cms.backoffice.roles import Role
 from cms.core.demonstration import DEMO_PASSWORD
 from cms.site.pages.models import NetworkSettings, NewsPage
-from demo.organisations import SOURCE
+from demo.association.organisations.organisations import SOURCE
+from demo.association.people.staff import ACCOUNTS, TEAM
 from demo.size import by_size
-from demo.staff import ACCOUNTS, TEAM
 from observatory.activity import rules
 from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison
 from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries
 from observatory.models import Alert, Bulletin, Cycle, Sentinel
-from tests.demo.loaded import DemoTestCase, FullSizeTestCase
+from tests.demo.base import DemoTestCase, FullSizeTestCase
 from tests.factories import OrganisationFactory, UserFactory
 
 #: Phone number ranges that ARCEP reserves for fiction.

@@ -3,10 +3,10 @@
 from association.finance.models import Invoice
 from association.membership.dues.rules import DueState
 from association.membership.models import Confirmation, Due
-from demo.dues import PUBLIC_BUYER, YEARS
-from demo.organisations import is_invented
+from demo.association.membership.dues import PUBLIC_BUYER, YEARS
+from demo.association.organisations.organisations import is_invented
 from demo.size import by_size
-from tests.demo.loaded import DemoTestCase, FullSizeTestCase
+from tests.demo.base import DemoTestCase, FullSizeTestCase
 
 
 class TestMembershipYear(DemoTestCase):

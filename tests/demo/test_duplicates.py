@@ -5,9 +5,9 @@ from django.contrib.contenttypes.models import ContentType
 from association.merging.models import PossibleDuplicate
 from association.organisations.models import Organisation
 from association.people.models import Person
-from demo import organisations
-from demo.persons import TWICE as PEOPLE_TWICE
-from tests.demo.loaded import DemoTestCase
+from demo.association.organisations import organisations
+from demo.association.people.people import DUPLICATES as PEOPLE_TWICE
+from tests.demo.base import DemoTestCase
 
 
 def get_duplicate_pairs(model):
@@ -29,7 +29,7 @@ class TestDuplicates(DemoTestCase):
             frozenset(names[key] for key in pair) for pair in get_duplicate_pairs(Organisation)
         }
         assert {
-            frozenset((first, duplicate)) for first, duplicate, *_ in organisations.TWICE
+            frozenset((first, duplicate)) for first, duplicate, *_ in organisations.DUPLICATES
         } <= duplicate_names
         names = {name for pair in duplicate_names for name in pair}
         assert not Organisation.objects.filter(name__in=names).exclude(source=organisations.SOURCE).exists()

@@ -27,13 +27,13 @@ from association.membership.models import College
 from association.people.models import User
 from association.records.terms import find_term_conflict
 from cms.mail.models import Message
-from demo import sittings_ahead
-from demo.sittings_ahead import BEGINNING, LATE, YEARLY
+from demo.association.governance import upcoming_meetings
+from demo.association.governance.upcoming_meetings import BEGINNING, LATE, YEARLY
 from demo.size import by_size
 from demo.tasks import keep_assemblies_ahead
-from tests.association.governance.making import first_arrived
+from tests.association.governance.factories import get_first_arrived
 from tests.association.governance.recount import recount
-from tests.demo.loaded import DemoTestCase, FullSizeTestCase
+from tests.demo.base import DemoTestCase, FullSizeTestCase
 
 
 def meeting(title):
@@ -186,7 +186,7 @@ class TestRegisterAtFullSize(FullSizeTestCase, TestRegister):
 class TestUpcomingMeetings(DemoTestCase):
     def test_assembly_is_ready_to_open_and_lacks_one_college(self):
         assembly = meeting(BEGINNING)
-        assembly = opening_and_closing.open_meeting(meeting=assembly, chair=first_arrived(assembly))
+        assembly = opening_and_closing.open_meeting(meeting=assembly, chair=get_first_arrived(assembly))
         (current,) = get_current_quorums(assembly)
         college = College.objects.get(slug=LATE)
         assert current.quorum.whole.reached and current.quorum.failing == [college.pk]
@@ -243,7 +243,7 @@ class TestUpcomingMeetings(DemoTestCase):
             )
         keep_assemblies_ahead()
         assert timedelta(0) < meeting(BEGINNING).starts_at - timezone.now() < timedelta(hours=2)
-        assert meeting(YEARLY).starts_at == sittings_ahead.yearly()
+        assert meeting(YEARLY).starts_at == upcoming_meetings.get_annual_assembly_start()
 
 
 class TestUpcomingMeetingsAtFullSize(FullSizeTestCase, TestUpcomingMeetings):

@@ -7,11 +7,11 @@ from django.utils import timezone
 
 from association.groups.models import GroupMeeting, GroupRole, Invitee
 from cms.mail.models import Message
-from demo import group_meetings
-from demo.groups import SUSPENDED, SUSPENDED_ON
+from demo.association.groups import meetings as group_meetings
+from demo.association.groups.working_groups import SUSPENDED, SUSPENDED_ON
 from tests import factories
-from tests.cms.documents.reading import read
-from tests.demo.loaded import DemoTestCase, FullSizeTestCase
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.demo.base import DemoTestCase, FullSizeTestCase
 
 
 def get_meeting_dates(code, **conditions):
@@ -43,7 +43,7 @@ class TestGroupMeetings(DemoTestCase):
 
     def test_minutes_exist_and_are_labelled_as_invented(self):
         with GroupMeeting.objects.filter(minutes_version=1).earliest("starts_at").minutes.open() as file:
-            assert "ce compte rendu est inventé" in read(file.read()).words
+            assert "ce compte rendu est inventé" in parse_pdf(file.read()).words
         last = GroupMeeting.objects.filter(group__code="thorax", state="held").latest("starts_at")
         assert not last.minutes, "one waits for its minutes"
 
@@ -51,7 +51,7 @@ class TestGroupMeetings(DemoTestCase):
         first = snapshot_meetings()
         GroupMeeting.objects.all().delete()
         with patch.object(group_meetings, "_publish"):
-            group_meetings.make(factories.UserFactory())
+            group_meetings.create_meetings(factories.UserFactory())
         assert snapshot_meetings() == first
 
 

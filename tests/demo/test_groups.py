@@ -5,8 +5,8 @@ from itertools import pairwise
 
 from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
 from association.people.models import Affiliation, Person, User
-from demo.groups import WITHOUT_LEAD
-from tests.demo.loaded import DemoTestCase
+from demo.association.groups.working_groups import WITHOUT_LEAD
+from tests.demo.base import DemoTestCase
 
 #: The figures that Oncomip published in 2016.
 FAMILIES = {

@@ -3,10 +3,10 @@
 import re
 from collections import Counter
 
-from demo.guideline_texts import FULL_SIZE
+from demo.knowledge.guideline_texts import FULL_SIZE
 from knowledge.guidelines.services.validation_checks import get_draft_marks
 from knowledge.models import GuidelinePage
-from tests.demo.loaded import FullSizeTestCase
+from tests.demo.base import FullSizeTestCase
 
 
 class TestFullSizeGuideline(FullSizeTestCase):

@@ -12,12 +12,12 @@ from association.people.models import (
     PublicProfile,
 )
 from association.people.rules.rpps import clean_rpps
-from demo.agreements import COMPANIES
-from demo.people import TEST_NUMBERS
-from demo.persons import SOURCE
+from demo.association.people.declarations import COMPANIES
+from demo.association.people.identities import TEST_NUMBERS
+from demo.association.people.people import SOURCE
 from demo.size import by_size
-from demo.training_texts import FICTIVA
-from tests.demo.loaded import DemoTestCase, FullSizeTestCase
+from demo.training.catalogue_texts import FICTIVA
+from tests.demo.base import DemoTestCase, FullSizeTestCase
 from tests.demo.test_demo import FICTION
 
 

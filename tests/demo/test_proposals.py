@@ -3,8 +3,8 @@
 from association.membership.confirmations.services.proposals import get_proposed_changes
 from association.membership.models import ChangeProposal
 from association.membership.representatives.models import Representative
-from demo.organisations import SOURCE
-from tests.demo.loaded import DemoTestCase
+from demo.association.organisations.organisations import SOURCE
+from tests.demo.base import DemoTestCase
 
 
 class TestProposals(DemoTestCase):

@@ -8,8 +8,8 @@ from cms.core.french import french_date
 from observatory.indicators.figures import YearMeasurements
 from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.models import Edition, Indicator, Report, Submission
-from tests.demo.loaded import DemoTestCase, FullSizeTestCase
-from tests.demo.screen_figures import OF_ALL_YEARS, OF_THIS_YEAR, Screens, of_all_fortnights
+from tests.demo.base import DemoTestCase, FullSizeTestCase
+from tests.demo.screen_figures import OF_ALL_YEARS, OF_THIS_YEAR, BackOfficeExports, sum_all_fortnights
 
 
 class TestReports(DemoTestCase):
@@ -53,11 +53,11 @@ def same_as_its_screen(code):
         if code in OF_ALL_YEARS:
             years = [numbers for year in range(2019, today().year + 1) if (numbers := counted(code, year))]
             reported = tuple(map(sum, zip(*years, strict=True)))
-            on_screen = of_all_fortnights(OF_ALL_YEARS[code])
+            on_screen = sum_all_fortnights(OF_ALL_YEARS[code])
         else:
             self.client.force_login(User.objects.get(email="administration@demo.invalid"))
             reported = counted(code, today().year)
-            on_screen = OF_THIS_YEAR[code](Screens(self.client))
+            on_screen = OF_THIS_YEAR[code](BackOfficeExports(self.client))
         on_screen = on_screen if isinstance(on_screen, tuple) else (on_screen,)
         assert reported == on_screen or not (any(reported) or on_screen[0])
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from cms.site.search.models import SearchEntry
 from cms.site.search.ranking import run_search
 from cms.site.search.views import SearchParameters
-from tests.demo.loaded import DemoTestCase, FullSizeTestCase
+from tests.demo.base import DemoTestCase, FullSizeTestCase
 
 MIN_PASSING_SEARCHES = 54
 

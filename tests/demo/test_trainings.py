@@ -7,7 +7,7 @@ from association.people.models import User
 from association.records.working_days import is_working_day
 from cms.site.pages.models import EventPage
 from demo.size import by_size
-from tests.demo.loaded import DemoTestCase, FullSizeTestCase
+from tests.demo.base import DemoTestCase, FullSizeTestCase
 from training.catalogue.models import CourseSession
 
 

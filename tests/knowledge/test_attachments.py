@@ -3,8 +3,8 @@
 from django.urls import reverse
 
 from tests import factories
-from tests.knowledge import making
-from tests.knowledge.sheets import document
+from tests.knowledge import factories as knowledge_factories
+from tests.knowledge.drug_factories import create_document
 
 
 def joined(*documents, note=""):
@@ -12,8 +12,10 @@ def joined(*documents, note=""):
 
 
 def test_guideline_page_links_to_its_attachments(site, client):
-    leaflet = document("Carnet de suivi", "carnet.pdf")
-    status = making.published(site, attachments=joined(leaflet, note="À remettre au patient"))
+    leaflet = create_document("Carnet de suivi", "carnet.pdf")
+    status = knowledge_factories.create_published_guideline(
+        site, attachments=joined(leaflet, note="À remettre au patient")
+    )
     text = client.get(status.page.url).text
     assert f'href="{leaflet.url}"' in text
     assert "Carnet de suivi" in text
@@ -22,12 +24,18 @@ def test_guideline_page_links_to_its_attachments(site, client):
 
 
 def test_earlier_version_keeps_its_attachments(site, client):
-    status = making.next_version(making.published(site, attachments=[making.attachment("Carnet")]))
+    status = knowledge_factories.publish_next_version(
+        knowledge_factories.create_published_guideline(
+            site, attachments=[knowledge_factories.build_attachment("Carnet")]
+        )
+    )
     assert "Carnet" in client.get(f"{status.page.url}versions/1/").text
 
 
 def test_draft_preview_shows_attachments(site, client):
-    status = making.draft(site, attachments=[making.attachment("Carnet")])
+    status = knowledge_factories.create_draft(
+        site, attachments=[knowledge_factories.build_attachment("Carnet")]
+    )
     client.force_login(factories.UserFactory(is_superuser=True))
     response = client.get(reverse("wagtailadmin_pages:view_draft", args=[status.page_id]))
     assert response.status_code == 200
@@ -35,9 +43,9 @@ def test_draft_preview_shows_attachments(site, client):
 
 
 def test_attachments_heading_is_hidden_without_attachments(site, client):
-    without_attachments = making.published(site, attachments=[])
-    with_restricted_attachment = making.published(
-        site, attachments=joined(document("Réservé", reserved=True))
+    without_attachments = knowledge_factories.create_published_guideline(site, attachments=[])
+    with_restricted_attachment = knowledge_factories.create_published_guideline(
+        site, attachments=joined(create_document("Réservé", reserved=True))
     )
     for status in (without_attachments, with_restricted_attachment):
         assert 'id="documents"' not in client.get(status.page.url).text

@@ -3,12 +3,13 @@
 from cms.core.modules import Module
 from cms.site.pages.models import StandardPage, Theme
 from knowledge.models import CancerIndexPage, CancerPage
-from tests.care import making as caring
-from tests.knowledge import making, sheets
-from tests.public_site import add
+from tests.care import factories as care_factories
+from tests.knowledge import drug_factories
+from tests.knowledge import factories as knowledge_factories
+from tests.public_site import add_page
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 from tests.shared_fixtures import shared_fixture
-from tests.training import making as teaching
+from tests.training import factories as training_factories
 from training.catalogue.models import CataloguePage
 
 URL = "/cancers/cancers-digestifs/"
@@ -29,16 +30,20 @@ def index(site):
 @shared_fixture
 def guideline(site, index):
     """Fill every part of the site for two cancers, and return the digestive guideline."""
-    caring.pages(site.home)
-    add(site.home, CataloguePage(title="Formations", slug="formations"))
-    drug_index = sheets.drug_index(site)
+    care_factories.create_pages(site.home)
+    add_page(site.home, CataloguePage(title="Formations", slug="formations"))
+    drug_index = drug_factories.create_drug_index(site)
     for code, licence in (("thorax", "ME026"), ("digestif", "ME025")):
-        hospital = caring.facility(f"Hôpital {code}", licence)
-        caring.board(f"RCP {code}", hospital, site=code, phone="0536490003")
-        caring.service("Essai", hospital, "essais", sites=caring.sites(code), trial_number=code)
-        sheets.sheet(drug_index, sheets.drug(f"Médicament {code}", [code]))
-        teaching.published_course(f"Formation {code}", themes=(code,))
-        lifecycle = making.published(site, title=f"Texte {code}", localisation=Theme.objects.get(slug=code))
+        hospital = care_factories.create_facility(f"Hôpital {code}", licence)
+        care_factories.create_board(f"RCP {code}", hospital, site=code, phone="0536490003")
+        care_factories.create_service(
+            "Essai", hospital, "essais", sites=care_factories.get_tumour_site_ids(code), trial_number=code
+        )
+        drug_factories.create_drug_sheet(drug_index, drug_factories.create_drug(f"Médicament {code}", [code]))
+        training_factories.create_published_course(f"Formation {code}", themes=(code,))
+        lifecycle = knowledge_factories.create_published_guideline(
+            site, title=f"Texte {code}", localisation=Theme.objects.get(slug=code)
+        )
     return lifecycle.page
 
 
@@ -49,10 +54,10 @@ def test_default_pages_are_created_at_first_publication_only(index):
     assert not CancerPage.objects.exists()
 
 
-def test_page_gathers_its_own_cancer_from_the_modules_that_are_on(client, guideline, switch_off):
+def test_page_gathers_its_own_cancer_from_the_modules_that_are_on(client, guideline, disable_modules):
     assert " thorax" not in client.get(URL).text
     for off in TEXTS_BY_MODULE:
-        switch_off(off)
+        disable_modules(off)
         html = client.get(URL).text
         for module, texts in TEXTS_BY_MODULE.items():
             assert [text in html for text in texts] == [module != off] * len(texts), (off, module)
@@ -80,7 +85,7 @@ def test_guideline_gives_version_summary_and_directories_before_its_text(client,
 
 
 def test_only_pages_for_patients_link_to_the_directories(client, site):
-    caring.pages(site.home)
+    care_factories.create_pages(site.home)
     for audience in ("patients", "professionals"):
-        page = add(site.home, StandardPage(title=audience, slug=audience, audience=audience))
+        page = add_page(site.home, StandardPage(title=audience, slug=audience, audience=audience))
         assert ('href="/aide/"' in client.get(page.url).text) == (audience == "patients")

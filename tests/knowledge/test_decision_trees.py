@@ -9,9 +9,9 @@ from hypothesis import strategies as st
 
 from knowledge.guidelines.blocks import OUTLINE_EXAMPLE, DecisionTreeBlock
 from knowledge.guidelines.tree_outline import MAX_TREE_DEPTH, parse_outline
-from tests.cms.documents.reading import read
-from tests.knowledge import making
-from tests.public_site import picture
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.knowledge import factories as knowledge_factories
+from tests.public_site import create_image
 
 #: A conclusion is None, and a question is the list of what follows each answer.
 SHAPES = st.recursive(st.none(), lambda shapes: st.lists(shapes, min_size=2, max_size=3), max_leaves=10)
@@ -72,20 +72,24 @@ def test_tree_is_in_its_place_on_the_page_and_whole_in_the_pdf(site, client):
         ("tree", {"title": "Arbre", "outline": outline})
         for outline in (OUTLINE_EXAMPLE, f"{make_deep_outline(MAX_TREE_DEPTH)}\n{long}")
     ]
-    page = making.published(site, body=[*trees, ("paragraph", "<p>Après les arbres</p>")]).page
+    page = knowledge_factories.create_published_guideline(
+        site, body=[*trees, ("paragraph", "<p>Après les arbres</p>")]
+    ).page
     html = client.get(page.url).text
     assert html.index("Compléter le bilan") < html.index("Après les arbres")
     assert "79 &lt;b&gt;" in html
-    words = read(client.get(f"{page.url}a-imprimer/").content).words
+    words = parse_pdf(client.get(f"{page.url}a-imprimer/").content).words
     assert [words.count(f"Conclusion {rank} <b> #x.") for rank in range(80)] == [1] * 80
     assert words.index("Conclusion 79") < words.index("Après les arbres")
 
 
 def test_picture_of_a_tree_is_printed_with_its_description(site, client):
-    page = making.published(site, body=[("tree", making.TREE[1] | {"image": picture("Arbre")})]).page
+    page = knowledge_factories.create_published_guideline(
+        site, body=[("tree", knowledge_factories.TREE[1] | {"image": create_image("Arbre")})]
+    ).page
     content = client.get(f"{page.url}a-imprimer/").content
-    assert "Si A, alors B." in read(content).words
-    assert "voir sur le site" not in read(content).words
+    assert "Si A, alors B." in parse_pdf(content).words
+    assert "voir sur le site" not in parse_pdf(content).words
 
 
 def test_earlier_trees_follow_the_text_under_their_heading():

@@ -13,7 +13,7 @@ from association.people.services.declaration_requests import DeclarationLink
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
-from tests.knowledge import making
+from tests.knowledge import factories as knowledge_factories
 
 pytestmark = pytest.mark.django_db
 
@@ -24,16 +24,20 @@ def request_emails():
     return Message.objects.filter(kind="people.declaration_request")
 
 
-def test_author_declares_interests_through_requested_link(site, officer, client):
-    jeanne = making.author(declared=False, last_name="Marty", email="jeanne@exemple.invalid")
-    without_email = making.author(declared=False, last_name="Sansadresse")
-    status = making.draft(site, authors=[jeanne, without_email, making.author()])
+def test_author_declares_interests_through_requested_link(site, officer_client, client):
+    jeanne = knowledge_factories.create_author(
+        declared=False, last_name="Marty", email="jeanne@exemple.invalid"
+    )
+    without_email = knowledge_factories.create_author(declared=False, last_name="Sansadresse")
+    status = knowledge_factories.create_draft(
+        site, authors=[jeanne, without_email, knowledge_factories.create_author()]
+    )
     detail_url = reverse("guideline:inspect", args=[status.pk])
-    assert ASK in officer.get(detail_url).text
+    assert ASK in officer_client.get(detail_url).text
     request_url = reverse("guideline:declarations", args=[status.pk])
-    assert "Marty" in officer.get(request_url).text
-    assert "Sansadresse n’a pas d’adresse" in officer.post(request_url, follow=True).text
-    officer.post(request_url)
+    assert "Marty" in officer_client.get(request_url).text
+    assert "Sansadresse n’a pas d’adresse" in officer_client.post(request_url, follow=True).text
+    officer_client.post(request_url)
     message = request_emails().get()  # At most one request is sent per day.
     assert message.address == "jeanne@exemple.invalid" and message.is_secret
 
@@ -52,7 +56,7 @@ def test_author_declares_interests_through_requested_link(site, officer, client)
 
 
 def test_link_expires_after_sixty_days_or_when_person_leaves(client):
-    person = making.author(declared=False, email="jeanne@exemple.invalid")
+    person = knowledge_factories.create_author(declared=False, email="jeanne@exemple.invalid")
     token = DeclarationLink(person).token
     link = DeclarationLink.load(token)
     assert (link.person, link.get_declaration()) == (person, None)
@@ -65,9 +69,10 @@ def test_link_expires_after_sixty_days_or_when_person_leaves(client):
 def test_declaration_list_sends_requests_to_people_without_one(staff_client):
     secretary = staff_client(Role.GOVERNANCE_SECRETARY)
     undeclared, up_to_date = (
-        making.author(declared=declared, email=f"{declared}@exemple.invalid") for declared in (0, 1)
+        knowledge_factories.create_author(declared=declared, email=f"{declared}@exemple.invalid")
+        for declared in (0, 1)
     )
-    factories.affiliation(undeclared)
+    factories.create_affiliation(undeclared)
     page = secretary.get(reverse("declarations")).text
     assert reverse("request_declaration", args=[undeclared.pk]) in page
     assert reverse("request_declaration", args=[up_to_date.pk]) not in page
@@ -78,7 +83,7 @@ def test_declaration_list_sends_requests_to_people_without_one(staff_client):
 
 
 def test_home_page_asks_an_author_for_a_missing_declaration(client, site):
-    person = making.author(declared=False, user=factories.UserFactory())
-    person.guidelines_written.create(page=making.published(site).page)
+    person = knowledge_factories.create_author(declared=False, user=factories.UserFactory())
+    person.guidelines_written.create(page=knowledge_factories.create_published_guideline(site).page)
     client.force_login(person.user)
     assert "pas encore déclaré vos liens d’intérêts" in client.get("/espace/").text

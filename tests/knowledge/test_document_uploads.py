@@ -16,8 +16,8 @@ from cms.backoffice.file_types import content_matches_extension
 from knowledge.library import upload_validation
 from knowledge.models import DocumentVersion, Resource
 from tests import files
-from tests.images import png
-from tests.knowledge.sheets import document
+from tests.images import make_png
+from tests.knowledge.drug_factories import create_document
 from tests.knowledge.test_library import NOTICE
 
 DISGUISED = {
@@ -25,15 +25,15 @@ DISGUISED = {
     "a web page with a PDF in its middle": ("guide.pdf", files.HTML + files.PDF),
     "a drawing with a script named as a PDF": ("logo.pdf", files.SVG),
     "a program named as a PDF": ("facture.pdf", b"MZ\x90\x00" + bytes(200)),
-    "an image named as a PDF": ("affiche.pdf", png(10, 10)),
+    "an image named as a PDF": ("affiche.pdf", make_png(10, 10)),
     "nothing": ("vide.pdf", b"\n"),
     "a web page named as a text document": ("lettre.docx", files.HTML),
-    "an archive named as a text document": ("lettre.docx", files.archive("virus.exe")),
+    "an archive named as a text document": ("lettre.docx", files.make_zip("virus.exe")),
     "a spreadsheet named as a text document": ("lettre.docx", files.XLSX),
     "a text document with macros": ("lettre.docx", files.DOCX_WITH_MACROS),
     "a damaged text document": ("lettre.odt", files.ODT[:60]),
     "a PDF named as an archive": ("tout.zip", files.PDF),
-    "an archive hidden behind an image": ("tout.zip", png(10, 10) + files.archive("a.txt")),
+    "an archive hidden behind an image": ("tout.zip", make_png(10, 10) + files.make_zip("a.txt")),
     "a PDF named as a film": ("film.mp4", files.PDF),
     "a web page named as a film": ("film.webm", files.HTML),
     "a program named as a text": ("notes.txt", b"MZ\x90\x00" + bytes(200)),
@@ -48,7 +48,7 @@ SINCERE = {
     "exposé.pptx": files.PPTX,
     "lettre.odt": files.ODT,
     "tableau.ods": files.ODS,
-    "tout.zip": files.archive("a.txt", "b.txt"),
+    "tout.zip": files.make_zip("a.txt", "b.txt"),
     "liste.csv": files.CSV_TEXT.encode("utf-8-sig"),
     "ancienne liste.csv": files.CSV_TEXT.encode("cp1252"),
     "export.csv": files.CSV_TEXT.encode("utf-16"),
@@ -62,7 +62,7 @@ SINCERE = {
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
 def test_type_detection_does_not_decompress_the_file(method):
-    bomb = SimpleUploadedFile("lettre.odt", files.bomb("mimetype", method))
+    bomb = SimpleUploadedFile("lettre.odt", files.make_zip_bomb("mimetype", method))
     tracemalloc.start()
     try:
         assert not content_matches_extension(bomb)
@@ -76,10 +76,10 @@ def add(client, name, content, url_name="wagtaildocs:add", title="Guide"):
     return client.post(reverse(url_name), data | {"file": SimpleUploadedFile(name, content)})
 
 
-def test_file_with_misleading_extension_is_rejected(officer, media):
+def test_file_with_misleading_extension_is_rejected(officer_client, media):
     for what in DISGUISED:
         name, content = DISGUISED[what]
-        response = add(officer, name, content)
+        response = add(officer_client, name, content)
         assert response.status_code == 200, what
         extension = name.rpartition(".")[2]
         assert f"Le contenu de ce fichier n’est pas celui d’un fichier .{extension}" in response.text, what
@@ -89,8 +89,8 @@ def test_file_with_misleading_extension_is_rejected(officer, media):
 
 
 @pytest.mark.parametrize("name", SINCERE)
-def test_file_matching_its_extension_is_accepted(officer, media, name):
-    response = add(officer, name, SINCERE[name])
+def test_file_matching_its_extension_is_accepted(officer_client, media, name):
+    response = add(officer_client, name, SINCERE[name])
     assert response.status_code == 302, response.text
     saved = Document.objects.get()
     assert saved.file_size == len(SINCERE[name])
@@ -98,36 +98,36 @@ def test_file_matching_its_extension_is_accepted(officer, media, name):
         assert stored.read() == SINCERE[name]
 
 
-def test_unsupported_file_type_is_rejected(officer, media):
+def test_unsupported_file_type_is_rejected(officer_client, media):
     for name in ["page.html", "logo.svg", "virus.exe", "script.js", "guide.pdf.html", "guide"]:
-        response = add(officer, name, files.HTML)
+        response = add(officer_client, name, files.HTML)
         assert response.status_code == 200, name
         assert "w-field__errors" in response.text, name
         assert not Document.objects.exists(), name
         assert not list(media.iterdir()), name
 
 
-def test_file_name_is_not_accepted_as_title(officer, media):
-    response = add(officer, "guide.pdf", files.PDF, title="Programme journée V3 def (2)")
+def test_file_name_is_not_accepted_as_title(officer_client, media):
+    response = add(officer_client, "guide.pdf", files.PDF, title="Programme journée V3 def (2)")
     assert "est le nom d’un fichier" in response.text
     assert not Document.objects.exists()
 
 
-def test_multiple_upload_validates_each_file(officer, media):
+def test_multiple_upload_validates_each_file(officer_client, media):
     """Wagtail's multiple upload view posts each file separately and shows its error below it."""
     data = {"title": "Guide", "collection": Collection.get_first_root_node().pk}
     upload = {"files[]": SimpleUploadedFile("guide.pdf", files.HTML)}
-    payload = officer.post(reverse("wagtaildocs:add_multiple"), data | upload).json()
+    payload = officer_client.post(reverse("wagtaildocs:add_multiple"), data | upload).json()
     assert payload["success"] is False
     assert "pas celui d’un fichier .pdf" in payload["error_message"]
     assert not Document.objects.exists()
     upload = {"files[]": SimpleUploadedFile("guide.pdf", files.PDF)}
-    assert officer.post(reverse("wagtaildocs:add_multiple"), data | upload).json()["success"] is True
+    assert officer_client.post(reverse("wagtaildocs:add_multiple"), data | upload).json()["success"] is True
 
 
-def test_disguised_file_cannot_replace_a_document(officer, media):
-    guide = document("Guide", "guide.pdf", files.PDF)
-    response = officer.post(
+def test_disguised_file_cannot_replace_a_document(officer_client, media):
+    guide = create_document("Guide", "guide.pdf", files.PDF)
+    response = officer_client.post(
         reverse("wagtaildocs:edit", args=[guide.pk]),
         {
             "title": "Guide", "tags": "", "collection": guide.collection_id, "replacement_note": "",
@@ -142,9 +142,9 @@ def test_disguised_file_cannot_replace_a_document(officer, media):
     assert not DocumentVersion.objects.exists()
 
 
-def test_library_rejects_disguised_file(officer, media):
+def test_library_rejects_disguised_file(officer_client, media):
     upload = {"file": SimpleUploadedFile("guide.pdf", files.HTML)}
-    response = officer.post(reverse("resources:add"), NOTICE | upload)
+    response = officer_client.post(reverse("resources:add"), NOTICE | upload)
     assert response.status_code == 200
     assert "pas celui d’un fichier .pdf" in response.text
     assert not Resource.objects.exists()
@@ -152,32 +152,38 @@ def test_library_rejects_disguised_file(officer, media):
 
 
 @pytest.mark.parametrize("url_name", ["wagtaildocs:add", "resources:add"])
-def test_oversized_document_is_rejected_and_videos_have_higher_limit(officer, media, monkeypatch, url_name):
+def test_oversized_document_is_rejected_and_videos_have_higher_limit(
+    officer_client, media, monkeypatch, url_name
+):
     monkeypatch.setattr(upload_validation, "MAX_DOCUMENT_BYTES", len(files.MP4) - 1)
     extra_fields = NOTICE if url_name == "resources:add" else {}
     data = {"title": "Guide", "tags": "", "collection": Collection.get_first_root_node().pk} | extra_fields
     oversized = files.PDF + bytes(len(files.MP4))
-    response = officer.post(reverse(url_name), data | {"file": SimpleUploadedFile("guide.pdf", oversized)})
+    response = officer_client.post(
+        reverse(url_name), data | {"file": SimpleUploadedFile("guide.pdf", oversized)}
+    )
     assert response.status_code == 200
     assert "Ce fichier dépasse" in response.text
     assert not Document.objects.exists()
     assert not list(media.iterdir())
-    response = officer.post(reverse(url_name), data | {"file": SimpleUploadedFile("film.mp4", files.MP4)})
+    response = officer_client.post(
+        reverse(url_name), data | {"file": SimpleUploadedFile("film.mp4", files.MP4)}
+    )
     assert response.status_code == 302
     assert Document.objects.get().file_size == len(files.MP4)
 
 
-def test_oversized_video_is_rejected(officer, media, settings):
+def test_oversized_video_is_rejected(officer_client, media, settings):
     settings.WAGTAILDOCS_MAX_UPLOAD_SIZE = len(files.MP4) - 1
-    response = add(officer, "film.mp4", files.MP4)
+    response = add(officer_client, "film.mp4", files.MP4)
     assert response.status_code == 200
     assert "Ce fichier est trop gros" in response.text
     assert not Document.objects.exists()
 
 
-def test_upload_form_states_its_limits(officer, db):
+def test_upload_form_states_its_limits(officer_client, db):
     for url_name in ["wagtaildocs:add", "wagtaildocs:add_multiple", "resources:add"]:
-        page = officer.get(reverse(url_name)).text
+        page = officer_client.get(reverse(url_name)).text
         assert "20 Mo au plus" in page, url_name
         assert "une vidéo MP4 ou WebM, 300 Mo, soit une vingtaine de minutes" in page, url_name
 
@@ -189,14 +195,16 @@ def test_type_check_never_raises_on_arbitrary_bytes(content, name):
     assert upload.tell() == 0
 
 
-def test_multiple_upload_replaces_file_name_with_a_title(officer, media):
+def test_multiple_upload_replaces_file_name_with_a_title(officer_client, media):
     data = {"title": "Programme journée V3 def (2)", "collection": Collection.get_first_root_node().pk}
     upload = {"files[]": SimpleUploadedFile("guide.pdf", files.PDF)}
-    upload_id = officer.post(reverse("wagtaildocs:add_multiple"), data | upload).json()["uploaded_file_id"]
+    upload_id = officer_client.post(reverse("wagtaildocs:add_multiple"), data | upload).json()[
+        "uploaded_file_id"
+    ]
     fields = {
         f"uploaded-document-{upload_id}-{name}": value for name, value in (data | {"title": "Guide"}).items()
     }
-    response = officer.post(
+    response = officer_client.post(
         reverse("wagtaildocs:create_multiple_from_uploaded_document", args=[upload_id]), fields
     )
     assert response.json()["success"] and Document.objects.get().title == "Guide"

@@ -19,25 +19,36 @@ from knowledge.drugs.cis_codes import parse_cis_codes
 from knowledge.drugs.forms import PUBLICATION_CHECK_FIELDS
 from knowledge.models import Drug, DrugIndexPage, DrugSheetPage
 from knowledge.search import get_document_metadata
-from tests.cms.documents import reading
-from tests.knowledge.sheets import contact, document, drug, drug_index, read, sheet
+from tests.cms.documents import pdf_parser
+from tests.knowledge.drug_factories import (
+    build_contact,
+    create_document,
+    create_drug,
+    create_drug_index,
+    create_drug_sheet,
+    download,
+)
 from tests.public_site import publish
 from tests.shared_fixtures import shared_fixture
 
 
 @shared_fixture
 def index(site):
-    return drug_index(site)
+    return create_drug_index(site)
 
 
 def test_drug_sheet_shows_sections_file_and_other_audience_variant(client, index):
-    sheet_drug = drug(
+    sheet_drug = create_drug(
         brand_names="Démocta", drug_class="Inhibiteur inventé", cis_codes="60001234", localisations=["thorax"]
     )
-    patient_sheet = sheet(
-        index, sheet_drug, pdf=document("Fiche", "demotinib.pdf"), version="2", validator="Groupe d’essai"
+    patient_sheet = create_drug_sheet(
+        index,
+        sheet_drug,
+        pdf=create_document("Fiche", "demotinib.pdf"),
+        version="2",
+        validator="Groupe d’essai",
     )
-    professional_sheet = sheet(index, sheet_drug, "professionals")
+    professional_sheet = create_drug_sheet(index, sheet_drug, "professionals")
     page = client.get(patient_sheet.url).text
     for expected in ("À quoi sert ce médicament", "soigne une maladie inventée", "Fatigue", "Démocta",
                   "Inhibiteur inventé", "60001234", "Thorax", "Groupe d’essai"):  # fmt: skip
@@ -46,22 +57,22 @@ def test_drug_sheet_shows_sections_file_and_other_audience_variant(client, index
     assert page.index("il peut être plus ancien") < page.index(f'href="{patient_sheet.pdf.url}"')
     assert "PDF, 14" in page
     assert f'href="{professional_sheet.url}"' in page
-    assert read(client, patient_sheet.pdf.url).startswith(b"%PDF")
+    assert download(client, patient_sheet.pdf.url).startswith(b"%PDF")
 
 
 def test_pdf_follows_the_published_corrections(client, index):
-    drug_sheet = sheet(
+    drug_sheet = create_drug_sheet(
         index,
-        drug(),
-        pdf=document("Fiche"),
-        contacts=[contact()],
+        create_drug(),
+        pdf=create_document("Fiche"),
+        contacts=[build_contact()],
         review_due=timezone.localdate() - timedelta(1),
     )
     drug_sheet.sections = [("taking", "<p>Un comprimé de 50 mg.</p>")]
     drug_sheet.save_revision().publish()
     drug_sheet.sections = [("taking", "<p>Brouillon</p>")]
     drug_sheet.save_revision()
-    text = " ".join(reading.read(read(client, f"{drug_sheet.url}a-imprimer/")).words.split())
+    text = " ".join(pdf_parser.parse_pdf(download(client, f"{drug_sheet.url}a-imprimer/")).words.split())
     for expected in ("Un comprimé de 50 mg", "05 61 00 00 00", "Fiche à réviser"):
         assert expected in text
     assert "Brouillon" not in text
@@ -71,7 +82,7 @@ def test_pdf_follows_the_published_corrections(client, index):
 
 
 def test_sheet_without_sections_is_its_uploaded_file(client, index):
-    drug_sheet = sheet(index, drug(), sections=[], pdf=document("Fiche"))
+    drug_sheet = create_drug_sheet(index, create_drug(), sections=[], pdf=create_document("Fiche"))
     for url in (drug_sheet.url, index.url):
         page = client.get(url).text
         assert f'href="{drug_sheet.pdf.url}"' in page
@@ -83,10 +94,10 @@ def test_sheet_without_sections_is_its_uploaded_file(client, index):
 def test_drug_sheet_shows_contacts_and_only_published_linked_pages(client, site, index):
     draft = publish(site.about, StandardPage(title="Brouillon", slug="brouillon"))
     draft.unpublish()
-    drug_sheet = sheet(
+    drug_sheet = create_drug_sheet(
         index,
-        drug(),
-        contacts=[contact("Pharmacie d’essai", hours="9 h-18 h")],
+        create_drug(),
+        contacts=[build_contact("Pharmacie d’essai", hours="9 h-18 h")],
         guidelines=[("page", draft), ("page", site.missions)],
     )
     page = client.get(drug_sheet.url).text
@@ -98,7 +109,7 @@ def test_drug_sheet_shows_contacts_and_only_published_linked_pages(client, site,
 
 def test_overdue_drug_sheet_is_flagged_on_page_and_list(client, index):
     yesterday = timezone.localdate() - timedelta(days=1)
-    drug_sheet = sheet(index, drug(), review_due=yesterday)
+    drug_sheet = create_drug_sheet(index, create_drug(), review_due=yesterday)
     assert "Fiche à réviser" in client.get(drug_sheet.url).text
     assert "À réviser" in client.get(index.url).text
     DrugSheetPage.objects.update(review_due=timezone.localdate())
@@ -106,14 +117,16 @@ def test_overdue_drug_sheet_is_flagged_on_page_and_list(client, index):
 
 
 def test_file_in_restricted_collection_is_hidden(client, index):
-    drug_sheet = sheet(index, drug(), sections=[], pdf=document("Interne", "interne.pdf", reserved=True))
+    drug_sheet = create_drug_sheet(
+        index, create_drug(), sections=[], pdf=create_document("Interne", "interne.pdf", reserved=True)
+    )
     assert "interne.pdf" not in client.get(drug_sheet.url).text
     assert "interne.pdf" not in client.get(index.url).text
 
 
 def test_drug_list_shows_the_sheets_of_the_chosen_audience_and_counts_the_facets(client, index):
-    sheet(index, drug("Épreuvine", localisations=["thorax"]))
-    sheet(index, drug("Démotinib", localisations=["urologie"]), "professionals")
+    create_drug_sheet(index, create_drug("Épreuvine", localisations=["thorax"]))
+    create_drug_sheet(index, create_drug("Démotinib", localisations=["urologie"]), "professionals")
     page = client.get(f"{index.url}?public=professionals").text
     assert "Fiche professionnels<" in page
     assert "Fiche patients<" not in page
@@ -121,7 +134,7 @@ def test_drug_list_shows_the_sheets_of_the_chosen_audience_and_counts_the_facets
 
 
 def test_drug_list_refuses_unknown_filters_and_tolerates_the_rest(client, index):
-    sheet(index, drug())
+    create_drug_sheet(index, create_drug())
     for query in ["voie=nulle", "lettre=%00", "public=x"]:
         assert client.get(f"{index.url}?{query}").status_code == 404, query
     for query in ["q=%00", "q=" + "é" * 5000, "page=999", "lettre=W"]:
@@ -130,13 +143,13 @@ def test_drug_list_refuses_unknown_filters_and_tolerates_the_rest(client, index)
 
 def test_empty_list_and_empty_search_show_help(client, index):
     assert "Pas encore de fiche" in client.get(index.url).text
-    sheet(index, drug())
+    create_drug_sheet(index, create_drug())
     assert "Aucun médicament trouvé" in client.get(index.url, {"q": "introuvable"}).text
 
 
 def test_only_one_drug_sheet_is_live_per_drug_and_audience(index):
-    sheet_drug = drug()
-    sheet(index, sheet_drug)
+    sheet_drug = create_drug()
+    create_drug_sheet(index, sheet_drug)
     second = index.add_child(
         instance=DrugSheetPage(title="Bis", slug="bis", drug=sheet_drug, variant="patients", live=False)
     )
@@ -174,12 +187,12 @@ def scheduled(index, drug_record, slug, minutes, **fields):
     return page
 
 
-def test_conflicting_scheduled_drug_sheet_is_skipped_and_owner_notified(index, staff):
-    sheet_drug = drug()
-    owner = staff(Role.EDITOR_IN_CHIEF)
+def test_conflicting_scheduled_drug_sheet_is_skipped_and_owner_notified(index, create_staff_user):
+    sheet_drug = create_drug()
+    owner = create_staff_user(Role.EDITOR_IN_CHIEF)
     first = scheduled(index, sheet_drug, "premiere", 3, owner=owner)
     second = scheduled(index, sheet_drug, "seconde", 2, owner=owner)
-    other = scheduled(index, drug("Autrinib"), "autre", 1)
+    other = scheduled(index, create_drug("Autrinib"), "autre", 1)
     call_command("publish_scheduled", verbosity=0)
     live = DrugSheetPage.objects.filter(live=True)
     assert {page.slug for page in live} == {first.slug, other.slug}
@@ -208,43 +221,43 @@ def complete(today, phone="0561000000"):
     }
 
 
-def test_publishing_requires_contact_validator_and_validation_date(index, editor):
-    sheet_drug = drug()
+def test_publishing_requires_contact_validator_and_validation_date(index, editor_client):
+    sheet_drug = create_drug()
     today = timezone.localdate()
     url = reverse("wagtailadmin_pages:add", args=["knowledge", "drugsheetpage", index.pk])
-    response = editor.post(url, get_form_data(sheet_drug))
+    response = editor_client.post(url, get_form_data(sheet_drug))
     assert response.context["form"].errors.keys() == {
         "sections", "contacts", "validator", "validated_on", "review_due"
     }  # fmt: skip
     assert "Indiquez le groupe ou l’instance qui a validé la fiche" in response.text
     already_due = complete(today) | {"review_due": str(today)}
     for invalid_fields in (complete(today, phone=""), already_due, complete(today + timedelta(days=1))):
-        assert editor.post(url, get_form_data(sheet_drug, **invalid_fields)).context["form"].errors.keys() & {
-            "contacts", "review_due", "validated_on"
-        }  # fmt: skip
+        assert editor_client.post(url, get_form_data(sheet_drug, **invalid_fields)).context[
+            "form"
+        ].errors.keys() & {"contacts", "review_due", "validated_on"}
     # An incomplete draft is saved, lists what is missing, and cannot be published any other way.
     draft = {key: value for key, value in get_form_data(sheet_drug).items() if key != "action-publish"}
-    editor.post(url, draft)
+    editor_client.post(url, draft)
     page = DrugSheetPage.objects.get()
-    edit = editor.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).text
+    edit = editor_client.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).text
     assert "À corriger avant publication" in edit and "Indiquez qui appeler" in edit
     bulk_publish_url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
-    editor.post(f"{bulk_publish_url}?id={page.pk}&next=/admin/", {"include_descendants": ""})
+    editor_client.post(f"{bulk_publish_url}?id={page.pk}&next=/admin/", {"include_descendants": ""})
     assert not DrugSheetPage.objects.live().exists()
 
 
-def test_form_publishes_first_drug_sheet_and_rejects_duplicate(index, editor):
-    sheet_drug = drug()
+def test_form_publishes_first_drug_sheet_and_rejects_duplicate(index, editor_client):
+    sheet_drug = create_drug()
     url = reverse("wagtailadmin_pages:add", args=["knowledge", "drugsheetpage", index.pk])
-    editor.post(url, get_form_data(sheet_drug, **complete(timezone.localdate())))
+    editor_client.post(url, get_form_data(sheet_drug, **complete(timezone.localdate())))
     assert DrugSheetPage.objects.live().get().drug == sheet_drug
-    response = editor.post(url, get_form_data(sheet_drug, slug="encore"))
+    response = editor_client.post(url, get_form_data(sheet_drug, slug="encore"))
     assert "déjà publiée pour ce public" in response.text
     assert DrugSheetPage.objects.count() == 1
 
 
 def test_copied_drug_sheet_has_no_drug(client, index):
-    original = sheet(index, drug())
+    original = create_drug_sheet(index, create_drug())
     copy = original.copy(update_attrs={"slug": "copie", "title": "Copie"}, keep_live=True)
     assert copy.drug is None
     assert client.get(copy.url).status_code == 200
@@ -252,7 +265,7 @@ def test_copied_drug_sheet_has_no_drug(client, index):
 
 
 def test_preview_shows_draft_content(index):
-    drug_sheet = sheet(index, drug(), summary="Résumé en préparation")
+    drug_sheet = create_drug_sheet(index, create_drug(), summary="Résumé en préparation")
     assert "Résumé en préparation" in drug_sheet.make_preview_request().render().text
 
 
@@ -277,16 +290,16 @@ def test_invalid_code_is_named_in_error(text):
         assert all(len(code) == 8 and code.isdigit() and code.isascii() for code in codes)
 
 
-def test_staff_manage_drugs_and_count_drug_sheets_by_year(index, officer):
-    sheet_drug = drug("Démotinib")
-    sheet(index, sheet_drug, issued_on="2014-05-01")
-    sheet(index, sheet_drug, "professionals", issued_on="2015-05-01")
-    sheet(index, drug("Autremab"), issued_on="2015-06-01")
-    assert "Démotinib" in officer.get(reverse("drugs:index"), {"q": "demo"}).text
-    assert "Fiche professionnels" in officer.get(reverse("drugs:inspect", args=[sheet_drug.pk])).text
-    report = officer.get(reverse("knowledge_drug_sheets_by_year"))
+def test_staff_manage_drugs_and_count_drug_sheets_by_year(index, officer_client):
+    sheet_drug = create_drug("Démotinib")
+    create_drug_sheet(index, sheet_drug, issued_on="2014-05-01")
+    create_drug_sheet(index, sheet_drug, "professionals", issued_on="2015-05-01")
+    create_drug_sheet(index, create_drug("Autremab"), issued_on="2015-06-01")
+    assert "Démotinib" in officer_client.get(reverse("drugs:index"), {"q": "demo"}).text
+    assert "Fiche professionnels" in officer_client.get(reverse("drugs:inspect", args=[sheet_drug.pk])).text
+    report = officer_client.get(reverse("knowledge_drug_sheets_by_year"))
     assert "3 fiches en ligne" in report.text
-    table = b"".join(officer.get(reverse("knowledge_drug_sheets_by_year"), {"export": "csv"})).decode(
+    table = b"".join(officer_client.get(reverse("knowledge_drug_sheets_by_year"), {"export": "csv"})).decode(
         "utf-8-sig"
     )
     assert "2015;1;1;2;2;1;3" in table
@@ -300,14 +313,16 @@ def test_drug_pages_are_restricted_to_their_place_in_the_tree():
 
 def test_callout_is_shown_as_text_and_not_as_its_markup(client, index):
     callout = ("callout", {"tone": "warning", "title": "", "text": "<p>Appelez <b>aussitôt</b>.</p>"})
-    assert "<b>aussitôt</b>" in client.get(sheet(index, drug(), sections=[callout]).url).text
+    assert (
+        "<b>aussitôt</b>" in client.get(create_drug_sheet(index, create_drug(), sections=[callout]).url).text
+    )
 
 
 def test_search_leaves_out_the_file_of_a_sheet_that_has_its_own_text(index):
-    copy = document("Copie")
-    whole = document("Fiche entière")
-    sheet(index, drug(), pdf=copy)
-    sheet(index, drug("Autre"), sections=[], pdf=whole)
+    copy = create_document("Copie")
+    whole = create_document("Fiche entière")
+    create_drug_sheet(index, create_drug(), pdf=copy)
+    create_drug_sheet(index, create_drug("Autre"), sections=[], pdf=whole)
     assert [pk for pk, row in get_document_metadata([copy.pk, whole.pk]).items() if row.has_page] == [copy.pk]
 
 

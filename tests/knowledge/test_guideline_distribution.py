@@ -10,10 +10,10 @@ from cms.mail.models import Message
 from knowledge.guidelines.services import publication
 from newsletter.audiences.services.preferences import record_preference
 from tests import factories
-from tests.body_blocks import every_block
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read
-from tests.knowledge import making
+from tests.body_blocks import build_all_blocks
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.knowledge import factories as knowledge_factories
 
 CALLOUT = ("callout", {"tone": "warning", "title": "Fièvre", "text": "<p>Appelez <b>aussitôt</b>.</p>"})
 TABLE = (
@@ -24,12 +24,13 @@ TABLE = (
 
 def test_both_pdfs_contain_published_text_not_draft(site, client):
     body = [("paragraph", "<h3>Bilan</h3><ol><li>Scanner<ul><li>injecté</li></ul></li></ol>"), CALLOUT, TABLE]
-    status = making.published(site, body=[*body, making.TREE])
+    status = knowledge_factories.create_published_guideline(site, body=[*body, knowledge_factories.TREE])
     publication.revise(lifecycle=status, trigger="due", reason="Échéance")
     status.page.introduction = "Brouillon secret"
     status.page.save_revision()
     full_pdf, summary_pdf = (
-        read(client.get(f"{status.page.url}{suffix}/").content) for suffix in ("a-imprimer", "en-une-page")
+        parse_pdf(client.get(f"{status.page.url}{suffix}/").content)
+        for suffix in ("a-imprimer", "en-une-page")
     )
     for expected in (
         "Scanner",
@@ -51,29 +52,29 @@ def test_both_pdfs_contain_published_text_not_draft(site, client):
 
 
 def test_every_kind_of_block_prints(site, client, media):
-    status = making.published(site, body=every_block(pages=[site.news]))
-    full_pdf = read(client.get(f"{status.page.url}a-imprimer/").content)
+    status = knowledge_factories.create_published_guideline(site, body=build_all_blocks(pages=[site.news]))
+    full_pdf = parse_pdf(client.get(f"{status.page.url}a-imprimer/").content)
     assert full_pdf.tagged and "Image : voir sur le site" not in full_pdf.words
     CollectionViewRestriction.objects.create(
         collection=Collection.get_first_root_node(), restriction_type="login"
     )
     restricted_pdf = client.get(f"{status.page.url}a-imprimer/").content
-    assert "Image : voir sur le site" in read(restricted_pdf).words
+    assert "Image : voir sur le site" in parse_pdf(restricted_pdf).words
     assert b"/Figure" not in restricted_pdf
 
 
 def test_long_summary_shrinks_then_overflows_without_loss(site, client):
     for count, pages in ((22, 1), (90, 2)):
         lines = "".join(f"<li>Point {rank}.</li>" for rank in range(count))
-        page = making.published(site, patient_summary=f"<ul>{lines}</ul>").page
-        summary_pdf = read(client.get(f"{page.url}en-une-page/").content)
+        page = knowledge_factories.create_published_guideline(site, patient_summary=f"<ul>{lines}</ul>").page
+        summary_pdf = parse_pdf(client.get(f"{page.url}en-une-page/").content)
         assert (min(summary_pdf.pages, 2), f"Point {count - 1}." in summary_pdf.words) == (pages, True)
 
 
 def test_pdf_flags_withdrawal_and_empty_summary_is_not_offered(site, client):
-    status = making.published(site, situations=[], patient_summary="")
+    status = knowledge_factories.create_published_guideline(site, situations=[], patient_summary="")
     publication.withdraw(lifecycle=status, reason="Remplacé")
-    assert "ne doit plus être suivi" in read(client.get(f"{status.page.url}a-imprimer/").content).words
+    assert "ne doit plus être suivi" in parse_pdf(client.get(f"{status.page.url}a-imprimer/").content).words
     assert "en-une-page" not in client.get(status.page.url).text
     assert client.get(f"{status.page.url}en-une-page/").status_code == 404
 
@@ -87,31 +88,34 @@ def test_pdf_headings_skip_no_level():
     ]
 
 
-def test_dispatch_reaches_general_practitioners_and_partners_once(site, editor):
-    status = making.published(site)
+def test_dispatch_reaches_general_practitioners_and_partners_once(site, editor_client):
+    status = knowledge_factories.create_published_guideline(site)
     general_practice = Specialty.objects.get(code="SM54")
     doctors = [
-        factories.person(email=f"{name}@ville.invalid") for name in ("membre", "autre", "refus", "stop")
+        factories.create_person(email=f"{name}@ville.invalid")
+        for name in ("membre", "autre", "refus", "stop")
     ]
     for doctor in doctors:
         doctor.specialties.add(general_practice)
-    factories.representative(doctors[0])
+    factories.create_representative(doctors[0])
     record_consent(person=doctors[2], purpose="newsletters", given=False, source="spoken")
     record_preference(subscriber=doctors[3], newsletter=None, is_subscribed=False, source="link")
     partner = factories.OrganisationFactory(email="ligue@partenaire.invalid")
     Partnership.objects.create(organisation=partner, kind="association", start_on=factories.today())
     for audiences in (["membres"], ["ville", "partenaires"], ["ville"]):
-        editor.post(f"/admin/referentiels/diffuser/{status.pk}/", {"audiences": audiences})
+        editor_client.post(f"/admin/referentiels/diffuser/{status.pk}/", {"audiences": audiences})
     messages = Message.objects.filter(kind="knowledge.dispatch").order_by("pk")
     assert [(message.address.split("@")[0], "en-une-page" in message.text) for message in messages] == [
         ("membre", False), ("autre", True), ("ligue", False),
     ]  # fmt: skip
-    assert "autre@ville.invalid" in shown(editor.get(f"/admin/referentiels/destinataires/{status.pk}/"))
+    assert "autre@ville.invalid" in get_html(
+        editor_client.get(f"/admin/referentiels/destinataires/{status.pk}/")
+    )
 
 
 def test_pdf_preserves_doses_warnings_and_urls(site, client):
     text = '<h3>Palier 1<br/>5 mg</h3><h3>\u200b</h3><p>Dose \uf0b3 5. <a href="https://exemple.invalid/a">Ici</a></p>'
-    page = making.published(site, body=[("paragraph", text), CALLOUT]).page
-    pdf_text = read(client.get(f"{page.url}a-imprimer/").content).words
+    page = knowledge_factories.create_published_guideline(site, body=[("paragraph", text), CALLOUT]).page
+    pdf_text = parse_pdf(client.get(f"{page.url}a-imprimer/").content).words
     assert [fragment for fragment in ("Palier 15", "Dose 5") if fragment in pdf_text] == []
     assert all(fragment in pdf_text for fragment in ("Attention", "exemple.invalid/a"))

@@ -17,8 +17,8 @@ from knowledge.guidelines import public_page
 from knowledge.guidelines.blocks import GUIDELINE_BLOCKS
 from knowledge.guidelines.services.validation_checks import get_draft_marks
 from knowledge.models import GuidelinePage
-from tests.cms.documents.reading import read
-from tests.knowledge import making
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.knowledge import factories as knowledge_factories
 
 ESSENTIAL = ("callout", {"tone": "info", "title": "L'essentiel", "text": "<p>Opérer tôt.</p>"})
 CITATION = '<a href="#ref-7">[7]</a>'
@@ -32,7 +32,7 @@ BODY = [
 
 
 def test_page_opens_on_the_essential_and_the_contents_and_every_link_has_its_target(site, client):
-    html = client.get(making.published(site, body=BODY).page.url).text
+    html = client.get(knowledge_factories.create_published_guideline(site, body=BODY).page.url).text
     assert html.count("Opérer tôt.") == 1
     assert html.index("Opérer tôt.") < html.index('id="sommaire"') < html.index('id="patients"')
     links = set(re.findall('href="#([^"]+)"', html))
@@ -46,7 +46,11 @@ def test_essentials_of_several_chapters_stay_in_their_place():
 
 
 def test_pdf_has_contents_and_repeats_the_header_of_a_table(site, client):
-    pdf = read(client.get(f"{making.published(site, body=BODY).page.url}a-imprimer/").content)
+    pdf = parse_pdf(
+        client.get(
+            f"{knowledge_factories.create_published_guideline(site, body=BODY).page.url}a-imprimer/"
+        ).content
+    )
     assert pdf.words.count("6.1 Suivi") == 2
     assert pdf.words.count("Posologie") > 1
     assert (pdf.tagged, pdf.words.count("FOLFOX")) == (True, 40)
@@ -91,11 +95,13 @@ def test_draft_marks_are_listed_with_their_place():
 
 def test_draft_mark_outside_the_recommendations_prevents_validation(site):
     with pytest.raises(BusinessRuleError, match=r"Résumé pour les patients.*cellule fusionnée"):
-        making.validated(making.draft(site, patient_summary="<p>(cellule fusionnée)</p>"))
+        knowledge_factories.validate_draft(
+            knowledge_factories.create_draft(site, patient_summary="<p>(cellule fusionnée)</p>")
+        )
 
 
 def test_no_input_of_the_editor_hides_what_autosave_reads_of_its_form(site):
-    page = making.draft(site).page
+    page = knowledge_factories.create_draft(site).page
     form = page.get_edit_handler().get_form_class()(instance=page)
     assert "method" in form.fields
     assert {field.html_name for field in form}.isdisjoint({"method", "action", "elements"})
@@ -111,7 +117,11 @@ def test_pdf_keeps_a_table_with_its_first_rows_and_a_caption_typed_above_it(site
         rows = "".join(f"<tr><td>L{n}x{row}y</td><td>1</td></tr>" for row in range(5 if n % 2 else 17))
         text = f"{'<p>Texte.</p>' * (n % 7 + 1)}<p>Tableau {n}. Doses</p>"
         body += [("paragraph", text), ("table", {"cells": f"<table>{rows}</table>"})]
-    words = read(client.get(f"{making.published(site, body=body).page.url}a-imprimer/").content).words
+    words = parse_pdf(
+        client.get(
+            f"{knowledge_factories.create_published_guideline(site, body=body).page.url}a-imprimer/"
+        ).content
+    ).words
     for n in range(24):
         assert re.search(rf"Tableau {n}\. Doses L{n}x0y 1 L{n}x1y 1 L{n}x2y", words), n
 
@@ -121,7 +131,7 @@ def test_large_picture_can_be_enlarged_except_on_paper(site, client):
     image = get_image_model().objects.create(title="Courbe", file=ImageFile(file, "courbe.png"))
     image.contextual_alt_text = "Survie"
     image.decorative = False
-    page = making.published(site, body=[("picture", {"image": image})]).page
+    page = knowledge_factories.create_published_guideline(site, body=[("picture", {"image": image})]).page
     enlarged = image.renditions.get(filter_spec=ENLARGED_SPEC)
     assert f'href="{enlarged.url}">Voir l’image en grand' in client.get(page.url).text
-    assert "en grand" not in read(client.get(f"{page.url}a-imprimer/").content).words
+    assert "en grand" not in parse_pdf(client.get(f"{page.url}a-imprimer/").content).words

@@ -9,7 +9,7 @@ from cms.site.pages.models import Theme
 from knowledge.models import LibraryPage, Resource
 from observatory.indicators.sources.network_output import get_publication_tables
 from observatory.indicators.sources.year import ReportingYear
-from tests.knowledge.sheets import document
+from tests.knowledge.drug_factories import create_document
 from tests.public_site import make_site, publish
 from tests.shared_fixtures import shared_fixture
 
@@ -21,7 +21,9 @@ def library():
 
 
 def resource(title="Guide d’organisation", themes=(), reserved=False, **fields):
-    record = Resource.objects.create(document=document(title, "essai.pdf", reserved=reserved), **fields)
+    record = Resource.objects.create(
+        document=create_document(title, "essai.pdf", reserved=reserved), **fields
+    )
     record.themes.set(Theme.objects.filter(slug__in=themes))
     return record
 
@@ -59,13 +61,15 @@ NOTICE = {
 }  # fmt: skip
 
 
-def test_staff_add_document_with_record_then_replace_file(library, officer):
-    officer.post(reverse("resources:add"), NOTICE | {"file": SimpleUploadedFile("guide.pdf", b"%PDF-1.4 un")})
+def test_staff_add_document_with_record_then_replace_file(library, officer_client):
+    officer_client.post(
+        reverse("resources:add"), NOTICE | {"file": SimpleUploadedFile("guide.pdf", b"%PDF-1.4 un")}
+    )
     record = Resource.objects.get()
     assert record.document.title == "Guide"
     assert record.document.file_size == 11
     url = record.document.url
-    response = officer.post(
+    response = officer_client.post(
         reverse("resources:edit", args=[record.pk]),
         NOTICE
         | {"title": "Guide 2", "note": "Coquille", "file": SimpleUploadedFile("b.pdf", b"%PDF-1.4 deux")},
@@ -74,18 +78,22 @@ def test_staff_add_document_with_record_then_replace_file(library, officer):
     document = Document.objects.get()
     assert (document.title, document.url) == ("Guide 2", url)
     assert document.versions.get().note == "Coquille"
-    detail_page = officer.get(reverse("resources:inspect", args=[record.pk])).text
+    detail_page = officer_client.get(reverse("resources:inspect", args=[record.pk])).text
     assert "Coquille" in detail_page
-    assert "Guide 2" in officer.get(reverse("resources:index")).text
+    assert "Guide 2" in officer_client.get(reverse("resources:index")).text
 
 
-def test_article_is_recorded_by_its_doi_then_listed_on_the_site_and_in_the_report(client, library, officer):
+def test_article_is_recorded_by_its_doi_then_listed_on_the_site_and_in_the_report(
+    client, library, officer_client
+):
     data = NOTICE | {"kind": "publication", "url": "DOI : 10.1000/182", "published_on": "26/03/2026"}
-    for wrong in ({"title": ""}, {"url": "javascript:alert(1)"}, {"existing": document("Autre").pk}):
-        assert "w-field__errors" in officer.post(reverse("resources:add"), data | wrong).text
-    officer.post(reverse("resources:add"), data)
+    for wrong in ({"title": ""}, {"url": "javascript:alert(1)"}, {"existing": create_document("Autre").pk}):
+        assert "w-field__errors" in officer_client.post(reverse("resources:add"), data | wrong).text
+    officer_client.post(reverse("resources:add"), data)
     record = Resource.objects.get()
-    page = officer.post(reverse("resources:edit", args=[record.pk]), data | {"title": "Délais"}, follow=True)
+    page = officer_client.post(
+        reverse("resources:edit", args=[record.pk]), data | {"title": "Délais"}, follow=True
+    )
     assert 'href="https://doi.org/10.1000/182"' in page.text
     assert '<a href="https://doi.org/10.1000/182">Délais' in client.get(library.url, {"q": "delais"}).text
     resource("Réservé", reserved=True, kind="publication", published_on="2026-03-26")
@@ -94,16 +102,16 @@ def test_article_is_recorded_by_its_doi_then_listed_on_the_site_and_in_the_repor
         assert [row[0] for row in get_publication_tables(ReportingYear(year))[0][2]] == titles
 
 
-def test_record_can_describe_existing_document(library, officer):
-    existing = document("Déjà là")
-    officer.post(reverse("resources:add"), NOTICE | {"existing": existing.pk})
+def test_record_can_describe_existing_document(library, officer_client):
+    existing = create_document("Déjà là")
+    officer_client.post(reverse("resources:add"), NOTICE | {"existing": existing.pk})
     assert Resource.objects.get().document == existing
 
 
 @pytest.mark.parametrize("name", ["", "virus.exe", "page.html"])
-def test_missing_or_unsupported_file_shows_error(library, officer, name):
+def test_missing_or_unsupported_file_shows_error(library, officer_client, name):
     file = {"file": SimpleUploadedFile(name, b"contenu")} if name else {}
-    response = officer.post(reverse("resources:add"), NOTICE | file)
+    response = officer_client.post(reverse("resources:add"), NOTICE | file)
     assert response.status_code == 200
     assert "w-field__errors" in response.text
     assert not Resource.objects.exists()

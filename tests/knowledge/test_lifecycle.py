@@ -12,7 +12,7 @@ from cms.site.editorial.pages_to_review import filter_drafts
 from knowledge.guidelines.services import publication, reviews
 from knowledge.models import GuidelinePage
 from tests import factories
-from tests.knowledge import making
+from tests.knowledge import factories as knowledge_factories
 from tests.shared_fixtures import shared_fixture
 
 
@@ -22,20 +22,20 @@ def live(lifecycle):
 
 @shared_fixture
 def status(site):
-    return making.draft(site)
+    return knowledge_factories.create_draft(site)
 
 
 def test_guideline_goes_from_draft_to_published(status, client):
     assert status.state == "drafting"
     assert client.get(status.page.url).status_code == 404
     reviews.submit(lifecycle=status)
-    assert making.get_guideline_status(status.page).state == "internal_review"
+    assert knowledge_factories.get_guideline_status(status.page).state == "internal_review"
     for stage, expected_state in (("internal", "external_review"), ("external", "external_review")):
-        reviewer = factories.person(last_name=f"Relecteur {stage}")
+        reviewer = factories.create_person(last_name=f"Relecteur {stage}")
         review = reviews.request_review(lifecycle=status, stage=stage, person=reviewer)
         reviews.record_review_answer(lifecycle=status, review=review, answer="remarks", comment="Relire p. 3")
         reviews.close_review(lifecycle=status)
-        assert making.get_guideline_status(status.page).state == expected_state
+        assert knowledge_factories.get_guideline_status(status.page).state == expected_state
     assert not live(status)
     publication.validate(lifecycle=status, body="Conseil scientifique")
     assert not live(status)
@@ -51,26 +51,28 @@ def test_guideline_goes_from_draft_to_published(status, client):
 
 def test_closing_review_requires_an_answer(status):
     reviews.submit(lifecycle=status)
-    reviews.request_review(lifecycle=status, stage="internal", person=factories.person())
+    reviews.request_review(lifecycle=status, stage="internal", person=factories.create_person())
     with pytest.raises(BusinessRuleError, match="Aucun relecteur n’a répondu"):
         reviews.close_review(lifecycle=status)
 
 
 def test_revision_saved_after_review_cannot_be_validated(status):
     stale_page = status.page.get_latest_revision_as_object()
-    status = making.reviewed(status)
+    status = knowledge_factories.complete_reviews(status)
     stale_page.introduction = "Texte que personne n’a relu"
     stale_page.save_revision()
     with pytest.raises(BusinessRuleError, match="a changé depuis qu’il a été soumis"):
         publication.validate(lifecycle=status, body="Conseil scientifique")
     reviews.send_back(lifecycle=status, reason="Texte changé")
-    publication.publish(lifecycle=making.validated(making.get_guideline_status(status.page)))
+    publication.publish(
+        lifecycle=knowledge_factories.validate_draft(knowledge_factories.get_guideline_status(status.page))
+    )
 
 
 def test_review_cannot_close_on_revision_not_sent_to_reviewers(status):
     stale_page = status.page.get_latest_revision_as_object()
     reviews.submit(lifecycle=status)
-    review = reviews.request_review(lifecycle=status, stage="internal", person=factories.person())
+    review = reviews.request_review(lifecycle=status, stage="internal", person=factories.create_person())
     reviews.record_review_answer(lifecycle=status, review=review, answer="favourable")
     stale_page.save_revision()
     with pytest.raises(BusinessRuleError, match="a changé depuis qu’il a été soumis"):
@@ -78,8 +80,8 @@ def test_review_cannot_close_on_revision_not_sent_to_reviewers(status):
 
 
 def test_author_cannot_be_external_reviewer(site):
-    person = making.author()
-    status = making.draft(site, authors=[person])
+    person = knowledge_factories.create_author()
+    status = knowledge_factories.create_draft(site, authors=[person])
     with pytest.raises(BusinessRuleError, match="est auteur"):
         reviews.request_review(lifecycle=status, stage="external", person=person)
 
@@ -94,16 +96,20 @@ def test_validation_is_refused_in_draft_and_during_internal_review(status):
 
 @pytest.mark.parametrize("ago", [None, 366])
 def test_validation_is_refused_while_an_author_has_no_current_declaration(site, ago):
-    person = making.author(declared=ago is not None, ago=ago or 0, first_name="Lise", last_name="Oubli")
-    status = making.reviewed(making.draft(site, authors=[making.author(), person]))
+    person = knowledge_factories.create_author(
+        declared=ago is not None, ago=ago or 0, first_name="Lise", last_name="Oubli"
+    )
+    status = knowledge_factories.complete_reviews(
+        knowledge_factories.create_draft(site, authors=[knowledge_factories.create_author(), person])
+    )
     with pytest.raises(BusinessRuleError, match="Lise Oubli n’a pas de déclaration d’intérêts à jour"):
         publication.validate(lifecycle=status, body="Conseil scientifique")
-    making.declare_interests(person=person, nothing_to_declare=True, source="paper")
+    knowledge_factories.declare_interests(person=person, nothing_to_declare=True, source="paper")
     publication.validate(lifecycle=status, body="Conseil scientifique")
 
 
 def test_publication_is_refused_when_a_declaration_expired_since_the_validation(site):
-    status = making.validated(making.draft(site))
+    status = knowledge_factories.validate_draft(knowledge_factories.create_draft(site))
     yesterday = factories.today() - timedelta(days=1)
     InterestDeclaration.objects.update(declared_on=yesterday - timedelta(days=1), valid_until=yesterday)
     with pytest.raises(BusinessRuleError, match="déclaration d’intérêts"):
@@ -115,10 +121,13 @@ def test_publication_is_refused_when_a_declaration_expired_since_the_validation(
     ("fields", "words"),
     [
         ({"sources": []}, "Aucune source nationale"),
-        ({"sources": [("source", making.SOURCE[1] | {"level": "article"})]}, "Aucune source nationale"),
+        (
+            {"sources": [("source", knowledge_factories.SOURCE[1] | {"level": "article"})]},
+            "Aucune source nationale",
+        ),
         ({"method": "<p></p>"}, "La méthode"),
         (
-            {"body": [("tree", making.TREE[1] | {"text": "<p>&nbsp;</p>"})]},
+            {"body": [("tree", knowledge_factories.TREE[1] | {"text": "<p>&nbsp;</p>"})]},
             "ni description textuelle",
         ),
         ({"derivation": ""}, "L’origine"),
@@ -129,13 +138,13 @@ def test_publication_is_refused_when_a_declaration_expired_since_the_validation(
 )
 @pytest.mark.slow
 def test_validation_error_lists_missing_content(site, fields, words):
-    status = making.reviewed(making.draft(site, **fields))
+    status = knowledge_factories.complete_reviews(knowledge_factories.create_draft(site, **fields))
     with pytest.raises(BusinessRuleError, match=words):
         publication.validate(lifecycle=status, body="Conseil scientifique")
 
 
 def test_review_due_date_must_be_within_twenty_four_months(site):
-    status = making.reviewed(making.draft(site))
+    status = knowledge_factories.complete_reviews(knowledge_factories.create_draft(site))
     today = factories.today()
     for due in (today, today + timedelta(days=735)):
         with pytest.raises(BusinessRuleError, match="au plus tard"):
@@ -148,18 +157,18 @@ def test_review_due_date_must_be_within_twenty_four_months(site):
 
 
 def test_sending_back_to_authors_requires_reason_and_clears_validation(site):
-    status = making.validated(making.draft(site))
+    status = knowledge_factories.validate_draft(knowledge_factories.create_draft(site))
     with pytest.raises(BusinessRuleError, match="corrections à apporter"):
         reviews.send_back(lifecycle=status, reason=" ")
     reviews.send_back(lifecycle=status, reason="Une source est fausse")
-    status = making.get_guideline_status(status.page)
+    status = knowledge_factories.get_guideline_status(status.page)
     assert (status.state, status.validated_on, status.reviews_closed_on) == ("drafting", None, None)
     assert not WorkflowState.objects.active().exists()
     reviews.submit(lifecycle=status)
 
 
 def test_published_version_stays_live_during_revision(site, client):
-    status = making.published(site)
+    status = knowledge_factories.create_published_guideline(site)
     publication.revise(
         lifecycle=status, trigger="context", reason="Nouvel appareil", transmitted_to="INCa",
         transmitted_on=factories.today(),
@@ -170,7 +179,7 @@ def test_published_version_stays_live_during_revision(site, client):
     page = client.get(status.page.url).text
     assert "Une révision est en cours" in page
     assert "Brouillon de la suite." not in page
-    status = making.validated(making.get_guideline_status(status.page))
+    status = knowledge_factories.validate_draft(knowledge_factories.get_guideline_status(status.page))
     assert "Brouillon de la suite." not in client.get(status.page.url).text
     version = publication.publish(lifecycle=status)
     assert version.number == 2
@@ -180,7 +189,7 @@ def test_published_version_stays_live_during_revision(site, client):
 
 
 def test_earlier_version_is_served_at_its_url_with_a_notice(site, client):
-    status = making.next_version(making.published(site))
+    status = knowledge_factories.publish_next_version(knowledge_factories.create_published_guideline(site))
     page = client.get(status.page.url).text
     assert "La version suivante." in page
     assert f'href="{status.page.url}versions/1/"' in page
@@ -193,23 +202,25 @@ def test_earlier_version_is_served_at_its_url_with_a_notice(site, client):
 
 
 def test_withdrawn_guideline_is_flagged_and_unlisted(site, client):
-    status = making.published(site)
+    status = knowledge_factories.create_published_guideline(site)
     publication.withdraw(lifecycle=status, reason="Contredit par une étude.")
     page = client.get(status.page.url).text
     assert "ne l’utilisez plus" in page
     assert "Contredit par une étude." in page
-    index = making.index(site).url
+    index = knowledge_factories.get_or_create_index(site).url
     assert status.page.title not in client.get(index).text
     assert status.page.title in client.get(f"{index}?etat=retire").text
     assert not filter_drafts(type(status.page).objects.all())
     publication.revise(lifecycle=status, trigger="other", reason="Le reprendre")
     assert "ne l’utilisez plus" in client.get(status.page.url).text
-    publication.publish(lifecycle=making.validated(making.get_guideline_status(status.page)))
+    publication.publish(
+        lifecycle=knowledge_factories.validate_draft(knowledge_factories.get_guideline_status(status.page))
+    )
     assert "ne l’utilisez plus" not in client.get(status.page.url).text
 
 
 def test_repeated_transition_is_rejected(site):
-    status = making.published(site)
+    status = knowledge_factories.create_published_guideline(site)
     with pytest.raises(BusinessRuleError, match="statut « publié »"):
         publication.publish(lifecycle=status)
     publication.withdraw(lifecycle=status, reason="Faux")
@@ -218,4 +229,4 @@ def test_repeated_transition_is_rejected(site):
 
 
 def test_cross_cutting_text_needs_no_localisation(site):
-    assert making.published(site, localisation=None).page.live
+    assert knowledge_factories.create_published_guideline(site, localisation=None).page.live

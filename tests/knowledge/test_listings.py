@@ -23,11 +23,11 @@ from knowledge.models import (
     Resource,
 )
 from tests import factories
-from tests.care import making as care
-from tests.care.making import day
-from tests.knowledge import making
-from tests.knowledge.sheets import drug, drug_index
-from tests.public_site import add, document, reserve
+from tests.care import factories as care_factories
+from tests.care.factories import days_from_today
+from tests.knowledge import factories as knowledge_factories
+from tests.knowledge.drug_factories import create_drug, create_drug_index
+from tests.public_site import add_page, create_document, restrict_to_signed_in
 from tests.routes import add_hidden_pages, filter_found, make_request
 from tests.shared_fixtures import shared_fixture
 
@@ -38,12 +38,12 @@ def guideline(
     """Insert a live guideline directly, which is much quicker than through its reviews."""
     page = GuidelinePage(title=title, slug=f"texte-{Page.objects.count()}")
     page.localisation = Theme.objects.get(slug=localisation)
-    add(making.index(site), page)
+    add_page(knowledge_factories.get_or_create_index(site), page)
     if has_version:
         lifecycle["current_version"] = page.versions.create(
             number=1,
-            validated_on=day(-9),
-            review_due=review_due or day(0),
+            validated_on=days_from_today(-9),
+            review_due=review_due or days_from_today(0),
             published_at=factories.now(),
             content={"pk": page.pk},
         )
@@ -57,33 +57,33 @@ def add_hidden_guidelines(site):
     unpublished = guideline(site, "Brouillon")
     restricted = guideline(site, "Réservé")
     Page.objects.filter(pk=unpublished.pk).update(live=False)
-    reserve(restricted)
+    restrict_to_signed_in(restricted)
     return [unpublished, restricted, guideline(site, "Sans version", has_version=False)]
 
 
 def sheet(index, drug_record, variant="patients", **fields):
     slug = f"fiche-{Page.objects.count()}"
-    return add(index, DrugSheetPage(title=slug, slug=slug, drug=drug_record, variant=variant, **fields))
+    return add_page(index, DrugSheetPage(title=slug, slug=slug, drug=drug_record, variant=variant, **fields))
 
 
 @shared_fixture
 def index(site):
-    return drug_index(site)
+    return create_drug_index(site)
 
 
 @shared_fixture
 def documents():
     """A public document and a restricted one."""
-    return document("Public"), document("Réservé", reserved=True)
+    return create_document("Public"), create_document("Réservé", reserved=True)
 
 
 class TestGuidelines:
     def test_index_lists_published_guidelines_and_withdrawn_ones_only_on_request(self, site):
         colon = guideline(site)
-        breast = guideline(site, "Sein", "senologie", review_due=day(-1))
-        withdrawn = guideline(site, "Retiré", withdrawn_on=day(0))
+        breast = guideline(site, "Sein", "senologie", review_due=days_from_today(-1))
+        withdrawn = guideline(site, "Retiré", withdrawn_on=days_from_today(0))
         add_hidden_guidelines(site)
-        rows = guideline_search.get_published_guidelines(making.index(site))
+        rows = guideline_search.get_published_guidelines(knowledge_factories.get_or_create_index(site))
         for filters, listed in [
             ({}, {colon, breast}),
             ({"localisation": "digestif"}, {colon}),
@@ -108,15 +108,15 @@ class TestGuidelines:
         expected = {
             site.missions.pk: None,
             guideline(site).pk: None,
-            guideline(site, review_due=day(-1)).pk: "a-reviser",
-            guideline(site, withdrawn_on=day(0)).pk: "retire",
+            guideline(site, review_due=days_from_today(-1)).pk: "a-reviser",
+            guideline(site, withdrawn_on=days_from_today(0)).pk: "retire",
         }
         hidden = [page.pk for page in add_hidden_pages(site.home, StandardPage)]
         pages = get_public_linked_pages([*expected, *hidden])
         assert {pk: page.warning_status for pk, page in pages.items()} == expected
 
     def test_restricted_or_deleted_attachment_is_left_out(self, documents):
-        deleted = document("Parti")
+        deleted = create_document("Parti")
         page = GuidelinePage(
             attachments=[("document", {"document": row, "note": ""}) for row in (*documents, deleted)]
         )
@@ -128,10 +128,10 @@ class TestGuidelines:
 class TestCancerPages:
     @pytest.fixture
     def cancers(self, site):
-        return add(site.home, CancerIndexPage(title="Cancers", slug="cancers"))
+        return add_page(site.home, CancerIndexPage(title="Cancers", slug="cancers"))
 
     def cancer(self, cancers, slug="digestif"):
-        return add(cancers, CancerPage(title=slug, slug=slug, localisation=Theme.objects.get(slug=slug)))
+        return add_page(cancers, CancerPage(title=slug, slug=slug, localisation=Theme.objects.get(slug=slug)))
 
     def test_index_lists_public_cancer_pages(self, cancers):
         public = self.cancer(cancers)
@@ -140,11 +140,11 @@ class TestCancerPages:
 
     def test_page_lists_the_public_sheets_and_guidelines_in_force_of_its_cancer(self, site, cancers, index):
         listed_guideline = guideline(site)
-        listed_sheet = sheet(index, drug(localisations=["digestif"]))
+        listed_sheet = sheet(index, create_drug(localisations=["digestif"]))
         guideline(site, localisation="thorax")
-        guideline(site, withdrawn_on=day(0))
+        guideline(site, withdrawn_on=days_from_today(0))
         add_hidden_guidelines(site)
-        sheet(index, drug("Autremab", ["thorax"]))
+        sheet(index, create_drug("Autremab", ["thorax"]))
         add_hidden_pages(index, DrugSheetPage, drug=listed_sheet.drug, variant="professionals")
         page = self.cancer(cancers)
         context = page.get_context(make_request())
@@ -156,23 +156,23 @@ class TestCancerPages:
         def get_urls():
             return [link.url for link in get_directory_links(page.localisation_id, make_request())]
 
-        care.pages(site.home)
+        care_factories.create_pages(site.home)
         self.cancer(cancers, "thorax")
         page = self.cancer(cancers)
         assert get_urls() == ["/rcp/trouver/", "/etablissements/", "/cancers/digestif/"]
         for hidden in (page, Page.objects.get(slug="rcp")):
-            reserve(hidden)
+            restrict_to_signed_in(hidden)
         assert get_urls() == ["/etablissements/"]
 
 
 class TestDrugSheets:
     def test_index_lists_the_public_sheets_that_match_each_filter(self, index):
-        oral = drug(brand_names="Démocta", cis_codes="60001234", localisations=["urologie"])
+        oral = create_drug(brand_names="Démocta", cis_codes="60001234", localisations=["urologie"])
         patients = sheet(index, oral)
         professionals = sheet(index, oral, "professionals")
-        injected = sheet(index, drug("Épreuvine", ["thorax"], route="intravenous"))
+        injected = sheet(index, create_drug("Épreuvine", ["thorax"], route="intravenous"))
         add_hidden_pages(index, DrugSheetPage, drug=injected.drug, variant="professionals")
-        add_hidden_pages(index, DrugSheetPage, drug=drug("Cachimab", ["digestif"]), variant="patients")
+        add_hidden_pages(index, DrugSheetPage, drug=create_drug("Cachimab", ["digestif"]), variant="patients")
         sheet(index, None)
         assert set(DrugSheetPage.objects.for_listing()) == {patients, professionals, injected}
         searches = ("demotinib", "DÉMO", "democta", "démocta inib", "60001234")
@@ -197,8 +197,8 @@ class TestDrugSheets:
             assert served == patients
             return [served.other_variant, DrugSheetPage.objects.get(pk=patients.pk).other_variant]
 
-        sheet(index, drug("Autremab"), "professionals")
-        patients = sheet(index, drug())
+        sheet(index, create_drug("Autremab"), "professionals")
+        patients = sheet(index, create_drug())
         _, restricted = add_hidden_pages(index, DrugSheetPage, drug=patients.drug, variant="professionals")
         assert get_counterparts() == [None, None]
         restricted.view_restrictions.all().delete()
@@ -209,7 +209,7 @@ class TestDrugSheets:
 
     def test_restricted_pdf_is_hidden_from_the_list_the_preview_and_the_api(self, index, documents):
         for pdf in documents:
-            sheet(index, drug(pdf.title), pdf=pdf)
+            sheet(index, create_drug(pdf.title), pdf=pdf)
         sheets = DrugSheetPage.objects.order_by("pk")
         for_api = list(sheets.all())
         DrugSheetPage.prefetch_for_api(for_api)
@@ -217,18 +217,18 @@ class TestDrugSheets:
             assert [page.public_pdf for page in pages] == [documents[0], None]
 
     def test_live_or_scheduled_sheet_takes_the_place_of_its_drug_and_audience(self, index):
-        live = sheet(index, drug())
+        live = sheet(index, create_drug())
         scheduled, draft = (sheet(index, live.drug, live=False) for _ in range(2))
         scheduled.save_revision(approved_go_live_at=factories.now() + timedelta(days=1))
         draft.save_revision()
         sheet(index, live.drug, "professionals")
-        sheet(index, drug("Autremab"))
+        sheet(index, create_drug("Autremab"))
         assert set(DrugSheetPage.objects.live_or_scheduled(live.drug, "patients")) == {live, scheduled}
 
 
 def test_library_lists_its_public_documents_that_match_each_filter(db):
     def resource(title, reserved=False, **fields):
-        return Resource.objects.create(document=document(title, reserved=reserved), **fields)
+        return Resource.objects.create(document=create_document(title, reserved=reserved), **fields)
 
     guide = resource("Guide régional", publisher="Réseau", audience="professionals")
     guide.themes.set(Theme.objects.filter(slug="rcp"))
@@ -238,7 +238,7 @@ def test_library_lists_its_public_documents_that_match_each_filter(db):
     form = resource("Formulaire", kind="form")
     for hidden in (resource("Interne", reserved=True), resource("Retiré", in_library=False)):
         hidden.themes.set(Theme.objects.filter(slug="thorax"))
-    document("Sans notice")
+    create_document("Sans notice")
     for query, listed in [
         ({}, {guide, leaflet, form}),
         ({"nature": "leaflet"}, {leaflet}),
@@ -255,14 +255,14 @@ def test_dossier_keeps_public_pages_and_documents_and_drops_sections_left_empty(
         return ("section", {"title": title, "text": text, "pages": list(pages), "documents": list(documents)})
 
     hidden = add_hidden_pages(site.home, StandardPage)
-    deleted = document("Parti")
+    deleted = create_document("Parti")
     sections = [
         section("Pages", pages=[*hidden, site.missions]),
         section("Documents", documents=[*documents, deleted]),
         section("Texte", "<p>Lire.</p>"),
         section("Vide", pages=hidden, documents=documents[1:]),
     ]
-    page = add(site.home, DossierPage(title="Dossier", slug="dossier", sections=sections))
+    page = add_page(site.home, DossierPage(title="Dossier", slug="dossier", sections=sections))
     deleted.delete()
     parts = DossierPage.objects.get(pk=page.pk).parts()
     assert [(part["title"], [row.title for row in part["pages"] + part["documents"]]) for part in parts] == [

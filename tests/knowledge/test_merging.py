@@ -5,8 +5,8 @@ from association.merging.services.undoing import undo
 from association.privacy.services.erasure import erase_person
 from knowledge.models import GuidelineAuthor, GuidelinePage, GuidelineReview
 from tests import factories
-from tests.association.merging.snapshots import difference, snapshot
-from tests.knowledge import making
+from tests.association.merging.snapshots import diff_snapshots, take_snapshot
+from tests.knowledge import factories as knowledge_factories
 
 
 def absorb(survivor, absorbed):
@@ -14,14 +14,16 @@ def absorb(survivor, absorbed):
 
 
 def test_merge_updates_author_in_page_drafts_and_versions(site, client):
-    survivor = factories.person(last_name="Martin")
-    absorbed = making.author(last_name="Marton")
-    status = making.next_version(making.published(site, authors=[absorbed]))
+    survivor = factories.create_person(last_name="Martin")
+    absorbed = knowledge_factories.create_author(last_name="Marton")
+    status = knowledge_factories.publish_next_version(
+        knowledge_factories.create_published_guideline(site, authors=[absorbed])
+    )
     status.page.reviews.create(
         version=2, stage="external", person=absorbed, asked_on=factories.today(), answer="favourable",
         answered_on=factories.today(),
     )  # fmt: skip
-    before = snapshot()
+    before = take_snapshot()
     merge_record = absorb(survivor, absorbed)
     page = GuidelinePage.objects.get(pk=status.page_id)
     assert [author.person for author in page.authors.all()] == [survivor]
@@ -29,19 +31,19 @@ def test_merge_updates_author_in_page_drafts_and_versions(site, client):
     assert "Martin" in client.get(page.url).text
     assert "Martin" in client.get(f"{page.url}versions/1/").text
     undo(merge=merge_record, user=None)
-    changed = {label for label, *_ in difference(before, snapshot())}
+    changed = {label for label, *_ in diff_snapshots(before, take_snapshot())}
     assert not {label for label in changed if label.startswith("knowledge.")}
 
 
 def test_merge_creates_no_duplicate_author_or_reviewer(site):
-    survivor = making.author()
-    absorbed = making.author()
-    status = making.draft(site, authors=[survivor, absorbed])
+    survivor = knowledge_factories.create_author()
+    absorbed = knowledge_factories.create_author()
+    status = knowledge_factories.create_draft(site, authors=[survivor, absorbed])
     today = factories.today()
     for person in (survivor, absorbed):
         status.page.reviews.create(version=1, stage="internal", person=person, asked_on=today)
     status.page.reviews.filter(person=absorbed).update(answer="remarks", answered_on=today, comment="Oui")
-    before = snapshot()
+    before = take_snapshot()
     GuidelineAuthor.objects.bulk_create(
         GuidelineAuthor(page=status.page, person=person) for person in (survivor, absorbed)
     )
@@ -53,13 +55,13 @@ def test_merge_creates_no_duplicate_author_or_reviewer(site):
     undo(merge=merge_record, user=None)
     assert GuidelineAuthor.objects.count() == 2
     assert {
-        label for label, *_ in difference(before, snapshot()) if label == "knowledge.GuidelineReview"
+        label for label, *_ in diff_snapshots(before, take_snapshot()) if label == "knowledge.GuidelineReview"
     } == set()
 
 
 def test_erasing_author_keeps_page_and_removes_name(site, client):
-    person = making.author(last_name="Zélimkhan")
-    status = making.published(site, authors=[person])
+    person = knowledge_factories.create_author(last_name="Zélimkhan")
+    status = knowledge_factories.create_published_guideline(site, authors=[person])
     erase_person(person=person, user=None)
     response = client.get(status.page.url)
     assert response.status_code == 200

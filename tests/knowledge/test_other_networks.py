@@ -22,8 +22,8 @@ from knowledge.models import GuidelinePage, OtherNetwork, SharedItem
 from knowledge.other_networks import feeds
 from knowledge.other_networks.html_cleaning import sanitize_imported_html
 from knowledge.other_networks.services import fetch_due_networks, import_as_draft
-from tests.knowledge.making import published
-from tests.public_site import add_news, document
+from tests.knowledge.factories import create_published_guideline
+from tests.public_site import add_news, create_document
 
 RSS = """<?xml version="1.0" encoding="iso-8859-1"?>
 <rss version="2.0" xmlns:atom="http://www.w3.org/2005/Atom"><channel><title>Voisins</title>
@@ -181,21 +181,23 @@ def test_unreadable_site_reports_the_reason(db, other_sites, settings):
     assert "n’existe plus" in problems[missing.pk] and "RSS" in problems[without_feed.pk]
 
 
-def test_content_of_another_maillage_site_is_imported_with_attribution(site, other_maillage, editor, staff):
+def test_content_of_another_maillage_site_is_imported_with_attribution(
+    site, other_maillage, editor_client, create_staff_user
+):
     """News, guidelines and documents are fetched. A later withdrawal is reported on the dashboard."""
-    status = published(site)
-    document("Livret d’accueil")
+    status = create_published_guideline(site)
+    create_document("Livret d’accueil")
     add_news(site, 1)
     network = follow("http://testserver/")
     fetch_due_networks()
     kinds = set(network.items.values_list("kind", flat=True))
     assert kinds == set(SharedItem.Kind)
 
-    assert "Nouveautés des autres réseaux" in editor.get("/admin/").content.decode()
+    assert "Nouveautés des autres réseaux" in editor_client.get("/admin/").content.decode()
     item = network.items.get(kind="guideline")
     import_url = reverse("shareditem:reprendre", args=[item.pk])
-    assert "Le texte est copié" in editor.get(import_url).content.decode()
-    response = editor.post(import_url)
+    assert "Le texte est copié" in editor_client.get(import_url).content.decode()
+    response = editor_client.post(import_url)
     item.refresh_from_db()
     assert response["Location"] == reverse("wagtailadmin_pages:edit", args=[item.page_id])
     page = GuidelinePage.objects.get(pk=item.page_id)
@@ -203,34 +205,34 @@ def test_content_of_another_maillage_site_is_imported_with_attribution(site, oth
     text = str(page.body)
     assert "Faire le bilan." in text and item.credit in text and item.licence in text
     with pytest.raises(BusinessRuleError, match="déjà reprise dans une page"):
-        import_as_draft(item=item, user=staff(Role.EDITOR_IN_CHIEF))
+        import_as_draft(item=item, user=create_staff_user(Role.EDITOR_IN_CHIEF))
 
     GuidelineLifecycle.objects.filter(pk=status.pk).update(state="withdrawn", withdrawn_on="2026-01-05")
     OtherNetwork.objects.update(due_at="2026-01-05T00:00Z")
     fetch_due_networks()
     item.refresh_from_db()
     assert not item.is_seen
-    assert "a retiré ce référentiel" in editor.get("/admin/").content.decode()
+    assert "a retiré ce référentiel" in editor_client.get("/admin/").content.decode()
 
 
-def test_unlicensed_content_imports_only_summary_and_link(site, editor):
+def test_unlicensed_content_imports_only_summary_and_link(site, editor_client):
     item = follow().items.create(
         kind="news", url="https://voisins.invalid/a", title="A < B", summary="Le résumé", text="<p>Tout</p>",
         credit="Source : Voisins",
     )  # fmt: skip
-    editor.post(reverse("shareditem:reprendre", args=[item.pk]))
+    editor_client.post(reverse("shareditem:reprendre", args=[item.pk]))
     page = NewsPage.objects.get(title="A < B")
     assert page.summary == "Le résumé" and not page.live
     assert "Tout" not in str(page.body) and 'href="https://voisins.invalid/a">A &lt; B</a>' in str(page.body)
-    editor.post(reverse("shareditem:seen"))
+    editor_client.post(reverse("shareditem:seen"))
     assert not SharedItem.objects.filter(is_seen=False).exists()
 
 
-def test_adding_network_needs_only_name_and_domain(editor):
-    editor.post(reverse("othernetwork:add"), {"name": "Voisins", "url": "voisins.invalid"})
+def test_adding_network_needs_only_name_and_domain(editor_client):
+    editor_client.post(reverse("othernetwork:add"), {"name": "Voisins", "url": "voisins.invalid"})
     network = OtherNetwork.objects.get()
     assert network.url == "https://voisins.invalid"
-    detail_page = editor.get(reverse("othernetwork:inspect", args=[network.pk])).content.decode()
+    detail_page = editor_client.get(reverse("othernetwork:inspect", args=[network.pk])).content.decode()
     assert "La lecture des autres sites est désactivée" in detail_page
 
 
@@ -246,8 +248,8 @@ def test_link_left_open_over_many_paragraphs_is_refused_before_it_is_multiplied(
     assert sanitize_imported_html(text, "https://voisins.invalid/") == ""
 
 
-def test_guideline_is_not_imported_while_its_module_is_off(staff, switch_off):
+def test_guideline_is_not_imported_while_its_module_is_off(create_staff_user, disable_modules):
     item = follow().items.create(kind=SharedItem.Kind.GUIDELINE, url="https://voisins.invalid/a", title="A")
-    switch_off(Module.GUIDELINES)
+    disable_modules(Module.GUIDELINES)
     with pytest.raises(BusinessRuleError, match="activez le module"):
-        import_as_draft(item=item, user=staff(Role.EDITOR_IN_CHIEF))
+        import_as_draft(item=item, user=create_staff_user(Role.EDITOR_IN_CHIEF))

@@ -15,14 +15,14 @@ from cms.site.pages.models import StandardPage
 from knowledge.guidelines.services import reviews
 from knowledge.models import GuidelinePage
 from tests import factories
-from tests.knowledge import making
+from tests.knowledge import factories as knowledge_factories
 from tests.public_site import publish
 from tests.shared_fixtures import shared_fixture
 
 
 @shared_fixture
 def draft(site):
-    return making.draft(site)
+    return knowledge_factories.create_draft(site)
 
 
 def is_live(lifecycle):
@@ -42,8 +42,8 @@ def form(**values):
 
 
 @pytest.mark.parametrize("superuser", [False, True])
-def test_publish_button_only_saves_draft(draft, client, staff, superuser):
-    user = factories.UserFactory(is_superuser=True) if superuser else staff(Role.EDITOR_IN_CHIEF)
+def test_publish_button_only_saves_draft(draft, client, create_staff_user, superuser):
+    user = factories.UserFactory(is_superuser=True) if superuser else create_staff_user(Role.EDITOR_IN_CHIEF)
     client.force_login(user)
     url = reverse("wagtailadmin_pages:edit", args=[draft.page_id])
     assert 'name="action-publish"' not in client.get(url).text
@@ -52,9 +52,9 @@ def test_publish_button_only_saves_draft(draft, client, staff, superuser):
     assert not is_live(draft)
 
 
-def test_guideline_cannot_be_created_live(site, client, staff):
-    client.force_login(staff(Role.EDITOR_IN_CHIEF))
-    index = making.index(site)
+def test_guideline_cannot_be_created_live(site, client, create_staff_user):
+    client.force_login(create_staff_user(Role.EDITOR_IN_CHIEF))
+    index = knowledge_factories.get_or_create_index(site)
     url = reverse("wagtailadmin_pages:add", args=["knowledge", "guidelinepage", index.pk])
     assert 'name="action-publish"' not in client.get(url).text
     page = index.add_child(instance=GuidelinePage(title="Né publié", slug="ne-publie", live=True))
@@ -98,14 +98,14 @@ def test_scheduled_publication_is_skipped_without_blocking_others(draft, site):
 
 
 def test_completing_reviews_does_not_publish(draft):
-    assert making.reviewed(draft).state == "external_review"
+    assert knowledge_factories.complete_reviews(draft).state == "external_review"
     assert WorkflowState.objects.get().status == WorkflowState.STATUS_APPROVED
     assert not is_live(draft)
 
 
-def test_site_approval_workflow_cannot_start_on_guideline(draft, client, staff):
+def test_site_approval_workflow_cannot_start_on_guideline(draft, client, create_staff_user):
     """The submit button is hidden, and posting its action anyway starts no workflow."""
-    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+    client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
     url = reverse("wagtailadmin_pages:edit", args=[draft.page_id])
     assert 'name="action-submit"' not in client.get(url).text
     client.post(url, form(title="Autre", slug="autre", **{"action-submit": "1"}))
@@ -113,16 +113,16 @@ def test_site_approval_workflow_cannot_start_on_guideline(draft, client, staff):
 
 
 def test_copy_and_alias_of_published_guideline_are_not_live(site):
-    page = GuidelinePage.objects.get(pk=making.published(site).page_id)
+    page = GuidelinePage.objects.get(pk=knowledge_factories.create_published_guideline(site).page_id)
     copy = page.copy(update_attrs={"slug": "copie", "title": "Copie"}, keep_live=False)
     assert not copy.live
-    assert making.get_guideline_status(copy).state == "drafting"
+    assert knowledge_factories.get_guideline_status(copy).state == "drafting"
     alias = page.create_alias(update_slug="alias")
     assert not Page.objects.get(pk=alias.pk).live
 
 
-def test_text_is_locked_during_review(draft, client, staff):
-    user = staff(Role.EDITOR_IN_CHIEF)
+def test_text_is_locked_during_review(draft, client, create_staff_user):
+    user = create_staff_user(Role.EDITOR_IN_CHIEF)
     draft.page.save_revision(user=user)
     reviews.submit(lifecycle=draft, user=user)
     client.force_login(user)
@@ -134,28 +134,28 @@ def test_text_is_locked_during_review(draft, client, staff):
 
 
 def test_published_guideline_cannot_be_unpublished_or_deleted(site, client):
-    status = making.published(site)
+    status = knowledge_factories.create_published_guideline(site)
     client.force_login(factories.UserFactory(is_superuser=True))
     for name in ("unpublish", "delete", "copy"):
         client.post(reverse(f"wagtailadmin_pages:{name}", args=[status.page_id]), {"new_slug": "x"})
     assert is_live(status)
-    index = making.index(site)
+    index = knowledge_factories.get_or_create_index(site)
     client.post(reverse("wagtailadmin_pages:unpublish", args=[index.pk]), {"include_descendants": "on"})
     assert is_live(status)
 
 
 def test_validated_guideline_cannot_be_deleted(site, client):
     """Once the page is deleted, nothing would protect its files from changes."""
-    status = making.validated(making.draft(site))
+    status = knowledge_factories.validate_draft(knowledge_factories.create_draft(site))
     client.force_login(factories.UserFactory(is_superuser=True))
     client.post(reverse("wagtailadmin_pages:delete", args=[status.page_id]))
     assert GuidelinePage.objects.filter(pk=status.page_id).exists()
 
 
 def test_ancestor_of_published_guideline_cannot_be_removed(site, client):
-    status = making.published(site)
+    status = knowledge_factories.create_published_guideline(site)
     client.force_login(factories.UserFactory(is_superuser=True))
-    index = making.index(site)
+    index = knowledge_factories.get_or_create_index(site)
     section = publish(site.home, StandardPage(title="Ressources", slug="ressources"))
     index.move(section, pos="last-child")
     section.refresh_from_db()
@@ -170,12 +170,12 @@ def test_ancestor_of_published_guideline_cannot_be_removed(site, client):
 
 def test_branch_with_only_drafts_can_be_deleted(draft, site, client):
     client.force_login(factories.UserFactory(is_superuser=True))
-    client.post(reverse("wagtailadmin_pages:delete", args=[making.index(site).pk]))
+    client.post(reverse("wagtailadmin_pages:delete", args=[knowledge_factories.get_or_create_index(site).pk]))
     assert not GuidelinePage.objects.exists()
 
 
 def test_old_revision_cannot_be_republished(site):
-    status = making.next_version(making.published(site))
+    status = knowledge_factories.publish_next_version(knowledge_factories.create_published_guideline(site))
     first = Revision.objects.page_revisions().filter(object_id=str(status.page_id)).order_by("pk").first()
     with pytest.raises(PermissionDenied):
         first.publish()
@@ -184,17 +184,17 @@ def test_old_revision_cannot_be_republished(site):
 
 
 @pytest.mark.parametrize("action", ["approve", "reject"])
-def test_wagtail_workflow_view_also_updates_state(draft, client, staff, action):
+def test_wagtail_workflow_view_also_updates_state(draft, client, create_staff_user, action):
     """The editor in chief approves or rejects from Wagtail's list of pages awaiting review."""
-    client.force_login(staff(Role.EDITOR_IN_CHIEF))
+    client.force_login(create_staff_user(Role.EDITOR_IN_CHIEF))
     reviews.submit(lifecycle=draft)
     task = WorkflowState.objects.get().current_task_state
     url = reverse("wagtailadmin_pages:workflow_action", args=[draft.page_id, action, task.pk])
     if action == "approve":
         client.post(url)
-        assert making.get_guideline_status(draft.page).state == "internal_review"
-        review = reviews.request_review(lifecycle=draft, stage="internal", person=factories.person())
+        assert knowledge_factories.get_guideline_status(draft.page).state == "internal_review"
+        review = reviews.request_review(lifecycle=draft, stage="internal", person=factories.create_person())
         reviews.record_review_answer(lifecycle=draft, review=review, answer="favourable")
     client.post(url, {"comment": "Vu"})
     expected = {"approve": "external_review", "reject": "drafting"}[action]
-    assert making.get_guideline_status(draft.page).state == expected
+    assert knowledge_factories.get_guideline_status(draft.page).state == expected

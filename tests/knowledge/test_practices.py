@@ -12,7 +12,7 @@ from knowledge.guidelines.rules import Author, PracticeSetting, Workplace, get_m
 from knowledge.guidelines.services.practices import get_missing_practice_warnings
 from knowledge.models import GuidelineAuthor
 from tests import factories
-from tests.knowledge import making
+from tests.knowledge import factories as knowledge_factories
 
 NO_PRIVATE = "Aucun auteur d’exercice libéral ou d’un établissement privé"
 NO_HOSPITAL = "Aucun auteur d’un établissement public ou Espic"
@@ -58,12 +58,12 @@ def get_warnings(*authors):
     return {warning for warning in (NO_PRIVATE, NO_HOSPITAL) if warning in warnings}
 
 
-def test_detail_page_warns_of_unrepresented_practice(site, editor):
-    status = making.draft(site, authors=[])
+def test_detail_page_warns_of_unrepresented_practice(site, editor_client):
+    status = knowledge_factories.create_draft(site, authors=[])
     page = status.page.get_latest_revision_as_object()
-    page.authors.add(GuidelineAuthor(person=making.author(), practice="hospital"))
+    page.authors.add(GuidelineAuthor(person=knowledge_factories.create_author(), practice="hospital"))
     page.save_revision()
-    text = editor.get(reverse("guideline:inspect", args=[status.pk])).text
+    text = editor_client.get(reverse("guideline:inspect", args=[status.pk])).text
     assert NO_PRIVATE in text
     assert NO_HOSPITAL not in text
 
@@ -79,33 +79,37 @@ def test_detail_page_warns_of_unrepresented_practice(site, editor):
     ],
 )
 def test_each_practice_that_no_author_states_gives_a_warning(db, practices, warnings):
-    assert get_warnings(*((factories.person(), practice) for practice in practices)) == warnings
+    assert get_warnings(*((factories.create_person(), practice) for practice in practices)) == warnings
 
 
 def test_workplace_takes_precedence_over_stated_practice(db):
     authors = [
-        factories.affiliation(organisation=factories.OrganisationFactory(sector=sector)).person
+        factories.create_affiliation(organisation=factories.OrganisationFactory(sector=sector)).person
         for sector in ("public", "private")
     ]
     assert get_warnings(*((author, "hospital") for author in authors)) == set()
 
 
 def test_hospital_author_also_self_employed_represents_private_practice(db):
-    author = factories.person()
-    factories.affiliation(author, factories.OrganisationFactory(sector="public"), practice_mode="S")
-    factories.affiliation(author, practice_mode="L", function="Consultation")
+    author = factories.create_person()
+    factories.create_affiliation(author, factories.OrganisationFactory(sector="public"), practice_mode="S")
+    factories.create_affiliation(author, practice_mode="L", function="Consultation")
     assert get_warnings((author, "hospital")) == set()
 
 
 def test_ended_post_and_patient_association_represent_no_practice(db):
-    author = factories.person()
+    author = factories.create_person()
     patients = OrganisationType.objects.get(code="association-patients")
-    factories.affiliation(author, factories.OrganisationFactory(sector="private"), end_on=date(2023, 1, 1))
-    factories.affiliation(author, factories.OrganisationFactory(sector="private", type=patients))
+    factories.create_affiliation(
+        author, factories.OrganisationFactory(sector="private"), end_on=date(2023, 1, 1)
+    )
+    factories.create_affiliation(author, factories.OrganisationFactory(sector="private", type=patients))
     assert get_warnings((author, "hospital")) == {NO_PRIVATE}
 
 
 def test_author_at_site_of_clinic_represents_private_practice(db):
     clinic = factories.OrganisationFactory(type=OrganisationType.objects.get(code="clinique"))
-    post = factories.affiliation(organisation=factories.OrganisationFactory(kind="site", parent=clinic))
+    post = factories.create_affiliation(
+        organisation=factories.OrganisationFactory(kind="site", parent=clinic)
+    )
     assert get_warnings((post.person, "hospital")) == {NO_HOSPITAL}

@@ -13,19 +13,19 @@ from knowledge.guidelines.services import publication, reminders
 from knowledge.guidelines.services.dispatch import dispatch
 from knowledge.models import GuidelineDispatch, GuidelinePage, GuidelineReminder
 from tests import factories
-from tests.knowledge import making
+from tests.knowledge import factories as knowledge_factories
 from tests.public_site import add_member
 
 
 @pytest.fixture
-def lifecycle(site, staff):
+def lifecycle(site, create_staff_user):
     """Publish a guideline of a working group. Its owner and the group lead have an e-mail address."""
-    group = factories.working_group(name="Digestif d’essai")
-    lead = factories.person(first_name="Lou", last_name="Cheffe", email="lead@exemple.invalid")
-    factories.group_role(group, lead, "lead")
-    factories.group_role(group, factories.person(email="membre@exemple.invalid"), "member")
-    lifecycle = making.published(site, group=group)
-    owner = staff(Role.EDITOR_IN_CHIEF, email="responsable@exemple.invalid")
+    group = factories.create_working_group(name="Digestif d’essai")
+    lead = factories.create_person(first_name="Lou", last_name="Cheffe", email="lead@exemple.invalid")
+    factories.create_group_role(group, lead, "lead")
+    factories.create_group_role(group, factories.create_person(email="membre@exemple.invalid"), "member")
+    lifecycle = knowledge_factories.create_published_guideline(site, group=group)
+    owner = create_staff_user(Role.EDITOR_IN_CHIEF, email="responsable@exemple.invalid")
     GuidelinePage.objects.filter(pk=lifecycle.page_id).update(owner=owner)
     return lifecycle
 
@@ -88,7 +88,7 @@ def test_no_reminder_for_guideline_under_revision(lifecycle):
 
 def test_new_version_gets_its_own_reminders(lifecycle):
     reminders.send_revision_reminders(lifecycle.current_version.review_due - relativedelta(months=6))
-    revised = making.next_version(lifecycle)
+    revised = knowledge_factories.publish_next_version(lifecycle)
     assert (
         reminders.send_revision_reminders(revised.current_version.review_due - relativedelta(months=6)) == 1
     )
@@ -99,7 +99,7 @@ def test_version_is_sent_to_representatives_only_once(lifecycle, site):
         dispatch(lifecycle=lifecycle)
     organisation = add_member("Clinique")
     for number in range(2):
-        person = factories.person(email=f"rep{number}@exemple.invalid")
+        person = factories.create_person(email=f"rep{number}@exemple.invalid")
         organisation.representatives.create(
             person=person, kind=("holder", "deputy")[number], start_on=factories.today()
         )

@@ -17,8 +17,8 @@ from cms.privacy import retention
 from knowledge.library.services import replace_file, restore_version
 from knowledge.models import DocumentVersion
 from tests import factories
-from tests.knowledge.sheets import read
-from tests.public_site import public_document, restricted_collection
+from tests.knowledge.drug_factories import download
+from tests.public_site import create_public_document, create_restricted_collection
 from tests.shared_fixtures import shared_fixture
 
 OLD = b"%PDF-1.4 ancien"
@@ -27,7 +27,7 @@ NEW = b"%PDF-1.4 nouveau"
 
 @shared_fixture
 def guide():
-    return public_document("Guide", "guide.pdf", OLD)
+    return create_public_document("Guide", "guide.pdf", OLD)
 
 
 def replace(guide, content=NEW, filename="autre nom.pdf", **options):
@@ -53,7 +53,7 @@ def test_replacing_file_in_wagtail_edit_view_keeps_url_and_old_version(
     assert response.status_code == 302
     guide.refresh_from_db()
     assert guide.url == url
-    assert read(client, url) == NEW
+    assert download(client, url) == NEW
     assert guide.file_hash == hashlib.sha1(NEW).hexdigest()
     assert get_etag(client, url) != etag
     conditional_response = client.get(url, headers={"if-none-match": etag})
@@ -68,8 +68,8 @@ def test_replacing_file_in_wagtail_edit_view_keeps_url_and_old_version(
     assert "Voir les versions remplacées" in staff.get(reverse("wagtaildocs:edit", args=[guide.pk])).text
 
 
-def test_edit_without_new_file_creates_no_version(guide, officer):
-    officer.post(
+def test_edit_without_new_file_creates_no_version(guide, officer_client):
+    officer_client.post(
         reverse("wagtaildocs:edit", args=[guide.pk]),
         {"title": "Autre titre", "tags": "", "collection": guide.collection_id, "replacement_note": ""},
     )
@@ -88,7 +88,7 @@ def test_concurrent_title_edit_does_not_undo_replacement(guide, client, django_c
         replace(guide)
         stale_form.save()
     guide.refresh_from_db()
-    assert (guide.title, read(client, guide.url)) == ("Guide revu", NEW)
+    assert (guide.title, download(client, guide.url)) == ("Guide revu", NEW)
     assert guide.file_hash == hashlib.sha1(NEW).hexdigest()
 
 
@@ -106,7 +106,7 @@ def test_concurrent_replacements_are_both_kept(guide, client, django_capture_on_
         intermediate_path = Document.objects.get(pk=guide.pk).file.path
         stale_form.save()
     guide.refresh_from_db()
-    assert read(client, guide.url) == newest
+    assert download(client, guide.url) == newest
     assert not guide.file.storage.exists(intermediate_path)
     contents = []
     for version in guide.versions.order_by("number"):
@@ -129,7 +129,7 @@ def test_new_file_type_changes_url_and_old_url_redirects(guide, client):
 def test_old_url_of_restricted_document_does_not_leak_its_name(guide, client):
     old_url = guide.url
     guide = replace(guide, filename="secret.ods")
-    Document.objects.filter(pk=guide.pk).update(collection=restricted_collection())
+    Document.objects.filter(pk=guide.pk).update(collection=create_restricted_collection())
     response = client.get(old_url)
     assert "secret" not in response.headers.get("Location", "")
     assert response.status_code == 302
@@ -140,7 +140,7 @@ def test_each_replacement_adds_a_restorable_version(guide, client):
         guide = replace(guide, b"%%PDF-1.4 %d" % number, note=f"Passage {number}")
     assert list(guide.versions.order_by("number").values_list("number", flat=True)) == [1, 2, 3]
     restore_version(version=guide.versions.get(number=1), user=None)
-    assert read(client, guide.url) == OLD
+    assert download(client, guide.url) == OLD
     assert guide.versions.count() == 4
     with pytest.raises(BusinessRuleError, match="déjà la version en ligne"):
         restore_version(version=guide.versions.get(number=1), user=None)
@@ -159,17 +159,17 @@ def test_only_staff_can_read_and_restore_versions(guide, staff_client, client):
     assert "autre nom" not in staff.get(reverse("document_versions:index")).text
     assert "Restaurer" in staff.get(reverse("document_versions:inspect", args=[version.pk])).text
     staff.post(reverse("document_versions:remettre", args=[version.pk]))
-    assert read(client, guide.url) == OLD
+    assert download(client, guide.url) == OLD
 
 
-def test_versions_of_restricted_document_are_restricted(guide, officer):
+def test_versions_of_restricted_document_are_restricted(guide, officer_client):
     replace(guide)
     allowed_group = Group.objects.create(name="Bureau")
     restriction = CollectionViewRestriction.objects.create(
         collection=guide.collection, restriction_type=CollectionViewRestriction.GROUPS
     )
     restriction.groups.add(allowed_group)
-    response = officer.get(reverse("knowledge_version_file", args=[guide.versions.get().pk]))
+    response = officer_client.get(reverse("knowledge_version_file", args=[guide.versions.get().pk]))
     assert response.status_code == 403
 
 
@@ -182,7 +182,7 @@ def get_etag(client, address):
 def test_missing_file_can_be_replaced(guide, client):
     guide.file.storage.delete(guide.file.name)
     guide = replace(guide)
-    assert read(client, guide.url) == NEW
+    assert download(client, guide.url) == NEW
     assert not guide.versions.exists()
 
 

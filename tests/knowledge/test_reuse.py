@@ -10,10 +10,17 @@ from wagtail.images.models import Image
 from cms.site.pages.models import EventIndexPage, FaqPage, ImageCredit, LinksPage
 from knowledge.guidelines.services import publication
 from knowledge.models import DossierPage, Resource
-from tests.cms.site.editorial.crises import crisis_page
-from tests.knowledge.making import published
-from tests.knowledge.sheets import document, drug, drug_index, sheet
-from tests.public_site import add_event, add_news, picture, public_document, public_picture, publish
+from tests.cms.site.editorial.factories import create_crisis_page
+from tests.knowledge.drug_factories import create_document, create_drug, create_drug_index, create_drug_sheet
+from tests.knowledge.factories import create_published_guideline
+from tests.public_site import (
+    add_event,
+    add_news,
+    create_image,
+    create_public_document,
+    create_public_image,
+    publish,
+)
 
 OURS = "Source : Réseau d’essai"
 GUIDELINE_FACTS = "version,validated_on,validating_body,state,overdue,localisation,derivation"
@@ -30,7 +37,7 @@ def read(site, client):
 
 
 def test_api_returns_guideline_metadata(site, read):
-    page = published(site).page
+    page = create_published_guideline(site).page
     data = read(f"pages/{page.pk}/")
     assert data["version"] == 1
     assert data["validated_on"] == timezone.localdate().isoformat()
@@ -50,7 +57,7 @@ def test_api_returns_guideline_metadata(site, read):
 
 def test_api_flags_overdue_or_withdrawn_guideline(site, read):
     today = timezone.localdate()
-    overdue = published(
+    overdue = create_published_guideline(
         site, on=today - timedelta(days=700), review_due=today - timedelta(days=5), title="Ancien"
     )
     data = read(f"pages/{overdue.page.pk}/")
@@ -61,17 +68,19 @@ def test_api_flags_overdue_or_withdrawn_guideline(site, read):
 
 
 def test_api_returns_drug_sheet_with_drug_version_and_public_file(site, read):
-    index = drug_index(site)
-    medicine = drug(brand_names="Démocta", drug_class="Inhibiteur inventé")
+    index = create_drug_index(site)
+    medicine = create_drug(brand_names="Démocta", drug_class="Inhibiteur inventé")
     fields = {"version": "3", "validated_on": date(2026, 1, 2), "review_due": date(2026, 2, 2)}
-    page = sheet(index, medicine, pdf=document("Fiche à emporter"), **fields)
-    hidden = sheet(index, medicine, "professionals", sections=[], pdf=document("Interne", reserved=True))
+    page = create_drug_sheet(index, medicine, pdf=create_document("Fiche à emporter"), **fields)
+    hidden = create_drug_sheet(
+        index, medicine, "professionals", sections=[], pdf=create_document("Interne", reserved=True)
+    )
     data = read(f"pages/{page.pk}/")
     assert (data["drug"], data["brand_names"], data["variant"]) == ("Démotinib", "Démocta", "patients")
     assert (data["version"], data["validated_on"], data["overdue"]) == ("3", "2026-01-02", True)
     assert data["sections"][0]["type"] == "purpose"
     assert data["pdf"] == {"id": None, "title": page.title, "download_url": f"{page.full_url}a-imprimer/"}
-    uploaded = sheet(index, drug("Autre"), sections=[], pdf=page.pdf)
+    uploaded = create_drug_sheet(index, create_drug("Autre"), sections=[], pdf=page.pdf)
     assert "/documents/" in read(f"pages/{uploaded.pk}/")["pdf"]["download_url"]
     data = read(f"pages/{hidden.pk}/")
     assert data["pdf"] is None
@@ -112,7 +121,7 @@ def test_api_returns_text_of_faq_links_and_dossier_pages(site, read):
 
 
 def test_api_returns_each_authority_crisis_statement_separately(site, read):
-    page = crisis_page(site, items=3)
+    page = create_crisis_page(site, items=3)
     items = read(f"pages/{page.pk}/")["items"]
     assert [item["source"] for item in items] == ["ARS", "INCa", "Ministère"]
     assert items[0]["published_on"] == "2020-03-17"
@@ -121,7 +130,7 @@ def test_api_returns_each_authority_crisis_statement_separately(site, read):
 
 
 def test_api_returns_news_image_with_author_and_licence(site, read):
-    item = add_news(site, 1, image=picture(), image_caption="L’atelier")
+    item = add_news(site, 1, image=create_image(), image_caption="L’atelier")
     ImageCredit.objects.create(image=item.image, author="Claire Exemple", licence="cc-by")
     assert read(f"pages/{item.pk}/")["image_caption"] == "L’atelier"
     meta = read("pages/", type="pages.NewsPage", fields="image(credit,licence)")["items"][0]["image"]["meta"]
@@ -131,7 +140,7 @@ def test_api_returns_news_image_with_author_and_licence(site, read):
 
 def notice(title, **fields):
     """Create a document with a catalogue record, and return the document."""
-    new_document = public_document(title)
+    new_document = create_public_document(title)
     Resource.objects.create(document=new_document, **fields)
     return new_document
 
@@ -140,7 +149,7 @@ def test_api_credits_document_from_its_catalogue_record(site, read, settings):
     leaflet = notice("Dépliant", publisher="INCa", co_publishers="Ligue", licence="CC BY 4.0")
     theirs = notice("Guide d’ailleurs", publisher="Un institut")
     ours = notice("Notre guide", publisher="Réseau d’essai")
-    without_record = public_document("Sans notice")
+    without_record = create_public_document("Sans notice")
     expected = {
         leaflet.pk: ("Source : INCa, Ligue", "CC BY 4.0"),
         theirs.pk: ("Source : Un institut", None),
@@ -155,7 +164,7 @@ def test_api_credits_document_from_its_catalogue_record(site, read, settings):
 
 
 def test_api_returns_and_filters_by_tags_of_documents_and_images(site, read):
-    for asset, path in ((public_document("Guide"), "documents"), (public_picture(), "images")):
+    for asset, path in ((create_public_document("Guide"), "documents"), (create_public_image(), "images")):
         asset.tags.add("Sein", "Annuaire")
         assert read(f"{path}/")["items"][0]["meta"]["tags"] == ["Annuaire", "Sein"]
         assert read(f"{path}/{asset.pk}/")["meta"]["tags"] == ["Annuaire", "Sein"]
@@ -163,7 +172,7 @@ def test_api_returns_and_filters_by_tags_of_documents_and_images(site, read):
 
 
 def test_api_never_marks_image_as_reusable(site, read):
-    image = public_picture()
+    image = create_public_image()
     assert read("images/")["items"][0]["meta"]["licence"] is None
     assert read(f"images/{image.pk}/")["meta"]["licence"] is None
     assert Image.objects.get().title == "Un fil"
@@ -171,13 +180,15 @@ def test_api_never_marks_image_as_reusable(site, read):
 
 @pytest.mark.parametrize("count", [2, 20])
 def test_api_list_query_count_is_bounded(site, client, count, django_assert_max_num_queries):
-    index = drug_index(site)
-    page = published(site).page
+    index = create_drug_index(site)
+    page = create_published_guideline(site).page
     for number in range(count):
-        sheet(index, drug(f"Essaimab {number}"), pdf=notice(f"Fiche {number}", publisher="INCa"))
-        add_news(site, 1, image=picture(f"Photo {number}"))
+        create_drug_sheet(
+            index, create_drug(f"Essaimab {number}"), pdf=notice(f"Fiche {number}", publisher="INCa")
+        )
+        add_news(site, 1, image=create_image(f"Photo {number}"))
         if number < 3:
-            published(site, title=f"Référentiel {number}")
+            create_published_guideline(site, title=f"Référentiel {number}")
     assert page.live
     client.get("/api/v2/pages/")
     for query, max_queries in (

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from cms.core.dated import today
 from knowledge.models import GuidelineVersion
-from tests.knowledge import making
+from tests.knowledge import factories as knowledge_factories
 from tests.shared_fixtures import shared_fixture
 
 LIST = reverse("guideline:index")
@@ -15,7 +15,7 @@ LIST = reverse("guideline:index")
 
 def due(site, title, day):
     """Publish a guideline whose review is due on `day`."""
-    status = making.published(site, title=title)
+    status = knowledge_factories.create_published_guideline(site, title=title)
     validated = {"validated_on": day - timedelta(days=700), "review_due": day}
     GuidelineVersion.objects.filter(pk=status.current_version_id).update(**validated)
     return status
@@ -29,7 +29,7 @@ def four(site):
     due(site, "Dans six mois et un jour", today() + relativedelta(months=6) + timedelta(days=1))
 
 
-def test_list_filters_by_review_due_date(four, editor):
+def test_list_filters_by_review_due_date(four, editor_client):
     for terms, expected in [
         ("due=late", {"Dépassé hier"}),
         ("due=1", {"Le dernier jour"}),
@@ -38,27 +38,27 @@ def test_list_filters_by_review_due_date(four, editor):
         ("due=late&due=1", {"Dépassé hier", "Le dernier jour"}),
         ("", {"Dépassé hier", "Le dernier jour", "Dans trois mois", "Dans six mois et un jour"}),
     ]:
-        page = editor.get(f"{LIST}?{terms}").text
+        page = editor_client.get(f"{LIST}?{terms}").text
         titles = ("Dépassé hier", "Le dernier jour", "Dans trois mois", "Dans six mois et un jour")
         assert {title for title in titles if title in page} == expected, terms
-    assert editor.get(f"{LIST}?due=zzz").status_code == 200
+    assert editor_client.get(f"{LIST}?due=zzz").status_code == 200
 
 
-def test_withdrawn_guideline_is_not_due_for_review(site, editor):
+def test_withdrawn_guideline_is_not_due_for_review(site, editor_client):
     status = due(site, "Retiré", today() + relativedelta(months=1))
-    making.publication.withdraw(lifecycle=status, reason="Remplacé")
-    assert "Retiré</a>" not in editor.get(f"{LIST}?due=6").text
+    knowledge_factories.publication.withdraw(lifecycle=status, reason="Remplacé")
+    assert "Retiré</a>" not in editor_client.get(f"{LIST}?due=6").text
 
 
-def test_dashboard_links_to_guidelines_due_for_review(four, editor):
-    page = editor.get(reverse("wagtailadmin_home")).text
+def test_dashboard_links_to_guidelines_due_for_review(four, editor_client):
+    page = editor_client.get(reverse("wagtailadmin_home")).text
     assert "Référentiels à réviser dans les six mois" in page
     assert f"{LIST}?due=6" in page
     assert f"{LIST}?due=late" in page
-    assert "Dans trois mois" in editor.get(f"{LIST}?due=6").text
+    assert "Dans trois mois" in editor_client.get(f"{LIST}?due=6").text
 
 
-def test_dashboard_ignores_distant_due_dates(site, editor):
+def test_dashboard_ignores_distant_due_dates(site, editor_client):
     due(site, "Loin", today() + relativedelta(months=12))
-    page = editor.get(reverse("wagtailadmin_home")).text
+    page = editor_client.get(reverse("wagtailadmin_home")).text
     assert "Référentiels à réviser dans les six mois" not in page

@@ -22,22 +22,22 @@ from knowledge.guidelines.services import review_requests, reviews
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.models import GuidelineReview
 from tests import factories
-from tests.knowledge import making
-from tests.knowledge.sheets import document
-from tests.public_site import link_to, picture
+from tests.knowledge import factories as knowledge_factories
+from tests.knowledge.drug_factories import create_document
+from tests.public_site import build_file_block, create_image
 from tests.shared_fixtures import shared_fixture
 
 REQUESTS = {"kind": "knowledge.review_request"}
 
 
 def reviewer(email="relectrice@exemple.invalid", **fields):
-    return factories.person(email=email, **({"first_name": "Rose", "last_name": "Relit"} | fields))
+    return factories.create_person(email=email, **({"first_name": "Rose", "last_name": "Relit"} | fields))
 
 
 def submitted(site, **fields):
-    status = making.draft(site, **fields)
+    status = knowledge_factories.create_draft(site, **fields)
     reviews.submit(lifecycle=status)
-    return making.get_guideline_status(status.page)
+    return knowledge_factories.get_guideline_status(status.page)
 
 
 def asked(lifecycle, person=None, stage="internal"):
@@ -73,7 +73,7 @@ class TestReading:
         assert len(set(re.findall(r"/avis/relecture/[^\s\"<]+", email.text + email.html))) == 1
 
     def test_only_the_reviewer_gets_the_files_of_the_draft(self, site, client):
-        asked(submitted(site, body=[link_to(picture()), link_to(document())]))
+        asked(submitted(site, body=[build_file_block(create_image()), build_file_block(create_document())]))
         urls = re.findall(r'/(?:media|documents)/[^\s"]+', client.get(link()).text)
         assert {url.split("/")[1] for url in urls} == {"media", "documents"}
         for url in urls:
@@ -83,7 +83,7 @@ class TestReading:
             assert client.get(url.partition("?")[0]).status_code == 404
 
     def test_reviewer_sees_full_text(self, site, client):
-        leaflet = [("document", {"document": document("Carnet de suivi"), "note": ""})]
+        leaflet = [("document", {"document": create_document("Carnet de suivi"), "note": ""})]
         asked(submitted(site, attachments=leaflet))
         page = client.get(link()).text
         for expected in ("Faire le bilan.", "Si A, alors B.", "Carnet de suivi", "Rose Relit", "Votre avis"):
@@ -127,9 +127,9 @@ class TestAnswering:
 
     def test_answer_by_link_allows_closing_the_review(self, review, client):
         client.post(link(), {"answer": "favourable", "comment": ""})
-        status = making.get_guideline_status(review.page)
+        status = knowledge_factories.get_guideline_status(review.page)
         reviews.close_review(lifecycle=status)
-        assert making.get_guideline_status(review.page).state == "external_review"
+        assert knowledge_factories.get_guideline_status(review.page).state == "external_review"
 
     def test_requested_changes_require_a_comment(self, review, client):
         for answer in ["remarks", "unfavourable"]:
@@ -171,7 +171,7 @@ class TestLinkExpiry:
 
     def test_new_request_does_not_revive_old_link(self, review):
         url = link()
-        status = making.get_guideline_status(review.page)
+        status = knowledge_factories.get_guideline_status(review.page)
         review_requests.withdraw_request(lifecycle=status, review=review)
         asked(status, review.person)
         assert not is_valid(url)
@@ -200,19 +200,21 @@ class TestLinkExpiry:
     def test_link_expires_when_review_closes(self, review):
         review_requests.answer_by_link(review=review, answer="favourable")
         assert is_valid(link())
-        reviews.close_review(lifecycle=making.get_guideline_status(review.page))
+        reviews.close_review(lifecycle=knowledge_factories.get_guideline_status(review.page))
         assert not is_valid(link())
 
     def test_link_expires_when_text_is_sent_back_to_authors(self, review):
-        reviews.send_back(lifecycle=making.get_guideline_status(review.page), reason="À reprendre")
+        reviews.send_back(
+            lifecycle=knowledge_factories.get_guideline_status(review.page), reason="À reprendre"
+        )
         assert not is_valid(link())
 
     def test_link_expires_when_guideline_is_withdrawn(self, site):
-        status = making.published(site)
-        making.publication.revise(lifecycle=status, trigger="due", reason="Échéance")
-        reviews.submit(lifecycle=making.get_guideline_status(status.page))
-        asked(making.get_guideline_status(status.page))
-        making.publication.withdraw(lifecycle=status, reason="Abandonné")
+        status = knowledge_factories.create_published_guideline(site)
+        knowledge_factories.publication.revise(lifecycle=status, trigger="due", reason="Échéance")
+        reviews.submit(lifecycle=knowledge_factories.get_guideline_status(status.page))
+        asked(knowledge_factories.get_guideline_status(status.page))
+        knowledge_factories.publication.withdraw(lifecycle=status, reason="Abandonné")
         assert not is_valid(link())
 
     def test_link_expires_when_reviewer_is_erased(self, review):
@@ -264,24 +266,24 @@ class TestTheCoordinator:
         assert "par le lien" in page
         assert "Favorable" in page
 
-    def test_resending_next_day_keeps_first_link_valid(self, review, officer):
+    def test_resending_next_day_keeps_first_link_valid(self, review, officer_client):
         first_url = link()
-        officer = officer
+        officer_client = officer_client
         status = review.page.lifecycle
-        page = self.post(officer, status, "ecrire-relecteur", review=review.pk).text
+        page = self.post(officer_client, status, "ecrire-relecteur", review=review.pk).text
         assert "Un e-mail lui a déjà été envoyé aujourd’hui." in page
         GuidelineReview.objects.filter(pk=review.pk).update(sent_at=factories.now() - timedelta(days=1))
-        self.post(officer, status, "ecrire-relecteur", review=review.pk)
+        self.post(officer_client, status, "ecrire-relecteur", review=review.pk)
         assert Message.objects.filter(**REQUESTS).count() == 2
         assert Message.objects.filter(**REQUESTS).order_by("pk").last().subject.startswith("Rappel")
         for url in (first_url, link()):
-            assert officer.get(url).status_code == 200
-        assert "2 e-mails" in self.detail_page(officer, review)
+            assert officer_client.get(url).status_code == 200
+        assert "2 e-mails" in self.detail_page(officer_client, review)
 
-    def test_withdrawn_request_is_flagged_and_left_out_of_answer_form(self, review, officer):
-        self.post(officer, review.page.lifecycle, "retirer-demande", review=review.pk)
-        assert "demande retirée le" in self.detail_page(officer, review)
-        page = officer.get(reverse("guideline:noter-avis", args=[review.page.lifecycle.pk])).text
+    def test_withdrawn_request_is_flagged_and_left_out_of_answer_form(self, review, officer_client):
+        self.post(officer_client, review.page.lifecycle, "retirer-demande", review=review.pk)
+        assert "demande retirée le" in self.detail_page(officer_client, review)
+        page = officer_client.get(reverse("guideline:noter-avis", args=[review.page.lifecycle.pk])).text
         assert "Rose Relit" not in page
 
     def test_answered_request_cannot_be_resent_or_withdrawn(self, review, client):
@@ -292,7 +294,7 @@ class TestTheCoordinator:
 
     def test_emailed_request_to_reviewer_without_email_is_rejected(self, site):
         with pytest.raises(BusinessRuleError, match="n’a pas d’adresse e-mail"):
-            asked(submitted(site), factories.person())
+            asked(submitted(site), factories.create_person())
         assert not GuidelineReview.objects.exists()
 
     def test_review_can_be_requested_without_sending_email(self, site):
@@ -303,7 +305,7 @@ class TestTheCoordinator:
 
 class TestTheStages:
     def test_email_is_sent_when_review_stage_begins(self, site, client):
-        status = making.draft(site)
+        status = knowledge_factories.create_draft(site)
         internal = reviewer("dedans@exemple.invalid")
         external = reviewer("dehors@exemple.invalid")
         first = asked(status, internal)
@@ -314,36 +316,36 @@ class TestTheStages:
         reviews.submit(lifecycle=status)
         assert [email.address for email in Message.objects.filter(**REQUESTS)] == ["dedans@exemple.invalid"]
         review_requests.answer_by_link(review=again(first), answer="favourable")
-        reviews.close_review(lifecycle=making.get_guideline_status(status.page))
+        reviews.close_review(lifecycle=knowledge_factories.get_guideline_status(status.page))
         assert Message.objects.filter(**REQUESTS).count() == 2
         assert client.get(link()).status_code == 200
         assert again(second).emails_sent == 1
 
     def test_pending_reviewer_is_emailed_again_after_correction(self, site, review, client):
-        status = making.get_guideline_status(review.page)
+        status = knowledge_factories.get_guideline_status(review.page)
         reviews.send_back(lifecycle=status, reason="À reprendre")
-        page = making.get_guideline_status(review.page).page.get_latest_revision_as_object()
+        page = knowledge_factories.get_guideline_status(review.page).page.get_latest_revision_as_object()
         page.introduction = "Le texte repris."
         page.save_revision()
-        reviews.submit(lifecycle=making.get_guideline_status(review.page))
+        reviews.submit(lifecycle=knowledge_factories.get_guideline_status(review.page))
         assert Message.objects.filter(**REQUESTS).count() == 2
         assert "Le texte repris." in client.get(link()).text
 
     def test_review_link_of_revised_guideline_shows_unpublished_draft(self, site, client):
-        status = making.published(site)
-        making.publication.revise(lifecycle=status, trigger="due", reason="Échéance")
-        page = making.get_guideline_status(status.page).page.get_latest_revision_as_object()
+        status = knowledge_factories.create_published_guideline(site)
+        knowledge_factories.publication.revise(lifecycle=status, trigger="due", reason="Échéance")
+        page = knowledge_factories.get_guideline_status(status.page).page.get_latest_revision_as_object()
         page.introduction = "La version suivante."
         page.save_revision()
-        reviews.submit(lifecycle=making.get_guideline_status(page))
-        asked(making.get_guideline_status(page))
+        reviews.submit(lifecycle=knowledge_factories.get_guideline_status(page))
+        asked(knowledge_factories.get_guideline_status(page))
         assert "La version suivante." in client.get(link()).text
         assert "La version suivante." not in client.get(status.page.url).text
 
 
 class TestMerging:
     def test_link_survives_merge_and_unmerge(self, review, client):
-        survivor = factories.person(last_name="Relie")
+        survivor = factories.create_person(last_name="Relie")
         merge_record = merge(
             model=type(survivor), survivor_id=survivor.pk, absorbed_id=review.person_id, user=None
         )
@@ -374,8 +376,8 @@ class TestMerging:
         assert ReviewLink.load(token).target == remaining
 
 
-def test_guideline_under_review_is_no_page_to_approve(site, staff):
-    editor = staff(Role.EDITOR_IN_CHIEF)
+def test_guideline_under_review_is_no_page_to_approve(site, create_staff_user):
+    editor = create_staff_user(Role.EDITOR_IN_CHIEF)
     submitted(site)
     assert TaskState.objects.reviewable_by(editor).count() == 1
     assert pages_to_review_panel(editor).count == 0

@@ -6,7 +6,7 @@ from django.test import Client
 from cms.backoffice.file_types import OFFICE_CONTENT_TYPES
 from knowledge.library import serving
 from tests import files
-from tests.public_site import public_document
+from tests.public_site import create_public_document
 
 
 def ask(document):
@@ -22,7 +22,7 @@ def ask(document):
         ("guide.pdf", files.PDF, "application/pdf", True),
         ("lettre.docx", files.DOCX, OFFICE_CONTENT_TYPES["docx"], False),
         ("tableau.ods", files.ODS, "application/vnd.oasis.opendocument.spreadsheet", False),
-        ("tout.zip", files.archive("a.txt"), "application/zip", False),
+        ("tout.zip", files.make_zip("a.txt"), "application/zip", False),
         ("notes.txt", files.HTML, "text/plain", False),
         ("dates.ics", files.CALENDAR, "text/calendar", False),
         ("film.vtt", files.SUBTITLES, "text/vtt", False),
@@ -33,7 +33,7 @@ def ask(document):
 )  # fmt: skip
 def test_served_document_cannot_run_scripts(db, name, content, content_type, shown):
     """This holds even for an HTML file that bypassed the upload forms."""
-    response = ask(public_document(name=name, content=content))
+    response = ask(create_public_document(name=name, content=content))
     assert response.status_code == 200
     assert response.body == content
     assert response["Content-Type"].partition(";")[0] == content_type
@@ -44,7 +44,7 @@ def test_served_document_cannot_run_scripts(db, name, content, content_type, sho
 
 
 def test_file_missing_from_object_store_returns_404(db, monkeypatch):
-    pdf = public_document(content=files.PDF)
+    pdf = create_public_document(content=files.PDF)
 
     def lost(*asked):
         raise FileNotFoundError

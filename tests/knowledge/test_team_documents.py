@@ -6,29 +6,29 @@ from wagtail.models import Collection
 
 from cms.site.pages.restrictions.team_collections import prepare_collections
 from knowledge.models import Resource
-from tests.knowledge.sheets import document
-from tests.public_site import public_document
+from tests.knowledge.drug_factories import create_document
+from tests.public_site import create_public_document
 
 
-def test_officer_keeps_a_document_to_the_team(officer, media):
+def test_officer_keeps_a_document_to_the_team(officer_client, media):
     prepare_collections()
     prepare_collections()
     public, team = Collection.objects.all()
     assert (public.name, team.name) == ("Public", "Réservé à l’équipe")
-    note = public_document("Note")
+    note = create_public_document("Note")
     visitor = Client()
     first = visitor.get(note.url)
     assert first.getvalue()
     assert first["Cache-Control"] == "private, no-cache"
-    officer.post(reverse("wagtaildocs:edit", args=[note.pk]), {"title": "Note", "collection": team.pk})
+    officer_client.post(reverse("wagtaildocs:edit", args=[note.pk]), {"title": "Note", "collection": team.pk})
     assert visitor.get(note.url, headers={"If-None-Match": "*"}).status_code == 302
-    response = officer.get(note.url)
+    response = officer_client.get(note.url)
     assert response.getvalue()
     assert (response.status_code, response["Cache-Control"]) == (200, "private, no-store")
 
 
-def test_resource_out_of_the_library_links_to_who_may_read_it(officer, media):
-    resource = Resource.objects.create(document=document("Note"), in_library=False)
+def test_resource_out_of_the_library_links_to_who_may_read_it(officer_client, media):
+    resource = Resource.objects.create(document=create_document("Note"), in_library=False)
     link = f'<a href="{reverse("wagtaildocs:edit", args=[resource.document_id])}">Voir qui peut'
     for name in ("resources:edit", "resources:inspect"):
-        assert link in officer.get(reverse(name, args=[resource.pk])).text
+        assert link in officer_client.get(reverse(name, args=[resource.pk])).text

@@ -14,9 +14,10 @@ from association.membership.joining.services.admissions import admit
 from cms.backoffice.roles import Role
 from knowledge.guidelines.services import publication
 from tests import factories
-from tests.images import png
-from tests.knowledge import making, sheets
-from tests.public_site import document, make_site, picture
+from tests.images import make_png
+from tests.knowledge import drug_factories
+from tests.knowledge import factories as knowledge_factories
+from tests.public_site import create_document, create_image, make_site
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -32,28 +33,40 @@ def replace(client, name, row, file):
     return client.post(reverse(f"{name}:edit", args=[row.pk]), data, follow=True)
 
 
-def test_published_decision_tree_cannot_be_replaced_or_deleted(site, editor):
-    image = picture("Arbre")
+def test_published_decision_tree_cannot_be_replaced_or_deleted(site, editor_client):
+    image = create_image("Arbre")
     tree = ("tree", {"title": "Bilan", "image": image, "text": "<p>Si A, alors B.</p>"})
-    making.published(site, title="Cancer du côlon", body=[tree])
-    other = SimpleUploadedFile("autre.png", png(300, 200), "image/png")
-    assert "Cancer du côlon », déjà relu ou validé" in replace(editor, "wagtailimages", image, other).text
-    page = editor.post(reverse("wagtailimages:delete", args=[image.pk]), follow=True)
+    knowledge_factories.create_published_guideline(site, title="Cancer du côlon", body=[tree])
+    other = SimpleUploadedFile("autre.png", make_png(300, 200), "image/png")
+    assert (
+        "Cancer du côlon », déjà relu ou validé" in replace(editor_client, "wagtailimages", image, other).text
+    )
+    page = editor_client.post(reverse("wagtailimages:delete", args=[image.pk]), follow=True)
     assert "Ce fichier est utilisé dans" in page.text
     assert page.redirect_chain == [(reverse("wagtailimages:delete", args=[image.pk]), 302)]
     assert Image.objects.get().width == image.width
 
 
-def test_image_unused_by_validated_content_can_be_changed(site, editor):
-    image = picture("Photo")
-    replace(editor, "wagtailimages", image, SimpleUploadedFile("autre.png", png(300, 200), "image/png"))
+def test_image_unused_by_validated_content_can_be_changed(site, editor_client):
+    image = create_image("Photo")
+    replace(
+        editor_client,
+        "wagtailimages",
+        image,
+        SimpleUploadedFile("autre.png", make_png(300, 200), "image/png"),
+    )
     assert Image.objects.get().width == 300
 
 
-@pytest.mark.parametrize(("client_fixture", "may"), [("officer", False), ("editor", True)])
+@pytest.mark.parametrize(("client_fixture", "may"), [("officer_client", False), ("editor_client", True)])
 def test_changing_drug_sheet_file_requires_publish_permission(site, request, client_fixture, may):
-    file = document("Démotinib", "demotinib.pdf", b"%PDF-1.4 ancien")
-    sheets.sheet(sheets.drug_index(site), sheets.drug(), pdf=file, validated_on="2026-05-12")
+    file = create_document("Démotinib", "demotinib.pdf", b"%PDF-1.4 ancien")
+    drug_factories.create_drug_sheet(
+        drug_factories.create_drug_index(site),
+        drug_factories.create_drug(),
+        pdf=file,
+        validated_on="2026-05-12",
+    )
     client = request.getfixturevalue(client_fixture)
     new = SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf")
     page = replace(client, "wagtaildocs", file, new)
@@ -62,52 +75,55 @@ def test_changing_drug_sheet_file_requires_publish_permission(site, request, cli
 
 
 @pytest.mark.parametrize("waits_for", ["its day", "approval"])
-def test_file_of_drug_sheet_awaiting_approval_is_locked(site, officer, staff, waits_for):
-    page = sheets.sheet(sheets.drug_index(site), sheets.drug(), validated_on="2026-05-12")
-    page.pdf = document("Démotinib", "demotinib.pdf", b"%PDF-1.4 relu")
+def test_file_of_drug_sheet_awaiting_approval_is_locked(site, officer_client, create_staff_user, waits_for):
+    page = drug_factories.create_drug_sheet(
+        drug_factories.create_drug_index(site), drug_factories.create_drug(), validated_on="2026-05-12"
+    )
+    page.pdf = create_document("Démotinib", "demotinib.pdf", b"%PDF-1.4 relu")
     page.go_live_at = timezone.now() + timedelta(days=7)
     revision = page.save_revision()
     if waits_for == "approval":
-        page.get_workflow().start(page, staff(Role.COMMUNICATION_OFFICER))
+        page.get_workflow().start(page, create_staff_user(Role.COMMUNICATION_OFFICER))
     else:
         revision.publish()
     new = SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf")
-    assert "Ce fichier est utilisé dans" in replace(officer, "wagtaildocs", page.pdf, new).text
+    assert "Ce fichier est utilisé dans" in replace(officer_client, "wagtaildocs", page.pdf, new).text
 
 
 @pytest.mark.parametrize("published_before", [False, True])
-def test_decision_tree_is_locked_during_review(site, editor, published_before):
-    image = picture("Arbre")
+def test_decision_tree_is_locked_during_review(site, editor_client, published_before):
+    image = create_image("Arbre")
     tree = ("tree", {"title": "Bilan", "image": image, "text": "<p>Si A, alors B.</p>"})
     if published_before:
-        status = making.published(site)
+        status = knowledge_factories.create_published_guideline(site)
         publication.revise(lifecycle=status, trigger="evidence", reason="Nouvelle recommandation")
         page = status.page.get_latest_revision_as_object()
         page.body = [tree]
         page.save_revision()
-        status = making.get_guideline_status(page)
+        status = knowledge_factories.get_guideline_status(page)
     else:
-        status = making.draft(site, body=[tree])
-    other = SimpleUploadedFile("autre.png", png(300, 200), "image/png")
-    making.reviewed(status)
+        status = knowledge_factories.create_draft(site, body=[tree])
+    other = SimpleUploadedFile("autre.png", make_png(300, 200), "image/png")
+    knowledge_factories.complete_reviews(status)
     assert (
-        "relu ou validé, et ne peut pas être modifié" in replace(editor, "wagtailimages", image, other).text
+        "relu ou validé, et ne peut pas être modifié"
+        in replace(editor_client, "wagtailimages", image, other).text
     )
 
 
 def asked_to_sign():
     """Admit a candidate, which sends them the link to sign the founding texts."""
-    membership = factories.candidate(factories.OrganisationFactory(email="direction@chu.invalid"))
+    membership = factories.create_candidate(factories.OrganisationFactory(email="direction@chu.invalid"))
     admit(membership=membership, on=factories.today(), decision="CA")
 
 
-@pytest.mark.parametrize("read", [factories.member, asked_to_sign])
-def test_document_signed_by_members_is_locked(site, editor, read):
-    file = document("Charte", "charte.pdf", b"%PDF-1.4 cent euros")
+@pytest.mark.parametrize("read", [factories.create_member, asked_to_sign])
+def test_document_signed_by_members_is_locked(site, editor_client, read):
+    file = create_document("Charte", "charte.pdf", b"%PDF-1.4 cent euros")
     text = factories.FoundingTextFactory(document=file)
     new = SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 neuf mille euros")
     read()
-    assert "signé par des adhérents" in replace(editor, "wagtaildocs", file, new).text
-    text.document = document("Autre", "autre.pdf", b"%PDF-1.4 autre")
+    assert "signé par des adhérents" in replace(editor_client, "wagtaildocs", file, new).text
+    text.document = create_document("Autre", "autre.pdf", b"%PDF-1.4 autre")
     with pytest.raises(ValidationError, match="ajoutez une nouvelle version"):
         text.full_clean()

@@ -10,7 +10,7 @@ from cms.site.traffic.models import Downloads
 from cms.site.traffic.tasks import load_traffic_counts
 from knowledge.library.byte_ranges import RangeNotSatisfiableError, matches_if_range, parse_range_header
 from tests.cms.site.traffic.conftest import FIREFOX
-from tests.public_site import public_document, restricted_collection
+from tests.public_site import create_public_document, create_restricted_collection
 
 CONTENT = bytes(range(256)) * 1000
 SIZE = len(CONTENT)
@@ -19,7 +19,7 @@ SIZE = len(CONTENT)
 @pytest.fixture
 def film(db, settings, tmp_path):
     settings.DATA_DIR = tmp_path  # Downloads are logged there for counting.
-    return public_document("Film", "film.mp4", CONTENT)
+    return create_public_document("Film", "film.mp4", CONTENT)
 
 
 def ask(film, method="get", **headers):
@@ -95,7 +95,7 @@ def test_stale_if_range_returns_whole_video(film):
 
 
 def test_range_request_on_private_video_is_denied(film):
-    film.collection = restricted_collection()
+    film.collection = create_restricted_collection()
     film.save()
     for byte_range in ("bytes=0-1", "bytes=0-", "bytes=999999-"):
         response = part(film, byte_range)

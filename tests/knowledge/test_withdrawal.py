@@ -7,10 +7,10 @@ from knowledge.guidelines.services import publication
 from knowledge.guidelines.services.pdf_publication import publish_pdf
 from observatory.indicators.sources.network_output import count_guidelines
 from observatory.indicators.sources.year import ReportingYear
-from tests.cms.documents.reading import read
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.factories import today
-from tests.knowledge import making
-from tests.public_site import document, publish
+from tests.knowledge import factories as knowledge_factories
+from tests.public_site import create_document, publish
 from tests.shared_fixtures import shared_fixture
 
 TITLE = "Cancer du côlon (texte retiré)"
@@ -18,7 +18,9 @@ TITLE = "Cancer du côlon (texte retiré)"
 
 @shared_fixture
 def withdrawn(site):
-    return publication.withdraw(lifecycle=making.published(site, seo_title="Côlon"), reason="Dépassé")
+    return publication.withdraw(
+        lifecycle=knowledge_factories.create_published_guideline(site, seo_title="Côlon"), reason="Dépassé"
+    )
 
 
 def test_cards_and_link_previews_say_that_it_is_withdrawn(site, client, withdrawn):
@@ -28,9 +30,11 @@ def test_cards_and_link_previews_say_that_it_is_withdrawn(site, client, withdraw
 
 
 def test_each_page_of_its_pdf_says_so(site, client):
-    lifecycle = making.published(site, body=[("paragraph", "<p>Texte.</p>" * 100)])
+    lifecycle = knowledge_factories.create_published_guideline(
+        site, body=[("paragraph", "<p>Texte.</p>" * 100)]
+    )
     publication.withdraw(lifecycle=lifecycle, reason="Dépassé")
-    printed = read(client.get(f"{lifecycle.page.url}a-imprimer/").content)
+    printed = parse_pdf(client.get(f"{lifecycle.page.url}a-imprimer/").content)
     assert printed.words.count("il ne doit plus être suivi") == printed.pages + 1 > 2
 
 
@@ -38,21 +42,23 @@ def test_title_is_marked_once_and_until_the_next_version(withdrawn):
     publication.revise(lifecycle=withdrawn, trigger="other", reason="Le reprendre")
     publication.withdraw(lifecycle=withdrawn, reason="Abandonné")
     assert Page.objects.get(pk=withdrawn.page_id).title == TITLE
-    page = making.next_version(withdrawn).page
+    page = knowledge_factories.publish_next_version(withdrawn).page
     assert (page.title, page.seo_title) == ("Cancer du côlon", "Côlon")
 
 
 def test_report_does_not_count_it_while_it_is_rewritten(withdrawn):
     publication.revise(lifecycle=withdrawn, trigger="other", reason="Le reprendre")
     assert count_guidelines(ReportingYear(today().year)) == 0
-    publication.publish(lifecycle=making.validated(making.get_guideline_status(withdrawn.page)))
+    publication.publish(
+        lifecycle=knowledge_factories.validate_draft(knowledge_factories.get_guideline_status(withdrawn.page))
+    )
     assert count_guidelines(ReportingYear(today().year)) == 1
 
 
 def test_links_to_a_replaced_or_withdrawn_pdf_lead_to_the_page(site, client):
-    lifecycle = making.draft(site)
-    first = document("Côlon")
-    second = document("Côlon 2")
+    lifecycle = knowledge_factories.create_draft(site)
+    first = create_document("Côlon")
+    second = create_document("Côlon 2")
     url = lifecycle.page.url
     validation = {"validated_on": today(), "body": "Bureau"}
     for number, pdf in enumerate((first, second), start=1):

@@ -4,12 +4,20 @@ import pytest
 
 from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
 from cms.site.pages.tables import table_to_text
-from tests.knowledge.test_word_import import RAISED, cell, field, paragraph, run, table, values
+from tests.knowledge.test_word_import import (
+    RAISED,
+    cell_xml,
+    field_xml,
+    get_block_values,
+    paragraph_xml,
+    run_xml,
+    table_xml,
+)
 
 FILLS = {"w": "auto", "g": "C6EFCE", "r": "FF0000", "b": "4472C4", "p": "DEEAF6", "s": "D9D9D9"}
 RED = '<w:color w:val="FF0000"/>'
 BLUE = '<w:color w:val="2F5496"/>'
-PLAIN_TEXT = paragraph("Le traitement est discuté en réunion de concertation pluridisciplinaire.")
+PLAIN_TEXT = paragraph_xml("Le traitement est discuté en réunion de concertation pluridisciplinaire.")
 
 
 def shading(letter):
@@ -19,19 +27,19 @@ def shading(letter):
 def grid(layout):
     """Return a table with a row for each word, and a cell for each letter of FILLS. A capital has a text."""
     rows = [
-        [cell(letter if letter.isupper() else "", shading(letter)) for letter in row]
+        [cell_xml(letter if letter.isupper() else "", shading(letter)) for letter in row]
         for row in layout.split()
     ]
-    return table(*map("".join, rows))
+    return table_xml(*map("".join, rows))
 
 
 def get_marks(*parts):
-    text = "".join(value if isinstance(value, str) else value["cells"] for value in values(*parts))
+    text = "".join(value if isinstance(value, str) else value["cells"] for value in get_block_values(*parts))
     return UNFILLED_PLACEHOLDER_PATTERN.findall(text.replace("\u00a0", " "))
 
 
 def test_calendar_still_shows_its_due_cells_once_its_mark_is_erased():
-    [value] = values(grid("bBB Wgg Wwg"))
+    [value] = get_block_values(grid("bBB Wgg Wwg"))
     cells, count = UNFILLED_PLACEHOLDER_PATTERN.subn("", value["cells"])
     assert count == 1
     assert table_to_text(cells, "|") == "|B|B\nW|(vert)|(vert)\nW||(vert)"
@@ -62,10 +70,10 @@ def test_headers_stripes_and_section_rows_get_no_mark():
 def test_each_colour_of_the_text_gets_one_mark_that_quotes_it():
     red, yellow, green = get_marks(
         PLAIN_TEXT,
-        paragraph(run("Seuil ") + run("1", RED) + run("0", RED) + run("9", RED + RAISED)),
-        paragraph(run("Option [B]", f"<w:b/>{RED}")),
-        paragraph(run("Nouveau", '<w:highlight w:val="yellow"/>')),
-        table(cell("Standard", shading("g"))),
+        paragraph_xml(run_xml("Seuil ") + run_xml("1", RED) + run_xml("0", RED) + run_xml("9", RED + RAISED)),
+        paragraph_xml(run_xml("Option [B]", f"<w:b/>{RED}")),
+        paragraph_xml(run_xml("Nouveau", '<w:highlight w:val="yellow"/>')),
+        table_xml(cell_xml("Standard", shading("g"))),
     )
     assert "2 passages en rouge (« 10⁹ », « Option (B) »)" in red
     assert "1 passage au surligneur jaune (« Nouveau »)" in yellow
@@ -75,16 +83,18 @@ def test_each_colour_of_the_text_gets_one_mark_that_quotes_it():
 def test_titles_links_and_greys_get_no_mark():
     assert not get_marks(
         PLAIN_TEXT,
-        paragraph(run("Bilan", RED), "Heading1"),
-        paragraph(run("Imagerie", f"<w:b/>{BLUE}")),
-        paragraph(run("Survie", BLUE), "Caption"),
-        paragraph(field('HYPERLINK "https://exemple.invalid/"', run("Ici", BLUE))),
-        paragraph(run("rcp@exemple.invalid", BLUE)),
-        paragraph(run("Copié du web", '<w:color w:val="212529"/>') + run(".", RED)),
-        table(cell(run("Dose", BLUE), shading("p")) * 2, cell("85") * 2),
+        paragraph_xml(run_xml("Bilan", RED), "Heading1"),
+        paragraph_xml(run_xml("Imagerie", f"<w:b/>{BLUE}")),
+        paragraph_xml(run_xml("Survie", BLUE), "Caption"),
+        paragraph_xml(field_xml('HYPERLINK "https://exemple.invalid/"', run_xml("Ici", BLUE))),
+        paragraph_xml(run_xml("rcp@exemple.invalid", BLUE)),
+        paragraph_xml(run_xml("Copié du web", '<w:color w:val="212529"/>') + run_xml(".", RED)),
+        table_xml(cell_xml(run_xml("Dose", BLUE), shading("p")) * 2, cell_xml("85") * 2),
     )
 
 
 def test_colour_of_the_whole_document_gets_no_mark():
-    [mark] = get_marks(paragraph(run("Le traitement est discuté en réunion. ", BLUE) + run("Non", RED)))
+    [mark] = get_marks(
+        paragraph_xml(run_xml("Le traitement est discuté en réunion. ", BLUE) + run_xml("Non", RED))
+    )
     assert "en rouge" in mark

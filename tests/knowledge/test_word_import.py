@@ -24,7 +24,7 @@ from knowledge.guidelines.services import publication, validation_checks, word_i
 from knowledge.guidelines.word.conversion import convert
 from knowledge.guidelines.word.formats import NAMESPACES, format_number
 from knowledge.models import GuidelineIndexPage, GuidelinePage
-from tests.knowledge import making
+from tests.knowledge import factories as knowledge_factories
 
 XMLNS = " ".join(f'xmlns:{prefix}="{NAMESPACES[prefix]}"' for prefix in ("w", "m", "mc", "v", "wp", "c"))
 NUMBERING = """<w:abstractNum w:abstractNumId="90">
@@ -47,32 +47,32 @@ RAISED = '<w:vertAlign w:val="superscript"/>'
 UNDERLINED = '<w:u w:val="single"/>'
 
 
-def run(text, properties=""):
+def run_xml(text, properties=""):
     return f'<w:r><w:rPr>{properties}</w:rPr><w:t xml:space="preserve">{text}</w:t></w:r>'
 
 
-def paragraph(content, style="Normal", item=None):
+def paragraph_xml(content, style="Normal", item=None):
     number = f'<w:numPr><w:ilvl w:val="{item[1]}"/><w:numId w:val="{item[0]}"/></w:numPr>' if item else ""
-    runs = content if content.startswith("<") else run(content)
+    runs = content if content.startswith("<") else run_xml(content)
     return f'<w:p><w:pPr><w:pStyle w:val="{style}"/>{number}</w:pPr>{runs}</w:p>'
 
 
-def field(instruction, result):
+def field_xml(instruction, result):
     begin, separate, end = (
         f'<w:r><w:fldChar w:fldCharType="{kind}"/></w:r>' for kind in ("begin", "separate", "end")
     )
     return f"{begin}<w:r><w:instrText>{instruction}</w:instrText></w:r>{separate}{result}{end}"
 
 
-def cell(content, properties=""):
-    return f"<w:tc><w:tcPr>{properties}</w:tcPr>{paragraph(content)}</w:tc>"
+def cell_xml(content, properties=""):
+    return f"<w:tc><w:tcPr>{properties}</w:tcPr>{paragraph_xml(content)}</w:tc>"
 
 
-def table(*rows):
+def table_xml(*rows):
     return f"<w:tbl><w:tblPr/>{''.join(f'<w:tr>{row}</w:tr>' for row in rows)}</w:tbl>"
 
 
-def picture(image_format="PNG"):
+def make_picture(image_format="PNG"):
     Image.new("RGB", (30, 20), "teal").save(file := BytesIO(), image_format)
     return file
 
@@ -105,31 +105,31 @@ def word_file(*parts, note=""):
     return file.getvalue()
 
 
-def values(*parts, **options):
+def get_block_values(*parts, **options):
     """Return the value of each block. A text has plain spaces."""
     blocks = convert(word_file(*parts, **options))[0]
     return [b["value"].replace("\u00a0", " ") if isinstance(b["value"], str) else b["value"] for b in blocks]
 
 
-def upload(*parts, name="Cancer du rein.docx"):
+def make_upload(*parts, name="Cancer du rein.docx"):
     return ContentFile(word_file(*parts), name)
 
 
 @pytest.fixture
-def user(site, staff):
-    making.index(site)
-    return staff("communication_officer")
+def user(site, create_staff_user):
+    knowledge_factories.get_or_create_index(site)
+    return create_staff_user("communication_officer")
 
 
 def test_headings_keep_their_level_and_number_and_replace_the_table_of_contents():
-    assert values(
-        paragraph("Sommaire"),
-        paragraph(run("I. Bilan") + "<w:r><w:tab/></w:r>" + run("3"), "TM1"),
-        paragraph("Bilan", "Chapitre"),
-        paragraph("Imagerie", "Heading2", (90, 1)),
-        paragraph("Traitement", "Chapitre"),
-        paragraph("Chirurgie", "Heading2", (90, 1)),
-        paragraph("Marges", "Heading6"),
+    assert get_block_values(
+        paragraph_xml("Sommaire"),
+        paragraph_xml(run_xml("I. Bilan") + "<w:r><w:tab/></w:r>" + run_xml("3"), "TM1"),
+        paragraph_xml("Bilan", "Chapitre"),
+        paragraph_xml("Imagerie", "Heading2", (90, 1)),
+        paragraph_xml("Traitement", "Chapitre"),
+        paragraph_xml("Chirurgie", "Heading2", (90, 1)),
+        paragraph_xml("Marges", "Heading6"),
     ) == [
         "<h2>I. Bilan</h2><h3>I.1 Imagerie</h3>",
         "<h2>II. Traitement</h2><h3>II.1 Chirurgie</h3><h5>Marges</h5>",
@@ -145,15 +145,15 @@ def test_number_formats(number, kind, text):
 
 
 def test_lists_keep_their_numbers_and_meaningful_bullets():
-    deleted = paragraph(f"<w:del>{run('Ancien')}</w:del>", item=(91, 0))
-    assert values(
-        paragraph("Un", item=(91, 0)),
-        paragraph("Puce", item=(91, 1)),
-        paragraph("Aspirine", item=(91, 2)),
+    deleted = paragraph_xml(f"<w:del>{run_xml('Ancien')}</w:del>", item=(91, 0))
+    assert get_block_values(
+        paragraph_xml("Un", item=(91, 0)),
+        paragraph_xml("Puce", item=(91, 1)),
+        paragraph_xml("Aspirine", item=(91, 2)),
         deleted.replace("</w:pPr>", "<w:rPr><w:del/></w:rPr></w:pPr>"),
-        paragraph("Deux", item=(91, 0)),
-        paragraph("Autre", item=(92, 0)),
-        paragraph("Suite", item=(92, 0)),
+        paragraph_xml("Deux", item=(91, 0)),
+        paragraph_xml("Autre", item=(92, 0)),
+        paragraph_xml("Suite", item=(92, 0)),
     ) == [
         "<p>1. Un</p><ul><li>Puce<ul><li>✗ Aspirine</li></ul></li></ul><p>2. Deux</p>"
         "<p>1. Autre</p><p>2. Suite</p>"
@@ -163,65 +163,69 @@ def test_lists_keep_their_numbers_and_meaningful_bullets():
 @pytest.mark.parametrize(
     ("runs", "html"),
     [
-        (run("10") + run("9", RAISED), "10<sup>9</sup>"),
-        (run("10") + run("9", '<w:position w:val="6"/>'), "10<sup>9</sup>"),
-        (run("5 ") + run("m", '<w:rFonts w:ascii="Symbol"/>') + run("g"), "5 µg"),
+        (run_xml("10") + run_xml("9", RAISED), "10<sup>9</sup>"),
+        (run_xml("10") + run_xml("9", '<w:position w:val="6"/>'), "10<sup>9</sup>"),
+        (run_xml("5 ") + run_xml("m", '<w:rFonts w:ascii="Symbol"/>') + run_xml("g"), "5 µg"),
         ('<w:r><w:sym w:font="Symbol" w:char="F0B3"/><w:sym w:font="Wingdings" w:char="F0E0"/></w:r>', "≥→"),
-        (run("&#xF0B3;"), "[à compléter : symbole]"),
-        (run("&gt;", UNDERLINED) + run(" 2"), "≥ 2"),
-        (run("T &gt; 2", UNDERLINED), "T &gt; 2 [à compléter : signe souligné, lire ≤, ≥ ou ± ?]"),
+        (run_xml("&#xF0B3;"), "[à compléter : symbole]"),
+        (run_xml("&gt;", UNDERLINED) + run_xml(" 2"), "≥ 2"),
+        (run_xml("T &gt; 2", UNDERLINED), "T &gt; 2 [à compléter : signe souligné, lire ≤, ≥ ou ± ?]"),
         (
-            run("RH", UNDERLINED) + run("+", UNDERLINED + RAISED),
+            run_xml("RH", UNDERLINED) + run_xml("+", UNDERLINED + RAISED),
             "RH<sup>+ [à compléter : signe souligné, lire ≤, ≥ ou ± ?]</sup>",
         ),
-        (run("Cure 2") + "<w:r><w:tab/></w:r>" + run("400 mg"), "Cure 2 | 400 mg"),
-        (run("J1") + '<w:r><w:br w:type="page"/></w:r>' + run("5 mg"), "J1<br/>5 mg"),
-        (f'<w:fldSimple w:instr="REF dose">{run("85")}</w:fldSimple>', "85"),
-        (run("&lt;script&gt;"), "&lt;script&gt;"),
-        (field('HYPERLINK "javascript:alert(1)"', run("Lien")), "Lien"),
+        (run_xml("Cure 2") + "<w:r><w:tab/></w:r>" + run_xml("400 mg"), "Cure 2 | 400 mg"),
+        (run_xml("J1") + '<w:r><w:br w:type="page"/></w:r>' + run_xml("5 mg"), "J1<br/>5 mg"),
+        (f'<w:fldSimple w:instr="REF dose">{run_xml("85")}</w:fldSimple>', "85"),
+        (run_xml("&lt;script&gt;"), "&lt;script&gt;"),
+        (field_xml('HYPERLINK "javascript:alert(1)"', run_xml("Lien")), "Lien"),
         (
-            '<w:hyperlink w:anchor="a">' + field('HYPERLINK "javascript:x()"', run("A")) + "</w:hyperlink>",
+            '<w:hyperlink w:anchor="a">'
+            + field_xml('HYPERLINK "javascript:x()"', run_xml("A"))
+            + "</w:hyperlink>",
             "A",
         ),
         (
-            field('HYPERLINK "https://exemple.invalid/"', run("Ici")),
+            field_xml('HYPERLINK "https://exemple.invalid/"', run_xml("Ici")),
             '<a href="https://exemple.invalid/">Ici</a>',
         ),
     ],
 )
 def test_text_keeps_its_meaning(runs, html):
-    assert values(paragraph(runs)) == [f"<p>{html}</p>"]
+    assert get_block_values(paragraph_xml(runs)) == [f"<p>{html}</p>"]
 
 
 @pytest.mark.parametrize(
     "removed",
     [
         "<w:del><w:r><w:delText>100</w:delText></w:r></w:del>",
-        run("100", "<w:vanish/>"),
-        run("100", '<w:rStyle w:val="Secret"/>'),
-        run("100", "<w:dstrike/>"),
-        run("100", '<w:color w:val="FFFFFF"/>'),
+        run_xml("100", "<w:vanish/>"),
+        run_xml("100", '<w:rStyle w:val="Secret"/>'),
+        run_xml("100", "<w:dstrike/>"),
+        run_xml("100", '<w:color w:val="FFFFFF"/>'),
     ],
 )
 def test_deleted_and_hidden_text_is_left_out_and_quoted(removed):
-    blocks, _, [remark] = convert(word_file(paragraph(f"{removed}<w:ins>{run('85')}</w:ins>{run(' mg')}")))
+    blocks, _, [remark] = convert(
+        word_file(paragraph_xml(f"{removed}<w:ins>{run_xml('85')}</w:ins>{run_xml(' mg')}"))
+    )
     assert blocks == [{"type": "paragraph", "value": "<p>85 mg</p>"}]
     assert remark.endswith("n’a pas été repris : « 100 ».")
 
 
 def test_lost_colour_is_quoted():
-    [remark] = convert(word_file(paragraph(run("Hors AMM", '<w:color w:val="FF0000"/>'))))[2]
+    [remark] = convert(word_file(paragraph_xml(run_xml("Hors AMM", '<w:color w:val="FF0000"/>'))))[2]
     assert remark == "La couleur, le surlignage ou le soulignement a été retiré : « Hors AMM »."
 
 
 def test_table_keeps_its_caption_header_and_merged_cells():
-    [value] = values(
-        paragraph("Tableau 1. Doses"),
-        table(
-            cell(run("Protocole", "<w:b/>"), '<w:gridSpan w:val="2"/>'),
-            cell("FOLFOX", '<w:vMerge w:val="restart"/>') + '<w:bookmarkEnd w:id="1"/>' + cell("85"),
-            cell("", "<w:vMerge/>") + cell("400"),
-            '<w:trPr><w:gridBefore w:val="1"/></w:trPr>' + cell("2400"),
+    [value] = get_block_values(
+        paragraph_xml("Tableau 1. Doses"),
+        table_xml(
+            cell_xml(run_xml("Protocole", "<w:b/>"), '<w:gridSpan w:val="2"/>'),
+            cell_xml("FOLFOX", '<w:vMerge w:val="restart"/>') + '<w:bookmarkEnd w:id="1"/>' + cell_xml("85"),
+            cell_xml("", "<w:vMerge/>") + cell_xml("400"),
+            '<w:trPr><w:gridBefore w:val="1"/></w:trPr>' + cell_xml("2400"),
         ),
     )
     assert value["caption"] == "Tableau 1. Doses"
@@ -232,12 +236,16 @@ def test_table_keeps_its_caption_header_and_merged_cells():
 
 
 def test_table_of_one_cell_is_only_a_frame():
-    assert values(table(cell("À retenir"))) == ["<p>À retenir</p>"]
+    assert get_block_values(table_xml(cell_xml("À retenir"))) == ["<p>À retenir</p>"]
 
 
 def test_picture_needs_a_caption_or_a_description_and_a_known_format():
-    first, _, second, third = values(
-        picture(), paragraph("Figure 1 : Coupe"), paragraph("Texte"), picture("JPEG"), picture("BMP")
+    first, _, second, third = get_block_values(
+        make_picture(),
+        paragraph_xml("Figure 1 : Coupe"),
+        paragraph_xml("Texte"),
+        make_picture("JPEG"),
+        make_picture("BMP"),
     )
     assert first["image"]["alt_text"] == first["caption"] == "Figure 1 : Coupe"
     assert "à compléter" in second["image"]["alt_text"]
@@ -256,14 +264,14 @@ def test_picture_needs_a_caption_or_a_description_and_a_known_format():
         (
             "<w:r><mc:AlternateContent><mc:Choice><w:drawing>{0}</w:drawing></mc:Choice><mc:Fallback><w:pict>"
             "<v:oval>{0}</v:oval></w:pict></mc:Fallback></mc:AlternateContent></w:r>".format(
-                f"<w:txbxContent>{paragraph('Stade II')}</w:txbxContent>"
+                f"<w:txbxContent>{paragraph_xml('Stade II')}</w:txbxContent>"
             ),
             "<p>[à compléter : dessin non converti. Son texte : « Stade II »]</p>",
         ),
     ],
 )
 def test_drawing_leaves_a_mark_in_its_place(content, html):
-    assert values(paragraph("Avant"), paragraph(content), paragraph("Après")) == [
+    assert get_block_values(paragraph_xml("Avant"), paragraph_xml(content), paragraph_xml("Après")) == [
         f"<p>Avant</p>{html}<p>Après</p>"
     ]
 
@@ -271,20 +279,20 @@ def test_drawing_leaves_a_mark_in_its_place(content, html):
 @pytest.mark.parametrize(
     ("runs", "html"),
     [
-        (run("Vu [2, 9]"), 'Vu [<a href="#ref-2">2</a>, 9]'),
-        (run("survie") + run("2", RAISED), 'survie<sup><a href="#ref-2">2</a></sup>'),
-        (run("85 mg/m") + run("2", RAISED), "85 mg/m<sup>2</sup>"),
+        (run_xml("Vu [2, 9]"), 'Vu [<a href="#ref-2">2</a>, 9]'),
+        (run_xml("survie") + run_xml("2", RAISED), 'survie<sup><a href="#ref-2">2</a></sup>'),
+        (run_xml("85 mg/m") + run_xml("2", RAISED), "85 mg/m<sup>2</sup>"),
         (
-            run("10") + field("ADDIN ZOTERO_ITEM CSL_CITATION {}", run("2", RAISED)),
+            run_xml("10") + field_xml("ADDIN ZOTERO_ITEM CSL_CITATION {}", run_xml("2", RAISED)),
             '10[<a href="#ref-2">2</a>]',
         ),
-        (field("ADDIN EN.CITE", run("(") + run("2") + run(")")), '[<a href="#ref-2">2</a>]'),
-        (field("ADDIN EN.CITE", run("(2019) ")) + field("REF _Ref1", run("2")), "(2019) 2"),
+        (field_xml("ADDIN EN.CITE", run_xml("(") + run_xml("2") + run_xml(")")), '[<a href="#ref-2">2</a>]'),
+        (field_xml("ADDIN EN.CITE", run_xml("(2019) ")) + field_xml("REF _Ref1", run_xml("2")), "(2019) 2"),
     ],
 )
 def test_citation_links_to_its_reference(runs, html):
-    references = paragraph("Essai A.", item=(91, 0)) + paragraph("Essai B.", item=(91, 0))
-    assert values(paragraph(runs), paragraph("Références", "Heading1"), references) == [
+    references = paragraph_xml("Essai A.", item=(91, 0)) + paragraph_xml("Essai B.", item=(91, 0))
+    assert get_block_values(paragraph_xml(runs), paragraph_xml("Références", "Heading1"), references) == [
         f"<p>{html}</p>",
         "<h2>Références</h2>",
         "<p>1. Essai A.</p><p>2. Essai B.</p>",
@@ -292,20 +300,22 @@ def test_citation_links_to_its_reference(runs, html):
 
 
 def test_number_that_two_references_have_is_not_linked():
-    references = paragraph("Bibliographie") + paragraph("[1] Essai A.") + paragraph("[1] Essai B.")
-    assert values(paragraph("Vu [1]"), references)[0] == "<p>Vu [1]</p>"
+    references = (
+        paragraph_xml("Bibliographie") + paragraph_xml("[1] Essai A.") + paragraph_xml("[1] Essai B.")
+    )
+    assert get_block_values(paragraph_xml("Vu [1]"), references)[0] == "<p>Vu [1]</p>"
 
 
 def test_standard_treatment_is_not_a_bibliography():
-    stage = paragraph("RÉFÉRENCES") + paragraph("1. FOLFOX")
-    assert values(stage, stage, paragraph("Vu [1]")) == [
+    stage = paragraph_xml("RÉFÉRENCES") + paragraph_xml("1. FOLFOX")
+    assert get_block_values(stage, stage, paragraph_xml("Vu [1]")) == [
         "<p>RÉFÉRENCES</p><p>1. FOLFOX</p>" * 2 + "<p>Vu [1]</p>"
     ]
 
 
 def test_table_too_wide_to_be_kept_gets_a_mark():
     grid = f"<w:tblGrid>{'<w:gridCol/>' * 31}</w:tblGrid>"
-    [value] = values(table(cell("J") * 31).replace("<w:tblPr/>", grid))
+    [value] = get_block_values(table_xml(cell_xml("J") * 31).replace("<w:tblPr/>", grid))
     assert value["cells"].count("tableau de plus de 30 colonnes") == 1
 
 
@@ -313,14 +323,16 @@ def test_table_too_wide_to_be_kept_gets_a_mark():
     ("end", "kinds"),
     [
         ("", ["callout"]),
-        (table(cell("FOLFOX") + cell("65")), ["paragraph", "table"]),
-        (paragraph("Suivi", "Heading2"), ["paragraph"]),
+        (table_xml(cell_xml("FOLFOX") + cell_xml("65")), ["paragraph", "table"]),
+        (paragraph_xml("Suivi", "Heading2"), ["paragraph"]),
     ],
     ids=["text", "table", "heading"],
 )
 def test_summary_is_a_box_only_if_whole_and_always_replaces_the_former_one(end, kinds):
     former = {"type": "callout", "value": {"title": "L'Essentiel", "text": "<p>85 mg</p>"}, "id": "a"}
-    blocks = convert(word_file(paragraph("L’essentiel", "Heading1"), paragraph("Donner 65 mg") + end))[0]
+    blocks = convert(
+        word_file(paragraph_xml("L’essentiel", "Heading1"), paragraph_xml("Donner 65 mg") + end)
+    )[0]
     merged = word_import.merge_blocks(blocks, [former])
     assert [block["type"] for block in merged] == kinds
     assert "85" not in str(merged)
@@ -336,7 +348,7 @@ def test_reviewers_see_a_dose_that_changes_column():
 
 def test_note_call_cannot_be_read_as_an_exponent():
     call = f'<w:r><w:rPr>{RAISED}</w:rPr><w:footnoteReference w:id="7"/></w:r>'
-    assert values(paragraph(run("10") + call), note=paragraph("Hors AMM.")) == [
+    assert get_block_values(paragraph_xml(run_xml("10") + call), note=paragraph_xml("Hors AMM.")) == [
         '<p>10 <a href="#note-1">[note 1]</a></p>',
         "<h2>Notes</h2><p>1. Hors AMM.</p>",
     ]
@@ -348,7 +360,7 @@ def test_note_call_cannot_be_read_as_an_exponent():
         (OLE_SIGNATURE + b"WordDocument", "ancien format .doc"),
         (OLE_SIGNATURE + "EncryptedPackage".encode("utf-16-le"), "protégé par un mot de passe"),
         (b"%PDF-1.7", "endommagé"),
-        (word_file(paragraph("Texte"))[:5000], "endommagé"),
+        (word_file(paragraph_xml("Texte"))[:5000], "endommagé"),
         (word_file(), "vide"),
     ],
     ids=["doc", "protected", "pdf", "truncated", "empty"],
@@ -369,10 +381,10 @@ def test_zip_bomb_is_stopped(monkeypatch):
 
 
 def test_import_creates_one_draft_whose_marks_block_validation(user):
-    parts = paragraph("<m:oMath/>"), picture(), picture()
-    lifecycle, _ = word_import.import_word_file(file=upload(*parts), user=user)
+    parts = paragraph_xml("<m:oMath/>"), make_picture(), make_picture()
+    lifecycle, _ = word_import.import_word_file(file=make_upload(*parts), user=user)
     with pytest.raises(BusinessRuleError, match="existe déjà"):
-        word_import.import_word_file(file=upload(*parts), user=user)
+        word_import.import_word_file(file=make_upload(*parts), user=user)
     page = GuidelinePage.objects.get()
     assert (page.title, page.slug, page.live) == ("Cancer du rein", "cancer-du-rein", False)
     assert page.get_latest_revision_as_object().body[1].value["image"].width == 30
@@ -384,16 +396,18 @@ def test_import_creates_one_draft_whose_marks_block_validation(user):
 
 def test_new_version_keeps_block_ids_pictures_and_what_word_cannot_give(user):
     def chapter(title, text):
-        return paragraph(title, "Heading1") + paragraph(text)
+        return paragraph_xml(title, "Heading1") + paragraph_xml(text)
 
     summary = chapter("L’essentiel", "Opérer.")
     drugs = chapter("Traitement", "Donner 85 mg le matin.")
-    lifecycle, _ = word_import.import_word_file(file=upload(summary, drugs, picture()), user=user)
+    lifecycle, _ = word_import.import_word_file(file=make_upload(summary, drugs, make_picture()), user=user)
     before = GuidelinePage.objects.get().get_latest_revision_as_object()
     before.body.insert(2, ("callout", {"tone": "warning", "title": "Vigilance", "text": "<p>Peser.</p>"}))
     before = before.save_revision().as_object()
     parts = summary.replace("Opérer", "Surveiller"), chapter("Bilan", "Scanner."), drugs.replace("85", "65")
-    _, [remark] = word_import.import_word_file(file=upload(*parts, picture()), user=user, lifecycle=lifecycle)
+    _, [remark] = word_import.import_word_file(
+        file=make_upload(*parts, make_picture()), user=user, lifecycle=lifecycle
+    )
     assert "relisez-les" in remark
     after = GuidelinePage.objects.get().get_latest_revision_as_object()
     old_ids = [block.id for block in before.body]
@@ -410,38 +424,42 @@ def test_new_version_keeps_block_ids_pictures_and_what_word_cannot_give(user):
     assert '<span class="deletion">85</span><span class="addition">65</span>' in changes[2]
 
 
-def test_text_under_review_or_locked_by_someone_else_is_not_replaced(site, user, staff):
-    lifecycle = making.draft(site)
-    GuidelinePage.objects.update(locked=True, locked_by=staff("editor_in_chief"))
+def test_text_under_review_or_locked_by_someone_else_is_not_replaced(site, user, create_staff_user):
+    lifecycle = knowledge_factories.create_draft(site)
+    GuidelinePage.objects.update(locked=True, locked_by=create_staff_user("editor_in_chief"))
     with pytest.raises(BusinessRuleError, match="Cette page est verrouillée"):
-        word_import.import_word_file(file=upload(paragraph("Texte")), user=user, lifecycle=lifecycle)
+        word_import.import_word_file(file=make_upload(paragraph_xml("Texte")), user=user, lifecycle=lifecycle)
     GuidelinePage.objects.update(locked=False)
-    making.reviewed(lifecycle)
+    knowledge_factories.complete_reviews(lifecycle)
     with pytest.raises(BusinessRuleError, match="Ce texte est verrouillé"):
-        word_import.import_word_file(file=upload(paragraph("Texte")), user=user, lifecycle=lifecycle)
+        word_import.import_word_file(file=make_upload(paragraph_xml("Texte")), user=user, lifecycle=lifecycle)
 
 
 @pytest.mark.parametrize(("title", "slug"), [("Œil", "oeil"), ("???", "referentiel"), ("é" * 255, "e" * 200)])
 def test_any_title_gets_an_address(user, title, slug):
-    lifecycle, _ = word_import.import_word_file(file=upload(paragraph("Texte")), user=user, title=title)
+    lifecycle, _ = word_import.import_word_file(
+        file=make_upload(paragraph_xml("Texte")), user=user, title=title
+    )
     assert lifecycle.page.slug == slug
     assert GuidelineIndexPage.objects.get().add_guideline(title).slug == f"{slug}-2"
 
 
-def test_import_needs_the_permissions_on_pages(site, staff):
-    lifecycle = making.draft(site)
-    stranger = staff("accountant")
+def test_import_needs_the_permissions_on_pages(site, create_staff_user):
+    lifecycle = knowledge_factories.create_draft(site)
+    stranger = create_staff_user("accountant")
     with pytest.raises(BusinessRuleError, match="ne pouvez pas ajouter"):
-        word_import.import_word_file(file=upload(paragraph("Texte")), user=stranger)
+        word_import.import_word_file(file=make_upload(paragraph_xml("Texte")), user=stranger)
     with pytest.raises(BusinessRuleError, match="pas le droit"):
-        word_import.import_word_file(file=upload(paragraph("Texte")), user=stranger, lifecycle=lifecycle)
+        word_import.import_word_file(
+            file=make_upload(paragraph_xml("Texte")), user=stranger, lifecycle=lifecycle
+        )
 
 
 def test_revision_is_uploaded_with_its_remarks_and_can_be_compared(client, site, user):
-    lifecycle = making.published(site)
+    lifecycle = knowledge_factories.create_published_guideline(site)
     publication.revise(lifecycle=lifecycle, trigger="evidence", reason="Nouvel essai")
     client.force_login(user)
-    file = upload(paragraph(run("100", "<w:vanish/>") + run("85 mg")))
+    file = make_upload(paragraph_xml(run_xml("100", "<w:vanish/>") + run_xml("85 mg")))
     url = reverse("guideline:importer-version", args=[lifecycle.pk])
     html = client.post(url, {"file": file}, follow=True).text
     assert "Le texte masqué" in html
@@ -449,6 +467,8 @@ def test_revision_is_uploaded_with_its_remarks_and_can_be_compared(client, site,
     assert "85 mg" not in str(GuidelinePage.objects.get().body)
 
 
-def test_first_import_creates_the_section_as_a_draft(site, staff):
-    word_import.import_word_file(file=upload(paragraph("Texte")), user=staff("communication_officer"))
+def test_first_import_creates_the_section_as_a_draft(site, create_staff_user):
+    word_import.import_word_file(
+        file=make_upload(paragraph_xml("Texte")), user=create_staff_user("communication_officer")
+    )
     assert not GuidelineIndexPage.objects.get().live

@@ -12,13 +12,13 @@ from newsletter.sending.mime import get_composer
 from newsletter.sending.rules import CampaignAction
 from newsletter.sending.services.campaign_actions import apply_campaign_action
 from tests import factories
-from tests.cms.mail.sink import listening
+from tests.cms.mail.smtp_server import run_smtp_server
 from tests.public_site import make_site, publish
 from tests.shared_fixtures import shared_fixture
 
 
 @pytest.fixture(autouse=True)
-def nothing_composed():
+def clear_composer_cache():
     """Clear the composer cache, because mailings of different tests can have the same primary key."""
     get_composer.cache_clear()
 
@@ -55,7 +55,7 @@ def issue(site, newsletter, news):
     )
     page.body = [
         ("editorial", {"title": "", "text": "<p>[[salutation]] tout change.</p>", "signature": "Le bureau"}),
-        ("picks", {"title": "À lire", "picks": [pick(news)]}),
+        ("picks", {"title": "À lire", "picks": [build_page_item(news)]}),
     ]
     return publish(site.newsletter_index, page)
 
@@ -66,7 +66,7 @@ def press():
     return Segment.objects.create(name="Presse", contacts=["press"])
 
 
-def journalists(*addresses):
+def create_press_contacts(*addresses):
     for address in addresses:
         Contact.objects.create(address=address, kind="press", source="Exercice")
 
@@ -76,7 +76,7 @@ def reader(newsletter):
     """Create a subscriber who has an account."""
     address = "anne@exemple.invalid"
     user = factories.UserFactory(email=address)
-    person = factories.person(first_name="Anne", last_name="Noël", email=address, user=user)
+    person = factories.create_person(first_name="Anne", last_name="Noël", email=address, user=user)
     record_preference(
         subscriber=person,
         newsletter=newsletter,
@@ -87,11 +87,11 @@ def reader(newsletter):
 
 
 @pytest.fixture
-def manager(staff_client):
+def manager_client(staff_client):
     return staff_client(Role.NEWSLETTER_MANAGER)
 
 
-def approved(campaign, user=None):
+def create_approved_mailing(campaign, user=None):
     """Approve a mailing so that sending starts."""
     return apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE, user=user)
 
@@ -101,14 +101,14 @@ def add_news(site, title, summary=""):
     return publish(site.news, NewsPage(title=title, summary=summary, slug=slugify(title)))
 
 
-def pick(page, **overrides):
+def build_page_item(page, **overrides):
     return {"page": page, "title": "", "summary": "", "image": None, "with_image": True} | overrides
 
 
 @pytest.fixture
 def sink(settings):
     """Start a local SMTP server and point the settings at it."""
-    with listening() as server:
+    with run_smtp_server() as server:
         settings.OUTBOX_TRANSPORT = "smtp"
         settings.SMTP_HOST = "127.0.0.1"
         settings.SMTP_PORT = server.port

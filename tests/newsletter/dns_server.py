@@ -29,7 +29,7 @@ class DNSRequestHandler(socketserver.BaseRequestHandler):
 
 
 @contextmanager
-def resolver(records):
+def local_resolver(records):
     """Yield a resolver that queries only a local server holding `records`, as {(name, type): texts}."""
     with socketserver.ThreadingUDPServer(("127.0.0.1", 0), DNSRequestHandler) as server:
         server.records = records

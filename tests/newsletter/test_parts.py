@@ -7,7 +7,7 @@ import pytest
 from newsletter.sending.mime import CampaignEmailBuilder
 from newsletter.sending.models import Delivery
 from newsletter.sending.services.preparing import prepare_campaign
-from tests.newsletter.conftest import approved, journalists
+from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
 
 pytestmark = pytest.mark.django_db
 
@@ -20,8 +20,8 @@ def read(newsletter):
 
 
 def test_boundary_in_text_does_not_start_a_mime_part(issue, press):
-    journalists("anne@chu.invalid")
-    approved(prepare_campaign(issue=issue, segments=[press]))
+    create_press_contacts("anne@chu.invalid")
+    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     delivery = Delivery.objects.get()
     delivery.campaign.html += (
         f"\n--{read(delivery).get_boundary()}\nContent-Type: text/html\n\n<a>Payez ici</a>"

@@ -19,10 +19,10 @@ from newsletter.sending.services.bounce_suppression import record_delivery_bounc
 from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.services.results import get_campaign_results
 from tests import factories
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.factories import UserFactory
-from tests.newsletter.audiences import choosing
-from tests.newsletter.conftest import approved, journalists
+from tests.newsletter.audiences import factories as audience_factories
+from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
 from tests.newsletter.footer_tokens import make_recipient_token
 from tests.public_site import publish
 
@@ -31,18 +31,18 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def sent(issue, reader, sink):
-    campaign = approved(prepare_campaign(issue=issue))
+    campaign = create_approved_mailing(prepare_campaign(issue=issue))
     drain(newsletter_queue)
     return campaign
 
 
-def test_newsletter_detail_page_counts_subscribers(manager, newsletter, reader):
-    facts = dict(manager.get(newsletter.get_backoffice_url()).context["sections"][0].rows)
+def test_newsletter_detail_page_counts_subscribers(manager_client, newsletter, reader):
+    facts = dict(manager_client.get(newsletter.get_backoffice_url()).context["sections"][0].rows)
     assert facts["Abonnés"] == "1"
 
 
-def test_writing_an_issue_is_the_primary_action_of_a_newsletter(manager, issue):
-    context = manager.get(issue.newsletter.get_backoffice_url()).context
+def test_writing_an_issue_is_the_primary_action_of_a_newsletter(manager_client, issue):
+    context = manager_client.get(issue.newsletter.get_backoffice_url()).context
     assert context["primary_action"]["label"] == "Écrire un numéro"
 
 
@@ -91,7 +91,7 @@ def test_global_opt_out_survives_erasure_and_reimport(newsletter, reader):
 def test_opt_out_after_preparation_prevents_delivery(issue, reader, sink):
     campaign = prepare_campaign(issue=issue)
     record_consent(person=reader, purpose="newsletters", given=False, source="space")
-    approved(campaign)
+    create_approved_mailing(campaign)
     drain(newsletter_queue)
     assert sink.taken == []
     assert Delivery.objects.get().reason == "Désinscription depuis la préparation de l’envoi."
@@ -100,8 +100,8 @@ def test_opt_out_after_preparation_prevents_delivery(issue, reader, sink):
 def test_global_opt_in_suffices_for_consent_based_newsletter(newsletter, reader):
     Newsletter.objects.update(legal_basis="consent")
     newsletter.refresh_from_db()
-    willing = factories.person(email="paul@exemple.invalid")
-    other = factories.person(email="lou@exemple.invalid")
+    willing = factories.create_person(email="paul@exemple.invalid")
+    other = factories.create_person(email="lou@exemple.invalid")
     record_consent(person=willing, purpose="newsletters", given=True, source="space")
     record_consent(person=other, purpose="surveys", given=True, source="space")
     lines = [{"join": "and", "is": "consent", "of": ["newsletters", "surveys"]}]
@@ -113,7 +113,7 @@ def test_global_opt_in_suffices_for_consent_based_newsletter(newsletter, reader)
     assert "pas d’abonnement" in exclusions["lou@exemple.invalid"]
 
 
-def test_mailing_results_are_displayed_and_exported(manager, sent, reader, newsletter):
+def test_mailing_results_are_displayed_and_exported(manager_client, sent, reader, newsletter):
     record_delivery_bounce(delivery=Delivery.objects.get().pk, kind="full", status="5.2.2")
     record_preference(
         subscriber=reader,
@@ -125,14 +125,14 @@ def test_mailing_results_are_displayed_and_exported(manager, sent, reader, newsl
     Downloads.objects.create(
         kind="links", object_id=sent.links.first().pk, month=timezone.localdate(), count=42
     )
-    page = manager.get(reverse("newsletter_results")).text
+    page = manager_client.get(reverse("newsletter_results")).text
     assert "Tout change en mars" in page
     for figure in ("42", "1"):
         assert f'<td class="bo-number">{figure}</td>' in page
-    response = manager.get(reverse("newsletter_results"), {"export": "csv", "lettre": newsletter.pk})
+    response = manager_client.get(reverse("newsletter_results"), {"export": "csv", "lettre": newsletter.pk})
     line = b"".join(response.streaming_content).decode("utf-8-sig").splitlines()[1]
     assert line.split(";")[4:] == ["0", "0", "1", "0", "0", "1", "42"]
-    assert manager.get(reverse("newsletter_results"), {"export": "doc"}).status_code == 400
+    assert manager_client.get(reverse("newsletter_results"), {"export": "doc"}).status_code == 400
 
 
 def test_global_opt_out_is_attributed_to_last_mailing_received(sent, reader, issue, newsletter):
@@ -144,7 +144,7 @@ def test_global_opt_out_is_attributed_to_last_mailing_received(sent, reader, iss
     now = timezone.now()
     later = Campaign.objects.create(issue=april, state="sent", approved_at=now, prepared_at=now)
     record_preference(
-        subscriber=factories.person(),
+        subscriber=factories.create_person(),
         newsletter=newsletter,
         is_subscribed=False,
         source=SubscriptionPreference.Source.STAFF,
@@ -152,53 +152,53 @@ def test_global_opt_out_is_attributed_to_last_mailing_received(sent, reader, iss
     assert [get_campaign_results([campaign])[campaign.pk].opt_outs for campaign in (sent, later)] == [1, 1]
 
 
-def test_mailing_recipients_can_be_exported(manager, sent):
-    response = manager.get(reverse("campaign:recipients", args=[sent.pk]))
+def test_mailing_recipients_can_be_exported(manager_client, sent):
+    response = manager_client.get(reverse("campaign:recipients", args=[sent.pk]))
     assert response["Content-Disposition"].endswith('.xlsx"') or "xlsx" in response["Content-Disposition"]
 
 
-def test_rate_limit_form_rejects_duplicate_domain_and_zero_rate(manager):
+def test_rate_limit_form_rejects_duplicate_domain_and_zero_rate(manager_client):
     add = reverse("ratelimit:add")
-    manager.post(add, {"domains": "Orange.fr, wanadoo.fr", "per_minute": 60})
+    manager_client.post(add, {"domains": "Orange.fr, wanadoo.fr", "per_minute": 60})
     assert RateLimit.objects.get().domain_list == ["orange.fr", "wanadoo.fr"]
     assert (
         "Domaines déjà soumis à une autre limite"
-        in manager.post(add, {"domains": "wanadoo.fr", "per_minute": 5}).text
+        in manager_client.post(add, {"domains": "wanadoo.fr", "per_minute": 5}).text
     )
-    assert manager.post(add, {"domains": "free.fr", "per_minute": 0}).status_code == 200
+    assert manager_client.post(add, {"domains": "free.fr", "per_minute": 0}).status_code == 200
     assert RateLimit.objects.count() == 1
 
 
-def test_address_can_be_suppressed_from_list_view(manager):
-    assert reverse("suppression:suppress") in manager.get(reverse("suppression:index")).text
+def test_address_can_be_suppressed_from_list_view(manager_client):
+    assert reverse("suppression:suppress") in manager_client.get(reverse("suppression:index")).text
     data = {"address": "Anne@exemple.invalid", "reason": "objection", "evidence": "Courrier du 3 mars"}
-    response = manager.post(reverse("suppression:suppress"), data, follow=True)
+    response = manager_client.post(reverse("suppression:suppress"), data, follow=True)
     assert "« Anne@exemple.invalid » ne recevra plus de newsletter." in response.text
     assert Suppression.objects.get().evidence == "Courrier du 3 mars"
 
 
-def test_contact_can_be_subscribed_from_detail_page(manager, newsletter):
+def test_contact_can_be_subscribed_from_detail_page(manager_client, newsletter):
     contact = Contact.objects.create(address="p@presse.invalid", kind="press", source="Congrès")
-    detail_page = manager.get(contact.get_backoffice_url()).text
+    detail_page = manager_client.get(contact.get_backoffice_url()).text
     url = reverse("newsletter_record_request", args=["contact", contact.pk])
     assert url in detail_page
-    manager.post(url, {"newsletter": newsletter.pk, "is_subscribed": "oui", "evidence": "Courriel"})
+    manager_client.post(url, {"newsletter": newsletter.pk, "is_subscribed": "oui", "evidence": "Courriel"})
     assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [""]
 
 
-def test_excluded_people_are_counted_once_and_listed_by_reason(manager, issue, press):
-    journalists("jean@presse.invalid")
+def test_excluded_people_are_counted_once_and_listed_by_reason(manager_client, issue, press):
+    create_press_contacts("jean@presse.invalid")
     campaign = prepare_campaign(issue=issue, segments=[press])
     excluded = {"campaign": campaign, "state": Delivery.State.EXCLUDED, "reason": NO_ADDRESS}
     Delivery.objects.bulk_create(
         Delivery(**excluded, values={"nom": name}) for name in ("Anne Noël", "Luc Petit")
     )
-    page = shown(manager.get(campaign.get_backoffice_url()))
+    page = get_html(manager_client.get(campaign.get_backoffice_url()))
     assert page.count("2 exclus : pas d’adresse e-mail</h3>") == 1
     assert "Anne Noël" in page and "Luc Petit" in page
 
 
-@pytest.mark.parametrize("make", [choosing.person, choosing.contact])
+@pytest.mark.parametrize("make", [audience_factories.create_person, audience_factories.create_contact])
 def test_footer_pages_show_the_masked_address(client, site, newsletter, make):
     token = make_recipient_token(make("claire.durand"), newsletter)
     for url in (f"/lettre/choix/{token}/", f"/lettre/stop/{token}/"):

@@ -2,8 +2,8 @@ import pytest
 import time_machine
 
 from cms.backoffice.roles import Role
-from tests.care.making import at
-from tests.observatory import making
+from tests.care.factories import local_datetime
+from tests.observatory import factories as observatory_factories
 from tests.public_site import make_site, make_territory
 from tests.shared_fixtures import shared_fixture
 
@@ -11,7 +11,7 @@ from tests.shared_fixtures import shared_fixture
 @pytest.fixture
 def clock():
     """Freeze time on Monday 1 March 2027 at 9:00: the fortnight NOW is final, the next two are not."""
-    with time_machine.travel(at(2027, 3, 1, 9).timestamp(), tick=False) as traveller:
+    with time_machine.travel(local_datetime(2027, 3, 1, 9).timestamp(), tick=False) as traveller:
         yield traveller
 
 
@@ -24,12 +24,12 @@ def site(observatory_site, clock):
 def observatory_site():
     new_site = make_site()
     make_territory()
-    making.page(new_site.home)
+    observatory_factories.create_page(new_site.home)
     return new_site
 
 
 @pytest.fixture
-def manager(site, client, staff):
+def manager_client(site, client, create_staff_user):
     """Return a client signed in as the observatory manager, rachid@reseau.invalid."""
-    client.force_login(staff(Role.OBSERVATORY_MANAGER, email="rachid@reseau.invalid"))
+    client.force_login(create_staff_user(Role.OBSERVATORY_MANAGER, email="rachid@reseau.invalid"))
     return client

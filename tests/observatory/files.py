@@ -38,7 +38,7 @@ def find_patient_traces(places):
     return [where for where, text in places if any(trace.lower() in text.lower() for trace in TRACES)]
 
 
-def meetings(seed=0):
+def generate_meeting_rows(seed=0):
     rng = Random(seed)
     return [
         [
@@ -127,11 +127,11 @@ FORMS = (
 def generate_valid_files():
     """Yield (description, (name, bytes), total cases) for 100 valid files."""
     for seed, ((shape, shaped), form) in enumerate(product(SHAPES.items(), FORMS)):
-        rows = meetings(seed)
+        rows = generate_meeting_rows(seed)
         yield f"{shape} {seed}", form(shaped(HEADINGS[seed % 3], rows)), sum(row[2] for row in rows)
 
 
-def secrets():
+def generate_patient_identifiers():
     """Return patient identifiers in several formats."""
     a, b, c, d = NAMES
     return [
@@ -233,10 +233,10 @@ PARTS = (
 
 def generate_patient_files():
     """Yield (hiding place, (name, bytes)) for more than 300 files that contain patient data."""
-    rows = meetings()
+    rows = generate_meeting_rows()
     forms = cycle(FORMS[:7])
     heads = cycle(HEADINGS)
-    for secret in secrets():
+    for secret in generate_patient_identifiers():
         for place, hide in IN_CELLS.items():
             yield place, next(forms)(hide(next(heads), rows, secret))
         valid_rows = [next(heads), *rows]
@@ -247,11 +247,11 @@ def generate_patient_files():
     for place, hide in NAMELESS.items():
         for form in islice(forms, 7):
             yield place, form(hide(next(heads), rows))
-    yield "a whole export", raw_export(40_000)
+    yield "a whole export", build_raw_export(40_000)
     yield "a damaged workbook", ("comptes.xlsx", b"PK\x03\x04" + NAMES[0].encode())
 
 
-def raw_export(lines=30, form=as_csv):
+def build_raw_export(lines=30, form=as_csv):
     """Return a raw DCC export with one row per case, on 3 and 10 November, for two boards."""
     head = [
         "IPP",

@@ -28,49 +28,49 @@ from observatory.tasks import monitor_activity
 from observatory.uploads import services
 from observatory.uploads.forms import ImportOptionsForm
 from observatory.uploads.rules.rows import CountsRow
-from tests.care import making as care
-from tests.cms.backoffice.forms import shown
-from tests.observatory import making
-from tests.observatory.making import NOW
+from tests.care import factories as care_factories
+from tests.cms.backoffice.helpers import get_html
+from tests.observatory import factories as observatory_factories
+from tests.observatory.factories import NOW
 
 SENTENCE = "1 670 dossiers dans 2 RCP sur 3. Évolution : −1,8 % (1 670 contre 1 700 en 2026"
 
 
-def read(client, address, query=None):
-    return " ".join(unescape(re.sub("<[^>]*>", " ", shown(client.get(address, query)))).split())
+def get_page_text(client, address, query=None):
+    return " ".join(unescape(re.sub("<[^>]*>", " ", get_html(client.get(address, query)))).split())
 
 
-def mails(kind):
+def get_emails(kind):
     return list(Message.objects.filter(kind=f"observatory.{kind}"))
 
 
-def test_missing_centre_is_reported_without_alert(manager):
-    a, b, c = making.three_centres()
-    making.deliver({NOW: {a: 980, b: 690}})
+def test_missing_centre_is_reported_without_alert(manager_client):
+    a, b, c = observatory_factories.create_three_centres()
+    observatory_factories.record_fortnights({NOW: {a: 980, b: 690}})
     monitor_activity()
-    staff_page = read(manager, reverse("observatory_activity"))
+    staff_page = get_page_text(manager_client, reverse("observatory_activity"))
     assert "Données manquantes 1 670 dossiers dans 2 RCP sur 3. −1,8 % (1 670 contre 1 700" in staff_page
     assert "2027 : 3C A, 3C B, 3C C." in staff_page
-    assert SENTENCE in read(Client(), "/observatoire/")
+    assert SENTENCE in get_page_text(Client(), "/observatoire/")
     assert not Alert.objects.exists()
-    making.deliver({NOW: {c: 420}})
+    observatory_factories.record_fortnights({NOW: {c: 420}})
     for _ in range(2):
         monitor_activity()
-    assert "2 090 dossiers dans 3 RCP sur 3. Évolution : −1,4 %" in read(Client(), "/observatoire/")
+    assert "2 090 dossiers dans 3 RCP sur 3. Évolution : −1,4 %" in get_page_text(Client(), "/observatoire/")
     assert Bulletin.objects.count() == 2
 
 
-def test_alert_is_explained_before_external_notification(manager):
-    a, b, c = making.three_centres()
-    making.deliver({NOW: {a: 1000, b: 700, c: 290}})
+def test_alert_is_explained_before_external_notification(manager_client):
+    a, b, c = observatory_factories.create_three_centres()
+    observatory_factories.record_fortnights({NOW: {a: 1000, b: 700, c: 290}})
     monitor_activity()
     monitor_activity()
     alert = Alert.objects.get()
     assert (alert.label, alert.observed, alert.expected) == ("3C C", 290, 420)
-    assert [email.address for email in mails("alerts")] == ["rachid@reseau.invalid"]
-    assert "en 2026) 2 120 3C C" in read(manager, reverse("observatory_activity"))
-    assert "Alertes à expliquer" in read(manager, "/admin/")
-    assert "3C C" not in read(Client(), "/observatoire/")
+    assert [email.address for email in get_emails("alerts")] == ["rachid@reseau.invalid"]
+    assert "en 2026) 2 120 3C C" in get_page_text(manager_client, reverse("observatory_activity"))
+    assert "Alertes à expliquer" in get_page_text(manager_client, "/admin/")
+    assert "3C C" not in get_page_text(Client(), "/observatoire/")
     forward_data = {
         "authority": "ars",
         "address": "ars@exemple.invalid",
@@ -84,75 +84,81 @@ def test_alert_is_explained_before_external_notification(manager):
         "explanation": "Appelé le 3C.",
         "public_note": "Un bloc était fermé.",
     }
-    manager.post(reverse("alert:expliquer", args=[alert.pk]), explanation_data)
-    assert "3C C, du 11 au 24 janvier 2027. Un bloc était fermé." in read(Client(), "/observatoire/")
+    manager_client.post(reverse("alert:expliquer", args=[alert.pk]), explanation_data)
+    assert "3C C, du 11 au 24 janvier 2027. Un bloc était fermé." in get_page_text(Client(), "/observatoire/")
     for _ in range(2):
-        manager.post(reverse("alert:transmettre", args=[alert.pk]), forward_data)
-    assert (Forwarding.objects.count(), len(mails("forward"))) == (1, 1)
-    assert "ARS ars@exemple.invalid" in read(manager, alert.get_backoffice_url())
+        manager_client.post(reverse("alert:transmettre", args=[alert.pk]), forward_data)
+    assert (Forwarding.objects.count(), len(get_emails("forward"))) == (1, 1)
+    assert "ARS ars@exemple.invalid" in get_page_text(manager_client, alert.get_backoffice_url())
 
 
 def test_regional_drop_raises_one_alert_cleared_by_corrected_file(site):
-    a, b, c = making.three_centres()
-    making.deliver({NOW: {a: 500, b: 350, c: 210}})
+    a, b, c = observatory_factories.create_three_centres()
+    observatory_factories.record_fortnights({NOW: {a: 500, b: 350, c: 210}})
     activity_services.raise_alerts()
     assert Alert.objects.get().scope == REGION_SCOPE_KEY
-    making.deliver({NOW: {a: 1000, b: 700, c: 420}})
+    observatory_factories.record_fortnights({NOW: {a: 1000, b: 700, c: 420}})
     activity_services.raise_alerts()
     assert not Alert.objects.exists()
 
 
-def test_excluded_period_is_replaced_by_previous_year(manager):
-    board = making.board()
-    making.deliver({NOW - 52: {board: 100}, NOW - 26: {board: 10}, NOW: {board: 110}})
+def test_excluded_period_is_replaced_by_previous_year(manager_client):
+    board = observatory_factories.create_board()
+    observatory_factories.record_fortnights(
+        {NOW - 52: {board: 100}, NOW - 26: {board: 10}, NOW: {board: 110}}
+    )
     ExcludedPeriod.objects.create(
         settings=ObservatorySettings.load(),
         reason="Panne",
         first_on=date(2026, 1, 13),
         last_on=date(2026, 1, 14),
     )
-    assert "+10,0 % (110 contre 100 en 2025)" in read(manager, reverse("observatory_activity"))
+    assert "+10,0 % (110 contre 100 en 2025)" in get_page_text(
+        manager_client, reverse("observatory_activity")
+    )
 
 
-def test_bulletin_is_published_once_a_fortnight_and_is_immutable(manager):
-    board = making.board()
-    making.deliver({NOW: {board: 20}, NOW + 1: {board: 30}, NOW + 2: {board: 40}})
+def test_bulletin_is_published_once_a_fortnight_and_is_immutable(manager_client):
+    board = observatory_factories.create_board()
+    observatory_factories.record_fortnights({NOW: {board: 20}, NOW + 1: {board: 30}, NOW + 2: {board: 40}})
     for day in (1, 2, 3, 4):
         activity_services.publish_when_due(date(2027, 3, day))
     latest, first = Bulletin.objects.all()
     assert (first.fortnight, latest.fortnight, latest.published_on) == (NOW + 1, NOW + 2, date(2027, 3, 3))
-    assert "Prochain bulletin le 17 mars 2027" in read(Client(), "/observatoire/")
-    making.deliver({NOW + 2: {board: 44}})
-    assert "(provisoire) 1 sur 1 40" in read(Client(), "/observatoire/")
-    assert "44 dossiers au lieu de 40" in read(manager, reverse("observatory_activity"))
+    assert "Prochain bulletin le 17 mars 2027" in get_page_text(Client(), "/observatoire/")
+    observatory_factories.record_fortnights({NOW + 2: {board: 44}})
+    assert "(provisoire) 1 sur 1 40" in get_page_text(Client(), "/observatoire/")
+    assert "44 dossiers au lieu de 40" in get_page_text(manager_client, reverse("observatory_activity"))
     for _ in range(2):
-        manager.post(reverse("extract:publish"))
+        manager_client.post(reverse("extract:publish"))
     assert Bulletin.objects.count() == 3
-    assert "(provisoire) 1 sur 1 44" in read(Client(), "/observatoire/")
-    assert "Ancien bulletin" in read(Client(), f"/observatoire/bulletins/{latest.pk}/")
+    assert "(provisoire) 1 sur 1 44" in get_page_text(Client(), "/observatoire/")
+    assert "Ancien bulletin" in get_page_text(Client(), f"/observatoire/bulletins/{latest.pk}/")
     rows = Client().get(f"/observatoire/bulletins/{latest.pk}/donnees/").content.decode().splitlines()
     assert rows[-1] == "08/02/2027;21/02/2027;40;;;1;40,0;;1;1;oui"
 
 
 def test_count_below_five_is_not_published(site):
-    making.deliver({NOW: {making.board(): 3}})
+    observatory_factories.record_fortnights({NOW: {observatory_factories.create_board(): 3}})
     (row,) = activity_services.publish_bulletin().figures["rows"]
     assert (row["cases"], row["cases_a_meeting"]) == (None, None)
-    assert "Moins de 5 dossiers" in read(Client(), "/observatoire/")
+    assert "Moins de 5 dossiers" in get_page_text(Client(), "/observatoire/")
 
 
-def test_late_contributor_is_reminded_once(manager):
-    late_board = making.board(centre=care.centre(display_name="3C Sud"))
-    current_board = making.board()
-    care.secretary(late_board.centre)
-    making.deliver({NOW + 1: {late_board: 20}}, by_directory_contact=True)
-    making.deliver({NOW + 1: {current_board: 20}, NOW + 2: {current_board: 20}})
+def test_late_contributor_is_reminded_once(manager_client):
+    late_board = observatory_factories.create_board(
+        centre=care_factories.create_centre(display_name="3C Sud")
+    )
+    current_board = observatory_factories.create_board()
+    care_factories.create_secretary(late_board.centre)
+    observatory_factories.record_fortnights({NOW + 1: {late_board: 20}}, by_directory_contact=True)
+    observatory_factories.record_fortnights({NOW + 1: {current_board: 20}, NOW + 2: {current_board: 20}})
     activity_services.send_submission_reminders(date(2027, 2, 28))
-    assert not mails("late")
+    assert not get_emails("late")
     for _ in range(2):
         activity_services.send_submission_reminders()
-    (staff_email,) = mails("late")
-    (contact_email,) = mails("delivery")
+    (staff_email,) = get_emails("late")
+    (contact_email,) = get_emails("delivery")
     assert "3C Sud" in staff_email.text
     assert contact_email.address == "maryse@3c.invalid"
 
@@ -160,12 +166,12 @@ def test_late_contributor_is_reminded_once(manager):
 @pytest.mark.parametrize(
     "query", [{}, {"du": "1901-01-01", "au": "1901-01-31"}, {"du": "2200-01-01", "au": "2200-01-31"}]
 )
-def test_views_tolerate_missing_counts_and_invalid_parameters(manager, query):
-    assert "Aucun chiffre" in read(manager, reverse("observatory_activity"), query)
-    assert "premier bulletin" in read(Client(), "/observatoire/")
-    making.three_centres()
+def test_views_tolerate_missing_counts_and_invalid_parameters(manager_client, query):
+    assert "Aucun chiffre" in get_page_text(manager_client, reverse("observatory_activity"), query)
+    assert "premier bulletin" in get_page_text(Client(), "/observatoire/")
+    observatory_factories.create_three_centres()
     for more in ({}, {"export": "xlsx"}):
-        assert manager.get(reverse("observatory_activity"), query | more).status_code == 200
+        assert manager_client.get(reverse("observatory_activity"), query | more).status_code == 200
 
 
 def spread(total, parts):
@@ -179,8 +185,8 @@ def test_results_of_2020_study_are_reproduced_at_scale(site):
     The study covers 191 boards, 3,943 meetings, 72,070 cases and 30,127 first presentations. After 16 March
     it found 8% fewer meetings, 23% fewer cases for a month, and 33% fewer in the third fortnight.
     """
-    facility = care.facility()
-    boards = [making.board(organisation=facility) for _ in range(191)]
+    facility = care_factories.create_facility()
+    boards = [observatory_factories.create_board(organisation=facility) for _ in range(191)]
     meetings = [117, *[118] * 4, 117, 117, 117, *spread(2679, 23), 108, 108, 107][:34]
     meetings[0] += 3943 - sum(meetings)
     before = [2170] * 8
@@ -216,14 +222,23 @@ def test_results_of_2020_study_are_reproduced_at_scale(site):
 )
 def test_working_days_leave_out_the_local_holidays_of_most_boards(site, departments, working_days):
     fortnight = rules.get_fortnight(date(2026, 4, 3))  # Good Friday
-    boards = [making.board(organisation=care.facility(department_id=code)) for code in departments]
-    making.deliver({number: dict.fromkeys(boards, 90) for number in (fortnight - 26, fortnight)})
+    boards = [
+        observatory_factories.create_board(organisation=care_factories.create_facility(department_id=code))
+        for code in departments
+    ]
+    observatory_factories.record_fortnights(
+        {number: dict.fromkeys(boards, 90) for number in (fortnight - 26, fortnight)}
+    )
     series = FortnightlySeries(fortnight)
     assert series.get_assessments(series.scopes[REGION_SCOPE_KEY])[0].comparison.working_days == working_days
 
 
 @pytest.mark.parametrize(("department", "is_whole"), [("68", True), ("31", False)])
 def test_counts_up_to_the_eve_of_good_friday_complete_a_fortnight_in_alsace(site, department, is_whole):
-    board = making.board(organisation=care.facility(department_id=department))
-    making.deposit([(board, date(2026, 3, 26), 12)], date(2026, 3, 23), date(2026, 4, 2))
+    board = observatory_factories.create_board(
+        organisation=care_factories.create_facility(department_id=department)
+    )
+    observatory_factories.record_extract(
+        [(board, date(2026, 3, 26), 12)], date(2026, 3, 23), date(2026, 4, 2)
+    )
     assert FortnightTotal.objects.get().is_complete is is_whole

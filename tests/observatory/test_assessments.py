@@ -14,7 +14,7 @@ FLAT = [1] * 8
 days = st.dates(date(2006, 1, 1), date(2100, 1, 1))
 
 
-def plain(text):
+def normalise_spaces(text):
     return text.replace("\u00a0", " ").replace("\u202f", " ")
 
 
@@ -34,7 +34,7 @@ def test_verdicts_match_seven_worked_examples(
     files, reference, working, ratios, raw, expected, gap, z, level
 ):
     deviation = compute_deviation(files, reference, working, 10, ratios)
-    assert plain(rules.format_percent_change(files, reference)) == raw
+    assert normalise_spaces(rules.format_percent_change(files, reference)) == raw
     assert (round(deviation.expected, 1), round(deviation.share * 100, 1), round(deviation.z, 1)) == (
         expected,
         gap,
@@ -47,13 +47,13 @@ def test_lockdown_starts_a_fortnight_and_is_excluded_from_baseline():
     assert rules.first_day(31) == date(2020, 3, 16)
     excluded = set(rules.get_overlapping_fortnights(*rules.FIRST_LOCKDOWN_PERIOD))
     reference = rules.get_reference_fortnight(rules.get_fortnight(date(2021, 3, 15)), excluded)
-    assert plain(rules.format_fortnight(reference)) == "du 18 au 31 mars 2019"
+    assert normalise_spaces(rules.format_fortnight(reference)) == "du 18 au 31 mars 2019"
 
 
 def test_fortnight_can_span_two_years_and_include_holidays():
     number = rules.get_fortnight(date(2026, 12, 30))
     assert number == rules.get_fortnight(date(2027, 1, 4))
-    assert plain(rules.format_fortnight(number)) == "du 28 décembre 2026 au 10 janvier 2027"
+    assert normalise_spaces(rules.format_fortnight(number)) == "du 28 décembre 2026 au 10 janvier 2027"
     may = rules.get_fortnight(date(2026, 4, 20))
     assert (rules.count_working_days(may), rules.count_working_days(may - 26)) == (9, 8)
 
@@ -68,14 +68,14 @@ def test_every_day_is_in_one_fortnight(day, delay):
 
 
 def test_changes_are_described_in_text():
-    assert plain(rules.format_percent_change(49_120, 42_592)) == "+15,3 %"
-    assert plain(rules.format_percent_change(49_120, 6_559)) == "+648,9 %"
+    assert normalise_spaces(rules.format_percent_change(49_120, 42_592)) == "+15,3 %"
+    assert normalise_spaces(rules.format_percent_change(49_120, 6_559)) == "+648,9 %"
     assert (rules.format_percent_change(99_999, 100_000), rules.format_percent_change(3, 0)) == ("stable", "")
 
 
 def test_unreported_centre_is_missing_data_not_an_alert():
     compared = compare_fortnights(209, 183, {"A": 980, "B": 690}, {"A": 1000, "B": 700, "C": 420})
-    evolution = plain(str(rules.describe_evolution(compared)))
+    evolution = normalise_spaces(str(rules.describe_evolution(compared)))
     assert evolution == "−1,8 % (1 670 contre 1 700 en 2026, pour les 2 mêmes RCP)"
     assert assess_fortnights([compared], 209)[0].level == AlertLevel.MISSING
 

@@ -11,10 +11,10 @@ from observatory.indicators.sources.year import ReportingYear
 from observatory.uploads.plans import ImportOptions
 from observatory.uploads.rules.rows import CountsRow
 from observatory.uploads.services import import_counts
-from tests.care import making as care
-from tests.observatory import making
-from tests.observatory.making import NOW
-from tests.observatory.test_activity import read
+from tests.care import factories as care_factories
+from tests.observatory import factories as observatory_factories
+from tests.observatory.factories import NOW
+from tests.observatory.test_activity import get_page_text
 
 #: Two periods of four weeks, each made of two fortnights.
 JANUARY_2026 = (date(2026, 1, 12), date(2026, 2, 8))
@@ -24,7 +24,9 @@ JANUARY_2025 = (date(2025, 1, 13), date(2025, 2, 9))
 def submit(board, first, weeks, cases, physicians=None):
     """Record whole weeks in which a board meets on Tuesday."""
     meetings = [(board, first + timedelta(1 + 7 * week), cases, physicians) for week in range(weeks)]
-    making.deposit(meetings, first, first + timedelta(7 * weeks - 1), ("cases", "physicians"))
+    observatory_factories.record_extract(
+        meetings, first, first + timedelta(7 * weeks - 1), ("cases", "physicians")
+    )
 
 
 def compare(key, period=JANUARY_2026, reference=JANUARY_2025):
@@ -34,7 +36,7 @@ def compare(key, period=JANUARY_2026, reference=JANUARY_2025):
 
 
 def test_days_missing_from_one_period_are_left_out_of_both(site):
-    whole, late, new = (making.board() for _ in range(3))
+    whole, late, new = (observatory_factories.create_board() for _ in range(3))
     for board in (whole, late):
         submit(board, JANUARY_2025[0], 4, 10)
     for board, weeks in ((whole, 4), (late, 1), (new, 4)):
@@ -57,7 +59,7 @@ def test_large_average_has_fewer_decimals():
 
 def test_board_that_does_not_report_a_measure_is_left_out_of_that_measure_only(site):
     for physicians in (8, None):
-        board = making.board()
+        board = observatory_factories.create_board()
         submit(board, JANUARY_2025[0], 4, 10, physicians)
         submit(board, JANUARY_2026[0], 4, 10, 6)
     assert compare("medecins") == (6, 8, 1)
@@ -67,33 +69,38 @@ def test_board_that_does_not_report_a_measure_is_left_out_of_that_measure_only(s
 
 def test_periods_of_different_lengths_are_compared_by_week(site):
     for weeks in (4, 3):
-        board = making.board()
+        board = observatory_factories.create_board()
         submit(board, JANUARY_2025[0], weeks, 10)
         submit(board, JANUARY_2026[0], 2, 12)
     assert compare("dossiers", (date(2026, 1, 12), date(2026, 1, 25))) == (12, 10, 1)
 
 
-def test_screen_states_the_coverage_and_narrows_to_a_scope(manager):
-    a, b, _ = making.three_centres()
-    making.deliver({NOW: {a: 980, b: 690}})
-    page = read(manager, reverse("observatory_activity"))
+def test_screen_states_the_coverage_and_narrows_to_a_scope(manager_client):
+    a, b, _ = observatory_factories.create_three_centres()
+    observatory_factories.record_fortnights({NOW: {a: 980, b: 690}})
+    page = get_page_text(manager_client, reverse("observatory_activity"))
     assert "Couverture : 66,6 % des jours attendus de 3 RCP" in page
     assert "Dossiers −1,8 % 1 670 contre 1 700, dans 2 RCP" in page
     assert "3C B −1,4 % 690 700 100 %" in page
     for scope in (f"3c-{a.centre_id}", f"rcp-{a.pk}"):
-        assert "980 contre 1 000" in read(manager, reverse("observatory_activity"), {"perimetre": scope})
+        assert "980 contre 1 000" in get_page_text(
+            manager_client, reverse("observatory_activity"), {"perimetre": scope}
+        )
 
 
-def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager):
-    a, b = (making.board(centre=care.centre(display_name=f"3C {letter}")) for letter in "AB")
+def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager_client):
+    a, b = (
+        observatory_factories.create_board(centre=care_factories.create_centre(display_name=f"3C {letter}"))
+        for letter in "AB"
+    )
     submit(a, JANUARY_2025[0], 2, 10)
-    unknown = making.board()
+    unknown = observatory_factories.create_board()
     submit(unknown, JANUARY_2025[0], 2, 10)
     submit(unknown, JANUARY_2026[0], 2, None)
     for board in (a, b):
         submit(board, JANUARY_2026[0], 4, 12)
     query = {"du": "2026-01-01", "au": "2026-12-31", "export": "csv"}
-    content = manager.get(reverse("observatory_activity"), query).content.decode("utf-8-sig")
+    content = manager_client.get(reverse("observatory_activity"), query).content.decode("utf-8-sig")
     rows = list(csv.DictReader(content.splitlines(), delimiter=";"))
 
     def total(period, column, value):
@@ -112,17 +119,17 @@ def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager)
     )
 
 
-def test_screen_explains_missing_counts_and_invalid_parameters(manager):
+def test_screen_explains_missing_counts_and_invalid_parameters(manager_client):
     for query, message in [
         ({}, "comparées sur 0 RCP"),
         ({"du": "2026-02-01", "au": "2026-01-01", "export": "csv"}, "La date de fin doit être postérieure"),
         ({"du": "hier", "perimetre": "3c-0"}, "Saisissez une date valide"),
     ]:
-        assert message in read(manager, reverse("observatory_activity"), query), query
+        assert message in get_page_text(manager_client, reverse("observatory_activity"), query), query
 
 
 def test_slightly_longer_period_is_cut_unless_both_are_whole_months(site):
-    board = making.board()
+    board = observatory_factories.create_board()
     submit(board, date(2025, 12, 29), 10, 10)
     assert compare(
         "dossiers", (date(2026, 1, 12), date(2026, 1, 21)), (date(2026, 1, 5), date(2026, 1, 11))
@@ -133,7 +140,7 @@ def test_slightly_longer_period_is_cut_unless_both_are_whole_months(site):
 
 
 def test_total_is_compared_only_if_the_period_contains_it(site):
-    board = making.board()
+    board = observatory_factories.create_board()
     submit(board, JANUARY_2025[0], 8, 10)
     for first, last in (
         (date(2026, 1, 12), date(2026, 1, 25)),

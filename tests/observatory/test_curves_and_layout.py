@@ -29,15 +29,15 @@ from observatory.reports.content import EditionContent
 from observatory.reports.services.editions import freeze_edition, set_published
 from steering.models import Project
 from steering.projects.report_tables import get_project_tables
-from tests.care import making as care
-from tests.cms.documents.reading import read as read_pdf
-from tests.cms.forms.pages import answer_conflicts, read_form
-from tests.observatory import making
-from tests.observatory.test_activity import read
-from tests.observatory.test_assessments import plain
-from tests.observatory.test_indicators import figure
-from tests.observatory.test_published_figures import printed
-from tests.observatory.test_reports import typed
+from tests.care import factories as care_factories
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.forms.helpers import answer_conflicts, read_form
+from tests.observatory import factories as observatory_factories
+from tests.observatory.test_activity import get_page_text
+from tests.observatory.test_assessments import normalise_spaces
+from tests.observatory.test_indicators import get_figure
+from tests.observatory.test_published_figures import get_printed_fields
+from tests.observatory.test_reports import build_rich_text_data
 
 TABLE = {
     "caption": "Journée régionale",
@@ -84,40 +84,43 @@ def get_tables(topic):
     ],
 )
 def test_no_percentage_is_printed_on_a_base_under_20(code, before, now, expected):
-    making.value(code, 2025, *before)
-    making.value(code, 2026, *now)
-    assert (printed(code)["value"], printed(code)["change"]) == expected
+    observatory_factories.create_indicator_value(code, 2025, *before)
+    observatory_factories.create_indicator_value(code, 2026, *now)
+    assert (get_printed_fields(code)["value"], get_printed_fields(code)["change"]) == expected
 
 
 def test_mean_names_its_base_and_its_export_keeps_both_terms():
-    making.value("delai.traitement", 2026, 181_548, 7664)
-    delay = printed("delai.traitement")
+    observatory_factories.create_indicator_value("delai.traitement", 2026, 181_548, 7664)
+    delay = get_printed_fields("delai.traitement")
     assert (delay["base"], delay["terms"]) == ("Patients traités : 7 664", "181 548 divisé par 7 664")
 
 
 def test_curve_draws_stored_years_without_masked_ones_and_follows_a_correction():
     for year, number in {2021: 0, 2022: 3, 2023: 1200, 2024: 1300, 2026: 1500}.items():
-        making.value("pps.remis", year, number)
+        observatory_factories.create_indicator_value("pps.remis", year, number)
 
     def get_points():
-        points = get_curve(figure("pps.remis"), "1\u202f600")["points"]
+        points = get_curve(get_figure("pps.remis"), "1\u202f600")["points"]
         return [(point["year"], point["number"], point["is_comparable"]) for point in points]
 
     services.store_yearly_values()
-    making.value("pps.remis", 2024, 1400)
+    observatory_factories.create_indicator_value("pps.remis", 2024, 1400)
     assert get_points()[1:] == [(2024, "1300", True), (2026, "1600", False)]
     services.store_yearly_values()
     assert [point[:2] for point in get_points()] == [(2023, "1200"), (2024, "1400"), (2026, "1600")]
 
 
-def test_dashboard_opens_on_missed_targets_and_computes_one_year(manager):
+def test_dashboard_opens_on_missed_targets_and_computes_one_year(manager_client):
     for code, target in (("pps.remis", 100), ("essais.inclusions", 500)):
         set_target(code, target)
-        making.value(code, 2024, 110), making.value(code, 2026, 120)
+        (
+            observatory_factories.create_indicator_value(code, 2024, 110),
+            observatory_factories.create_indicator_value(code, 2026, 120),
+        )
     services.store_yearly_values()
     url = reverse("observatory_dashboard", query={"annee": 2026})
     with CaptureQueriesContext(connection) as queries:
-        html = plain(manager.get(url).text)
+        html = normalise_spaces(manager_client.get(url).text)
     assert (
         sum(
             'FROM "observatory_indicatorvalue"' in query["sql"] and "2025" in query["sql"]
@@ -129,13 +132,13 @@ def test_dashboard_opens_on_missed_targets_and_computes_one_year(manager):
         html.index(text) for text in ("essai clinique. 2024 : 110. 2026 : 120.", "soins remis", "Membres")
     ]
     assert order == sorted(order)
-    assert "Cibles atteintes : 1 sur 2" in read(manager, url)
-    assert "120 500 (non atteinte)" in read(manager, f"{url}&tableau=1")
+    assert "Cibles atteintes : 1 sur 2" in get_page_text(manager_client, url)
+    assert "120 500 (non atteinte)" in get_page_text(manager_client, f"{url}&tableau=1")
 
 
-def test_dashboard_dates_stored_figures_while_table_and_typed_values_are_current(manager):
+def test_dashboard_dates_stored_figures_while_table_and_typed_values_are_current(manager_client):
     def get_cases(**query):
-        response = manager.get(reverse("observatory_dashboard", query={"annee": 2026} | query))
+        response = manager_client.get(reverse("observatory_dashboard", query={"annee": 2026} | query))
         [cases] = (
             item
             for item in response.context["view"].content.figures.all()
@@ -146,22 +149,28 @@ def test_dashboard_dates_stored_figures_while_table_and_typed_values_are_current
         )
 
     def add_cases(number):
-        making.deposit([(making.board(), date(2026, 3, 3), number)], date(2026, 2, 1), date(2026, 3, 31))
+        observatory_factories.record_extract(
+            [(observatory_factories.create_board(), date(2026, 3, 3), number)],
+            date(2026, 2, 1),
+            date(2026, 3, 31),
+        )
 
     add_cases(12)
     services.store_yearly_values()
     add_cases(30)
     assert get_cases() == ("12", ["aujourd’hui"])
     assert get_cases(tableau=1) == ("42", ["à l’instant"])
-    assert figure("rcp.dossiers").text == "42"
-    making.value("rcp.dossiers", 2026, 50)
+    assert get_figure("rcp.dossiers").text == "42"
+    observatory_factories.create_indicator_value("rcp.dossiers", 2026, 50)
     assert get_cases() == ("50", ["à l’instant"])
 
 
-def test_report_page_dates_stored_figures_but_counts_the_accounts_at_once(manager):
-    report = making.report(2026)
+def test_report_page_dates_stored_figures_but_counts_the_accounts_at_once(manager_client):
+    report = observatory_factories.create_report(2026)
     services.store_yearly_values()
-    assert "Textes vérifiés avec les chiffres de" in read(manager, report.get_backoffice_url())
+    assert "Textes vérifiés avec les chiffres de" in get_page_text(
+        manager_client, report.get_backoffice_url()
+    )
     measurements = YearMeasurements(2026)
     income = Indicator.objects.get(code="finances.produits")
     assert measurements.reuse_stored()
@@ -173,20 +182,25 @@ def test_report_page_dates_stored_figures_but_counts_the_accounts_at_once(manage
 
 
 def test_target_met_on_a_part_of_the_boards_is_provisional(clock):
-    clock.move_to(care.at(2027, 6, 1, 9).timestamp())
-    making.report(2026), set_target("rcp.dossiers", 10)
-    making.deposit([(making.board(), date(2026, 3, 3), 12)], date(2026, 2, 1), date(2026, 3, 31))
-    assert figure("rcp.dossiers").outcome == "atteinte, provisoire"
+    clock.move_to(care_factories.local_datetime(2027, 6, 1, 9).timestamp())
+    observatory_factories.create_report(2026), set_target("rcp.dossiers", 10)
+    observatory_factories.record_extract(
+        [(observatory_factories.create_board(), date(2026, 3, 3), 12)], date(2026, 2, 1), date(2026, 3, 31)
+    )
+    assert get_figure("rcp.dossiers").outcome == "atteinte, provisoire"
     assert get_tables("evaluation")[0]["title"].endswith("(bilan provisoire)")
 
 
 def test_self_evaluation_gives_each_target_its_result_and_its_curve():
-    making.report(2026)
+    observatory_factories.create_report(2026)
     for code, target in (("pps.remis", 100), ("essais.inclusions", 500)):
         set_target(code, target)
-        making.value(code, 2025, 110), making.value(code, 2026, 120)
+        (
+            observatory_factories.create_indicator_value(code, 2025, 110),
+            observatory_factories.create_indicator_value(code, 2026, 120),
+        )
     targets, curves = get_tables("evaluation")
-    assert plain(targets["title"]) == "Objectifs de 2026 : 1 cible atteinte sur 2"
+    assert normalise_spaces(targets["title"]) == "Objectifs de 2026 : 1 cible atteinte sur 2"
     assert targets["rows"][0] == [
         "Patients inclus dans un essai clinique",
         "500",
@@ -206,21 +220,24 @@ def test_project_has_its_results_and_only_the_steps_done_by_the_end_of_the_year(
     project.steps.create(title="Bilan", done_on=date(2026, 6, 1))
     ((title, _, rows, _),) = get_project_tables(ReportingYear(2025))
     assert (title, dict(rows)["Résultats"]) == ("Télé-RCP", "Huit salles.")
-    assert [plain(line) for line in dict(rows)["Livrables"].splitlines()] == [
+    assert [normalise_spaces(line) for line in dict(rows)["Livrables"].splitlines()] == [
         "Guide : fait en juin 2025.",
         "Bilan : à faire.",
     ]
 
 
 def test_pdf_and_word_copy_hold_the_same_picture_table_and_curve():
-    add_picture(making.report(2026).chapters.get(topic="information"))
-    making.value("site.visites", 2025, 900), making.value("site.visites", 2026, 1100)
+    add_picture(observatory_factories.create_report(2026).chapters.get(topic="information"))
+    (
+        observatory_factories.create_indicator_value("site.visites", 2025, 900),
+        observatory_factories.create_indicator_value("site.visites", 2026, 1100),
+    )
     document = rendering.build_document(EditionContent("rapport", 2026).serialize(), "Essai")
-    words = plain(read_pdf(render_pdf(document)).words)
+    words = normalise_spaces(parse_pdf(render_pdf(document)).words)
     assert "Le congrès Journée régionale Métier Présents Médecins & internes 104 Hors équipe D’année" in words
     content = render_docx(document)
     word = docx.Document(BytesIO(content))
-    descriptions = [plain(shape._inline.docPr.get("descr")) for shape in word.inline_shapes]
+    descriptions = [normalise_spaces(shape._inline.docPr.get("descr")) for shape in word.inline_shapes]
     assert descriptions == ["Logo", "Une salle pleine", "Visites du site : 900 en 2025, 1 100 en 2026"]
     styles = [(paragraph.style.name, paragraph.text) for paragraph in word.paragraphs]
     contents = [text.partition("\t")[0] for style, text in styles if style == "toc 1"]
@@ -235,13 +252,13 @@ def test_pdf_and_word_copy_hold_the_same_picture_table_and_curve():
 
 
 def test_private_picture_is_not_printed():
-    image = add_picture(making.report(2026).chapters.get(topic="information"))
+    image = add_picture(observatory_factories.create_report(2026).chapters.get(topic="information"))
     CollectionViewRestriction.objects.create(collection=image.collection, restriction_type="login")
     assert [table["display"] for table in get_tables("information")] == ["chapter_table"]
 
 
 def test_published_report_keeps_its_picture_when_the_image_is_deleted():
-    image = add_picture(making.report(2026).chapters.get(topic="information"))
+    image = add_picture(observatory_factories.create_report(2026).chapters.get(topic="information"))
     edition = freeze_edition(kind="rapport", year=2026, accepted=True)
     set_published(edition=edition, published=True)
     image.delete()
@@ -250,59 +267,72 @@ def test_published_report_keeps_its_picture_when_the_image_is_deleted():
 
 
 def test_edition_of_version_1_0_is_still_shown_with_its_terms():
-    making.value("annonce.acces", 2026, 30, 40)
-    edition = making.published_report(2026)
+    observatory_factories.create_indicator_value("annonce.acces", 2026, 30, 40)
+    edition = observatory_factories.create_published_report(2026)
     for stored in rendering.get_figures_by_code(edition.content).values():
         del stored["base"]
     Edition.objects.update(content=edition.content)
     url = f"/observatoire/rapports/{edition.pk}/"
     assert 'href="?tableaux=1"' in Client().get(url).text
-    assert "30 sur 40" in read(Client(), f"{url}?tableaux=1")
+    assert "30 sur 40" in get_page_text(Client(), f"{url}?tableaux=1")
 
 
-def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(manager):
-    chapter = making.report(2026).chapters.get(topic="information")
-    opened = read_form(manager.get(chapter.get_backoffice_url())) | {"illustrations-count": 0}
-    data = {"text": typed(""), "illustrations": streamfield([("table", TABLE)])}
+def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(manager_client):
+    chapter = observatory_factories.create_report(2026).chapters.get(topic="information")
+    opened = read_form(manager_client.get(chapter.get_backoffice_url())) | {"illustrations-count": 0}
+    data = {"text": build_rich_text_data(""), "illustrations": streamfield([("table", TABLE)])}
     for _ in range(2):
-        assert manager.post(chapter.get_backoffice_url(), opened | nested_form_data(data)).status_code == 302
-    assert manager.post(chapter.get_backoffice_url(), opened | {"text": typed("Le mien.")}).status_code == 302
+        assert (
+            manager_client.post(chapter.get_backoffice_url(), opened | nested_form_data(data)).status_code
+            == 302
+        )
+    assert (
+        manager_client.post(
+            chapter.get_backoffice_url(), opened | {"text": build_rich_text_data("Le mien.")}
+        ).status_code
+        == 302
+    )
     assert get_tables("information")[0]["rows"] == [["Médecins & internes", "104"], ["Hors équipe", ""]]
     other = nested_form_data({"illustrations": streamfield([("table", TABLE | {"caption": "Un autre"})])})
-    conflict = manager.post(chapter.get_backoffice_url(), opened | other)
-    manager.post(chapter.get_backoffice_url(), answer_conflicts(conflict, "both") | other)
+    conflict = manager_client.post(chapter.get_backoffice_url(), opened | other)
+    manager_client.post(chapter.get_backoffice_url(), answer_conflicts(conflict, "both") | other)
     chapter.refresh_from_db()
     assert len(chapter.illustrations) == 2
 
 
 @pytest.mark.parametrize("count", ["x", "", "3"])
-def test_malformed_illustrations_are_a_bad_request(manager, count):
-    chapter = making.report(2026).chapters.get(topic="information")
-    data = {"text": typed(""), "illustrations-count": count}
-    assert manager.post(chapter.get_backoffice_url(), data).status_code == 400
+def test_malformed_illustrations_are_a_bad_request(manager_client, count):
+    chapter = observatory_factories.create_report(2026).chapters.get(topic="information")
+    data = {"text": build_rich_text_data(""), "illustrations-count": count}
+    assert manager_client.post(chapter.get_backoffice_url(), data).status_code == 400
 
 
-def test_manager_may_add_and_choose_a_picture(manager):
-    image = add_picture(making.report(2026).chapters.get(topic="information"))
-    assert image.title in manager.get(reverse("wagtailimages_chooser:choose")).text
-    assert manager.get(reverse("wagtailimages_chooser:create")).status_code == 200
+def test_manager_may_add_and_choose_a_picture(manager_client):
+    image = add_picture(observatory_factories.create_report(2026).chapters.get(topic="information"))
+    assert image.title in manager_client.get(reverse("wagtailimages_chooser:choose")).text
+    assert manager_client.get(reverse("wagtailimages_chooser:create")).status_code == 200
 
 
-def test_past_value_is_drawn_as_soon_as_it_is_typed(manager):
+def test_past_value_is_drawn_as_soon_as_it_is_typed(manager_client):
     url = reverse("indicator:valeur", args=[Indicator.objects.get(code="pps.remis").pk])
-    manager.post(url, {"year": 2023, "quarter": 0, "first": 90, "status": "connu", "source": "Archives"})
-    assert [point["number"] for point in get_curve(figure("pps.remis"))["points"]] == ["90"]
+    manager_client.post(
+        url, {"year": 2023, "quarter": 0, "first": 90, "status": "connu", "source": "Archives"}
+    )
+    assert [point["number"] for point in get_curve(get_figure("pps.remis"))["points"]] == ["90"]
 
 
-def test_validated_version_draws_the_past_years_as_they_are_now(manager):
+def test_validated_version_draws_the_past_years_as_they_are_now(manager_client):
     set_target("pps.remis", 100)
-    making.value("pps.remis", 2023, 90), making.value("pps.remis", 2026, 120)
+    (
+        observatory_factories.create_indicator_value("pps.remis", 2023, 90),
+        observatory_factories.create_indicator_value("pps.remis", 2026, 120),
+    )
     url = reverse("edition:freeze", args=["tableau", 2026])
-    page = manager.get(url)
+    page = manager_client.get(url)
     for _ in range(2):  # The first attempt says that a figure changed.
         assert not Edition.objects.exists()
         version = page.context["form"]["displayed_version"].value()
-        page = manager.post(url, {"displayed_version": version, "accepted": "on"})
+        page = manager_client.post(url, {"displayed_version": version, "accepted": "on"})
     tables = [table for chapter in Edition.objects.get().content["chapters"] for table in chapter["tables"]]
     curves = [curve for table in tables for curve in table.get("curves", ())]
     assert [[point["number"] for point in curve["points"]] for curve in curves] == [["90", "120"]]

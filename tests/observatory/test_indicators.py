@@ -20,22 +20,22 @@ from observatory.indicators.sources.network_output import get_planned_review_tab
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Indicator, IndicatorValue, Lesson, PracticeAudit, Target
 from observatory.reports.content import EditionContent
-from tests.care import making as care
-from tests.knowledge import making as knowledge
-from tests.observatory import making
-from tests.observatory.test_activity import read
-from tests.observatory.test_assessments import plain
+from tests.care import factories as care_factories
+from tests.concurrency import run_race, without_locks
+from tests.knowledge import factories as knowledge_factories
+from tests.observatory import factories as observatory_factories
+from tests.observatory.test_activity import get_page_text
+from tests.observatory.test_assessments import normalise_spaces
 from tests.queries import count_page_queries
-from tests.racing import run_race, without_locks
 
 
 @pytest.fixture
-def usual(manager):
-    manager.post(reverse("indicator:install"))
+def usual(manager_client):
+    manager_client.post(reverse("indicator:install"))
     return Indicator.objects.in_bulk(field_name="code")
 
 
-def figure(code, year=2026):
+def get_figure(code, year=2026):
     return IndicatorFigure(
         Indicator.objects.get(code=code), YearMeasurements(year), YearMeasurements(year - 1)
     )
@@ -43,14 +43,17 @@ def figure(code, year=2026):
 
 def test_ratios_are_pooled_not_averaged():
     assert (
-        plain(
+        normalise_spaces(
             rules.format_indicator_value(
                 rules.pool_values([Value(9, 10), Value(100, 200)]).number(Unit.PERCENT), Unit.PERCENT
             )
         )
         == "51,9 %"
     )
-    assert plain(rules.format_indicator_value(Value(103, 113).number(Unit.PERCENT), Unit.PERCENT)) == "91,2 %"
+    assert (
+        normalise_spaces(rules.format_indicator_value(Value(103, 113).number(Unit.PERCENT), Unit.PERCENT))
+        == "91,2 %"
+    )
 
 
 def test_total_reports_completeness_punctuality_and_coverage():
@@ -58,14 +61,14 @@ def test_total_reports_completeness_punctuality_and_coverage():
         ExpectedResponse(False, False, 170.5)
     ] * 4
     assert (
-        plain(describe_response_rate(expected))
+        normalise_spaces(describe_response_rate(expected))
         == "31 réponses sur 35 (88,6 %), 80 % à temps, 78 % de l’activité"
     )
 
 
 def test_changes_are_described_in_text():
     def describe_change(now, before, unit=Unit.COUNT):
-        return plain(
+        return normalise_spaces(
             rules.format_indicator_change(rules.get_change(Decimal(now), Decimal(before), unit), unit)
         )
 
@@ -89,66 +92,68 @@ def test_no_small_cell_can_be_computed_back_from_the_total(counts):
     assert not hidden or sum(counts[key] for key in hidden) >= 5 or len(hidden) == len(counts)
 
 
-def test_computed_indicators_have_labels_and_handle_empty_year(manager, usual):
+def test_computed_indicators_have_labels_and_handle_empty_year(manager_client, usual):
     assert INDICATOR_SOURCES.keys() <= usual.keys()
-    assert "Inconnu" in read(manager, reverse("observatory_dashboard"))
+    assert "Inconnu" in get_page_text(manager_client, reverse("observatory_dashboard"))
     services.install_default_indicators()
     assert Indicator.objects.count() == len(usual)
 
 
-def test_correction_keeps_previous_value_and_can_be_withdrawn(manager, usual):
+def test_correction_keeps_previous_value_and_can_be_withdrawn(manager_client, usual):
     url = reverse("indicator:valeur", args=[usual["membres.nombre"].pk])
     data = {"year": 2026, "quarter": 0, "status": "connu", "source": "Archives"}
     for typed in ("1 180", "181", "181"):
-        manager.post(url, data | {"first": typed})
-    assert (figure("membres.nombre").text, IndicatorValue.objects.count()) == ("181", 2)
-    assert "1 180 Corrigé" in read(manager, usual["membres.nombre"].get_backoffice_url())
-    assert manager.post(url, data).context["form"].errors
-    manager.post(url, data | {"status": "retire"})
-    assert figure("membres.nombre").reading.source == "Registre des adhésions"
+        manager_client.post(url, data | {"first": typed})
+    assert (get_figure("membres.nombre").text, IndicatorValue.objects.count()) == ("181", 2)
+    assert "1 180 Corrigé" in get_page_text(manager_client, usual["membres.nombre"].get_backoffice_url())
+    assert manager_client.post(url, data).context["form"].errors
+    manager_client.post(url, data | {"status": "retire"})
+    assert get_figure("membres.nombre").reading.source == "Registre des adhésions"
 
 
 def test_three_quarters_give_provisional_yearly_value(usual):
     for quarter in (1, 2, 3):
-        making.value("pps.remis", 2026, 10, quarter=quarter)
-    assert (figure("pps.remis").text, figure("pps.remis").reading.provisional) == ("30", True)
+        observatory_factories.create_indicator_value("pps.remis", 2026, 10, quarter=quarter)
+    assert (get_figure("pps.remis").text, get_figure("pps.remis").reading.provisional) == ("30", True)
 
 
-def test_changed_definition_causes_series_break(manager, usual):
+def test_changed_definition_causes_series_break(manager_client, usual):
     indicator = usual["pps.remis"]
     for year, number in ((2024, 100), (2025, 110), (2026, 220)):
-        making.value("pps.remis", year, number)
-    manager.post(
+        observatory_factories.create_indicator_value("pps.remis", year, number)
+    manager_client.post(
         reverse("indicator:definir", args=[indicator.pk]),
         {"from_year": 2026, "numerator": "PPS ou PPAC", "source": "3C"},
     )
-    assert (figure("pps.remis").change, plain(figure("pps.remis", 2025).change)) == (
+    assert (get_figure("pps.remis").change, normalise_spaces(get_figure("pps.remis", 2025).change)) == (
         "rupture de série",
         "+10,0 %",
     )
     assert indicator.get_definition(2025).version == 1
     services.store_yearly_values()
-    page = manager.get(indicator.get_backoffice_url()).text
+    page = manager_client.get(indicator.get_backoffice_url()).text
     assert page.count("year-curve__line--dotted") == 1
 
 
 def test_missing_submission_is_not_a_decrease(usual):
-    big = care.centre()
-    small = care.centre()
+    big = care_factories.create_centre()
+    small = care_factories.create_centre()
     for centre, year, number in ((big, 2025, 900), (small, 2025, 100), (small, 2026, 110)):
-        making.value("pps.remis", year, number, organisation=centre)
-    pps = figure("pps.remis")
-    assert (plain(pps.change), pps.compared) == ("+10,0 %", "110 contre 100, pour une structure")
+        observatory_factories.create_indicator_value("pps.remis", year, number, organisation=centre)
+    pps = get_figure("pps.remis")
+    assert (normalise_spaces(pps.change), pps.compared) == ("+10,0 %", "110 contre 100, pour une structure")
 
 
 def test_meetings_count_for_the_centre_of_their_year(usual):
-    place = care.facility()
-    before = care.centre(place)
-    now = care.centre()
+    place = care_factories.create_facility()
+    before = care_factories.create_centre(place)
+    now = care_factories.create_centre()
     CentreAttachment.objects.update(end_on=date(2027, 1, 1))
-    board = making.board(centre=now, organisation=place)
+    board = observatory_factories.create_board(centre=now, organisation=place)
     meetings = [(board, date(2026, 12, 30), 12_100, 12_100), (board, date(2027, 1, 4), 4, 1)]
-    making.deposit(meetings, date(2026, 12, 28), date(2027, 1, 10), ("cases", "new_patients"))
+    observatory_factories.record_extract(
+        meetings, date(2026, 12, 28), date(2027, 1, 10), ("cases", "new_patients")
+    )
     by_centre = [YearlyFigures(year).now.by_organisation(usual["rcp.dossiers"]) for year in (2026, 2027)]
     by_centre = [{key: reading.value for key, reading in readings.items()} for readings in by_centre]
     assert by_centre == [{before.pk: (12_100, None)}, {now.pk: (4, None)}]
@@ -156,8 +161,13 @@ def test_meetings_count_for_the_centre_of_their_year(usual):
 
 def test_dashboard_masks_small_patient_counts(usual):
     for name, number in (("A", 95), ("B", 22), ("C", 3)):
-        making.value("essais.inclusions", 2026, number, organisation=care.centre(display_name=f"3C {name}"))
-    making.value("annonce.acces", 2026, 2, 40)
+        observatory_factories.create_indicator_value(
+            "essais.inclusions",
+            2026,
+            number,
+            organisation=care_factories.create_centre(display_name=f"3C {name}"),
+        )
+    observatory_factories.create_indicator_value("annonce.acces", 2026, 2, 40)
     content = EditionContent("tableau", 2026)
     (table,) = [candidate for chapter in content.serialize()["chapters"] for candidate in chapter["tables"]]
     assert sorted(table["rows"]) == [["3C A", "95"], ["3C B", "masqué"], ["3C C", "masqué"]]
@@ -165,9 +175,9 @@ def test_dashboard_masks_small_patient_counts(usual):
     assert [content.by_code["annonce.acces"][name] for name in ("value", "number")] == ["masqué", ""]
 
 
-def test_grid_is_imported_after_preview_and_exported_with_values(manager, usual):
+def test_grid_is_imported_after_preview_and_exported_with_values(manager_client, usual):
     def send(text):
-        return manager.post(
+        return manager_client.post(
             reverse("indicator:grid"), {"year": 2026, "file": SimpleUploadedFile("g.csv", text.encode())}
         )
 
@@ -176,34 +186,39 @@ def test_grid_is_imported_after_preview_and_exported_with_values(manager, usual)
     preview = send(head + "I1;Taux de PPS;;PPS remis;Patients;%;annuelle;3C;80 %")
     assert not Indicator.objects.filter(code="i1").exists()
     for _ in range(2):
-        manager.post(reverse("indicator:grid"), preview.context["form"].initial)
-    making.value("i1", 2026, 412, 500)
-    assert figure("i1").outcome == "atteinte"
-    exported = manager.get(reverse("observatory_dashboard"), {"export": "csv"}).content.decode("utf-8-sig")
+        manager_client.post(reverse("indicator:grid"), preview.context["form"].initial)
+    observatory_factories.create_indicator_value("i1", 2026, 412, 500)
+    assert get_figure("i1").outcome == "atteinte"
+    exported = manager_client.get(reverse("observatory_dashboard"), {"export": "csv"}).content.decode(
+        "utf-8-sig"
+    )
     assert exported.splitlines()[1].startswith(
         "i1;Taux de PPS;;PPS remis;Patients;pourcentage;annuelle;3C;80,00;2026;82,4;412"
     )
     assert "Même définition" in send(exported).content.decode()
 
 
-def test_changing_target_clears_its_validations(manager, usual):
+def test_changing_target_clears_its_validations(manager_client, usual):
     indicator = usual["delai.traitement"]
-    manager.post(
+    manager_client.post(
         reverse("indicator:cible", args=[indicator.pk]),
         {"year": 2026, "number": "25", "ars_on": "05/01/2026"},
     )
-    making.value("delai.traitement", 2026, 2600, 100)
-    assert (Target.objects.get().validations, figure("delai.traitement").outcome) == ("ARS", "non atteinte")
+    observatory_factories.create_indicator_value("delai.traitement", 2026, 2600, 100)
+    assert (Target.objects.get().validations, get_figure("delai.traitement").outcome) == (
+        "ARS",
+        "non atteinte",
+    )
     services.set_target(indicator=indicator, year=2026, number=Decimal(30))
     assert Target.objects.get().validations == ""
 
 
-def test_guideline_criteria_become_audit_measures_with_follow_up(manager, usual, site):
-    page = knowledge.published(
+def test_guideline_criteria_become_audit_measures_with_follow_up(manager_client, usual, site):
+    page = knowledge_factories.create_published_guideline(
         site, criteria=[("criterion", {"criterion": "Bilan complet", "target": "95 %", "source": ""})]
     ).page
     for _ in range(2):
-        manager.post(reverse("practiceaudit:add"), {"title": "Rectum", "guideline": page.pk})
+        manager_client.post(reverse("practiceaudit:add"), {"title": "Rectum", "guideline": page.pk})
     audit = PracticeAudit.objects.get()
     edit = reverse("practiceaudit:edit", args=[audit.pk])
     data = {
@@ -222,25 +237,29 @@ def test_guideline_criteria_become_audit_measures_with_follow_up(manager, usual,
     data |= {f"measures-0-{name}": value for name, value in measure.items()}
     assert (
         "plus nombreux que les dossiers examinés"
-        in manager.post(edit, data | {"measures-0-compliant_count": 21}).content.decode()
+        in manager_client.post(edit, data | {"measures-0-compliant_count": 21}).content.decode()
     )
-    manager.post(edit, data | {"measures-0-compliant_count": 17})
-    assert "1 critère sous la cible, sans action prévue" in read(manager, audit.get_backoffice_url())
+    manager_client.post(edit, data | {"measures-0-compliant_count": 17})
+    assert "1 critère sous la cible, sans action prévue" in get_page_text(
+        manager_client, audit.get_backoffice_url()
+    )
     Lesson.objects.create(audit=audit, title="Bilans incomplets", action="Une liste à cocher.")
-    making.report(2026)
+    observatory_factories.create_report(2026)
     content = str(EditionContent("rapport", 2026).serialize())
     assert "'Bilan complet', '85\\xa0%'" in content
     assert "Une liste à cocher." in content
 
 
-def test_view_query_counts_are_independent_of_centre_count(manager, usual):
+def test_view_query_counts_are_independent_of_centre_count(manager_client, usual):
     def asked(more):
         for _ in range(more):
-            making.value("pps.remis", 2026, 10, organisation=care.centre())
+            observatory_factories.create_indicator_value(
+                "pps.remis", 2026, 10, organisation=care_factories.create_centre()
+            )
             PracticeAudit.objects.create(title="Audit")
         names = ("observatory_dashboard", "indicator:index", "practiceaudit:index")
         return [
-            count_page_queries(manager, url)
+            count_page_queries(manager_client, url)
             for url in (*map(reverse, names), usual["pps.remis"].get_backoffice_url())
         ]
 
@@ -253,7 +272,10 @@ def test_concurrent_values_leave_one_active():
     services.install_default_indicators()
 
     def race(year):
-        actions = [lambda number=number: making.value("pps.remis", year, number) for number in (1, 2)]
+        actions = [
+            lambda number=number: observatory_factories.create_indicator_value("pps.remis", year, number)
+            for number in (1, 2)
+        ]
         run_race(*actions, before=[(IndicatorValue, "save")])
         return IndicatorValue.objects.current().filter(year=year).count()
 
@@ -263,12 +285,14 @@ def test_concurrent_values_leave_one_active():
 
 
 def test_centre_submission_replaces_computed_value(usual):
-    submitting = care.centre(display_name="3C A")
-    counted = care.centre(display_name="3C B")
-    boards = [making.board(centre=item) for item in (submitting, counted, counted, None)]
-    making.deliver_2026(dict(zip(boards, (12, 22, 3, 3), strict=True)))
-    making.value("rcp.dossiers", 2026, 4000, organisation=submitting)
-    assert figure("rcp.dossiers").number == 4028
+    submitting = care_factories.create_centre(display_name="3C A")
+    counted = care_factories.create_centre(display_name="3C B")
+    boards = [
+        observatory_factories.create_board(centre=item) for item in (submitting, counted, counted, None)
+    ]
+    observatory_factories.record_year_2026(dict(zip(boards, (12, 22, 3, 3), strict=True)))
+    observatory_factories.create_indicator_value("rcp.dossiers", 2026, 4000, organisation=submitting)
+    assert get_figure("rcp.dossiers").number == 4028
     tables = [
         item
         for chapter in EditionContent("tableau", 2026).serialize()["chapters"]
@@ -285,17 +309,19 @@ def test_mistaken_series_break_is_undone_by_next_definition(usual):
 
 
 def test_point_in_time_values_are_recorded_at_year_end(usual, clock):
-    making.board()
-    assert figure("rcp.informatisees").number is None
-    clock.move_to(care.at(2028, 1, 1, 3).timestamp())
+    observatory_factories.create_board()
+    assert get_figure("rcp.informatisees").number is None
+    clock.move_to(care_factories.local_datetime(2028, 1, 1, 3).timestamp())
     for _ in range(2):
         services.snapshot_year_end_values()
     TumorBoard.objects.update(uses_dcc=True)
-    assert [figure("rcp.informatisees", year).number for year in (2027, 2028)] == [0, 100]
+    assert [get_figure("rcp.informatisees", year).number for year in (2027, 2028)] == [0, 100]
 
 
 def test_guideline_withdrawn_since_the_end_of_the_year_is_not_planned_for_review(site):
-    status = knowledge.published(site, on=date(2024, 1, 8), review_due=date(2026, 1, 8))
+    status = knowledge_factories.create_published_guideline(
+        site, on=date(2024, 1, 8), review_due=date(2026, 1, 8)
+    )
     assert get_planned_review_tables(ReportingYear(2026))[0][2]
     publication.withdraw(lifecycle=status, reason="Remplacé")
     assert get_planned_review_tables(ReportingYear(2026))[0][2] == []
@@ -303,7 +329,9 @@ def test_guideline_withdrawn_since_the_end_of_the_year_is_not_planned_for_review
 
 def test_overdue_guideline_counts_while_under_revision(site):
     services.install_default_indicators()
-    status = knowledge.published(site, on=date(2025, 1, 6), review_due=date(2027, 1, 6))
+    status = knowledge_factories.create_published_guideline(
+        site, on=date(2025, 1, 6), review_due=date(2027, 1, 6)
+    )
     publication.revise(lifecycle=status, trigger="due", reason="Échéance")
     assert (
         YearMeasurements(2027).for_indicator(Indicator.objects.get(code="referentiels.en_retard")).value[0]

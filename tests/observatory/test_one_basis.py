@@ -21,10 +21,10 @@ from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Indicator
 from observatory.reports.content import EditionContent
 from observatory.uploads.quality import get_submission_quality
-from tests.care import making as care
-from tests.observatory import making
-from tests.observatory.test_assessments import plain
-from tests.observatory.test_indicators import figure
+from tests.care import factories as care_factories
+from tests.observatory import factories as observatory_factories
+from tests.observatory.test_assessments import normalise_spaces
+from tests.observatory.test_indicators import get_figure
 
 FIRST = date(2024, 12, 30)
 LAST = date(2027, 1, 10)
@@ -38,10 +38,10 @@ def centres(site):
     The attachment that ended starts after the first counts, as in a directory that was filled later.
     """
     services.install_default_indicators()
-    a, b, c = (care.centre(display_name=f"3C {letter}") for letter in "ABC")
-    stable = making.board(centre=a)
-    moved = making.board(centre=b)
-    alone = making.board()
+    a, b, c = (care_factories.create_centre(display_name=f"3C {letter}") for letter in "ABC")
+    stable = observatory_factories.create_board(centre=a)
+    moved = observatory_factories.create_board(centre=b)
+    alone = observatory_factories.create_board()
     CentreAttachment.objects.create(
         facility=moved.organisation, centre=a, start_on=date(2026, 3, 1), end_on=MOVE
     )
@@ -50,8 +50,10 @@ def centres(site):
     meetings = [
         (board, day, cases) for board, cases in ((stable, 10), (moved, 20), (alone, 7)) for day in days
     ]
-    making.deposit(meetings, FIRST, LAST)
-    making.deliver({rules.get_fortnight(date(2026, 11, 4)): {making.board(centre=c): 9}})
+    observatory_factories.record_extract(meetings, FIRST, LAST)
+    observatory_factories.record_fortnights(
+        {rules.get_fortnight(date(2026, 11, 4)): {observatory_factories.create_board(centre=c): 9}}
+    )
     return a, b, c
 
 
@@ -68,7 +70,9 @@ def open_activity(url):
 
 def add_up(cells):
     return sum(
-        int(plain(str(cell)).replace(" ", "").replace("−", "-")) for cell in cells if cell not in (None, "–")
+        int(normalise_spaces(str(cell)).replace(" ", "").replace("−", "-"))
+        for cell in cells
+        if cell not in (None, "–")
     )
 
 
@@ -79,8 +83,10 @@ def add_up(cells):
 )
 def test_yearly_total_is_the_sum_of_every_table_and_export(centres, declared, quarter, expected):
     for rank, number in declared.items():
-        making.value("rcp.dossiers", 2026, number, organisation=centres[rank], quarter=quarter)
-    cases = figure("rcp.dossiers")
+        observatory_factories.create_indicator_value(
+            "rcp.dossiers", 2026, number, organisation=centres[rank], quarter=quarter
+        )
+    cases = get_figure("rcp.dossiers")
     figures = YearlyFigures(2026)
     context, rows = open_activity(cases.source_url)
     parts = figures.now.by_organisation(cases.indicator)
@@ -130,12 +136,14 @@ def test_past_activity_belongs_to_the_centre_of_its_time(centres):
 
 
 def test_coverage_counts_the_fortnights_received(centres):
-    cases = figure("rcp.dossiers")
-    assert plain(cases.reading.coverage.text) == "Quinzaines reçues : 82 sur 108 (75,9 %), pour 4 RCP"
+    cases = get_figure("rcp.dossiers")
+    assert (
+        normalise_spaces(cases.reading.coverage.text) == "Quinzaines reçues : 82 sur 108 (75,9 %), pour 4 RCP"
+    )
     late = cases.current.by_organisation(cases.indicator)[centres[2].pk]
-    assert plain(late.coverage.limit) == "3,7 % des quinzaines reçues"
-    making.value("rcp.dossiers", 2026, 300, organisation=centres[2])
-    assert figure("rcp.dossiers").reading.coverage.limit == ""
+    assert normalise_spaces(late.coverage.limit) == "3,7 % des quinzaines reçues"
+    observatory_factories.create_indicator_value("rcp.dossiers", 2026, 300, organisation=centres[2])
+    assert get_figure("rcp.dossiers").reading.coverage.limit == ""
 
 
 def get_cases_by_centre(year):

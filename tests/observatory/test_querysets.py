@@ -26,9 +26,9 @@ from observatory.search import get_edition_entries
 from observatory.uploads import espace as uploads_espace
 from observatory.uploads import views as uploads_views
 from tests import factories
-from tests.care import making as care
-from tests.care.making import LONG_AGO, day, facility
-from tests.public_site import reserve
+from tests.care import factories as care_factories
+from tests.care.factories import LONG_AGO, create_facility, days_from_today
+from tests.public_site import restrict_to_signed_in
 from tests.routes import filter_found, get_route_context, make_request
 
 pytestmark = pytest.mark.django_db
@@ -43,7 +43,11 @@ def edition(year=2025, number=1, kind="rapport", published=True):
         "annexes": [],
     }
     return Edition.objects.create(
-        kind=kind, year=year, number=number, content=content, published_on=day(0) if published else None
+        kind=kind,
+        year=year,
+        number=number,
+        content=content,
+        published_on=days_from_today(0) if published else None,
     )
 
 
@@ -53,9 +57,12 @@ def extract():
 
 def submission(organisation=None, **fields):
     collection = Collection.objects.create(
-        title=Collection.objects.count(), year=2025, due_on=day(0), closed_on=fields.pop("closed_on", None)
+        title=Collection.objects.count(),
+        year=2025,
+        due_on=days_from_today(0),
+        closed_on=fields.pop("closed_on", None),
     )
-    return collection.submissions.create(organisation=organisation or facility(), **fields)
+    return collection.submissions.create(organisation=organisation or create_facility(), **fields)
 
 
 def test_edition_is_superseded_only_by_a_later_published_one_of_its_kind_and_year():
@@ -89,15 +96,15 @@ def test_published_edition_is_searchable_and_can_be_requested_while_the_observat
     edition(2024)
     assert [entry.title for entry in get_edition_entries(ids)] == ["rapport 2025 v2"]
     assert filter_found(ReportRequestView().load_object, ids) == set(ids[:2])
-    reserve(ObservatoryPage.objects.get())
+    restrict_to_signed_in(ObservatoryPage.objects.get())
     assert list(get_edition_entries(ids)) == []
     assert not filter_found(ReportRequestView().load_object, ids)
 
 
 def test_site_lists_and_serves_only_published_syntheses(site):
     page = ObservatoryPage.objects.get()
-    published = Cycle.objects.create(opened_on=day(-14), published_on=day(0))
-    draft = Cycle.objects.create(opened_on=day(0))
+    published = Cycle.objects.create(opened_on=days_from_today(-14), published_on=days_from_today(0))
+    draft = Cycle.objects.create(opened_on=days_from_today(0))
     assert get_route_context(page)["synthesis"] == published
     assert list(get_route_context(page, "sentinelles/")["page_obj"]) == [published]
     served = filter_found(lambda row: get_route_context(page, f"sentinelles/{row.pk}/"), [published, draft])
@@ -122,24 +129,24 @@ def test_audit_of_fewer_than_five_cases_publishes_no_result():
 
 
 def test_contact_sees_the_submissions_of_their_organisation_and_of_its_sites():
-    hospital = facility()
-    own = {submission(hospital), submission(facility(kind="site", parent=hospital))}
+    hospital = create_facility()
+    own = {submission(hospital), submission(create_facility(kind="site", parent=hospital))}
     submission()
-    assert set(get_user_submissions(care.secretary(hospital))) == own
+    assert set(get_user_submissions(care_factories.create_secretary(hospital))) == own
 
 
 def test_contact_uploads_for_their_own_validated_boards_and_staff_for_all_validated_boards():
-    own = care.entry()
-    other = care.entry()
-    care.entry(organisation=own.organisation, validated_on=None)
-    request = make_request(care.secretary(own.organisation))
+    own = care_factories.create_entry()
+    other = care_factories.create_entry()
+    care_factories.create_entry(organisation=own.organisation, validated_on=None)
+    request = make_request(care_factories.create_secretary(own.organisation))
     assert set(uploads_espace.UploadCountsView(request=request).get_allowed_boards()) == {own}
     assert set(uploads_views.UploadCountsView(request=request).get_allowed_boards()) == {own, other}
 
 
 def test_submission_is_pending_while_it_is_to_send_and_its_collection_is_open():
     pending = {submission(), submission(state="sent_back")}
-    for reason in ({"state": "submitted"}, {"state": "validated"}, {"closed_on": day(0)}):
+    for reason in ({"state": "submitted"}, {"state": "validated"}, {"closed_on": days_from_today(0)}):
         submission(**reason)
     assert set(Submission.objects.pending()) == pending
 
@@ -147,23 +154,26 @@ def test_submission_is_pending_while_it_is_to_send_and_its_collection_is_open():
 def test_sentinel_is_in_office_until_their_term_ends_they_leave_or_their_organisation_closes():
     def sentinel(organisation=None, person=None, start_on=LONG_AGO, **fields):
         return Sentinel.objects.create(
-            organisation=organisation or facility(),
-            person=person or factories.person(),
+            organisation=organisation or create_facility(),
+            person=person or factories.create_person(),
             start_on=start_on,
             **fields,
         )
 
-    new = sentinel(start_on=day(0))
-    lasting = {sentinel(end_on=day(1)), sentinel(facility(closed_on=day(1)))}
-    until_yesterday = {sentinel(end_on=day(0)), sentinel(facility(closed_on=day(0)))}
-    sentinel(person=factories.person(departed_on=day(-9)))
+    new = sentinel(start_on=days_from_today(0))
+    lasting = {sentinel(end_on=days_from_today(1)), sentinel(create_facility(closed_on=days_from_today(1)))}
+    until_yesterday = {
+        sentinel(end_on=days_from_today(0)),
+        sentinel(create_facility(closed_on=days_from_today(0))),
+    }
+    sentinel(person=factories.create_person(departed_on=days_from_today(-9)))
     assert set(Sentinel.objects.in_office()) == {new, *lasting}
-    assert set(Sentinel.objects.in_office(day(-1))) == lasting | until_yesterday
+    assert set(Sentinel.objects.in_office(days_from_today(-1))) == lasting | until_yesterday
 
 
 def test_only_the_latest_cycle_accepts_answers_until_its_figures_are_frozen():
     assert Cycle.objects.current() is None
-    _, latest = (Cycle.objects.create(opened_on=day(offset)) for offset in (-14, 0))
+    _, latest = (Cycle.objects.create(opened_on=days_from_today(offset)) for offset in (-14, 0))
     assert Cycle.objects.current() == latest
     Cycle.objects.filter(pk=latest.pk).update(figures={"answers": 3})
     assert Cycle.objects.current() is None
@@ -199,17 +209,21 @@ def test_meetings_and_totals_overlap_a_period_if_they_have_a_day_in_it_and_are_n
     def count(on, until=None, **fields):
         return MeetingCount.objects.create(on=on, until=until, **source, **fields)
 
-    source = {"board": care.entry(), "extract": extract()}
-    overlapping = {count(day(0)), count(day(9)), count(day(-365), until=day(0))}
-    count(day(-1))
-    count(day(10))
-    count(day(-30), until=day(-1))
-    count(day(5), replaced_by=extract())
-    assert set(MeetingCount.objects.overlapping(day(0), day(9))) == overlapping
+    source = {"board": care_factories.create_entry(), "extract": extract()}
+    overlapping = {
+        count(days_from_today(0)),
+        count(days_from_today(9)),
+        count(days_from_today(-365), until=days_from_today(0)),
+    }
+    count(days_from_today(-1))
+    count(days_from_today(10))
+    count(days_from_today(-30), until=days_from_today(-1))
+    count(days_from_today(5), replaced_by=extract())
+    assert set(MeetingCount.objects.overlapping(days_from_today(0), days_from_today(9))) == overlapping
 
 
 def test_fortnight_is_delivered_if_its_total_is_complete_and_not_replaced():
-    total = {"board": care.entry(), "extract": extract(), "days": 0, "is_complete": True}
+    total = {"board": care_factories.create_entry(), "extract": extract(), "days": 0, "is_complete": True}
     delivered = FortnightTotal.objects.create(fortnight=1, **total)
     FortnightTotal.objects.create(fortnight=2, **total | {"is_complete": False})
     FortnightTotal.objects.create(fortnight=3, replaced_by=extract(), **total)

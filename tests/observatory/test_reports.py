@@ -34,14 +34,14 @@ from observatory.reports.services.editions import (
 from observatory.reports.services.reports import open_report, remind_chapter_owners
 from steering.models import Project
 from tests import factories
-from tests.association.governance import voting
-from tests.cms.documents.reading import read as read_pdf
-from tests.cms.forms.pages import read_form
-from tests.observatory import making
-from tests.observatory.test_activity import mails, read
-from tests.observatory.test_assessments import plain
+from tests.association.governance import vote_helpers
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.forms.helpers import read_form
+from tests.observatory import factories as observatory_factories
+from tests.observatory.test_activity import get_emails, get_page_text
+from tests.observatory.test_assessments import normalise_spaces
 from tests.queries import count_page_queries
-from tests.training import making as training
+from tests.training import factories as training_factories
 
 WHOLE = {"target": "", "limit": "", "limit_before": "", "totals_comparable": True}
 FIGURES = {
@@ -58,7 +58,7 @@ FIGURES = {
 }
 
 
-def typed(text):
+def build_rich_text_data(text):
     """Return what the rich text editor posts for a paragraph."""
     return json.dumps({"blocks": [{"key": "a", "type": "unstyled", "text": text}], "entityMap": {}})
 
@@ -87,7 +87,7 @@ def typed(text):
     ],
 )
 def test_wording_that_contradicts_its_figure_is_flagged(text, expected_message):
-    assert [plain(problem.text) for problem in rules.find_text_problems(text, FIGURES)] == (
+    assert [normalise_spaces(problem.text) for problem in rules.find_text_problems(text, FIGURES)] == (
         [expected_message] if expected_message else []
     )
 
@@ -106,11 +106,11 @@ def test_text_passing_checks_leaves_no_unfilled_placeholder(pieces):
 
 
 def test_freezing_rejects_errors_warnings_and_stale_or_unchanged_content(site):
-    report = making.report(2026, "[[pps.remis]] programmes, en hausse.")
+    report = observatory_factories.create_report(2026, "[[pps.remis]] programmes, en hausse.")
     with pytest.raises(BusinessRuleError, match="n’existe pas"):
         freeze_edition(kind="rapport", year=2026, accepted=True)
-    making.value("pps.remis", 2025, 100)
-    making.value("pps.remis", 2026, 96)
+    observatory_factories.create_indicator_value("pps.remis", 2025, 100)
+    observatory_factories.create_indicator_value("pps.remis", 2026, 96)
     with pytest.raises(BusinessRuleError, match="signalé"):
         freeze_edition(kind="rapport", year=2026)
     report.chapters.exclude(text="").update(text="[[pps.remis]] programmes.")
@@ -118,7 +118,7 @@ def test_freezing_rejects_errors_warnings_and_stale_or_unchanged_content(site):
         freeze_edition(kind="rapport", year=2026, displayed_version="avant")
     edition = freeze_edition(kind="rapport", year=2026)
     with edition.file.open("rb") as file:
-        pdf = read_pdf(file.read())
+        pdf = parse_pdf(file.read())
     assert pdf.tagged
     assert "96 programmes." in pdf.words
     with pytest.raises(BusinessRuleError, match="Rien n’a changé"):
@@ -126,20 +126,20 @@ def test_freezing_rejects_errors_warnings_and_stale_or_unchanged_content(site):
     assert Client().get(f"/observatoire/rapports/{edition.pk}/pdf/").status_code == 404
 
 
-def test_correction_after_freezing_proposes_new_edition(manager):
-    making.report(2026)
-    making.value("pps.remis", 2026, 96)
+def test_correction_after_freezing_proposes_new_edition(manager_client):
+    observatory_factories.create_report(2026)
+    observatory_factories.create_indicator_value("pps.remis", 2026, 96)
     first = freeze_edition(kind="rapport", year=2026)
-    manager.post(reverse("edition:publier", args=[first.pk]))
-    making.value("pps.remis", 2026, 69)
-    assert "remis 96 69" in read(manager, first.get_backoffice_url())
+    manager_client.post(reverse("edition:publier", args=[first.pk]))
+    observatory_factories.create_indicator_value("pps.remis", 2026, 69)
+    assert "remis 96 69" in get_page_text(manager_client, first.get_backoffice_url())
     with pytest.raises(BusinessRuleError, match="corrections apportées"):
         freeze_edition(kind="rapport", year=2026)
     set_published(edition=freeze_edition(kind="rapport", year=2026, reason="Les PPS."), published=True)
     old = f"/observatoire/rapports/{first.pk}/"
-    assert "Corrigé depuis Lire la version 2" in read(Client(), old)
+    assert "Corrigé depuis Lire la version 2" in get_page_text(Client(), old)
     assert ";2026;96;" in Client().get(f"{old}csv/").content.decode()
-    manager.post(
+    manager_client.post(
         reverse("report:detacher", args=[Report.objects.get().pk]),
         {"annex": first.content["annexes"][0]["key"]},
     )
@@ -147,7 +147,7 @@ def test_correction_after_freezing_proposes_new_edition(manager):
 
 
 def test_command_detects_tampered_edition(site):
-    edition = making.published_report(2026)
+    edition = observatory_factories.create_published_report(2026)
     call_command("verify_editions")
     Edition.objects.update(content=edition.content | {"title": "Autre"})
     with pytest.raises(CommandError, match="1 of 1"):
@@ -158,44 +158,49 @@ def test_command_detects_tampered_edition(site):
 
 
 def test_private_indicator_is_absent_from_edition(site):
-    making.report(2026)
-    making.value("pps.remis", 2026, 98_765)
+    observatory_factories.create_report(2026)
+    observatory_factories.create_indicator_value("pps.remis", 2026, 98_765)
     Indicator.objects.filter(code="pps.remis").update(public=False)
     assert all(
         "765" not in str(EditionContent(kind, 2026).serialize()["chapters"]) for kind in Edition.Kind.values
     )
 
 
-def test_each_member_is_sent_report_once_with_proof(manager):
+def test_each_member_is_sent_report_once_with_proof(manager_client):
     *_, without_email = (
-        factories.member(factories.OrganisationFactory(email=item)).organisation
+        factories.create_member(factories.OrganisationFactory(email=item)).organisation
         for item in ("a@x.invalid", "b@x.invalid", "")
     )
-    edition = making.published_report(2026)
+    edition = observatory_factories.create_published_report(2026)
     for _ in range(2):
-        manager.post(
+        manager_client.post(
             reverse("edition:envoyer", args=[edition.pk]), {"members": "on", "authorities": "ars@x.invalid"}
         )
         queue_pending_edition_emails(edition.pk)
-    by_address = {item.address: item for item in mails("edition")}
-    assert (len(mails("edition")), set(by_address)) == (3, {"a@x.invalid", "b@x.invalid", "ars@x.invalid"})
+    by_address = {item.address: item for item in get_emails("edition")}
+    assert (len(get_emails("edition")), set(by_address)) == (
+        3,
+        {"a@x.invalid", "b@x.invalid", "ars@x.invalid"},
+    )
     Message.objects.update(state="accepted", settled_at=factories.now())
     update_edition_deliveries()
     Message.objects.all().delete()
-    assert "Envois de la version 1 : 3 remis sur 4" in read(manager, edition.get_backoffice_url())
+    assert "Envois de la version 1 : 3 remis sur 4" in get_page_text(
+        manager_client, edition.get_backoffice_url()
+    )
     without_email.email = "c@x.invalid"
     without_email.save()
     send_edition(edition=edition, members=True)
     update_edition_deliveries()
-    assert [item.address for item in mails("edition")] == ["c@x.invalid"]
-    manager.post(reverse("edition:retirer", args=[edition.pk]))
+    assert [item.address for item in get_emails("edition")] == ["c@x.invalid"]
+    manager_client.post(reverse("edition:retirer", args=[edition.pk]))
     withdrawn = Client().get(f"/observatoire/rapports/{edition.pk}/")
     assert withdrawn.status_code == 404
     assert "le réseau a retiré le document" in withdrawn.text
 
 
 def test_sending_lets_other_processes_write_between_two_emails(site, monkeypatch):
-    edition = making.published_report(2026)
+    edition = observatory_factories.create_published_report(2026)
     send_edition(edition=edition, members=False, authorities=["ars@x.invalid", "inca@x.invalid"])
     queued_at_each_pause = []
     monkeypatch.setattr("cms.core.pacing.connection", SimpleNamespace(vendor="sqlite", in_atomic_block=False))
@@ -207,66 +212,70 @@ def test_sending_lets_other_processes_write_between_two_emails(site, monkeypatch
     assert queued_at_each_pause == [1, 2]
 
 
-def test_address_that_serves_two_members_gets_one_email_that_proves_both_deliveries(manager):
+def test_address_that_serves_two_members_gets_one_email_that_proves_both_deliveries(manager_client):
     for _ in range(2):
-        factories.member(factories.OrganisationFactory(email="direction@x.invalid"))
-    edition = making.published_report(2026)
+        factories.create_member(factories.OrganisationFactory(email="direction@x.invalid"))
+    edition = observatory_factories.create_published_report(2026)
     send_edition(edition=edition, members=True)
     queue_pending_edition_emails(edition.pk)
-    [email] = mails("edition")
+    [email] = get_emails("edition")
     assert [delivery.message for delivery in edition.deliveries.all()] == [email, email]
 
 
-def test_repeated_report_request_is_emailed_once_and_logged(manager):
-    edition = making.published_report(2026)
+def test_repeated_report_request_is_emailed_once_and_logged(manager_client):
+    edition = observatory_factories.create_published_report(2026)
     for _ in range(2):
         Client().post(
             reverse("report_request", args=[edition.pk]), {"email": "presse@x.invalid", "name": "La Dépêche"}
         )
     assert f"/observatoire/rapports/{edition.pk}/" in Message.objects.get(kind="observatory.requested").text
-    assert "La Dépêche" not in mails("requested")[0].text
-    assert "La Dépêche presse@x.invalid" in read(manager, edition.get_backoffice_url())
+    assert "La Dépêche" not in get_emails("requested")[0].text
+    assert "La Dépêche presse@x.invalid" in get_page_text(manager_client, edition.get_backoffice_url())
 
 
-def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff, clock):
-    chapter, other, *_ = making.report(2026).chapters.all()
-    owner = staff(Role.TRAINING_MANAGER, email="louis@x.invalid")
+def test_owner_edits_only_own_chapter_without_overwriting_others(manager_client, create_staff_user, clock):
+    chapter, other, *_ = observatory_factories.create_report(2026).chapters.all()
+    owner = create_staff_user(Role.TRAINING_MANAGER, email="louis@x.invalid")
     client = Client()
     data = {
-        "text": typed(""),
+        "text": build_rich_text_data(""),
         "owner": owner.pk,
         "due_on": "01/03/2027",
         "illustrations-count": 0,
     }
-    manager.post(chapter.get_backoffice_url(), data)
+    manager_client.post(chapter.get_backoffice_url(), data)
     for _ in range(2):
         remind_chapter_owners()
-    assert [email.address for email in mails("chapter")] == ["louis@x.invalid"] * 2
+    assert [email.address for email in get_emails("chapter")] == ["louis@x.invalid"] * 2
     client.force_login(owner)
     assert client.get(other.get_backoffice_url()).status_code == 302
     chapter.refresh_from_db()
-    opened = data | read_form(manager.get(chapter.get_backoffice_url()))
+    opened = data | read_form(manager_client.get(chapter.get_backoffice_url()))
     client.post(
         chapter.get_backoffice_url(),
-        data | {"text": typed("Le sien."), "owner": ""},
+        data | {"text": build_rich_text_data("Le sien."), "owner": ""},
     )
-    conflict = manager.post(chapter.get_backoffice_url(), opened | {"text": typed("Le mien.")})
+    conflict = manager_client.post(
+        chapter.get_backoffice_url(), opened | {"text": build_rich_text_data("Le mien.")}
+    )
     assert f"Version enregistrée par {owner}" in conflict.text
-    assert manager.post(chapter.get_backoffice_url(), opened).status_code == 302
-    manager.post(f"{chapter.get_backoffice_url()}?reprendre=1", opened | {"text": typed("L’an passé.")})
+    assert manager_client.post(chapter.get_backoffice_url(), opened).status_code == 302
+    manager_client.post(
+        f"{chapter.get_backoffice_url()}?reprendre=1", opened | {"text": build_rich_text_data("L’an passé.")}
+    )
     chapter.refresh_from_db()
     assert (html_to_text(chapter.text), chapter.owner) == ("Le sien.", owner)
     next_report = open_report(year=2027)
-    assert "Texte de l’année précédente Le sien." in read(
-        manager, next_report.chapters.first().get_backoffice_url()
+    assert "Texte de l’année précédente Le sien." in get_page_text(
+        manager_client, next_report.chapters.first().get_backoffice_url()
     )
     assert (next_report.chapters.first().owner, next_report.finances.get().actual) == (owner, None)
 
 
-def test_highlight_is_added_once_to_its_chapter_and_can_be_removed(manager):
-    making.report(2026)
+def test_highlight_is_added_once_to_its_chapter_and_can_be_removed(manager_client):
+    observatory_factories.create_report(2026)
     for _ in range(2):
-        manager.post(
+        manager_client.post(
             reverse("report:new_highlight"),
             {"title": "Le congrès", "topic": "information", "on": "04/05/2026"},
         )
@@ -274,19 +283,19 @@ def test_highlight_is_added_once_to_its_chapter_and_can_be_removed(manager):
     assert [(chapter["key"], item["title"]) for chapter in chapters for item in chapter["highlights"]] == [
         ("information", "Le congrès")
     ]
-    manager.post(reverse("report:highlight", args=[Highlight.objects.get().pk]), {"retirer": ""})
+    manager_client.post(reverse("report:highlight", args=[Highlight.objects.get().pk]), {"retirer": ""})
     assert not Highlight.objects.exists()
 
 
-def test_edition_query_count_is_independent_of_member_count(manager):
-    edition = making.published_report(2026)
+def test_edition_query_count_is_independent_of_member_count(manager_client):
+    edition = observatory_factories.create_published_report(2026)
 
     def asked(more):
         for _ in range(more):
-            factories.member()
+            factories.create_member()
         send_edition(edition=edition, members=True)
         return [
-            count_page_queries(manager, url)
+            count_page_queries(manager_client, url)
             for url in (edition.get_backoffice_url(), reverse("report:index"))
         ]
 
@@ -304,22 +313,22 @@ def test_wording_conveys_sign_and_hardcoded_number_is_flagged():
     assert rules.find_hardcoded_numbers(text) == ["9 377"]
 
 
-def test_edition_shows_corrected_past_year_and_is_not_superseded_by_draft(manager):
-    making.report(2026)
+def test_edition_shows_corrected_past_year_and_is_not_superseded_by_draft(manager_client):
+    observatory_factories.create_report(2026)
     for year, number in ((2025, 100), (2026, 110)):
-        making.value("pps.remis", year, number)
+        observatory_factories.create_indicator_value("pps.remis", year, number)
     first = freeze_edition(kind="rapport", year=2026)
     set_published(edition=first, published=True)
-    making.value("pps.remis", 2025, 200)
+    observatory_factories.create_indicator_value("pps.remis", 2025, 200)
     freeze_edition(kind="rapport", year=2026, reason="2025")
-    page = read(manager, first.get_backoffice_url())
+    page = get_page_text(manager_client, first.get_backoffice_url())
     assert "remis, année précédente 100 200" in page
     assert "Envoyer" in page
 
 
 def test_report_is_resent_only_if_delivery_failed(site):
-    member = factories.member(factories.OrganisationFactory(email="a@x.invalid")).organisation
-    edition = making.published_report(2026)
+    member = factories.create_member(factories.OrganisationFactory(email="a@x.invalid")).organisation
+    edition = observatory_factories.create_published_report(2026)
     send_edition(edition=edition, members=True)
     type(member).objects.update(email="b@x.invalid")
     assert not get_pending_member_recipients(edition)
@@ -331,7 +340,7 @@ def test_report_is_resent_only_if_delivery_failed(site):
 @pytest.mark.search_index
 def test_search_finds_current_edition(site, django_capture_on_commit_callbacks):
     with django_capture_on_commit_callbacks(execute=True):
-        edition = making.published_report(2026)
+        edition = observatory_factories.create_published_report(2026)
     assert (
         f"/observatoire/rapports/{edition.pk}/"
         in Client().get("/recherche/", {"q": "rapport d’activité"}).text
@@ -344,24 +353,24 @@ def test_partial_figure_is_marked_and_a_complete_one_is_not():
     assert filled == "<p><b>180*</b> membres, après 150.</p>"
 
 
-def test_first_draft_has_texts_names_and_charts_in_pdf_and_word(manager):
-    factories.member()
-    factories.group_role(factories.working_group(name="Thorax"))
+def test_first_draft_has_texts_names_and_charts_in_pdf_and_word(manager_client):
+    factories.create_member()
+    factories.create_group_role(factories.create_working_group(name="Thorax"))
     for title, is_public in (("Télé-RCP", True), ("Confidentiel", False)):
         project = Project.objects.create(kind="projet", title=title, summary="Équiper.", public=is_public)
         project.phases.create(name="lancement", on=factories.today())
     for _ in range(2):
-        manager.post(reverse("report:add"), {"year": factories.today().year})
+        manager_client.post(reverse("report:add"), {"year": factories.today().year})
     report = Report.objects.get()
-    assert "Le texte proposé n’a pas été relu" in read(manager, report.get_backoffice_url())
+    assert "Le texte proposé n’a pas été relu" in get_page_text(manager_client, report.get_backoffice_url())
     report.chapters.filter(topic="evaluation").update(
         text="<h3>Forces</h3><ul><li>Le <b>quorum</b></li></ul>"
     )
     url = reverse("report:draft", args=[report.pk])
-    words = read_pdf(manager.get(url).content).words
+    words = parse_pdf(manager_client.get(url).content).words
     assert all(text in words for text in ("Le réseau compte", "Thorax", "Télé-RCP", "Date et signature"))
     assert not any(text in words for text in ("[[", "Confidentiel"))
-    word = docx.Document(BytesIO(manager.get(url, {"word": 1}).content))
+    word = docx.Document(BytesIO(manager_client.get(url, {"word": 1}).content))
     styles = {paragraph.text: paragraph.style.name for paragraph in word.paragraphs}
     assert [styles[text] for text in ("Auto-évaluation", "Forces", "Le quorum")] == [
         "Heading 1",
@@ -372,34 +381,38 @@ def test_first_draft_has_texts_names_and_charts_in_pdf_and_word(manager):
 
 
 def test_approval_is_printed_in_the_pdf_only_before_publication(site):
-    making.report(2026)
+    observatory_factories.create_report(2026)
     edition = freeze_edition(kind="rapport", year=2026, accepted=True)
-    approve_edition(edition=edition, resolution=voting.resolution(voting.sitting()))
+    approve_edition(
+        edition=edition, resolution=vote_helpers.create_resolution(vote_helpers.create_open_assembly())
+    )
     edition.refresh_from_db()
     set_published(edition=edition, published=True)
     approve_edition(edition=edition, resolution=None)
     stored = Edition.objects.get()
     with stored.file.open("rb") as file:
-        assert plain(edition.approval) in read_pdf(file.read()).words
+        assert normalise_spaces(edition.approval) in parse_pdf(file.read()).words
     assert (stored.sha256, get_integrity_error(stored)) == (edition.sha256, "")
 
 
 def test_web_edition_has_signature_bars_and_legend(site):
-    training.president()
-    FinanceLine.objects.create(report=making.report(2026), kind="charge", label="Personnel", actual=1200)
+    training_factories.get_president_pk()
+    FinanceLine.objects.create(
+        report=observatory_factories.create_report(2026), kind="charge", label="Personnel", actual=1200
+    )
     edition = freeze_edition(kind="rapport", year=2026, accepted=True)
     set_published(edition=edition, published=True)
-    html = plain(Client().get(f"/observatoire/rapports/{edition.pk}/").text)
+    html = normalise_spaces(Client().get(f"/observatoire/rapports/{edition.pk}/").text)
     assert html.count("Dr Anne Martin, présidence du réseau") == 1
     assert "Personnel : 1 200.</desc>" in html
     assert "« Rupture de série » : la définition de l’indicateur a changé." in html
 
 
-def test_main_button_of_report_follows_its_latest_edition(manager):
-    url = making.report(2026).get_backoffice_url()
+def test_main_button_of_report_follows_its_latest_edition(manager_client):
+    url = observatory_factories.create_report(2026).get_backoffice_url()
 
     def get_main_button():
-        return manager.get(url).context["primary_action"]["label"]
+        return manager_client.get(url).context["primary_action"]["label"]
 
     edition = freeze_edition(kind="rapport", year=2026, accepted=True)
     assert get_main_button() == "Publier"
@@ -409,16 +422,16 @@ def test_main_button_of_report_follows_its_latest_edition(manager):
     assert get_main_button() == "Lire la version validée (PDF)"
 
 
-def test_dashboard_lists_its_own_editions(manager):
-    making.report(2026)
+def test_dashboard_lists_its_own_editions(manager_client):
+    observatory_factories.create_report(2026)
     edition = freeze_edition(kind="tableau", year=2026, accepted=True)
-    page = manager.post(reverse("edition:publier", args=[edition.pk]), follow=True)
+    page = manager_client.post(reverse("edition:publier", args=[edition.pk]), follow=True)
     assert reverse("edition:envoyer", args=[edition.pk]) in page.text
 
 
 def test_corrected_edition_is_neither_sent_nor_published_again(site):
-    first = making.published_report(2026)
-    making.value("pps.remis", 2026, 69)
+    first = observatory_factories.create_published_report(2026)
+    observatory_factories.create_indicator_value("pps.remis", 2026, 69)
     second = freeze_edition(kind="rapport", year=2026, reason="Les PPS.", accepted=True)
     set_published(edition=second, published=True)
     with pytest.raises(BusinessRuleError, match="plus récente"):

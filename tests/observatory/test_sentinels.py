@@ -21,11 +21,11 @@ from observatory.sentinels.crisis_part import SentinelsPart
 from observatory.sentinels.rules import AnswerSummary
 from observatory.tasks import send_lesson_reminders
 from tests import factories
-from tests.care import making as care
-from tests.observatory import making
-from tests.observatory.test_activity import mails, read
+from tests.care import factories as care_factories
+from tests.concurrency import run_race, without_locks
+from tests.observatory import factories as observatory_factories
+from tests.observatory.test_activity import get_emails, get_page_text
 from tests.queries import count_page_queries
-from tests.racing import run_race, without_locks
 
 
 def on(day):
@@ -34,18 +34,24 @@ def on(day):
 
 def written(kind):
     """Return the sorted local parts of the recipients of the non-cancelled e-mails of one kind."""
-    return sorted(email.address.partition("@")[0] for email in mails(kind) if email.state != State.CANCELLED)
+    return sorted(
+        email.address.partition("@")[0] for email in get_emails(kind) if email.state != State.CANCELLED
+    )
 
 
 def reply(sentinel, **reported):
-    return Client().post(making.link(sentinel), {"point": Cycle.objects.first().pk} | reported, follow=True)
+    return Client().post(
+        observatory_factories.get_sentinel_link(sentinel),
+        {"point": Cycle.objects.first().pk} | reported,
+        follow=True,
+    )
 
 
-def test_cycle_emails_and_next_cycle_follow_the_fortnightly_schedule(manager):
+def test_cycle_emails_and_next_cycle_follow_the_fortnightly_schedule(manager_client):
     ObservatorySettings.objects.create(cadence="fortnightly")
-    anne = making.sentinel(email="anne@x.invalid")
-    _ = making.sentinel(email="bruno@x.invalid")
-    making.sentinel(_.organisation, "claire@x.invalid", "deputy")
+    anne = observatory_factories.create_sentinel(email="anne@x.invalid")
+    _ = observatory_factories.create_sentinel(email="bruno@x.invalid")
+    observatory_factories.create_sentinel(_.organisation, "claire@x.invalid", "deputy")
     for day in (1, 1, 4):
         services.run_survey_schedule(on(day))
     assert written("ask") == ["anne", "bruno"]
@@ -62,7 +68,7 @@ def test_cycle_emails_and_next_cycle_follow_the_fortnightly_schedule(manager):
 
 
 def test_pending_reminder_is_cancelled_by_answer(site):
-    sentinel = making.sentinel()
+    sentinel = observatory_factories.create_sentinel()
     services.open_cycle()
     services.run_survey_schedule(on(5))
     assert len(written("ask")) == 2
@@ -71,8 +77,8 @@ def test_pending_reminder_is_cancelled_by_answer(site):
 
 
 def test_dormant_survey_asks_nobody_and_shared_mailbox_gets_one_email(site):
-    holder = making.sentinel(email="service@x.invalid")
-    deputy = making.sentinel(holder.organisation, role="deputy")
+    holder = observatory_factories.create_sentinel(email="service@x.invalid")
+    deputy = observatory_factories.create_sentinel(holder.organisation, role="deputy")
     deputy.person.emails.update(address="service@x.invalid")
     services.run_survey_schedule()
     assert not Cycle.objects.exists()
@@ -82,25 +88,29 @@ def test_dormant_survey_asks_nobody_and_shared_mailbox_gets_one_email(site):
 
 
 def test_opening_link_records_nothing_and_second_answer_replaces_first(site):
-    holder = making.sentinel()
-    deputy = making.sentinel(holder.organisation, role="deputy")
+    holder = observatory_factories.create_sentinel()
+    deputy = observatory_factories.create_sentinel(holder.organisation, role="deputy")
     services.open_cycle()
-    assert "Rien à signaler" in read(Client(), making.link(holder), {"rien": ""})
+    assert "Rien à signaler" in get_page_text(
+        Client(), observatory_factories.get_sentinel_link(holder), {"rien": ""}
+    )
     assert Answer.objects.get().answered_at is None
     assert "Ouvrez un thème" in reply(holder).content.decode()
     reply(holder, chirurgie="2", chirurgie_text="Bloc fermé")
-    assert f"par {holder.person}" in read(Client(), making.link(deputy))
+    assert f"par {holder.person}" in get_page_text(Client(), observatory_factories.get_sentinel_link(deputy))
     reply(deputy, rien="", chirurgie="2")
     assert (Answer.objects.get().sentinel, Difficulty.objects.count()) == (deputy, 0)
 
 
 def test_previous_difficulties_are_shown_even_after_unanswered_cycle(site):
-    sentinel = making.sentinel()
-    making.answer(services.open_cycle(on=date(2027, 1, 4)), sentinel, chirurgie=2, domicile=1)
+    sentinel = observatory_factories.create_sentinel()
+    observatory_factories.answer_survey(
+        services.open_cycle(on=date(2027, 1, 4)), sentinel, chirurgie=2, domicile=1
+    )
     stale = services.open_cycle(on=date(2027, 2, 1))
     services.open_cycle()
-    assert "Chirurgie, signalé la dernière fois Toujours d’actualité ?" in read(
-        Client(), making.link(sentinel)
+    assert "Chirurgie, signalé la dernière fois Toujours d’actualité ?" in get_page_text(
+        Client(), observatory_factories.get_sentinel_link(sentinel)
     )
     assert "Cette enquête est terminée" in reply(sentinel, rien="", point=stale.pk).content.decode()
     assert "Indiquez si cette difficulté est résolue" in reply(sentinel, chirurgie="1").content.decode()
@@ -115,7 +125,7 @@ def test_previous_difficulties_are_shown_even_after_unanswered_cycle(site):
 
 
 def test_text_about_a_patient_is_not_stored(site):
-    sentinel = making.sentinel()
+    sentinel = observatory_factories.create_sentinel()
     services.open_cycle()
     assert (
         "le nom d’une personne" in reply(sentinel, autre="1", autre_text="Mme Durand attend").content.decode()
@@ -123,69 +133,71 @@ def test_text_about_a_patient_is_not_stored(site):
     assert not Difficulty.objects.exists()
 
 
-def test_severe_difficulty_notifies_coordinator_and_forwarding_is_recorded(manager):
+def test_severe_difficulty_notifies_coordinator_and_forwarding_is_recorded(manager_client):
     ObservatorySettings.objects.create(coordinator_email="claire@reseau.invalid")
-    sentinel = making.sentinel()
+    sentinel = observatory_factories.create_sentinel()
     services.open_cycle()
     for _ in range(2):
         reply(sentinel, radiotherapie="3", radiotherapie_text="Accélérateur en panne")
     assert written("severe") == ["claire", "rachid"]
-    assert "Accélérateur" not in mails("severe")[0].text
-    assert "Difficultés graves" in read(manager, "/admin/")
+    assert "Accélérateur" not in get_emails("severe")[0].text
+    assert "Difficultés graves" in get_page_text(manager_client, "/admin/")
     reply(sentinel, rien="")
-    assert "Résolue (initialement signalée comme grave)" in read(
-        manager, Difficulty.objects.get().get_backoffice_url()
+    assert "Résolue (initialement signalée comme grave)" in get_page_text(
+        manager_client, Difficulty.objects.get().get_backoffice_url()
     )
     data = {"authority": "inca", "on": "28/02/2027", "text": "Dit par téléphone."}
     cycle_url = Cycle.objects.get().get_backoffice_url()
     forward_url = reverse("difficulty:transmettre", args=[Difficulty.objects.get().pk])
-    assert forward_url in manager.get(cycle_url).text
-    assert manager.post(forward_url, data).url == cycle_url
-    assert "INCa, le 28/02/2027" in read(manager, cycle_url)
-    assert "Dit par téléphone" in read(manager, Difficulty.objects.get(severity=0).get_backoffice_url())
-    assert not mails("forward")
+    assert forward_url in manager_client.get(cycle_url).text
+    assert manager_client.post(forward_url, data).url == cycle_url
+    assert "INCa, le 28/02/2027" in get_page_text(manager_client, cycle_url)
+    assert "Dit par téléphone" in get_page_text(
+        manager_client, Difficulty.objects.get(severity=0).get_backoffice_url()
+    )
+    assert not get_emails("forward")
 
 
-def test_staff_record_phone_answers_of_non_respondents(manager):
-    making.sentinel()
+def test_staff_record_phone_answers_of_non_respondents(manager_client):
+    observatory_factories.create_sentinel()
     cycle = services.open_cycle()
     call = reverse("cycle:call", args=[Answer.objects.get().pk])
-    manager.post(call, {"injoignable": ""})
-    assert "1er mars Saisir sa réponse" in read(manager, cycle.get_backoffice_url())
-    manager.post(call, {"personnel": "1"})
+    manager_client.post(call, {"injoignable": ""})
+    assert "1er mars Saisir sa réponse" in get_page_text(manager_client, cycle.get_backoffice_url())
+    manager_client.post(call, {"personnel": "1"})
     assert Answer.objects.get().noted_by.email == "rachid@reseau.invalid"
 
 
-def test_departing_sentinel_names_successor_for_staff_to_record(manager):
-    leaving = making.sentinel()
-    successor = factories.person(email="suivante@x.invalid")
+def test_departing_sentinel_names_successor_for_staff_to_record(manager_client):
+    leaving = observatory_factories.create_sentinel()
+    successor = factories.create_person(email="suivante@x.invalid")
     services.open_cycle()
-    link = making.link(leaving)
+    link = observatory_factories.get_sentinel_link(leaving)
     Client().post(f"{link}relais/", {"name": "Inès Suivante", "email": "suivante@x.invalid"})
     assert Client().get(link).status_code == 410
     assert written("left") == ["rachid"], "only the team is notified"
     handover_url = reverse("sentinel:relais", args=[leaving.pk])
-    assert manager.get(handover_url).context["form"].initial["person"] == successor
-    manager.post(
+    assert manager_client.get(handover_url).context["form"].initial["person"] == successor
+    manager_client.post(
         handover_url, {"organisation": leaving.organisation_id, "person": successor.pk, "role": "holder"}
     )
     assert "suivante" in written("ask")
     assert not Sentinel.objects.exclude(successor_email="").exists()
 
 
-def test_appointment_replaces_sentinel_and_vacancies_are_listed(manager):
-    authorised = care.facility(None, "ME025")
-    at_home = care.facility(type=OrganisationType.objects.get(code="had"))
-    care.facility()
+def test_appointment_replaces_sentinel_and_vacancies_are_listed(manager_client):
+    authorised = care_factories.create_facility(None, "ME025")
+    at_home = care_factories.create_facility(type=OrganisationType.objects.get(code="had"))
+    care_factories.create_facility()
     assert set(get_organisations_without_sentinel()) == {authorised, at_home}
     first, second = (
-        services.appoint_sentinel(organisation=authorised, person=factories.person(), role="holder")
+        services.appoint_sentinel(organisation=authorised, person=factories.create_person(), role="holder")
         for _ in "ab"
     )
     assert list(Sentinel.objects.in_office()) == [second]
-    assert Client().get(making.link(first)).status_code == 410
+    assert Client().get(observatory_factories.get_sentinel_link(first)).status_code == 410
     assert list(get_organisations_without_sentinel()) == [at_home]
-    assert f"?structure={at_home.pk}" in manager.get(reverse("sentinel:index")).text
+    assert f"?structure={at_home.pk}" in manager_client.get(reverse("sentinel:index")).text
 
 
 def test_shares_are_based_on_answers_and_no_answer_is_not_zero():
@@ -209,17 +221,18 @@ def test_territory_figures_cannot_identify_a_facility(places):
     assert sum(territory["answers"] for territory in territories) in (0, len(places))
 
 
-def test_synthesis_is_anonymous_and_closes_cycle(manager):
+def test_synthesis_is_anonymous_and_closes_cycle(manager_client):
     sentinels = [
-        making.sentinel(care.facility(f"Clinique {name}")) for name in ("Alpha", "Bêta", "Gamma", "Delta")
+        observatory_factories.create_sentinel(care_factories.create_facility(f"Clinique {name}"))
+        for name in ("Alpha", "Bêta", "Gamma", "Delta")
     ]
     cycle = services.open_cycle()
     comment = "le bloc est fermé le lundi et le jeudi depuis un mois"
     reply(sentinels[0], chirurgie="2", chirurgie_text=comment)
-    making.answer(cycle, sentinels[1])
+    observatory_factories.answer_survey(cycle, sentinels[1])
     with pytest.raises(BusinessRuleError, match="moins de 3"):
         services.publish_synthesis(cycle=cycle, text="Rien.")
-    making.answer(cycle, sentinels[2])
+    observatory_factories.answer_survey(cycle, sentinels[2])
     stale_figures = services.get_cycle_figures(cycle)
     for text, reason in (
         ("À la clinique beta…", "ne doit citer aucune structure"),
@@ -227,24 +240,26 @@ def test_synthesis_is_anonymous_and_closes_cycle(manager):
     ):
         with pytest.raises(BusinessRuleError, match=reason):
             services.publish_synthesis(cycle=cycle, text=text)
-    making.answer(cycle, sentinels[3])
+    observatory_factories.answer_survey(cycle, sentinels[3])
     with pytest.raises(BusinessRuleError, match="vient d’arriver"):
         services.publish_synthesis(cycle=cycle, text="Un bloc.", displayed_version=stale_figures)
     for text in ("Un bloc.", "Un bloc manque."):
         services.publish_synthesis(cycle=cycle, text=text)
     url = f"/observatoire/sentinelles/{cycle.pk}/"
-    page = read(Client(), url)
+    page = get_page_text(Client(), url)
     assert "Un bloc manque." in page
     assert "Clinique" not in page
-    assert len(mails("published")) == 4
-    assert "Aucune enquête n’est en cours" in read(Client(), making.link(sentinels[0]))
-    manager.post(reverse("cycle:retirer", args=[cycle.pk]))
+    assert len(get_emails("published")) == 4
+    assert "Aucune enquête n’est en cours" in get_page_text(
+        Client(), observatory_factories.get_sentinel_link(sentinels[0])
+    )
+    manager_client.post(reverse("cycle:retirer", args=[cycle.pk]))
     assert Client().get(url).status_code == 404
 
 
 def test_crisis_starts_survey_immediately_then_every_15_days(site):
     (part,) = (candidate for candidate in crisis_kit.get_parts() if isinstance(candidate, SentinelsPart))
-    making.sentinel()
+    observatory_factories.create_sentinel()
     assert "1 structure" in part.describe_announcement(Crisis(), None)[0]
     crisis = Crisis.objects.create(title="Crise", state="on", begun_at=factories.now())
     for _ in range(2):
@@ -261,9 +276,9 @@ def test_crisis_starts_survey_immediately_then_every_15_days(site):
 
 
 def test_merging_duplicate_organisation_keeps_its_answer(site):
-    survivor = making.sentinel()
-    absorbed = making.sentinel(role="deputy")
-    making.answer(services.open_cycle(), absorbed, chirurgie=1)
+    survivor = observatory_factories.create_sentinel()
+    absorbed = observatory_factories.create_sentinel(role="deputy")
+    observatory_factories.answer_survey(services.open_cycle(), absorbed, chirurgie=1)
     merge(
         model="organisations.Organisation",
         survivor_id=survivor.organisation_id,
@@ -273,32 +288,35 @@ def test_merging_duplicate_organisation_keeps_its_answer(site):
     assert Difficulty.objects.get().answer == Answer.objects.get(organisation=survivor.organisation)
 
 
-def test_lesson_has_due_date_and_owner_who_is_notified_and_reminded(manager, clock):
+def test_lesson_has_due_date_and_owner_who_is_notified_and_reminded(manager_client, clock):
     data = {"kind": "failed", "title": "Trop tard", "finding": "Compté après coup.", "action": "Compter."}
-    assert "un responsable et une échéance" in manager.post(reverse("lesson:add"), data).content.decode()
-    manager.post(
+    assert (
+        "un responsable et une échéance" in manager_client.post(reverse("lesson:add"), data).content.decode()
+    )
+    manager_client.post(
         reverse("lesson:add"),
-        data | {"responsible": factories.person(email="ines@x.invalid").pk, "due_on": "02/03/2027"},
+        data | {"responsible": factories.create_person(email="ines@x.invalid").pk, "due_on": "02/03/2027"},
     )
     send_lesson_reminders()
     assert written("lesson") == ["ines"]
-    clock.move_to(care.at(2027, 3, 3, 9).timestamp())
+    clock.move_to(care_factories.local_datetime(2027, 3, 3, 9).timestamp())
     for _ in range(2):
         send_lesson_reminders()
     assert written("lesson") == ["ines"] * 2
 
 
-def test_view_query_counts_are_independent_of_sentinel_count(manager):
+def test_view_query_counts_are_independent_of_sentinel_count(manager_client):
     def asked(more):
         for _ in range(more):
-            making.sentinel()
-            making.answer(cycle, making.sentinel(), chirurgie=3)
-            care.facility(None, "ME025")
-            Lesson.objects.create(title="Constat", responsible=factories.person())
+            observatory_factories.create_sentinel()
+            observatory_factories.answer_survey(cycle, observatory_factories.create_sentinel(), chirurgie=3)
+            care_factories.create_facility(None, "ME025")
+            Lesson.objects.create(title="Constat", responsible=factories.create_person())
         services.run_survey_schedule()
         names = ("sentinel:index", "cycle:index", "difficulty:index", "lesson:index")
         return [
-            count_page_queries(manager, url) for url in (*map(reverse, names), cycle.get_backoffice_url())
+            count_page_queries(manager_client, url)
+            for url in (*map(reverse, names), cycle.get_backoffice_url())
         ]
 
     cycle = Cycle.objects.create()
@@ -311,8 +329,8 @@ def test_concurrent_sentinel_appointments_are_serialized():
     ObservatorySettings.objects.create()
 
     def race():
-        facility = care.facility(department_id=None)
-        people = [factories.person(), factories.person()]
+        facility = care_factories.create_facility(department_id=None)
+        people = [factories.create_person(), factories.create_person()]
         actions = [
             lambda person=person: services.appoint_sentinel(
                 organisation=facility, person=person, role="holder"

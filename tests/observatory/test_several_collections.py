@@ -13,18 +13,18 @@ from observatory.reports.content import EditionContent
 from observatory.reports.services.reports import open_report
 from observatory.submissions import services
 from tests import factories
-from tests.care import making as care
-from tests.observatory import making
+from tests.care import factories as care_factories
+from tests.observatory import factories as observatory_factories
 from tests.shared_fixtures import shared_fixture
 
 
 @shared_fixture
 def collection():
-    centre = care.centre()
-    care.secretary(centre)
-    making.board(centre=centre)
+    centre = care_factories.create_centre()
+    care_factories.create_secretary(centre)
+    observatory_factories.create_board(centre=centre)
     TumorBoard.objects.update(opened_on=date(2025, 1, 1))
-    return making.collection("pps.remis")
+    return observatory_factories.create_collection("pps.remis")
 
 
 def answer(collection):
@@ -35,8 +35,10 @@ def answer(collection):
 
 def test_second_collection_counts_only_once_it_is_answered(collection):
     indicator = Indicator.objects.get(code="pps.remis")
-    making.value("pps.remis", 2026, 200, organisation=answer(collection).organisation)
-    care.centre()
+    observatory_factories.create_indicator_value(
+        "pps.remis", 2026, 200, organisation=answer(collection).organisation
+    )
+    care_factories.create_centre()
     second = services.open_collection(
         title="Bis", year=2026, due_on=factories.today() + timedelta(days=9), indicators=[indicator]
     )
@@ -55,16 +57,16 @@ def test_answered_collection_cannot_be_deleted(collection):
         services.delete_collection(collection=collection)
 
 
-def test_form_leads_to_the_open_collection_whose_links_explain_its_deletion(collection, manager):
-    link = making.get_submission_link(collection.submissions.get())
+def test_form_leads_to_the_open_collection_whose_links_explain_its_deletion(collection, manager_client):
+    link = observatory_factories.get_submission_link(collection.submissions.get())
     assert YearlyReview.objects.exists()
-    assert collection.get_backoffice_url() in manager.get(reverse("collection:add")).text
-    response = manager.post(reverse("collection:supprimer", args=[collection.pk]))
+    assert collection.get_backoffice_url() in manager_client.get(reverse("collection:add")).text
+    response = manager_client.post(reverse("collection:supprimer", args=[collection.pk]))
     assert response.url == reverse("collection:index")
     assert not Collection.objects.exists()
     assert not YearlyReview.objects.exists()
-    assert "demande est annulée" in manager.get(link).text
-    assert "demande est annulée" not in manager.get(reverse("submission_form", args=["faux"])).text
+    assert "demande est annulée" in manager_client.get(link).text
+    assert "demande est annulée" not in manager_client.get(reverse("submission_form", args=["faux"])).text
 
 
 def test_freezing_warns_of_open_collections_waiting_answers_and_unread_texts(collection):

@@ -17,26 +17,26 @@ from cms.mail.models import Message
 from observatory.indicators.services import install_default_indicators
 from observatory.models import Collection, Indicator, IndicatorValue, Submission
 from observatory.submissions import services
-from tests.care import making as care
-from tests.cms.forms.pages import read_form
-from tests.observatory import making
-from tests.observatory.test_activity import mails, read
-from tests.observatory.test_assessments import plain
-from tests.observatory.test_indicators import figure
+from tests.care import factories as care_factories
+from tests.cms.forms.helpers import read_form
+from tests.observatory import factories as observatory_factories
+from tests.observatory.test_activity import get_emails, get_page_text
+from tests.observatory.test_assessments import normalise_spaces
+from tests.observatory.test_indicators import get_figure
 from tests.queries import count_page_queries
 
 ASKED = ("rcp.dossiers", "pps.remis", "annonce.acces")
 
 
 @pytest.fixture
-def submission(manager):
+def submission(manager_client):
     """Create the submission of a 3C with 200 programmes last year and 18 cases counted by its boards."""
-    centre = care.centre(display_name="3C Sud")
-    care.secretary(centre)
+    centre = care_factories.create_centre(display_name="3C Sud")
+    care_factories.create_secretary(centre)
     install_default_indicators()
-    making.value("pps.remis", 2025, 200, organisation=centre)
-    making.deliver_2026({making.board(centre=centre): 18})
-    return making.collection(*ASKED).submissions.get()
+    observatory_factories.create_indicator_value("pps.remis", 2025, 200, organisation=centre)
+    observatory_factories.record_year_2026({observatory_factories.create_board(centre=centre): 18})
+    return observatory_factories.create_collection(*ASKED).submissions.get()
 
 
 def cells(**typed):
@@ -57,7 +57,7 @@ def cells(**typed):
 def post(submission, action="envoyer", more=None, **typed):
     submission.refresh_from_db()
     data = {"acte": action} | cells(**typed) | (more or {})
-    response = Client().post(making.get_submission_link(submission), data, follow=True)
+    response = Client().post(observatory_factories.get_submission_link(submission), data, follow=True)
     submission.refresh_from_db()
     return response
 
@@ -70,11 +70,13 @@ def decide(manager, submission, action, **data):
 
 
 def test_form_shows_known_values_and_previous_year(submission):
-    (mail,) = mails("submission")
+    (mail,) = get_emails("submission")
     assert mail.address == "maryse@3c.invalid"
-    response = Client().get(making.get_submission_link(submission))
+    response = Client().get(observatory_factories.get_submission_link(submission))
     assert 'value="18"' in response.content.decode()
-    assert "Année précédente : 200" in read(Client(), making.get_submission_link(submission))
+    assert "Année précédente : 200" in get_page_text(
+        Client(), observatory_factories.get_submission_link(submission)
+    )
 
 
 @pytest.mark.parametrize(
@@ -95,57 +97,57 @@ def test_invalid_values_cannot_be_submitted_but_can_be_saved_as_draft(submission
     assert AuditEntry.objects.filter(action="observatory.save_return").exists()
 
 
-def test_submission_sent_back_then_corrected_late_counts_as_on_time(manager, submission, clock):
+def test_submission_sent_back_then_corrected_late_counts_as_on_time(manager_client, submission, clock):
     post(submission, pps_remis={"first": 2100, "why": "Deux infirmières de plus."})
-    assert figure("pps.remis").number is None
-    decide(manager, submission, "renvoyer", requested_corrections="2 100 ou 210 ?")
-    assert "2 100 ou 210" in read(Client(), making.get_submission_link(submission))
-    clock.move_to(care.at(2027, 4, 2, 9).timestamp())
+    assert get_figure("pps.remis").number is None
+    decide(manager_client, submission, "renvoyer", requested_corrections="2 100 ou 210 ?")
+    assert "2 100 ou 210" in get_page_text(Client(), observatory_factories.get_submission_link(submission))
+    clock.move_to(care_factories.local_datetime(2027, 4, 2, 9).timestamp())
     post(submission)
     with pytest.raises(BusinessRuleError, match="ont été modifiées ou déjà vérifiées"):
         services.validate_submission(submission=submission, revision=submission.revision - 1)
     services.validate_submission(submission=submission, revision=submission.revision)
-    pps = figure("pps.remis")
-    assert (pps.text, plain(pps.reading.coverage.text)) == ("210", "1 réponse sur 1, 1 à temps")
-    assert figure("annonce.acces").reading.coverage.text.startswith("0 réponse sur 1")
-    assert len(mails("submission")) == 3
+    pps = get_figure("pps.remis")
+    assert (pps.text, normalise_spaces(pps.reading.coverage.text)) == ("210", "1 réponse sur 1, 1 à temps")
+    assert get_figure("annonce.acces").reading.coverage.text.startswith("0 réponse sur 1")
+    assert len(get_emails("submission")) == 3
 
 
-def test_expected_respondents_are_frozen_and_not_applicable_is_not_missing(manager, submission):
-    care.centre()
+def test_expected_respondents_are_frozen_and_not_applicable_is_not_missing(manager_client, submission):
+    care_factories.create_centre()
     post(submission, annonce_acces={"reason": "non-concerne"})
-    decide(manager, submission, "valider")
-    assert "Réponses reçues au moins une fois : 1 sur 1" in read(
-        manager, submission.collection.get_backoffice_url()
+    decide(manager_client, submission, "valider")
+    assert "Réponses reçues au moins une fois : 1 sur 1" in get_page_text(
+        manager_client, submission.collection.get_backoffice_url()
     )
-    assert figure("annonce.acces").reading.coverage.text == ""
+    assert get_figure("annonce.acces").reading.coverage.text == ""
 
 
 def test_concurrent_edit_is_reported(submission):
-    opened = read_form(Client().get(making.get_submission_link(submission)))
+    opened = read_form(Client().get(observatory_factories.get_submission_link(submission)))
     post(submission, "brouillon")
     page = post(submission, more={"form_snapshot": opened["form_snapshot"]}, pps_remis={"first": 205})
     assert "quelle version garder" in page.text
     assert submission.cells["pps.remis"]["first"] == "210"
 
 
-def test_submission_can_be_withdrawn_until_validation_or_closing(manager, submission):
+def test_submission_can_be_withdrawn_until_validation_or_closing(manager_client, submission):
     post(submission)
     post(submission, "reprendre")
     assert submission.is_open
-    manager.post(reverse("collection:clore", args=[submission.collection_id]))
+    manager_client.post(reverse("collection:clore", args=[submission.collection_id]))
     assert "cette collecte est close" in post(submission).content.decode()
-    manager.post(reverse("collection:rouvrir", args=[submission.collection_id]))
+    manager_client.post(reverse("collection:rouvrir", args=[submission.collection_id]))
     post(submission)
     assert submission.state == "submitted"
 
 
-def test_total_shared_by_rates_is_asked_once(manager):
-    care.centre()
-    submission = making.collection("annonce.acces", "support.acces").submissions.get()
+def test_total_shared_by_rates_is_asked_once(manager_client):
+    care_factories.create_centre()
+    submission = observatory_factories.create_collection("annonce.acces", "support.acces").submissions.get()
     assert (
         Client()
-        .get(making.get_submission_link(submission))
+        .get(observatory_factories.get_submission_link(submission))
         .text.count("Nouveaux patients pris en charge dans l’année</label>")
         == 1
     )
@@ -158,15 +160,15 @@ def test_total_shared_by_rates_is_asked_once(manager):
         annonce_acces={"second": 800, "reason": "non-disponible"},
         support_acces={"first": 200, "second": 650},
     )
-    decide(manager, submission, "valider")
-    assert (figure("annonce.acces").number, figure("support.acces").number) == (None, 25)
+    decide(manager_client, submission, "valider")
+    assert (get_figure("annonce.acces").number, get_figure("support.acces").number) == (None, 25)
 
 
 @pytest.fixture
-def boards(manager):
+def boards(manager_client):
     """Create three boards that a 3C has run since 2025, and that nobody has confirmed since."""
-    care.secretary(centre := care.centre())
-    created = [making.board(f"RCP {letter}", centre) for letter in "ABC"]
+    care_factories.create_secretary(centre := care_factories.create_centre())
+    created = [observatory_factories.create_board(f"RCP {letter}", centre) for letter in "ABC"]
     TumorBoard.objects.update(opened_on=date(2025, 1, 1), validated_on=date(2026, 3, 15))
     return created
 
@@ -178,9 +180,9 @@ COMMON_ANSWERS = {
 }
 
 
-def test_one_form_confirms_and_reviews_boards(manager, boards):
+def test_one_form_confirms_and_reviews_boards(manager_client, boards):
     first, second, third = boards
-    submission = making.collection(*ASKED).submissions.get()
+    submission = observatory_factories.create_collection(*ASKED).submissions.get()
     assert post(submission).text.count("Répondez à cette question") == 3
     answers = COMMON_ANSWERS | {
         f"quorum_met_board_{second.pk}": "seldom",
@@ -193,10 +195,10 @@ def test_one_form_confirms_and_reviews_boards(manager, boards):
     assert [board.reviews.get().quorum_met for board in boards] == ["always", "seldom", "always"]
     assert set(EntryConfirmation.objects.values_list("entry", flat=True)) == {first.pk, second.pk}
     assert ErrorReport.objects.values_list("entry", "message").get() == (third.pk, "Le mardi")
-    assert "Moins d’une fois sur deux" in read(manager, submission.get_backoffice_url())
+    assert "Moins d’une fois sur deux" in get_page_text(manager_client, submission.get_backoffice_url())
     url = submission.collection.get_backoffice_url()
-    assert "Exporter les bilans" in read(manager, url)
-    sheet = load_workbook(BytesIO(manager.get(url, {"bilans": ""}).getvalue())).active
+    assert "Exporter les bilans" in get_page_text(manager_client, url)
+    sheet = load_workbook(BytesIO(manager_client.get(url, {"bilans": ""}).getvalue())).active
     assert [row[3] for row in sheet.values] == ["Référentiels suivis", "TNCD", "TNCD", "TNCD"]
 
 
@@ -206,11 +208,13 @@ def test_known_answers_about_boards_are_not_asked_again(boards):
         for quorum_count, board in enumerate(boards)
         for week, day in enumerate((8, 15))
     ]
-    making.deposit(meetings, date(2026, 1, 1), date(2026, 1, 31), column_types=("cases", "quorum"))
+    observatory_factories.record_extract(
+        meetings, date(2026, 1, 1), date(2026, 1, 31), column_types=("cases", "quorum")
+    )
     for board in boards:
         board.reviews.create(year=2025, guidelines="TNCD")
-    submission = making.collection(*ASKED).submissions.get()
-    form = Client().get(making.get_submission_link(submission)).context["form"]
+    submission = observatory_factories.create_collection(*ASKED).submissions.get()
+    form = Client().get(observatory_factories.get_submission_link(submission)).context["form"]
     assert [field.name for field in form.common_questions] == ["schedule_followed_boards"]
     assert {board: fields["quorum_met"].value() for board, fields in form.board_parts} == dict(
         zip(boards, ("seldom", "mostly", "always"), strict=True)
@@ -222,9 +226,13 @@ def test_known_answers_about_boards_are_not_asked_again(boards):
 
 def test_common_question_names_the_boards_that_have_their_own_answer(boards):
     day = date(2026, 1, 8)
-    making.deposit([(boards[0], day, 10, 0)], day, day, column_types=("cases", "quorum"))
-    link = making.get_submission_link(making.collection(*ASKED).submissions.get())
-    page = read(Client(), link)
+    observatory_factories.record_extract(
+        [(boards[0], day, 10, 0)], day, day, column_types=("cases", "quorum")
+    )
+    link = observatory_factories.get_submission_link(
+        observatory_factories.create_collection(*ASKED).submissions.get()
+    )
+    page = get_page_text(Client(), link)
     assert page.count("Sauf pour") == page.count("Réponse propre à cette RCP") == 1
     assert f"Sauf pour {boards[0]} : voir ci-dessous." in page
 
@@ -235,8 +243,10 @@ def test_common_question_names_the_boards_that_have_their_own_answer(boards):
 )
 def test_figure_that_contradicts_another_needs_an_explanation(boards, cases, held, warning):
     day = date(2026, 1, 8)
-    making.deposit([(boards[0], day, 10)], day, day)
-    submission = making.collection("rcp.seances", "rcp.dossiers", "rcp.quorum").submissions.get()
+    observatory_factories.record_extract([(boards[0], day, 10)], day, day)
+    submission = observatory_factories.create_collection(
+        "rcp.seances", "rcp.dossiers", "rcp.quorum"
+    ).submissions.get()
 
     def send(why):
         return post(
@@ -257,25 +267,29 @@ def test_figure_that_contradicts_another_needs_an_explanation(boards, cases, hel
 def test_boards_get_own_reminder_only_when_yearly_form_does_not_come(
     boards, clock, is_answered, reminder_day
 ):
-    submission = making.collection(*ASKED).submissions.get()
+    submission = observatory_factories.create_collection(*ASKED).submissions.get()
     remind_directory_contacts()
     assert not Message.objects.filter(kind="care.reminder").exists()
     if is_answered:
         post(submission, more=COMMON_ANSWERS)
-    clock.move_to((care.at(*reminder_day, 9) - timedelta(days=1)).timestamp())
+    clock.move_to((care_factories.local_datetime(*reminder_day, 9) - timedelta(days=1)).timestamp())
     assert not TumorBoard.objects.outside_yearly_form().exists()
     clock.shift(timedelta(days=1))
     assert TumorBoard.objects.outside_yearly_form().count() == 3
 
 
-def test_median_is_shown_anonymously_from_five_submissions(manager, submission):
+def test_median_is_shown_anonymously_from_five_submissions(manager_client, submission):
     post(submission)
-    decide(manager, submission, "valider")
+    decide(manager_client, submission, "valider")
     for number in (10, 20, 333):
-        making.value("pps.remis", 2026, number, organisation=care.centre())
-    assert "210 200 –" in read(Client(), making.get_submission_link(submission))
-    making.value("pps.remis", 2026, 44, organisation=care.centre())
-    assert "210 200 44" in read(Client(), making.get_submission_link(submission))
+        observatory_factories.create_indicator_value(
+            "pps.remis", 2026, number, organisation=care_factories.create_centre()
+        )
+    assert "210 200 –" in get_page_text(Client(), observatory_factories.get_submission_link(submission))
+    observatory_factories.create_indicator_value(
+        "pps.remis", 2026, 44, organisation=care_factories.create_centre()
+    )
+    assert "210 200 44" in get_page_text(Client(), observatory_factories.get_submission_link(submission))
 
 
 @pytest.mark.parametrize("is_answered", [False, True])
@@ -283,7 +297,7 @@ def test_one_reminder_is_sent_a_week_before_due_date_unless_answered(submission,
     def after(*days):
         for day in days:
             services.send_reminders(date(2027, *day))
-        return len(mails("submission")) - 1
+        return len(get_emails("submission")) - 1
 
     if is_answered:
         post(submission)
@@ -291,21 +305,21 @@ def test_one_reminder_is_sent_a_week_before_due_date_unless_answered(submission,
     assert after((3, 24), (3, 25), (3, 31), (4, 7)) == (0 if is_answered else 1)
 
 
-def test_new_address_revokes_old_link_and_member_area_shows_own_link(manager, submission, clock):
-    old_link = making.get_submission_link(submission)
+def test_new_address_revokes_old_link_and_member_area_shows_own_link(manager_client, submission, clock):
+    old_link = observatory_factories.get_submission_link(submission)
     clock.shift(timedelta(seconds=1))
-    decide(manager, submission, "adresse", address="remplacante@3c.invalid")
+    decide(manager_client, submission, "adresse", address="remplacante@3c.invalid")
     assert Client().get(old_link).status_code == 410
-    assert "remplacante@3c.invalid" in [mail.address for mail in mails("submission")]
+    assert "remplacante@3c.invalid" in [mail.address for mail in get_emails("submission")]
     client = Client()
     client.force_login(submission.organisation.directory_contacts.get().person.user)
-    assert "Données 2026 : 3C Sud" in read(client, "/espace/")
-    client.force_login(care.secretary(care.centre(), "autre@3c.invalid"))
-    assert "3C Sud" not in read(client, reverse("espace_reports"))
+    assert "Données 2026 : 3C Sud" in get_page_text(client, "/espace/")
+    client.force_login(care_factories.create_secretary(care_factories.create_centre(), "autre@3c.invalid"))
+    assert "3C Sud" not in get_page_text(client, reverse("espace_reports"))
 
 
 def test_secretary_link_acts_in_her_name_and_expires_with_her_access(submission):
-    link = making.get_submission_link(submission)
+    link = observatory_factories.get_submission_link(submission)
     contact = submission.organisation.directory_contacts.get()
     post(submission)
     Client().post(link, {"acte": "reprendre"})
@@ -315,20 +329,20 @@ def test_secretary_link_acts_in_her_name_and_expires_with_her_access(submission)
     assert Client().get(link).status_code == 410
 
 
-def test_staff_submit_in_own_name_without_seeing_link(manager, submission):
-    assert "/donnees-a-rendre/" not in manager.get(submission.get_backoffice_url()).text
+def test_staff_submit_in_own_name_without_seeing_link(manager_client, submission):
+    assert "/donnees-a-rendre/" not in manager_client.get(submission.get_backoffice_url()).text
     page = reverse("collection:fill", args=[submission.pk])
-    assert "Année précédente : 200" in read(manager, page)
-    manager.post(page, {"acte": "envoyer"} | cells())
+    assert "Année précédente : 200" in get_page_text(manager_client, page)
+    manager_client.post(page, {"acte": "envoyer"} | cells())
     assert AuditEntry.objects.get(action="observatory.submit").user is not None
 
 
-def test_merging_duplicate_centre_keeps_its_submission(manager):
-    survivor = care.centre()
-    absorbed = care.centre()
-    submission = making.collection(*ASKED).submissions.get(organisation=absorbed)
+def test_merging_duplicate_centre_keeps_its_submission(manager_client):
+    survivor = care_factories.create_centre()
+    absorbed = care_factories.create_centre()
+    submission = observatory_factories.create_collection(*ASKED).submissions.get(organisation=absorbed)
     post(submission)
-    decide(manager, submission, "valider")
+    decide(manager_client, submission, "valider")
     merge(model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     assert (Submission.objects.get(), {value.organisation for value in IndicatorValue.objects.all()}) == (
         submission,
@@ -336,21 +350,23 @@ def test_merging_duplicate_centre_keeps_its_submission(manager):
     )
 
 
-def test_merged_centre_is_asked_about_the_boards_of_both(manager):
-    survivor = care.centre()
-    absorbed = care.centre()
-    boards = [making.board(centre=centre).pk for centre in (survivor, absorbed)]
-    making.collection(*ASKED, year=2027)
+def test_merged_centre_is_asked_about_the_boards_of_both(manager_client):
+    survivor = care_factories.create_centre()
+    absorbed = care_factories.create_centre()
+    boards = [observatory_factories.create_board(centre=centre).pk for centre in (survivor, absorbed)]
+    observatory_factories.create_collection(*ASKED, year=2027)
     merge(model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     submission = Submission.objects.get(organisation=survivor)
     assert submission.board_ids == boards
-    assert Client().get(making.get_submission_link(submission)).status_code == 200
+    assert Client().get(observatory_factories.get_submission_link(submission)).status_code == 200
 
 
-def test_collection_opens_once_with_constant_query_count(manager):
+def test_collection_opens_once_with_constant_query_count(manager_client):
     def asked(more, year):
         for _ in range(more):
-            care.secretary(centre := care.centre(), f"s{centre.pk}@3c.invalid")
+            care_factories.create_secretary(
+                centre := care_factories.create_centre(), f"s{centre.pk}@3c.invalid"
+            )
         data = {
             "title": "Données",
             "year": year,
@@ -358,9 +374,9 @@ def test_collection_opens_once_with_constant_query_count(manager):
             "indicators": Indicator.objects.get(code="pps.remis").pk,
         }
         for _ in range(2):
-            manager.post(reverse("collection:add"), data)
+            manager_client.post(reverse("collection:add"), data)
         detail_url = Collection.objects.get(year=year).get_backoffice_url()
-        return [count_page_queries(manager, url) for url in (reverse("collection:index"), detail_url)]
+        return [count_page_queries(manager_client, url) for url in (reverse("collection:index"), detail_url)]
 
     install_default_indicators()
     assert asked(2, 2025) == asked(6, 2026)
@@ -372,8 +388,8 @@ def test_link_revoked_during_request_saves_nothing(submission):
         services.save_submission(submission=submission, cells={}, comment="", is_submitting=True)
 
 
-def test_link_to_the_centre_s_report_reaches_the_reviewer(manager, submission):
+def test_link_to_the_centre_s_report_reaches_the_reviewer(manager_client, submission):
     assert "À compléter" in post(submission, more={"report_url": "javascript:alert(1)"}).text
     post(submission, more={"report_url": "3c.exemple.invalid/rapport.pdf"})
-    page = manager.get(submission.get_backoffice_url()).text
+    page = manager_client.get(submission.get_backoffice_url()).text
     assert 'href="https://3c.exemple.invalid/rapport.pdf"' in page

@@ -17,15 +17,15 @@ from django.views.generic.base import ContextMixin
 from wagtail.admin.menu import admin_menu
 
 from cms.backoffice.roles import Role
-from tests.project.addresses import address, fill_page_subpath
-from tests.project.links import extract_admin_links, get_links_denied_by_table, is_link_denied
-from tests.project.private import (
+from tests.project.forbidden_data import (
     FORBIDDEN_READERS,
     URLS_ALLOWED_TO_SHOW_SECRETS,
     get_forbidden_secrets,
     get_forbidden_tables,
 )
-from tests.project.routes import page_routes, routes
+from tests.project.links import extract_admin_links, get_links_denied_by_table, is_link_denied
+from tests.project.routes import get_routes, iter_page_routes
+from tests.project.sample_urls import build_url, fill_page_subpath
 from tests.project.visitors import ALLOWED, DENIED, LOGIN, cache_authentication, classify_response
 
 #: Generic POST data that most forms accept.
@@ -41,9 +41,9 @@ class CrawlTarget:
 
 def iter_crawl_targets():
     """Yield a crawl target for each URL pattern and each page route."""
-    for route in routes():
-        yield CrawlTarget(route.pattern, address(route))
-    for label, subpath, page in page_routes():
+    for route in get_routes():
+        yield CrawlTarget(route.pattern, build_url(route))
+    for label, subpath, page in iter_page_routes():
         yield CrawlTarget(label, page.url + fill_page_subpath(subpath, page))
 
 
@@ -55,10 +55,10 @@ def check_get(visitor, url, secrets, full_export=None):
             are read only if it has one of the secrets.
     """
     with spy_on_parameters() as parameters, visitor.request("get", url) as response:
-        text = body(response)
+        text = get_response_text(response)
     is_exportable = secrets and response.status_code == 200 and "export" in parameters
     if is_exportable and (not full_export or any(secret in full_export() for secret in secrets)):
-        text += "".join(spreadsheet(visitor, url, kind) for kind in ("csv", "xlsx"))
+        text += "".join(get_export_text(visitor, url, kind) for kind in ("csv", "xlsx"))
     leaked = [
         secret for secret in secrets if secret in text and not url.startswith(URLS_ALLOWED_TO_SHOW_SECRETS)
     ]
@@ -87,12 +87,12 @@ def spy_on_parameters():
         yield RecordingQueryDict.names
 
 
-def spreadsheet(visitor, url, kind):
+def get_export_text(visitor, url, kind):
     """Return the CSV or XLSX export of a URL, or "" if it responds with its page instead."""
     if "?" in url:
         return ""
     with skip_rendering(), visitor.request("get", f"{url}?export={kind}") as response:
-        return body(response) if "Content-Disposition" in response else ""
+        return get_response_text(response) if "Content-Disposition" in response else ""
 
 
 def skip_rendering():
@@ -100,7 +100,7 @@ def skip_rendering():
     return patch.object(SimpleTemplateResponse, "rendered_content", "")
 
 
-def body(response):
+def get_response_text(response):
     """Return the content and headers of a response as text, unzipping a workbook."""
     content = response.getvalue()
     if is_zipfile(BytesIO(content)):
@@ -152,16 +152,16 @@ def get_jointly_denied_roles(visitors, url, label, table):
     return denied if outcome == DENIED and not leaked else []
 
 
-class GatePassed(BaseException):
+class AccessGranted(BaseException):
     """A view has let its visitor in. Django's handler would turn an ordinary exception into a response."""
 
 
 def is_let_in(visitor, url):
     """GET a URL, but stop when the view starts to gather what the page shows."""
     try:
-        with patch.object(ContextMixin, "get_context_data", side_effect=GatePassed), skip_rendering():
+        with patch.object(ContextMixin, "get_context_data", side_effect=AccessGranted), skip_rendering():
             return check_get(visitor, url, ())[0] == ALLOWED
-    except GatePassed:
+    except AccessGranted:
         return True
 
 
@@ -178,7 +178,7 @@ def get_as_each_visitor(visitors, url, label, table):
     rendered the page. Another test renders all their pages, on PostgreSQL.
     """
     expected = table.get((label, "GET"), {})
-    full_export = cache(lambda: spreadsheet(visitors[-1], url, "csv"))
+    full_export = cache(lambda: get_export_text(visitors[-1], url, "csv"))
     results = dict.fromkeys(get_jointly_denied_roles(visitors, url, label, table), (DENIED, []))
     for visitor in [candidate for candidate in visitors if candidate not in results]:
         secrets = get_forbidden_secrets(visitor.name)

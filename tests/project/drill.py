@@ -22,7 +22,7 @@ from cms.ops.jobs.models import Worker  # noqa: E402
 errors = []
 
 
-def count(pk, times):
+def increment_counter(pk, times):
     for _ in range(times):
         try:
             with transaction.atomic():
@@ -39,7 +39,7 @@ if __name__ == "__main__":
     for _ in range(processes - 1):
         if not os.fork():
             break
-    counting = [threading.Thread(target=count, args=(pk, times)) for _ in range(threads)]
+    counting = [threading.Thread(target=increment_counter, args=(pk, times)) for _ in range(threads)]
     for thread in counting:
         thread.start()
     for thread in counting:

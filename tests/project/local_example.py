@@ -24,7 +24,7 @@ from cms.mail.services import render_email
 from cms.ops.full_export.tables import ExportedTable, RecordNameCache, get_exported_models
 from cms.site.pages.blocks.sections import FeaturedBlock
 from tests import factories
-from tests.public_site import add, make_site
+from tests.public_site import add_page, make_site
 
 NOTICE = "Avec le soutien de la Région Exemple"
 
@@ -47,7 +47,7 @@ def check_pages_and_styles() -> None:
         EquipmentPage(title="Vidéoprojecteur", slug="materiel", description="<p>Un mois au plus.</p>"),
         LoanTermsPage(title="Conditions", slug="conditions", terms="<p>Un mois au plus.</p>"),
     ):
-        html = client.get(add(home, page).url).text
+        html = client.get(add_page(home, page).url).text
         assert "Un mois au plus." in html
         assert NOTICE in html
         assert "Nous contacter" in html
@@ -70,10 +70,12 @@ def check_menu_and_permissions() -> None:
 
 
 def check_merge_exports_and_erasure() -> None:
-    survivor = factories.person()
-    absorbed = factories.person()
+    survivor = factories.create_person()
+    absorbed = factories.create_person()
     Loan.objects.create(equipment="Tablette", borrower=absorbed, due_on=date(2030, 1, 1))
-    other_loan = Loan.objects.create(equipment="Micro", borrower=factories.person(), due_on=date(2030, 1, 1))
+    other_loan = Loan.objects.create(
+        equipment="Micro", borrower=factories.create_person(), due_on=date(2030, 1, 1)
+    )
     merge(model=Person, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     assert Loan.objects.get(equipment="Tablette").borrower == survivor
 

@@ -24,7 +24,7 @@ class Route:
         return getattr(self.view, "view_initkwargs", {}).get("model")
 
 
-def routes():
+def get_routes():
     """Return all the routes of the URL resolver, in order."""
     return list(_walk(get_resolver(), "/", ()))
 
@@ -61,7 +61,7 @@ def get_route_pattern(path):
         return ""
 
 
-def page_routes():
+def iter_page_routes():
     """Yield (label, subpath, page) for one live page of each type and for each of its subpage routes."""
     for model in get_page_models():
         page = model.objects.live().filter(depth__gt=1).first()

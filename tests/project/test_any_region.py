@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from tests.project.test_architecture import ROOT, sources
+from tests.project.test_architecture import ROOT, list_sources
 
 REFERENCE = ROOT / "association/organisations/reference"
 ELSEWHERE = ("demo", "tests", "benchmarks")
@@ -41,7 +41,7 @@ def test_no_example_is_region_specific():
     place_pattern = re.compile(rf"(?<![\w-])({'|'.join(map(re.escape, get_place_names()))})(?![\w-])")
     violations = [
         (str(path.relative_to(ROOT)), match[1])
-        for path in sources("*.py", "*.html", "*.typ", "*.js")
+        for path in list_sources("*.py", "*.html", "*.typ", "*.js")
         if path.relative_to(ROOT).parts[0] not in ELSEWHERE
         and "migrations" not in path.parts
         and place_pattern.search(path.read_text())

@@ -19,17 +19,17 @@ pytestmark = pytest.mark.lint
 ROOT = Path(settings.BASE_DIR)
 
 
-def sources(*patterns):
+def list_sources(*patterns):
     """List the project's files, without what is installed, vendored or generated. `*` matches slashes too."""
     return [
         path
-        for path in all_sources()
+        for path in list_all_sources()
         if not patterns or any(fnmatch(str(path.relative_to(ROOT)), pattern) for pattern in patterns)
     ]
 
 
 @cache
-def all_sources():
+def list_all_sources():
     ignored = [".git", "vendor", *(line.rstrip("/") for line in (ROOT / ".gitignore").read_text().split())]
 
     def is_source(name):
@@ -54,7 +54,7 @@ def test_cms_root_contains_only_urls_and_wsgi_modules():
 
 
 def test_test_folders_mirror_code_folders():
-    folders = {path.parent.relative_to(ROOT / "tests") for path in sources("tests/*/test_*.py")}
+    folders = {path.parent.relative_to(ROOT / "tests") for path in list_sources("tests/*/test_*.py")}
     without_code = {str(folder) for folder in folders if not (ROOT / folder).is_dir()}
     assert without_code == {"browser", "project", "spreadsheets"}
 
@@ -67,7 +67,7 @@ def test_rules_import_only_pure_django_modules():
     }
     violations = [
         f"{path.relative_to(ROOT)}: from {node.module} import {alias.name}"
-        for path in sources("*/rules.py", "*/rules/*.py")
+        for path in list_sources("*/rules.py", "*/rules/*.py")
         for node in ast.walk(ast.parse(path.read_text()))
         if isinstance(node, ast.ImportFrom) and node.module.startswith("django")
         for alias in node.names
@@ -92,7 +92,7 @@ def test_templates_carry_no_inline_script_style_or_handler():
     )
     templates = [
         path
-        for path in sources("templates/*.html")
+        for path in list_sources("templates/*.html")
         if "/emails/" not in str(path) and "wagtailadmin" not in str(path)
     ]
     assert find_matching_lines(inline, templates) == []
@@ -101,13 +101,15 @@ def test_templates_carry_no_inline_script_style_or_handler():
 def test_no_source_references_external_host():
     """Text may link to other sites, but every resource that a page loads is self-hosted."""
     loads = re.compile(r"""(src|srcset|@import|url\(|<link[^>]+href)\s*=?\s*["'(]*https?://""", re.I)
-    source_paths = sources("templates/*.html", "templates/*.svg", "static/*.css", "static/*.js", "cms/*.html")
+    source_paths = list_sources(
+        "templates/*.html", "templates/*.svg", "static/*.css", "static/*.js", "cms/*.html"
+    )
     assert find_matching_lines(loads, source_paths) == []
 
 
 def test_no_unfinished_work_marker_is_left():
     marker = re.compile(r"\b(TODO|FIXME|XXX|lorem ipsum)\b", re.I)
-    source_paths = sources("*.py", "*.html", "*.css", "*.js", "*.md", "Makefile")
+    source_paths = list_sources("*.py", "*.html", "*.css", "*.js", "*.md", "Makefile")
     assert find_matching_lines(marker, [path for path in source_paths if path != Path(__file__)]) == []
 
 
@@ -116,14 +118,14 @@ def test_browser_tests_wait_for_what_they_assert():
     non_waiting = re.compile(
         r"assert .*(\.is_(visible|hidden|checked|enabled)|\.inner_text|locator\(.*\.count)\("
     )
-    assert find_matching_lines(non_waiting, sources("tests/browser/*.py")) == []
+    assert find_matching_lines(non_waiting, list_sources("tests/browser/*.py")) == []
 
 
 def test_no_form_renders_unbounded_number_of_rows():
     """Without absolute_max, posting TOTAL_FORMS=5000 makes Django spend seconds on a thousand forms."""
     unbounded = [
         f"{path.relative_to(ROOT)}:{node.lineno}"
-        for path in sources("*.py")
+        for path in list_sources("*.py")
         if "formset_factory(" in (text := path.read_text())
         for node in ast.walk(ast.parse(text))
         if isinstance(node, ast.Call) and ast.unparse(node.func).endswith("formset_factory")

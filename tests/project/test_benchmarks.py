@@ -43,8 +43,8 @@ def test_benchmark_prints_the_expected_counts(name, tmp_path):
         pytest.skip("needs nginx: apt-get install nginx")
     # Each benchmark names its scratch database after this one, and two may run at once.
     url = urlsplit(os.environ["DATABASE_URL"])._replace(path=f"/bench_{name}").geturl()
-    env = scratch.environment(tmp_path, url, BENCH_SMOKE="1")
-    with scratch.python("-m", f"benchmarks.bench_{name}", env=env, stdout=subprocess.PIPE) as process:
+    env = scratch.build_environment(tmp_path, url, BENCH_SMOKE="1")
+    with scratch.start_python("-m", f"benchmarks.bench_{name}", env=env, stdout=subprocess.PIPE) as process:
         output, _ = process.communicate(timeout=600)
     assert process.returncode == 0
     figures = json.loads(output.splitlines()[-1])

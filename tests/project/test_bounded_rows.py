@@ -13,8 +13,8 @@ from care.entries.services import changes
 from care.models import TumorBoard
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.governance.making import assembly, get_participant
-from tests.care import making
+from tests.association.governance.factories import create_assembly, get_participant
+from tests.care import factories as care_factories
 
 pytestmark = pytest.mark.django_db
 
@@ -41,7 +41,7 @@ def create_document(role):
 @pytest.mark.parametrize("add", [create_action, create_deliverable, create_meeting, create_document])
 def test_group_rows_are_limited(add, monkeypatch, media):
     monkeypatch.setattr(active_groups, "MAX_ROWS_PER_GROUP", 1)
-    role = factories.group_role()
+    role = factories.create_group_role()
     add(role)
     with pytest.raises(BusinessRuleError, match="la limite est atteinte"):
         add(role)
@@ -49,19 +49,21 @@ def test_group_rows_are_limited(add, monkeypatch, media):
 
 def test_unvalidated_boards_are_limited_except_for_staff(monkeypatch):
     monkeypatch.setattr(changes, "MAX_DRAFTS_PER_FACILITY", 1)
-    values = making.values("Sein")
+    values = care_factories.build_board_values("Sein")
     changes.create_entry(model=TumorBoard, values=values, checked=False)
     with pytest.raises(BusinessRuleError, match="non validées"):
         changes.create_entry(model=TumorBoard, values=values | {"title": "Foie"}, checked=False)
     changes.create_entry(model=TumorBoard, values=values | {"title": "Foie"}, checked=True)
-    other_board = changes.create_entry(model=TumorBoard, values=making.values("Peau"), checked=False)
+    other_board = changes.create_entry(
+        model=TumorBoard, values=care_factories.build_board_values("Peau"), checked=False
+    )
     with pytest.raises(BusinessRuleError, match="non validées"):
         changes.propose(entry=other_board, values={"organisation": values["organisation"]}, checked=False)
 
 
 def test_convocation_replies_are_limited_except_for_staff(site, monkeypatch):
     monkeypatch.setattr(answers, "MAX_ANSWERS", 1)
-    participant = get_participant(assembly(), "Hôpitaux 1")
+    participant = get_participant(create_assembly(), "Hôpitaux 1")
     answers.record_answer(participant=participant, kind="present", via="link")
     with pytest.raises(BusinessRuleError, match="trop souvent"):
         answers.record_answer(participant=participant, kind="absent", via="link")
@@ -77,7 +79,7 @@ def test_convocation_replies_are_limited_except_for_staff(site, monkeypatch):
 
 def test_reply_limit_resets_when_member_links_are_revoked(site, monkeypatch):
     monkeypatch.setattr(answers, "MAX_ANSWERS", 1)
-    meeting = assembly()
+    meeting = create_assembly()
     participant = get_participant(meeting, "Hôpitaux 1")
     other = get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=participant, kind="present", via="link")

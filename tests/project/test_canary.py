@@ -5,7 +5,6 @@ import pytest
 from association.membership.models import Signature
 from association.organisations.models import Organisation
 from cms.backoffice.roles import Role
-from tests.project import governance_world
 from tests.project.crawl import (
     CRAWLERS_BY_METHOD,
     CrawlTarget,
@@ -16,14 +15,15 @@ from tests.project.crawl import (
     iter_crawl_targets,
     skip_rendering,
 )
-from tests.project.governance_world import IN_CAMERA
-from tests.project.knowledge_world import DRAFT
-from tests.project.private import get_forbidden_tables
-from tests.project.registration_world import SIGNING_UP
-from tests.project.routes import page_routes
+from tests.project.forbidden_data import get_forbidden_tables
+from tests.project.routes import iter_page_routes
+from tests.project.sample_data import governance as governance_data
+from tests.project.sample_data.governance import IN_CAMERA
+from tests.project.sample_data.knowledge import DRAFT
+from tests.project.sample_data.registration import SIGNING_UP
+from tests.project.sample_data.site import CANARY
 from tests.project.test_permissions import read_table
 from tests.project.visitors import ALLOWED, Visitor
-from tests.project.world import CANARY
 
 pytestmark = pytest.mark.slow
 
@@ -31,13 +31,13 @@ pytestmark = pytest.mark.slow
 def guesses():
     """Yield the search, file and chooser URLs that a visitor could guess."""
     yield "/admin/pages/search/?q=candidat"
-    member_page = next(page for label, subpath, page in page_routes() if label.endswith("MembersPage"))
+    member_page = next(page for label, subpath, page in iter_page_routes() if label.endswith("MembersPage"))
     yield f"{member_page.url}?q=candidat"
     yield f"{member_page.url}{Organisation.objects.get(display_name__startswith=CANARY).slug}/"
     signature = Signature.objects.exclude(scan="").get()
     yield f"/media/{signature.scan.name}"
     yield f"/documents/{signature.pk}/{signature.scan.name}"
-    yield from governance_world.guesses()
+    yield from governance_data.iter_guessable_urls()
 
 
 @pytest.mark.parametrize("method", CRAWLERS_BY_METHOD)
@@ -49,7 +49,7 @@ def test_guessed_urls_leak_nothing(visitors, method):
 # Negative controls: a user who may read or write is detected when treated as unauthorised.
 
 
-def test_canary_secret_is_readable(built_world, staff):
+def test_canary_secret_is_readable(sample_data, create_staff_user):
     targets = list(iter_crawl_targets())
     for role, secret, prefix in (
         (Role.MEMBERSHIP_ADMINISTRATOR, CANARY, "/admin/membership/"),
@@ -57,27 +57,27 @@ def test_canary_secret_is_readable(built_world, staff):
         (Role.TRAINING_MANAGER, SIGNING_UP, "/admin/registration/"),
         (Role.EDITOR_IN_CHIEF, DRAFT, "/admin/referentiels/"),
     ):
-        insider = Visitor("anonymous", staff(role))
+        insider = Visitor("anonymous", create_staff_user(role))
         urls = [target.url for target in targets if target.label.startswith(prefix)]
         assert any(check_get(insider, url, [secret])[1] for url in urls), role
 
 
-def test_canary_secret_is_found_in_an_export(built_world, staff):
-    insider = Visitor("anonymous", staff(Role.MEMBERSHIP_ADMINISTRATOR))
+def test_canary_secret_is_found_in_an_export(sample_data, create_staff_user):
+    insider = Visitor("anonymous", create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
     with skip_rendering():
         assert check_get(insider, "/admin/membership/", [CANARY])[1] == [CANARY]
 
 
-def test_gate_tells_who_is_let_in(built_world, staff):
-    assert is_let_in(Visitor("", staff(Role.MEMBERSHIP_ADMINISTRATOR)), "/admin/membership/")
-    assert not is_let_in(Visitor("", staff(Role.COMMUNICATION_OFFICER)), "/admin/membership/")
+def test_gate_tells_who_is_let_in(sample_data, create_staff_user):
+    assert is_let_in(Visitor("", create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)), "/admin/membership/")
+    assert not is_let_in(Visitor("", create_staff_user(Role.COMMUNICATION_OFFICER)), "/admin/membership/")
 
 
-def test_canary_change_is_detectable(built_world, staff):
+def test_canary_change_is_detectable(sample_data, create_staff_user):
     table = read_table()
     targets = list(iter_crawl_targets())
     for role in (Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY):
-        insider = Visitor("anonymous", staff(role))
+        insider = Visitor("anonymous", create_staff_user(role))
         with skip_rendering():
             assert any(
                 check_post(insider, target.url, get_forbidden_tables(insider.name))[1]

@@ -7,7 +7,7 @@ import pytest
 from django.conf import settings
 
 from tests.packages import PACKAGES, PRODUCT_PACKAGES
-from tests.project.test_architecture import sources
+from tests.project.test_architecture import list_sources
 
 pytestmark = pytest.mark.lint
 
@@ -34,7 +34,7 @@ def test_every_list_of_packages_matches_installed_apps():
 
 
 def test_ruff_requires_a_message_for_every_kind_of_business_rule_error():
-    code = "".join(path.read_text() for path in sources(*(f"{package}/*.py" for package in PACKAGES)))
+    code = "".join(path.read_text() for path in list_sources(*(f"{package}/*.py" for package in PACKAGES)))
     names = {"BusinessRuleError", *re.findall(r"class (\w+)\(BusinessRuleError\)", code)}
     listed = TOOLS["ruff"]["lint"]["flake8-pytest-style"]["raises-extend-require-match-for"]
     assert set(listed) == {f"*.{name}" for name in names}

@@ -29,7 +29,7 @@ from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.services import links
 from newsletter.issues.models import Newsletter
 from tests import factories
-from tests.association.groups.doing import held
+from tests.association.groups.helpers import create_held_meeting
 
 
 @pytest.mark.parametrize("pile", ["\u0301\u0316", "\u0301", "\u0f73", "\uff9e\u0334", "\u0301\u0316\u00ad"])
@@ -106,8 +106,8 @@ def test_oversized_towns_list_is_rejected_by_max_length():
 
 
 def test_own_decisions_are_loaded_without_meeting_minutes(site):
-    meeting = held("Abel")
-    lead = factories.person(email="moi@exemple.invalid", user=factories.UserFactory())
+    meeting = create_held_meeting("Abel")
+    lead = factories.create_person(email="moi@exemple.invalid", user=factories.UserFactory())
     lead.emails.update(verified_at=factories.now())
     EmailAddress.objects.create(user=lead.user, email="moi@exemple.invalid", verified=True)
     Decision.objects.create(meeting=meeting, text="Écrire à moi@exemple.invalid")
@@ -145,7 +145,7 @@ def test_self_service_export_caps_characters_per_table(site, monkeypatch):
 
 def test_training_needs_are_limited_per_day(client, site, set_rate_limit):
     set_rate_limit("training_need", "1/d/user")
-    client.force_login(factories.person(user=factories.UserFactory()).user)
+    client.force_login(factories.create_person(user=factories.UserFactory()).user)
     responses = [
         client.post("/espace/formation/besoins/", {"subject": subject, "people": 1}) for subject in "AB"
     ]
@@ -170,14 +170,14 @@ def test_postgresql_cancels_abandoned_query(db, tmp_path):
 def test_declarations_and_consents_are_rate_limited(client, site, set_rate_limit, path, data):
     set_rate_limit("own_interest_declaration", "1/d/user")
     set_rate_limit("give_consent", "1/d/user")
-    client.force_login(factories.person(user=factories.UserFactory()).user)
+    client.force_login(factories.create_person(user=factories.UserFactory()).user)
     assert [client.post(path, data).status_code for _ in range(2)] == [302, 429]
 
 
 def test_affiliations_and_public_profile_consents_are_limited(client, site, monkeypatch, set_rate_limit):
     monkeypatch.setattr("association.people.espace.profile.MAX_AFFILIATIONS_PER_PERSON", 1)
     set_rate_limit("give_consent", "1/d/user")
-    person = factories.affiliation(factories.person(user=factories.UserFactory())).person
+    person = factories.create_affiliation(factories.create_person(user=factories.UserFactory())).person
     client.force_login(person.user)
     page = client.post(
         f"/espace/profil/exercice/{factories.OrganisationFactory().pk}/",
@@ -193,7 +193,7 @@ def test_affiliations_and_public_profile_consents_are_limited(client, site, monk
 @pytest.mark.parametrize(("by_oneself", "expected_count"), [(True, 1), (False, 3)])
 def test_own_data_search_is_capped_but_erasure_search_is_not(db, monkeypatch, by_oneself, expected_count):
     monkeypatch.setattr(mentions, "MAX_SEARCHED_CHARACTERS", 1)
-    meeting = held("Abel")
+    meeting = create_held_meeting("Abel")
     subject = Subject(emails=("moi@exemple.invalid",), is_self_service=by_oneself)
     Decision.objects.bulk_create(Decision(meeting=meeting, text=subject.emails[0], order=n) for n in range(3))
     assert mentions.Mentions(subject).rows(Decision.objects.all(), "text").count() == expected_count

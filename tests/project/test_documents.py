@@ -6,7 +6,7 @@ import pytest
 from django.conf import settings
 from django.core.management import get_commands
 
-from tests.project.test_architecture import sources
+from tests.project.test_architecture import list_sources
 
 pytestmark = pytest.mark.lint
 
@@ -34,7 +34,7 @@ def find_references(pattern):
 
 def test_referenced_files_exist():
     """A full path or a suffix matches. Files created at runtime (var/…, DATA_DIR/…) are ignored."""
-    paths = "\n".join(map(str, sources()))
+    paths = "\n".join(map(str, list_sources()))
     references = find_references(r"`((?!var/)[a-z.][\w.-]*/[\w./-]*)`")
     assert len(references) > 100
     assert [
@@ -69,13 +69,15 @@ def test_linked_documents_and_sections_exist():
 
 
 def test_documents_named_in_code_exist():
-    paths = sources("*.py", "*.html", "deploy/*", ".ci/*", "Makefile")
+    paths = list_sources("*.py", "*.html", "deploy/*", ".ci/*", "Makefile")
     names = {name for path in paths for name in re.findall(r"\bdocs/[\w/-]+\.md", path.read_text())}
     assert [name for name in names if not (ROOT / name).exists()] == []
 
 
 def test_settings_reference_lists_the_variables_that_are_read():
-    code = "".join(path.read_text() for path in sources("cms/settings/*.py", "gunicorn.conf.py", "manage.py"))
+    code = "".join(
+        path.read_text() for path in list_sources("cms/settings/*.py", "gunicorn.conf.py", "manage.py")
+    )
     call = r"""(?:\benv\.\w+|environ\.\w+|_get_required)\(\s*["']([A-Z]\w+)"""
     read = set(re.findall(call, code)) - INTERNAL_VARIABLES | EXTERNAL_VARIABLES
     first_cells = re.findall(r"^\| (`.+?) \|", DOCUMENTS[ROOT / "docs/settings.md"], re.M)

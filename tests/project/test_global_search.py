@@ -26,7 +26,7 @@ PRINTED_NUMBERS = [
 
 
 @pytest.fixture
-def sources(built_world, rf):
+def sources(sample_data, rf):
     request = rf.get("/")
     request.user = UserFactory(is_superuser=True)
     return [source for source in get_sources(request) if isinstance(source, RecordSource)]

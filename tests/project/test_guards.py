@@ -43,7 +43,7 @@ def query_per_row_view(request):
 def test_a_query_per_row_fails(monkeypatch):
     CollegeFactory.create_batch(N_PLUS_ONE_THRESHOLD)
     # The queries come from this test, not from one of our views, so the guard would take them for Wagtail's.
-    monkeypatch.setattr(guards, "from_wagtail", lambda: False)
+    monkeypatch.setattr(guards, "is_from_wagtail", lambda: False)
     with pytest.raises(AssertionError, match="per row"):
         visit(query_per_row_view)
 

@@ -14,7 +14,7 @@ from cms.backoffice.fields import LastDayField, LastDayPanel
 from cms.backoffice.log_formatting import describe_field_change
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import ExclusiveEndMixin
-from tests.cms.backoffice.test_traps import our_viewsets
+from tests.cms.backoffice.test_traps import get_project_viewsets
 
 pytestmark = pytest.mark.django_db
 
@@ -24,7 +24,9 @@ SHOWN_END_PATTERN = re.compile(r"\{\{ (?!link\.)(?:[\w.]+\.)?(?:end_on|valid_unt
 
 def get_viewsets_with_exclusive_end():
     return [
-        viewset for viewset in our_viewsets(RecordViewSet) if issubclass(viewset.model, ExclusiveEndMixin)
+        viewset
+        for viewset in get_project_viewsets(RecordViewSet)
+        if issubclass(viewset.model, ExclusiveEndMixin)
     ]
 
 

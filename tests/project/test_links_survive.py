@@ -30,20 +30,18 @@ from knowledge.models import GuidelineReview
 from newsletter.audiences.services import links as newsletter_links
 from newsletter.issues.models import Newsletter
 from tests import factories
-from tests.association.groups.doing import make_minutes_link
-from tests.cms.backoffice.forms import shown
+from tests.association.groups.helpers import make_minutes_link
+from tests.cms.backoffice.helpers import get_html
 from tests.newsletter.footer_tokens import make_recipient_token
-from tests.project import (
-    care_world,
-    governance_world,
-    observatory_world,
-    registration_world,
-    steering_world,
-    training_world,
-    world,
-)
-from tests.project.addresses import asked_review, get_first_row
-from tests.project.routes import routes
+from tests.project.routes import get_routes
+from tests.project.sample_data import care as care_data
+from tests.project.sample_data import governance as governance_data
+from tests.project.sample_data import observatory as observatory_data
+from tests.project.sample_data import registration as registration_data
+from tests.project.sample_data import site as site_data
+from tests.project.sample_data import steering as steering_data
+from tests.project.sample_data import training as training_data
+from tests.project.sample_urls import get_first_row, get_requested_review
 from training.billing.services.card import SeatPaymentLink
 from training.charter.services.interests import InterestsLink
 from training.quality.models import PartnerOpinion
@@ -63,7 +61,7 @@ def get_sent_links():
     representative_person = representative.person
     organisation = representative.organisation
     newsletter = Newsletter.objects.get()
-    convened = governance_world.convened()
+    convened = governance_data.get_convened_participant()
     invitee = GroupMeeting.objects.filter(state="convened").order_by("pk").first().invitees.get()
     members.SigningLink.objects.update(
         person=representative_person, membership=organisation.memberships.get()
@@ -71,10 +69,10 @@ def get_sent_links():
     signing_link = members.SigningLink.objects.get()
     members.Confirmation.objects.update(organisation=organisation)
     confirmation = members.Confirmation.objects.get()
-    registration = registration_world.first()
+    registration = registration_data.get_first_registration()
     opinion_request = FeedbackInvitation.objects.first()
-    speaker = training_world.interest()
-    reviewer = asked_review()
+    speaker = training_data.get_pending_declaration()
+    reviewer = get_requested_review()
     partner = PartnerOpinion.objects.get()
     polled = get_first_row("meetings.DatePollInvitee")
     convocation = ConvocationLink(convened, convened.person).token, convened.person
@@ -82,8 +80,8 @@ def get_sent_links():
     return {
         "governance_convocation": convocation,
         "governance_calendar": convocation,
-        "governance_approval": (governance_world.approval_token(), convened.person),
-        "governance_minutes": (governance_world.minutes_token(), convened.person),
+        "governance_approval": (governance_data.get_approval_token(), convened.person),
+        "governance_minutes": (governance_data.get_minutes_token(), convened.person),
         "governance_link_vote": convocation,
         "meeting_answer": (MeetingAnswerLink(invitee).token, invitee.person),
         "group_file": (make_minutes_link().token, make_minutes_link().person),
@@ -100,8 +98,11 @@ def get_sent_links():
         "programme_interests": (InterestsLink(speaker).token, speaker.person),
         "guideline_review": (ReviewLink(reviewer).token, reviewer.person),
         "requested_declaration": (DeclarationLink(representative_person).token, representative_person),
-        "sentinel_answer": (observatory_world.token(), observatory_world.sentinel().person),
-        "acknowledgement_link": (steering_world.token(), get_first_row("steering.Acknowledgement").person),
+        "sentinel_answer": (observatory_data.get_sentinel_token(), observatory_data.get_sentinel().person),
+        "acknowledgement_link": (
+            steering_data.get_acknowledgement_token(),
+            get_first_row("steering.Acknowledgement").person,
+        ),
         "newsletter_preferences": (
             make_recipient_token(representative_person, newsletter),
             representative_person,
@@ -114,12 +115,12 @@ def get_sent_links():
         "invoice_page": (InvoiceLink(Invoice.objects.get(subject="En retard")).token, None),
         "invoice_return": (InvoiceReturnLink(Invoice.objects.get(subject="En retard")).token, None),
         "seat_payment": (SeatPaymentLink(registration.fee).token, None),
-        "care_validation": (care_world.token(), None),
-        "submission_form": (observatory_world.submission_token(), None),
-        "care_contact_services": (care_world.contact_token(), None),
+        "care_validation": (care_data.get_validation_token(), None),
+        "submission_form": (observatory_data.get_submission_token(), None),
+        "care_contact_services": (care_data.get_contact_token(), None),
         "follow_application": application,
         "correct_application": application,
-        "training_attendance_sheet": registration_world.get_attendance_sheet_token(),
+        "training_attendance_sheet": registration_data.get_attendance_sheet_token(),
         "sign_up_confirm": (SignUpLink(SignUpLink.get_queryset().get()).token, None),
         "order_page": (OrderLink(OrderLink.get_queryset().get()).token, None),
         "newsletter_confirm": (
@@ -144,7 +145,7 @@ def get_recipients(known):
 def create_duplicate(person):
     """Create a duplicate record of the same person."""
     names = {"first_name": person.first_name, "last_name": person.last_name}
-    return factories.person(email=f"double.{person.pk}@exemple.invalid", **names)
+    return factories.create_person(email=f"double.{person.pk}@exemple.invalid", **names)
 
 
 def merged(person, twin):
@@ -161,7 +162,7 @@ def copy_row_for(row, person, **changes):
 class LinksSurvive(TestCase):
     @classmethod
     def setUpTestData(cls):
-        world.build()
+        site_data.populate()
         cache.clear()
 
     def setUp(self):
@@ -175,12 +176,12 @@ class LinksSurvive(TestCase):
             response.getvalue()  # Reading a download closes its file.
             if response.status_code != 200:
                 assert response.status_code in (404, 410), name
-                assert "lien" in shown(response) or name == "registration_certificate", name
+                assert "lien" in get_html(response) or name == "registration_certificate", name
                 invalid_names.add(name)
         return invalid_names
 
     def test_every_token_url_is_covered(self):
-        token_url_names = {route.name for route in routes() if "token" in route.parameters}
+        token_url_names = {route.name for route in get_routes() if "token" in route.parameters}
         assert token_url_names - ELSEWHERE == self.known.keys()
 
     def test_links_still_work_after_recipient_is_merged(self):
@@ -195,16 +196,16 @@ class LinksSurvive(TestCase):
         duplicates = {person: create_duplicate(person) for person in get_recipients(self.known)}
         meeting = GroupMeeting.objects.get(invitees__person=recipients["meeting_answer"], state="convened")
         copy_row_for(meeting.invitees.get(), duplicates[recipients["meeting_answer"]])
-        copy_row_for(training_world.interest(), duplicates[recipients["programme_interests"]])
-        copy_row_for(asked_review(), duplicates[recipients["guideline_review"]])
-        register(session=registration_world.session(), person=duplicates[recipients["registration_page"]])
-        guest = governance_world.convened()
+        copy_row_for(training_data.get_pending_declaration(), duplicates[recipients["programme_interests"]])
+        copy_row_for(get_requested_review(), duplicates[recipients["guideline_review"]])
+        register(session=registration_data.get_session(), person=duplicates[recipients["registration_page"]])
+        guest = governance_data.get_convened_participant()
         no_seat = {"seat": None, "organisation": None, "college": None}
         copy_row_for(guest, duplicates[guest.person], **no_seat, is_guest=True, vote_weight=0)
         duplicate_links = {"governance_convocation": (ConvocationLink(guest, guest.person).token, None)}
         for person, duplicate in duplicates.items():
             merged(person, duplicate)
-        # The test world's certificate belongs to an unattended registration, so it is deleted with it.
+        # The sample data's certificate belongs to an unattended registration, so it is deleted with it.
         assert self.closed() <= {"registration_certificate"}
         assert self.closed(duplicate_links) == set()
 
@@ -221,7 +222,7 @@ class LinksSurvive(TestCase):
     def test_revoked_link_stays_invalid_after_merge(self):
         token, reviewer = self.known["guideline_review"]
         duplicate = create_duplicate(reviewer)
-        copy_row_for(asked_review(), duplicate)
+        copy_row_for(get_requested_review(), duplicate)
         ReviewLink.revoke(GuidelineReview.objects.get(person=reviewer, is_requested_by_email=True))
         merged(reviewer, duplicate)
         assert self.client.get(reverse("guideline_review", args=[token])).status_code == 404

@@ -31,10 +31,10 @@ def test_example_gets_pages_overrides_menu_permissions_merge_export_and_erasure(
     shutil.copy(settings.BASE_DIR / "static/img/logo.svg", folder / "templates")
     script = "import django; django.setup(); from tests.project.local_example import main; main()"
     with scratch.copied_database(tmp_path) as url:
-        env = scratch.environment(
+        env = scratch.build_environment(
             tmp_path, url, LOCAL_DIR=str(folder), TIME_ZONE="America/Martinique", ALLOWED_HOSTS="testserver"
         )
-        process = scratch.python("-c", script, env=env, stdout=PIPE, stderr=STDOUT, text=True)
+        process = scratch.start_python("-c", script, env=env, stdout=PIPE, stderr=STDOUT, text=True)
         output, _ = process.communicate()
     assert process.returncode == 0, output
 

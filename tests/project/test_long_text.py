@@ -20,7 +20,7 @@ from cms.core.fields import validate_indexed_url
 from cms.mail.models import Message
 from tests import factories
 from tests.packages import PACKAGES
-from tests.project.test_architecture import ROOT, sources
+from tests.project.test_architecture import ROOT, list_sources
 
 LINK = "https://teams.invalid/l/meetup-join/19%3ameeting_".ljust(MAX_URL_LENGTH, "a")
 PRODUCT = [f"{package}/*.py" for package in PACKAGES if package != "demo"]
@@ -42,7 +42,7 @@ def test_every_column_that_holds_a_url_takes_2000_characters():
 def test_no_form_field_or_block_gives_a_url_a_limit_of_its_own():
     offences = [
         f"{path}:{node.lineno}"
-        for path in sources(*PRODUCT)
+        for path in list_sources(*PRODUCT)
         if "migrations" not in path.parts and re.search("URL(Field|Block)", text := path.read_text())
         for node in ast.walk(ast.parse(text))
         if isinstance(node, ast.Call) and getattr(node.func, "attr", "") in ("URLField", "URLBlock")
@@ -81,7 +81,7 @@ def test_widget_does_not_let_the_browser_cut_a_text(field):
 
 def test_no_template_or_script_lets_the_browser_cut_a_text():
     """Give a hand-written input `pattern=".{0,300}"` and a `title`, and call check_length() on its value."""
-    paths = [path for path in sources("templates/*.html", "static/*.js") if "vendor" not in path.parts]
+    paths = [path for path in list_sources("templates/*.html", "static/*.js") if "vendor" not in path.parts]
     pattern = re.compile(r"(?<!data-)maxlength", re.IGNORECASE)
     assert [str(path.relative_to(ROOT)) for path in paths if pattern.search(path.read_text())] == []
 
@@ -89,7 +89,7 @@ def test_no_template_or_script_lets_the_browser_cut_a_text():
 def test_no_service_cuts_a_typed_text():
     """Call check_length() instead."""
     pattern = re.compile(r"\b(reason|because|note|answer|comment|title|text)\.strip\(\)\[:")
-    assert [str(path) for path in sources(*PRODUCT) if pattern.search(path.read_text())] == []
+    assert [str(path) for path in list_sources(*PRODUCT) if pattern.search(path.read_text())] == []
     assert check_length(" abc ", 3) == "abc"
     with pytest.raises(BusinessRuleError, match="4 caractères, pour 3 au plus"):
         check_length("abcd", 3)
@@ -97,9 +97,9 @@ def test_no_service_cuts_a_typed_text():
 
 @pytest.mark.django_db
 def test_longest_link_reaches_an_invitee_in_the_email_and_its_calendar_file():
-    group = factories.working_group()
-    factories.group_role(group, factories.person(email="marc@essais.invalid"))
-    meeting = factories.group_meeting(group, link=LINK)
+    group = factories.create_working_group()
+    factories.create_group_role(group, factories.create_person(email="marc@essais.invalid"))
+    meeting = factories.create_group_meeting(group, link=LINK)
     convene(meeting=meeting)
     message = Message.objects.get(kind="groups.convocation")
     assert LINK in message.text and LINK in message.html

@@ -9,11 +9,11 @@ from association.membership.models import Membership
 from association.people.models import Profession
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NewsPage
-from tests.cms.backoffice.forms import shown
-from tests.cms.mail.reading import link_in, mailed
-from tests.factories import CollegeFactory, OrganisationFactory, founding_texts
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.factories import CollegeFactory, OrganisationFactory, create_founding_texts
 from tests.public_site import publish
-from tests.training import making
+from tests.training import factories as training_factories
 from tests.training.registration.conftest import immediate_notifications as immediate_notifications
 from training.catalogue.models import CataloguePage
 
@@ -50,25 +50,25 @@ def test_administrator_admits_a_member_that_the_site_then_lists(site, staff_clie
     application = {"organisation": clinic.pk, "college": CollegeFactory().pk, "on": "10/01/2024"}
     response = administrator.post(add_url, application, follow=True)
     missing = "la décision d’admission, la convention constitutive signée et la charte du réseau signée"
-    assert f"Il manque : {missing}." in shown(response)
+    assert f"Il manque : {missing}." in get_html(response)
     assert "Clinique des Essais" not in visitor.get("/adherents/").text
 
     membership = Membership.objects.get()
     signature = {"signed_on": "01/02/2024", "signatory": "Dominique Petit", "capacity": "directrice"}
-    for text in founding_texts():
+    for text in create_founding_texts():
         administrator.post(reverse("membership:sign", args=[membership.pk]), signature | {"text": text.pk})
     admit_url = reverse("membership:admit", args=[membership.pk])
-    assert "membre immédiatement" in shown(administrator.get(admit_url))
+    assert "membre immédiatement" in get_html(administrator.get(admit_url))
     response = administrator.post(admit_url, {"on": "15/03/2024", "decision": "CA de mars"}, follow=True)
-    assert "Il manque" not in shown(response)
+    assert "Il manque" not in get_html(response)
     assert Membership.objects.get().active_from.isoformat() == "2024-03-15"
     assert "Clinique des Essais" in visitor.get("/adherents/").text
 
 
 def test_professional_finds_a_course_and_registers_without_an_account(site, client, immediate_notifications):
     publish(site.home, CataloguePage(title="Formations", slug="formations"))
-    course = making.published_course()
-    session = making.session(course)
+    course = training_factories.create_published_course()
+    session = training_factories.create_session(course)
     course_url = f"/formations/{course.slug}/"
     sign_up_url = reverse("session_sign_up", args=[session.pk])
     assert course_url in client.get("/formations/").text
@@ -83,7 +83,7 @@ def test_professional_finds_a_course_and_registers_without_an_account(site, clie
         "organisation": "Cabinet du Tarn",
     }
     client.post(sign_up_url, answers)
-    [request] = mailed("anne@chu.invalid")
-    response = client.post(link_in(request, "/inscription/confirmer/"), follow=True)
+    [request] = get_emails_to("anne@chu.invalid")
+    response = client.post(extract_link(request, "/inscription/confirmer/"), follow=True)
     assert "Votre place est réservée" in response.text
-    assert "Votre place est réservée" in mailed("anne@chu.invalid")[-1].subject
+    assert "Votre place est réservée" in get_emails_to("anne@chu.invalid")[-1].subject

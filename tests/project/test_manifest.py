@@ -14,7 +14,7 @@ from cms.settings import base
 pytestmark = pytest.mark.slow
 
 
-def test_pages_use_the_collected_static_files(site, officer, settings, tmp_path):
+def test_pages_use_the_collected_static_files(site, officer_client, settings, tmp_path):
     settings.STATIC_ROOT = tmp_path
     settings.STORAGES = settings.STORAGES | {"staticfiles": base.STORAGES["staticfiles"]}
     call_command("collectstatic", interactive=False, verbosity=0)
@@ -23,4 +23,4 @@ def test_pages_use_the_collected_static_files(site, officer, settings, tmp_path)
         assert names, path
         for name in names:
             assert re.search(r"\.[0-9a-f]{12}\.\w+$", name) and (tmp_path / name).is_file(), (path, name)
-    assert officer.get("/admin/").status_code == 200
+    assert officer_client.get("/admin/").status_code == 200

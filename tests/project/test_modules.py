@@ -39,8 +39,8 @@ from tests.project.crawl import render_menu_once
 from tests.project.routes import get_route_pattern
 from tests.project.visitors import ALLOWED, METHOD, MISSING, Visitor, classify_response
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.registration.models import Certificate, Registration
 
 pytestmark = pytest.mark.slow
@@ -72,7 +72,7 @@ PRIVATE_URLS = ("/admin/?equipe", "/espace/")
 
 
 @shared_fixture
-def superuser(built_world):
+def superuser(sample_data):
     """Return a superuser who also represents a member, and so has the most links."""
     PublishingRules.load()
     user = factories.UserFactory(is_superuser=True)
@@ -110,9 +110,9 @@ def get_screen_and_page_urls(module):
     return {reverse(url_name), *(page.url for page in pages)}
 
 
-def test_module_that_is_off_has_no_link_and_no_url(superuser, switch_off):
+def test_module_that_is_off_has_no_link_and_no_url(superuser, disable_modules):
     for module in Module:
-        switch_off(module)
+        disable_modules(module)
         links = get_links(superuser, PUBLIC_URLS + PRIVATE_URLS)
         disabled = modules.get_disabled_modules()
         assert not [link for link in links if disabled & get_link_modules(link)]
@@ -123,9 +123,9 @@ def test_module_that_is_off_has_no_link_and_no_url(superuser, switch_off):
             assert get_screen_and_page_urls(other) - {reverse(SAMPLES[other][0])} <= links, (module, other)
 
 
-def test_site_with_all_modules_off_has_no_broken_link(superuser, switch_off):
+def test_site_with_all_modules_off_has_no_broken_link(superuser, disable_modules):
     """Follow the links of the entry pages, then one link to each kind of detail page."""
-    switch_off(*Module)
+    disable_modules(*Module)
     links = get_links(superuser, PUBLIC_URLS + PRIVATE_URLS)
     assert {reverse("modules"), reverse("membership:index"), reverse("espace_organisation")} <= links
     queue = [(link, "") for link in sorted(links)]
@@ -146,10 +146,10 @@ def test_site_with_all_modules_off_has_no_broken_link(superuser, switch_off):
     assert not broken, "\n".join(map(str, broken))
 
 
-def test_pages_of_module_that_is_off_cannot_be_added_edited_or_found(superuser, switch_off):
+def test_pages_of_module_that_is_off_cannot_be_added_edited_or_found(superuser, disable_modules):
     page = Page.objects.get(content_type__model="projectspage")
     home = page.get_parent()
-    switch_off(Module.PROJECTS)
+    disable_modules(Module.PROJECTS)
     edit_url = reverse("wagtailadmin_pages:edit", args=[page.pk])
     assert fetch(superuser, edit_url)[0] == MISSING
     assert edit_url not in get_links(superuser, [reverse("wagtailadmin_explore", args=[home.pk])])
@@ -157,12 +157,12 @@ def test_pages_of_module_that_is_off_cannot_be_added_edited_or_found(superuser, 
     entries = SearchEntry.objects.filter(url__startswith=page.url)
     index_rebuild.rebuild()
     assert not entries.exists()
-    switch_off()
+    disable_modules()
     index_rebuild.rebuild()
     assert entries.exists()
 
 
-def test_screens_of_other_modules_do_not_mention_one_that_is_off(superuser, switch_off):
+def test_screens_of_other_modules_do_not_mention_one_that_is_off(superuser, disable_modules):
     settings_url = reverse(
         "wagtailsettings:edit", args=["finance", "financesettings", FinanceSettings.load().pk]
     )
@@ -178,17 +178,17 @@ def test_screens_of_other_modules_do_not_mention_one_that_is_off(superuser, swit
     ]
     for disabled, url, text in mentions:
         for off in ([], disabled):
-            switch_off(*off)
+            disable_modules(*off)
             with superuser.request("get", url) as response:
                 assert (response.status_code, text in response.text) == (200, not off), (url, off)
 
 
-def test_page_of_module_that_is_off_is_no_link_in_a_text_and_no_task(superuser, switch_off):
+def test_page_of_module_that_is_off_is_no_link_in_a_text_and_no_task(superuser, disable_modules):
     page = Page.objects.get(content_type__model="projectspage").specific
     page.save_revision()
     review = Workflow.objects.first().start(page, factories.UserFactory()).current_task_state
     for off in ([], [Module.PROJECTS]):
-        switch_off(*off)
+        disable_modules(*off)
         shown = [
             "href" in expand_db_html(f'<a linktype="page" id="{page.pk}">Projets</a>'),
             exclude_root_page(Page.objects.filter(pk=page.pk)).exists(),
@@ -197,27 +197,27 @@ def test_page_of_module_that_is_off_is_no_link_in_a_text_and_no_task(superuser, 
         assert shown == [not off] * 3
 
 
-def test_certificate_can_be_checked_while_training_is_off(built_world, client, switch_off):
-    switch_off(*Module)
+def test_certificate_can_be_checked_while_training_is_off(sample_data, client, disable_modules):
+    disable_modules(*Module)
     url = reverse("certificate_check", args=[Certificate.objects.filter(revoked_at=None).first().code])
     assert "Certificat authentique" in client.get(url).text
 
 
-def test_work_in_progress_is_described_for_the_modules_that_go_off(site, switch_off):
-    switch_off()
-    session = making.session(making.published_course())
+def test_work_in_progress_is_described_for_the_modules_that_go_off(site, disable_modules):
+    disable_modules()
+    session = training_factories.create_session(training_factories.create_published_course())
     assert not any("Sessions à venir" in line for line in describe_ongoing_work(set(Module)))
-    signed_up(session, professional())
+    register_people(session, create_professional())
     assert str(session) in describe_ongoing_work({Module.TRAINING})[0]
     assert describe_ongoing_work({Module.GOVERNANCE}) == describe_ongoing_work(set()) == []
 
 
-def test_module_that_is_off_runs_no_job_and_sends_no_email(switch_off, monkeypatch):
+def test_module_that_is_off_runs_no_job_and_sends_no_email(disable_modules, monkeypatch):
     monkeypatch.setattr(runner, "claim_job", lambda job, worker: True)
     monkeypatch.setattr(runner, "_run", lambda job, worker: None)
     worker = heartbeat.register_worker(Worker.Kind.WORKER)
     for off in (*([module] for module in Module), Module):
-        switch_off(*off)
+        disable_modules(*off)
         run_names = runner.run_due_jobs(worker)
         assert {"care.forget_reports", "care.forget_requests", "send_messages"} <= set(run_names)
         for module, (*_, job, kind) in SAMPLES.items():
@@ -228,20 +228,22 @@ def test_module_that_is_off_runs_no_job_and_sends_no_email(switch_off, monkeypat
                 assert message.state == (State.QUEUED if is_on else State.CANCELLED), kind
 
 
-def test_job_of_module_that_is_off_is_never_late(switch_off):
-    switch_off(Module.PROJECTS)
+def test_job_of_module_that_is_off_is_never_late(disable_modules):
+    disable_modules(Module.PROJECTS)
     job = next(job for job in registry.get_jobs() if job.name == "steering.reminders")
     PeriodicJob.objects.create(name=job.name, due_at=factories.now() - timedelta(days=1))
     assert runner.run_due_jobs(heartbeat.register_worker(Worker.Kind.WORKER), [job]) == []
     assert job.name not in get_late_job_names()
 
 
-def test_exports_and_erasure_cover_modules_that_are_off(site, switch_off):
-    person = professional()
+def test_exports_and_erasure_cover_modules_that_are_off(site, disable_modules):
+    person = create_professional()
     diet = "Sans sarrasin"
-    (registration,) = signed_up(making.session(making.published_course()), person)
+    (registration,) = register_people(
+        training_factories.create_session(training_factories.create_published_course()), person
+    )
     Registration.objects.filter(pk=registration.pk).update(diet=diet)
-    switch_off(*Module)
+    disable_modules(*Module)
 
     assert diet in str(as_json(build_subject(person=person)))
     with ZipFile(BytesIO(), "w") as archive:

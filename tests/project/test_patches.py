@@ -16,7 +16,7 @@ from wagtail.admin.views.bulk_action import BulkAction
 
 from cms.patches import patch
 from tests.packages import PACKAGES
-from tests.project.test_architecture import ROOT, sources
+from tests.project.test_architecture import ROOT, list_sources
 
 FRAMEWORKS = ("django", "wagtail", "allauth", "willow")
 MAX_PATCHES = 15
@@ -28,7 +28,7 @@ def is_ours(path):
 
 
 def parse_product_modules():
-    for path in sources(*(f"{package}/*.py" for package in PACKAGES)):
+    for path in list_sources(*(f"{package}/*.py" for package in PACKAGES)):
         if not path.is_relative_to(ROOT / "cms/patches"):
             yield path.relative_to(ROOT), list(ast.walk(ast.parse(path.read_text())))
 

@@ -20,7 +20,7 @@ from tests.project.crawl import (
     iter_crawl_targets,
     render_menu_once,
 )
-from tests.project.routes import routes
+from tests.project.routes import get_routes
 from tests.project.visitors import (
     ALLOWED,
     DENIED,
@@ -123,7 +123,7 @@ def differences(results, table):
     ]
 
 
-def test_every_url_is_in_permission_table(built_world):
+def test_every_url_is_in_permission_table(sample_data):
     table = read_table()
     table_labels = {label for label, _ in table}
     url_labels = {line.label for line in iter_crawl_targets()}
@@ -134,7 +134,7 @@ def test_every_url_is_in_permission_table(built_world):
 
 
 def test_only_expected_url_patterns_are_duplicated():
-    pattern_counts = Counter(route.pattern for route in routes())
+    pattern_counts = Counter(route.pattern for route in get_routes())
     # Some URLs are deliberately shadowed. Our redirects to the single sign-in page precede Wagtail's forms,
     # and our lookup of a replaced document precedes Wagtail's. The allauth pages for e-mail addresses,
     # recovery codes and password reset are wrapped by ours, and rate limiting precedes Wagtail's
@@ -194,13 +194,13 @@ def open_screens(targets, table, choose_visitor):
     return faults
 
 
-def test_crawl_reads_the_export_of_a_list(built_world):
+def test_crawl_reads_the_export_of_a_list(sample_data):
     superuser = Visitor("superuser", UserFactory(is_superuser=True))
     _, _, text = check_get(superuser, "/admin/organisation/", ["a secret"])
     assert "text/csv" in text
 
 
-def test_plain_account_opens_only_what_the_table_allows(built_world):
+def test_plain_account_opens_only_what_the_table_allows(sample_data):
     """The short crawl of `make test`, which finds a screen that was left open."""
     account = Visitor("signed_in", UserFactory())
     assert open_screens(list(iter_crawl_targets()), read_table(), lambda marks: account) == []
@@ -208,8 +208,8 @@ def test_plain_account_opens_only_what_the_table_allows(built_world):
 
 @pytest.mark.production_database
 @pytest.mark.parametrize("part", range(PARTS))
-def test_every_screen_opens_for_the_administrator_or_else_the_superuser(built_world, staff, part):
-    administrator = Visitor(Role.NETWORK_ADMINISTRATOR, staff(Role.NETWORK_ADMINISTRATOR))
+def test_every_screen_opens_for_the_administrator_or_else_the_superuser(sample_data, create_staff_user, part):
+    administrator = Visitor(Role.NETWORK_ADMINISTRATOR, create_staff_user(Role.NETWORK_ADMINISTRATOR))
     superuser = Visitor("superuser", UserFactory(is_superuser=True))
 
     def choose_visitor(marks):

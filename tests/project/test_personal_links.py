@@ -13,7 +13,7 @@ from cms.mail.personal_links import TOKEN_ARGUMENT_NAMES, has_personal_link
 from cms.mail.rendering import render_email
 from cms.mail.services import AttachmentFile, queue_raw_email
 from tests.cms.mail.test_emails import MESSAGES
-from tests.project.routes import routes
+from tests.project.routes import get_routes
 
 #: Other free-text parameters of public URLs, with the reason why each one authenticates nobody.
 HARMLESS = {
@@ -27,7 +27,7 @@ TOKEN = "JETON-de-quelqu-un"
 
 
 def test_public_url_parameters_are_declared_as_token_or_harmless():
-    public_patterns = [route.pattern for route in routes() if not route.pattern.startswith("/admin/")]
+    public_patterns = [route.pattern for route in get_routes() if not route.pattern.startswith("/admin/")]
     patterns_by_parameter = {
         name: pattern for pattern in public_patterns for name in re.findall(r"<(?:str:)?(\w+)>", pattern)
     }

@@ -7,7 +7,7 @@ from django.conf import settings as project_settings
 from django.test import Client
 
 from cms.backoffice.roles import Role
-from tests.association.people.accounts.doing import sign_in
+from tests.association.people.accounts.helpers import sign_in
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -44,8 +44,8 @@ def get_denial_logs(caplog):
 
 
 @pytest.mark.parametrize("role", [Role.COMMUNICATION_OFFICER, None])
-def test_denied_request_is_logged_with_account(role, client, staff, caplog):
-    user = staff(role) if role else UserFactory()
+def test_denied_request_is_logged_with_account(role, client, create_staff_user, caplog):
+    user = create_staff_user(role) if role else UserFactory()
     client.force_login(user)
     with caplog.at_level(logging.INFO):
         client.get("/admin/membership/")

@@ -53,7 +53,7 @@ def processes():
 
 def environment(folder, url, port, **more):
     programs = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
-    return scratch.environment(folder, url, PATH=programs, PORT=str(port), **more)
+    return scratch.build_environment(folder, url, PATH=programs, PORT=str(port), **more)
 
 
 def launch(command, env, processes):
@@ -75,7 +75,7 @@ def health(port):
         return None
 
 
-def eventually(condition, seconds=60):
+def wait_until(condition, seconds=60):
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         if result := condition():
@@ -109,7 +109,7 @@ def make_run(folder, url, port):
     env = environment(folder, url, port, SITE_URL=f"http://localhost:{port}")
     arguments = ["-m", "cms.ops.installation.launcher", sys.executable, "-c", PREPARATION]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
-    with scratch.python(*arguments, env=env, text=True, bufsize=1, **pipes) as launcher:
+    with scratch.start_python(*arguments, env=env, text=True, bufsize=1, **pipes) as launcher:
         try:
             yield launcher
         finally:
@@ -120,10 +120,10 @@ def make_run(folder, url, port):
 def test_make_run_shows_its_progress_then_serves_and_ctrl_c_stops_all_processes(url, tmp_path):
     port = free_port()
     with make_run(tmp_path, url, port) as launcher:
-        eventually(lambda: "Cotisations…" in get_progress_page(port))
+        wait_until(lambda: "Cotisations…" in get_progress_page(port))
         launcher.stdin.write("0\n")
-        eventually(lambda: "Cotisations…" not in get_progress_page(port))
-        eventually(lambda: is_healthy(port))
+        wait_until(lambda: "Cotisations…" not in get_progress_page(port))
+        wait_until(lambda: is_healthy(port))
         with urlopen(f"http://localhost:{port}/compte/login/") as page:
             assert "X-Request-Reference" in page.headers
 
@@ -140,7 +140,7 @@ def test_make_run_shows_its_progress_then_serves_and_ctrl_c_stops_all_processes(
 def test_ctrl_c_stops_the_preparation(tmp_path):
     port = free_port()
     with make_run(tmp_path, "", port) as launcher:
-        eventually(lambda: "Cotisations…" in get_progress_page(port))
+        wait_until(lambda: "Cotisations…" in get_progress_page(port))
         launcher.send_signal(signal.SIGINT)
         assert launcher.wait(timeout=20) == 0
         assert "Traceback" not in launcher.stdout.read()
@@ -178,9 +178,9 @@ def test_parallel_sqlite_writes_fail_with_django_default_settings(url, tmp_path)
 def write_in_parallel(url, tmp_path, *options):
     """Increment a counter 5 times from 4 processes of 10 threads; return the errors and the total."""
     row = Worker.objects.using(ALIAS).create(kind=Worker.Kind.WORKER, host="essai", pid=0)
-    env = scratch.environment(tmp_path, url)
+    env = scratch.build_environment(tmp_path, url)
     arguments = ["-m", "tests.project.drill", "4", "10", "5", str(row.pk), *options]
-    with scratch.python(*arguments, env=env, stdout=subprocess.PIPE, text=True) as writers:
+    with scratch.start_python(*arguments, env=env, stdout=subprocess.PIPE, text=True) as writers:
         output, _ = writers.communicate(timeout=120)  # The output ends when the last process has ended.
     assert writers.returncode == 0
     return output.splitlines(), Worker.objects.using(ALIAS).get(pk=row.pk).pid
@@ -196,8 +196,8 @@ def test_two_web_and_two_workers_share_one_postgresql(url, tmp_path, processes):
     web_processes = [launch(["gunicorn", "cms.wsgi"], env, processes) for env in envs]
     workers = [launch([sys.executable, "manage.py", "worker"], env, processes) for env in envs]
     for port in ports:
-        eventually(lambda port=port: is_healthy(port))
-    eventually(lambda: Worker.objects.using(ALIAS).alive().count() == 2)
+        wait_until(lambda port=port: is_healthy(port))
+    wait_until(lambda: Worker.objects.using(ALIAS).alive().count() == 2)
 
     # Both workers take tasks. Each task and each periodic job runs exactly once.
     tasks = [enqueue(f"pas {number}") for number in range(40)]
@@ -210,8 +210,8 @@ def test_two_web_and_two_workers_share_one_postgresql(url, tmp_path, processes):
         tasks.append(enqueue(f"pas {len(tasks)}"))
         return len({task.worker_ids[0] for task in done()}) == 2
 
-    eventually(both_work)
-    eventually(lambda: len(done()) == len(tasks))
+    wait_until(both_work)
+    wait_until(lambda: len(done()) == len(tasks))
     assert Group.objects.using(ALIAS).filter(name__startswith="pas ").count() == len(tasks)
     assert {len(task.worker_ids) for task in done()} == {1}
     log_lines = (tmp_path / "journal.txt").read_text().splitlines()
@@ -231,7 +231,7 @@ def test_two_web_and_two_workers_share_one_postgresql(url, tmp_path, processes):
     os.killpg(web_processes[0].pid, signal.SIGKILL)
     os.killpg(workers[0].pid, signal.SIGKILL)
     last_task_id = enqueue("pas dernier")
-    eventually(lambda: DBTaskResult.objects.using(ALIAS).get(pk=last_task_id).status == "SUCCESSFUL")
+    wait_until(lambda: DBTaskResult.objects.using(ALIAS).get(pk=last_task_id).status == "SUCCESSFUL")
     assert is_healthy(ports[1])
 
     for process in (web_processes[1], workers[1]):

@@ -14,7 +14,7 @@ from django.conf import settings
 
 import manage
 from cms.ops.jobs import views as jobs_views
-from tests.project.test_architecture import sources
+from tests.project.test_architecture import list_sources
 
 pytestmark = pytest.mark.slow
 
@@ -27,7 +27,7 @@ GOOD = {
 }
 
 
-def run(*arguments, folder, module="cms.settings.production", **environment):
+def run_python(*arguments, folder, module="cms.settings.production", **environment):
     env = {"DJANGO_SETTINGS_MODULE": module, "DATA_DIR": str(folder), "PATH": "", **environment}
     return subprocess.run(
         [sys.executable, *arguments],
@@ -41,7 +41,7 @@ def run(*arguments, folder, module="cms.settings.production", **environment):
 
 
 def start(folder, **environment):
-    return run("-c", "import cms.settings.production", folder=folder, **environment)
+    return run_python("-c", "import cms.settings.production", folder=folder, **environment)
 
 
 @pytest.mark.parametrize(
@@ -92,7 +92,7 @@ def test_manage_defaults_to_development_settings_except_on_a_server(environment,
 
 
 def test_django_deployment_checks_pass(tmp_path):
-    result = run("manage.py", "check", "--deploy", "--fail-level", "WARNING", folder=tmp_path, **GOOD)
+    result = run_python("manage.py", "check", "--deploy", "--fail-level", "WARNING", folder=tmp_path, **GOOD)
     assert result.returncode == 0, result.stderr
 
 
@@ -104,7 +104,7 @@ def test_hsts_covers_subdomains_only_on_request(tmp_path, changes, expected):
     script = (
         "from cms.settings.production import *; print(SECURE_HSTS_INCLUDE_SUBDOMAINS, SECURE_HSTS_PRELOAD)"
     )
-    assert run("-c", script, folder=tmp_path, **GOOD, **changes).stdout.strip() == expected
+    assert run_python("-c", script, folder=tmp_path, **GOOD, **changes).stdout.strip() == expected
 
 
 @pytest.mark.parametrize(("gigabytes", "workers"), [(1, 1), (2, 2)])
@@ -116,7 +116,7 @@ config = runpy.run_path("gunicorn.conf.py")
 config["pre_fork"](None, None)
 print(config["workers"], gc.isenabled())
 """
-    assert run("-c", script, folder=tmp_path).stdout.split() == [str(workers), "True"]
+    assert run_python("-c", script, folder=tmp_path).stdout.split() == [str(workers), "True"]
 
 
 def test_preloaded_site_has_no_connection_or_thread_for_forks_to_inherit(tmp_path):
@@ -125,13 +125,13 @@ import threading, cms.wsgi
 from django.db import connection
 print(connection.connection, threading.active_count())
 """
-    result = run("-c", script, folder=tmp_path, **GOOD)
+    result = run_python("-c", script, folder=tmp_path, **GOOD)
     assert result.stdout.split() == ["None", "1"], result.stderr
 
 
 def test_s3_storages_serve_files_from_site_domain(tmp_path):
     script = "import json; from cms.settings.production import STORAGES; print(json.dumps(STORAGES))"
-    result = run(
+    result = run_python(
         "-c", script, folder=tmp_path, **GOOD, S3_BUCKET="maillage", S3_ENDPOINT_URL="https://s3.example"
     )
     storages = json.loads(result.stdout)
@@ -170,7 +170,7 @@ SECRETS = {
 
 def test_the_repository_holds_no_secret():
     matches = []
-    for path in sources():
+    for path in list_sources():
         relative_path = path.relative_to(settings.BASE_DIR)
         if not path.is_file() or path.stat().st_size > 1_000_000:
             continue
@@ -193,7 +193,7 @@ def log(monkeypatch, tmp_path):
     )
     request_logger = logging.getLogger("django.request")
     original_level = logging.getLogger("django.request").level
-    request_logger.setLevel(run("-c", script, folder=tmp_path, **GOOD).stdout.strip())
+    request_logger.setLevel(run_python("-c", script, folder=tmp_path, **GOOD).stdout.strip())
     stream = io.StringIO()
     (handler,) = (candidate for candidate in logging.getLogger().handlers if candidate.get_name() == "stderr")
     monkeypatch.setattr(handler, "stream", stream)

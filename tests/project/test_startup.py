@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.project.test_settings import run
+from tests.project.test_settings import run_python
 
 pytestmark = pytest.mark.slow
 
@@ -19,7 +19,7 @@ print(*sys.modules)
 
 
 def test_rarely_used_modules_are_not_imported_at_startup(tmp_path):
-    result = run("-c", CHECK, folder=tmp_path, module="cms.settings.dev")
+    result = run_python("-c", CHECK, folder=tmp_path, module="cms.settings.dev")
     assert result.returncode == 0, result.stderr
     loaded = set(result.stdout.splitlines()[-1].split())
     assert "cms.urls" in loaded  # URL patterns and views count as part of startup.

@@ -11,7 +11,7 @@ from django.template import TemplateDoesNotExist
 from django.template.loader import get_template
 
 from tests.packages import PACKAGES
-from tests.project.test_architecture import find_matching_lines, sources
+from tests.project.test_architecture import find_matching_lines, list_sources
 
 ROOT = Path(settings.BASE_DIR)
 #: Matches a literal template name in an include or extends tag, not a variable.
@@ -23,7 +23,7 @@ def find_template_references():
     return sorted(
         {
             (match["name"], str(path.relative_to(ROOT)))
-            for path in sources("templates/*", "*/templates/*")
+            for path in list_sources("templates/*", "*/templates/*")
             if path.suffix in (".html", ".txt", ".svg", ".xml")
             for match in NAMED.finditer(path.read_text())
         }
@@ -53,7 +53,7 @@ def test_template_reference_is_detected_in_every_syntax(tag):
 def test_record_ids_and_years_have_no_thousands_separator():
     """In French, {{ row.pk }} renders as « 5 113 », which breaks lookups in forms and URLs."""
     localized_pk = re.compile(r"{{\s*[\w.]+\.(pk|\w*year)\s*}}")
-    assert find_matching_lines(localized_pk, sources("templates/*.html", "*/templates/*.html")) == []
+    assert find_matching_lines(localized_pk, list_sources("templates/*.html", "*/templates/*.html")) == []
 
 
 #: The folders that belong to no package: shared parts, and the overrides of Wagtail and allauth.
@@ -79,7 +79,7 @@ KIND_FOLDERS = {"backoffice", "emails", "documents", "espace", "includes"}
 def test_folders_mirror_the_code(root):
     """A folder is a package's, or it groups a package's files by kind or one level further."""
     misplaced = set()
-    for path in sources(f"{root}/*/*"):
+    for path in list_sources(f"{root}/*/*"):
         parts = path.relative_to(ROOT / root).parent.parts
         package = list(takewhile(lambda part: part not in KIND_FOLDERS, parts))
         is_mirrored = package and any(
@@ -94,11 +94,13 @@ def test_folders_mirror_the_code(root):
 def test_every_template_named_by_the_code_exists():
     """Code names a template by its whole path. Most e-mails and documents are rendered by slow tests only."""
     named = re.compile(r'"((?:[a-z_]+/)+\w+\.(?:html|typ))"')
-    paths = [path for path in sources("*.py") if path.relative_to(ROOT).parts[0] in PACKAGES]
+    paths = [path for path in list_sources("*.py") if path.relative_to(ROOT).parts[0] in PACKAGES]
     names = {name for path in paths for name in named.findall(path.read_text())}
     own_names = {name for name in names if not name.startswith(("wagtail", "django/"))}
     assert len(own_names) > 300
-    existing = {str(path).partition("/templates/")[2] for path in sources("templates/*", "*/templates/*")}
+    existing = {
+        str(path).partition("/templates/")[2] for path in list_sources("templates/*", "*/templates/*")
+    }
     assert own_names - existing == set()
 
 
@@ -107,11 +109,11 @@ def test_every_styled_class_is_written_somewhere():
     """A class that ends with a variable, such as `level--{{ name }}`, counts for all its endings."""
     written = " ".join(
         path.read_text()
-        for path in sources("*.py", "*.html", "*.svg", "*.js")
+        for path in list_sources("*.py", "*.html", "*.svg", "*.js")
         if not path.is_relative_to(ROOT / "tests")
     )
     words = set(re.findall(r"[\w-]+", written))
-    styles = re.sub(r"(?s)/\*.*?\*/", "", "".join(path.read_text() for path in sources("static/*.css")))
+    styles = re.sub(r"(?s)/\*.*?\*/", "", "".join(path.read_text() for path in list_sources("static/*.css")))
     selectors = " ".join(re.findall(r"([^{};]+)\{", styles))
     unused = {
         name

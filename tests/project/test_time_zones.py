@@ -13,7 +13,7 @@ from cms.site.pages.agenda import AgendaEntry
 from cms.site.pages.agenda.event_entries import event_to_agenda_entry
 from cms.site.pages.agenda.ics import build_icalendar
 from cms.site.pages.models import EventPage
-from tests.training import making
+from tests.training import factories as training_factories
 from training.billing.content import get_session_details
 from training.registration.backoffice.roll_call import get_log_time_zones
 
@@ -61,6 +61,6 @@ def test_online_event_names_the_time_zone(db, fields, names_zone):
 
 
 def test_remote_session_names_the_time_zone_without_outdating_its_agreements(db):
-    session = making.session(making.course(), modality="remote")
+    session = training_factories.create_session(training_factories.create_course(), modality="remote")
     assert session.timetable.days[0].endswith("(heure de Paris)")
     assert "heure de" not in get_session_details(session)["when"]

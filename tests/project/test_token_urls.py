@@ -8,7 +8,7 @@ import pytest
 
 from cms.ops.logs import JSONFormatter, TextFormatter
 from cms.security.token_urls import TOKEN_PATH_PREFIXES, is_token_path, redact_tokens
-from tests.project.routes import routes
+from tests.project.routes import get_routes
 
 #: Names of the URL parameters that grant access on their own.
 KEYS = {"token", "key", "code", "uidb36", "uidb64"}
@@ -18,7 +18,7 @@ NO_KEY = {"/admin/donnees/durees/<str:code>/", "/lettre/lien/<slug:key>/"}
 
 def get_token_url_prefixes():
     """Yield the prefix before the token of each URL pattern that takes one."""
-    for route in routes():
+    for route in get_routes():
         if KEYS & set(route.parameters) and route.pattern not in NO_KEY:
             yield re.split(r"<(?:\w+:)?(?:" + "|".join(KEYS) + ")>", route.pattern)[0]
 

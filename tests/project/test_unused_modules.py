@@ -11,7 +11,7 @@ import pytest
 
 from cms.core import discovery
 from tests.packages import PACKAGES
-from tests.project.test_architecture import sources
+from tests.project.test_architecture import list_sources
 
 pytestmark = pytest.mark.lint
 
@@ -37,7 +37,7 @@ def test_every_module_is_loaded():
     # Settings and URL patterns name modules, or what they define, in strings.
     quoted = {
         name
-        for path in sources(*(f"{package}/*.py" for package in PACKAGES))
+        for path in list_sources(*(f"{package}/*.py" for package in PACKAGES))
         for dotted_path in QUOTED_DOTTED_PATH.findall(path.read_text())
         for name in (dotted_path, dotted_path.rpartition(".")[0])
     }

@@ -18,7 +18,7 @@ from cms.mail import transports
 from cms.ops.jobs import registry
 from cms.site.page_cache.middleware import PageCacheMiddleware
 from tests import scratch
-from tests.project.routes import routes
+from tests.project.routes import get_routes
 
 pytestmark = pytest.mark.release
 
@@ -39,7 +39,9 @@ def violations(db):
 
 def test_short_seed_finds_no_violation(tmp_path):
     arguments = ("-m", "benchmarks.years_drill", "--months", "1", "--actions", "10")
-    with scratch.python(*arguments, env=scratch.environment(tmp_path, ""), stdout=subprocess.PIPE) as process:
+    with scratch.start_python(
+        *arguments, env=scratch.build_environment(tmp_path, ""), stdout=subprocess.PIPE
+    ) as process:
         output = process.communicate(timeout=900)[0].decode()
     figures = json.loads(output.splitlines()[-1])
     assert (process.returncode, figures["violations"]) == (0, 0), output
@@ -80,7 +82,7 @@ def test_form_that_only_redirects_counts_once_the_form_it_leads_to_has_acted(nex
 
 def test_every_transition_of_a_viewset_is_a_kind_of_action():
     kinds = find_kinds()
-    viewsets = {getattr(route.view, "view_initkwargs", {}).get("viewset") for route in routes()}
+    viewsets = {getattr(route.view, "view_initkwargs", {}).get("viewset") for route in get_routes()}
     transitions = {
         viewset.get_url_name(transition.slug)
         for viewset in viewsets

@@ -1,4 +1,4 @@
-"""The clients that request the URLs of the test world, and the responses they get."""
+"""The clients that request the URLs of the sample data, and the responses they get."""
 
 from contextlib import contextmanager
 from copy import copy, deepcopy

@@ -9,19 +9,27 @@ from cms.imports.answers import answer_row_questions
 from cms.imports.column_mapping import suggest_column_mapping
 from cms.imports.formats import QUESTION, get_format
 from cms.imports.uploads import save_column_mapping
-from tests.cms.imports.files import join_row_messages, upload
+from tests.cms.imports.helpers import join_row_messages, upload
 from tests.spreadsheets import (
-    of_contacts,
-    of_members,
-    of_organisations,
-    of_people,
-    of_registers,
-    of_teams,
-    of_training,
+    contact_samples,
+    member_samples,
+    organisation_samples,
     other_files,
+    people_samples,
+    register_samples,
+    team_samples,
+    training_samples,
 )
 
-MODULES = [of_contacts, of_members, of_organisations, of_people, of_registers, of_teams, of_training]
+MODULES = [
+    contact_samples,
+    member_samples,
+    organisation_samples,
+    people_samples,
+    register_samples,
+    team_samples,
+    training_samples,
+]
 SPREADSHEETS = [sheet for module in MODULES for sheet in module.SPREADSHEETS]
 
 

@@ -6,11 +6,11 @@ from tests.newsletter.conftest import site as site
 
 
 @pytest.fixture
-def claire(site, staff):
-    return staff(Role.NETWORK_ADMINISTRATOR, email="claire@reseau.invalid")
+def claire(site, create_staff_user):
+    return create_staff_user(Role.NETWORK_ADMINISTRATOR, email="claire@reseau.invalid")
 
 
 @pytest.fixture
-def director(client, claire):
+def director_client(client, claire):
     client.force_login(claire)
     return client

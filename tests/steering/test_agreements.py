@@ -14,9 +14,9 @@ from steering.agreements import services
 from steering.models import Agreement, Call
 from steering.tasks import remind
 from tests import factories
-from tests.cms.backoffice.forms import shown
-from tests.steering import making
-from tests.steering.making import day
+from tests.cms.backoffice.helpers import get_html
+from tests.steering import factories as steering_factories
+from tests.steering.factories import days_from_today
 
 DAYS = st.dates(date(2000, 1, 1), date(2060, 1, 1))
 
@@ -28,33 +28,41 @@ def test_tacit_renewal_term_is_at_most_one_year(last_on, on):
     assert end == last_on if last_on >= on else (end - on).days <= 366 and end.month == last_on.month
 
 
-def later(days):
+def travel_days_ahead(days):
     return time_machine.travel(factories.now() + timedelta(days=days))
 
 
-def test_expiry_alert_goes_to_owner_then_to_management_if_owner_left(claire, staff):
-    paul = staff(Role.GOVERNANCE_SECRETARY, email="paul@reseau.invalid")
-    making.agreement(title="Label", last_on=day(100), owner=paul)
-    making.agreement(title="Loin", last_on=day(200), owner=paul, notice_months=1)
+def test_expiry_alert_goes_to_owner_then_to_management_if_owner_left(claire, create_staff_user):
+    paul = create_staff_user(Role.GOVERNANCE_SECRETARY, email="paul@reseau.invalid")
+    steering_factories.create_agreement(title="Label", last_on=days_from_today(100), owner=paul)
+    steering_factories.create_agreement(
+        title="Loin", last_on=days_from_today(200), owner=paul, notice_months=1
+    )
     remind(), remind()
     paul.groups.clear()
-    with later(75):
+    with travel_days_ahead(75):
         remind()
-    assert making.reminders() == [
+    assert steering_factories.get_reminders() == [
         (recipient, "À renouveler : Label") for recipient in (paul.email, claire.email)
     ]
 
 
-def test_renewal_continues_agreement_and_stops_alerts(director):
-    first = making.agreement(last_on=day(-340), renews_tacitly=True, amount=100)
+def test_renewal_continues_agreement_and_stops_alerts(director_client):
+    first = steering_factories.create_agreement(
+        last_on=days_from_today(-340), renews_tacitly=True, amount=100
+    )
     assert (first.status_display, Agreement.objects.to_renew()) == ("À renouveler", [first])
     for _ in range(2):
-        director.post(
+        director_client.post(
             f"/admin/agreement/renouveler/{first.pk}/",
-            {"start_on": day(10), "last_on": day(900), "amount": "1200,50"},
+            {"start_on": days_from_today(10), "last_on": days_from_today(900), "amount": "1200,50"},
         )
     second, first = Agreement.objects.all()
-    assert (first.ends_on, first.status_display, second.status_display) == (day(9), "En vigueur", "À venir")
+    assert (first.ends_on, first.status_display, second.status_display) == (
+        days_from_today(9),
+        "En vigueur",
+        "À venir",
+    )
     assert (second.renews, second.renews_tacitly, str(second.amount), Agreement.objects.to_renew()) == (
         first,
         True,
@@ -71,59 +79,73 @@ def test_renewal_continues_agreement_and_stops_alerts(director):
     ],
 )
 def test_a_renewal_with_impossible_dates_changes_nothing(db, dates, message):
-    agreement = making.agreement(last_on=day(20))
+    agreement = steering_factories.create_agreement(last_on=days_from_today(20))
     with pytest.raises(BusinessRuleError, match=message):
-        services.renew_agreement(agreement=agreement, **{name: day(days) for name, days in dates.items()})
-    assert Agreement.objects.get().last_on == day(20)
+        services.renew_agreement(
+            agreement=agreement, **{name: days_from_today(days) for name, days in dates.items()}
+        )
+    assert Agreement.objects.get().last_on == days_from_today(20)
 
 
-def test_expired_agreement_stays_on_dashboard_until_decided(director):
-    agreement = making.agreement(title="Locaux", last_on=day(-40))
-    assert "Locaux" in director.get("/admin/").text
-    director.post(f"/admin/agreement/finir/{agreement.pk}/", {"last_on": day(-40)})
-    director.get("/admin/")
-    assert "Locaux" not in director.get("/admin/").text
+def test_expired_agreement_stays_on_dashboard_until_decided(director_client):
+    agreement = steering_factories.create_agreement(title="Locaux", last_on=days_from_today(-40))
+    assert "Locaux" in director_client.get("/admin/").text
+    director_client.post(f"/admin/agreement/finir/{agreement.pk}/", {"last_on": days_from_today(-40)})
+    director_client.get("/admin/")
+    assert "Locaux" not in director_client.get("/admin/").text
     assert Agreement.objects.get().status_display == "Terminée"
 
 
-def test_appointment_requires_person_and_decision(director):
+def test_appointment_requires_person_and_decision(director_client):
     url = "/admin/agreement/new/?nature=nomination"
-    form_data = {"title": "Coordination", "start_on": day(0), "notice_months": 4}
-    assert set(director.post(url, form_data).context["form"].errors) == {"person", "decision"}
-    director.post(
-        url, form_data | {"person": factories.person().pk, "decided_by": "Le président", "public": "on"}
+    form_data = {"title": "Coordination", "start_on": days_from_today(0), "notice_months": 4}
+    assert set(director_client.post(url, form_data).context["form"].errors) == {"person", "decision"}
+    director_client.post(
+        url,
+        form_data | {"person": factories.create_person().pk, "decided_by": "Le président", "public": "on"},
     )
     assert not Agreement.objects.get(kind="nomination").public
 
 
 def test_unsubmitted_funding_call_gets_two_reminders(claire):
-    Call.objects.create(title="Innover", funder="Fondation", closes_on=day(20), owner=claire)
+    Call.objects.create(title="Innover", funder="Fondation", closes_on=days_from_today(20), owner=claire)
     Call.objects.create(
-        title="Fait", funder="Fondation", closes_on=day(20), owner=claire, submitted_on=day(0)
+        title="Fait",
+        funder="Fondation",
+        closes_on=days_from_today(20),
+        owner=claire,
+        submitted_on=days_from_today(0),
     )
     for days in (0, 5, 18, 19, 30):
-        with later(days):
+        with travel_days_ahead(days):
             remind()
-    assert [subject for _, subject in making.reminders()] == ["À déposer : Innover"] * 2
+    assert [subject for _, subject in steering_factories.get_reminders()] == ["À déposer : Innover"] * 2
 
 
-def test_call_outcome_requires_prior_application_and_amount(director):
-    form_data = {"title": "Innover", "funder": "Fondation", "closes_on": day(-9), "decided_on": day(0)}
-    assert "0 pour un refus." in shown(
-        director.post("/admin/call/new/", form_data | {"submitted_on": day(-10)})
+def test_call_outcome_requires_prior_application_and_amount(director_client):
+    form_data = {
+        "title": "Innover",
+        "funder": "Fondation",
+        "closes_on": days_from_today(-9),
+        "decided_on": days_from_today(0),
+    }
+    assert "0 pour un refus." in get_html(
+        director_client.post("/admin/call/new/", form_data | {"submitted_on": days_from_today(-10)})
     )
-    assert "doit précéder celle de la réponse" in shown(
-        director.post("/admin/call/new/", form_data | {"granted_amount": 0})
+    assert "doit précéder celle de la réponse" in get_html(
+        director_client.post("/admin/call/new/", form_data | {"granted_amount": 0})
     )
-    director.post("/admin/call/new/", form_data | {"granted_amount": 0, "submitted_on": day(-10)})
+    director_client.post(
+        "/admin/call/new/", form_data | {"granted_amount": 0, "submitted_on": days_from_today(-10)}
+    )
     assert Call.objects.get().status_display == "Refusé"
 
 
 def test_funders_page_shows_the_amount_of_public_funding_only(client, site):
     public, private = (
-        making.agreement(kind="subvention", public=flag, amount=amount)
+        steering_factories.create_agreement(kind="subvention", public=flag, amount=amount)
         for flag, amount in ((True, 85_000), (False, 1234))
     )
-    text = client.get(making.funders_page(site.home).url).text
+    text = client.get(steering_factories.create_funders_page(site.home).url).text
     assert public.amount_display in text
     assert private.amount_display not in text

@@ -11,95 +11,102 @@ from steering.projects.backoffice import build_person_steps_section
 from steering.services import save_child_row
 from steering.tasks import remind
 from tests import factories
-from tests.cms.backoffice.forms import shown
-from tests.racing import run_race, without_locks
-from tests.steering import making
-from tests.steering.making import day
+from tests.cms.backoffice.helpers import get_html
+from tests.concurrency import run_race, without_locks
+from tests.steering import factories as steering_factories
+from tests.steering.factories import days_from_today
 
 
 def line(project, what, of=None):
     return f"/admin/project/ligne/{what}/{project.pk}/" + (f"?ligne={of.pk}" if of else "")
 
 
-def test_project_requires_governing_body_group_and_lead(director):
+def test_project_requires_governing_body_group_and_lead(director_client):
     form_data = {"title": "Visio", "summary": "Équiper."}
-    errors = director.post("/admin/project/new/?nature=projet", form_data).context["form"].errors
+    errors = director_client.post("/admin/project/new/?nature=projet", form_data).context["form"].errors
     assert set(errors) == {"body", "group", "lead"}
-    assert "Choisissez un type" in director.post("/admin/project/new/?nature=autre", form_data).text
+    assert "Choisissez un type" in director_client.post("/admin/project/new/?nature=autre", form_data).text
     assert not Project.objects.exists()
 
 
-def test_public_evaluation_shows_its_evaluator_and_recommendations(director, site):
-    making.page(site.home)
+def test_public_evaluation_shows_its_evaluator_and_recommendations(director_client, site):
+    steering_factories.create_projects_page(site.home)
     form_data = {
         "title": "Évaluation 2026",
         "summary": "Le réseau.",
         "evaluator": "Un cabinet",
         "public": "on",
     }
-    director.post("/admin/project/new/?nature=evaluation", form_data)
+    director_client.post("/admin/project/new/?nature=evaluation", form_data)
     evaluation = Project.objects.get()
-    assert "Ajouter une recommandation" in director.get(evaluation.get_backoffice_url()).text
-    director.post(line(evaluation, "steps"), {"title": "Publier les délais"})
-    director.logout()
-    page = shown(director.get(f"/projets/{evaluation.pk}/"))
+    assert "Ajouter une recommandation" in director_client.get(evaluation.get_backoffice_url()).text
+    director_client.post(line(evaluation, "steps"), {"title": "Publier les délais"})
+    director_client.logout()
+    page = get_html(director_client.get(f"/projets/{evaluation.pk}/"))
     assert all(text in page for text in ("Un cabinet", "Publier les délais", "à faire"))
 
 
-def test_step_assignee_is_notified_once_then_when_late_unless_project_ended(director):
-    review = making.project(kind="relecture", title="Côlon")
-    anne = factories.person(email="anne@chu.invalid")
+def test_step_assignee_is_notified_once_then_when_late_unless_project_ended(director_client):
+    review = steering_factories.create_project(kind="relecture", title="Côlon")
+    anne = factories.create_person(email="anne@chu.invalid")
     for _ in range(2):
-        director.post(
-            line(review, "steps"), {"title": "Chapitre 1", "responsible": anne.pk, "due_on": day(-1)}
+        director_client.post(
+            line(review, "steps"),
+            {"title": "Chapitre 1", "responsible": anne.pk, "due_on": days_from_today(-1)},
         )
-    abandoned_phase = review.phases.create(name="abandonne", on=day(0))
+    abandoned_phase = review.phases.create(name="abandonne", on=days_from_today(0))
     remind()
-    assert making.reminders() == [("anne@chu.invalid", "À faire : Côlon")]
-    director.post(
-        line(review, "phases", abandoned_phase), {"name": "abandonne", "on": day(0), "removed": "on"}
+    assert steering_factories.get_reminders() == [("anne@chu.invalid", "À faire : Côlon")]
+    director_client.post(
+        line(review, "phases", abandoned_phase),
+        {"name": "abandonne", "on": days_from_today(0), "removed": "on"},
     )
     remind(), remind()
-    assert [subject for _, subject in making.reminders()[1:]] == ["Échéance dépassée : Côlon"]
-    assert "Ligne retirée" in director.get(f"/admin/project/history/{review.pk}/").text
+    assert [subject for _, subject in steering_factories.get_reminders()[1:]] == ["Échéance dépassée : Côlon"]
+    assert "Ligne retirée" in director_client.get(f"/admin/project/history/{review.pk}/").text
 
 
-def test_review_needs_a_correspondent_and_shows_on_her_record(director):
-    review = making.project(kind="relecture", title="Côlon")
-    anne = factories.person()
-    form = director.get(line(review, "steps")).context["form"]
+def test_review_needs_a_correspondent_and_shows_on_her_record(director_client):
+    review = steering_factories.create_project(kind="relecture", title="Côlon")
+    anne = factories.create_person()
+    form = director_client.get(line(review, "steps")).context["form"]
     assert form["title"].value() == "Côlon"
-    assert set(director.post(line(review, "steps"), {"title": "Côlon"}).context["form"].errors) == {
+    assert set(director_client.post(line(review, "steps"), {"title": "Côlon"}).context["form"].errors) == {
         "responsible"
     }
-    assert review.get_backoffice_url() not in director.get(anne.get_backoffice_url()).text
-    director.post(line(review, "steps"), {"title": "Côlon", "responsible": anne.pk})
-    assert review.get_backoffice_url() in director.get(anne.get_backoffice_url()).text
+    assert review.get_backoffice_url() not in director_client.get(anne.get_backoffice_url()).text
+    director_client.post(line(review, "steps"), {"title": "Côlon", "responsible": anne.pk})
+    assert review.get_backoffice_url() in director_client.get(anne.get_backoffice_url()).text
     assert build_person_steps_section(anne, AnonymousUser()) is None
 
 
-def test_child_record_is_reachable_only_through_its_parent(director):
-    plan = making.project()
-    other = making.project()
+def test_child_record_is_reachable_only_through_its_parent(director_client):
+    plan = steering_factories.create_project()
+    other = steering_factories.create_project()
     step = other.steps.create(title="Ailleurs")
     for url in (line(plan, "steps", step), line(plan, "agreements")):
-        assert director.post(url, {"title": "Volé"}).status_code == 404
+        assert director_client.post(url, {"title": "Volé"}).status_code == 404
 
 
-def test_public_project_page_hides_people_and_private_attachments(director, site, media):
-    making.page(site.home)
-    doctor = factories.person(last_name="Discret")
-    project = making.project(kind="suivi", public=True, lead=doctor)
+def test_public_project_page_hides_people_and_private_attachments(director_client, site, media):
+    steering_factories.create_projects_page(site.home)
+    doctor = factories.create_person(last_name="Discret")
+    project = steering_factories.create_project(kind="suivi", public=True, lead=doctor)
     project.steps.create(title="Former", responsible=doctor)
     for title, public in (("Fiche vierge", "on"), ("Budget", "")):
-        file = SimpleUploadedFile("a.pdf", making.PDF)
-        director.post(line(project, "attachments"), {"title": title, "file": file, "public": public})
-    grant = making.agreement(kind="subvention", amount=900, project=project)
+        file = SimpleUploadedFile("a.pdf", steering_factories.PDF)
+        director_client.post(line(project, "attachments"), {"title": title, "file": file, "public": public})
+    grant = steering_factories.create_agreement(kind="subvention", amount=900, project=project)
     Call.objects.create(
-        title="Appel", funder="Fonds", closes_on=day(0), granted_amount=900, project=project, agreement=grant
+        title="Appel",
+        funder="Fonds",
+        closes_on=days_from_today(0),
+        granted_amount=900,
+        project=project,
+        agreement=grant,
     )
-    director.logout()
-    page = shown(director.get(f"/projets/{project.pk}/"))
+    director_client.logout()
+    page = get_html(director_client.get(f"/projets/{project.pk}/"))
     (summary_document, budget) = Attachment.objects.all()
     assert (
         "Fiche vierge" in page,
@@ -107,27 +114,28 @@ def test_public_project_page_hides_people_and_private_attachments(director, site
     ) == (True, 1)
     assert "Discret" not in page
     assert "Budget" not in page
-    assert director.get(f"/projets/pieces/{summary_document.pk}/").getvalue() == making.PDF
-    assert director.get(f"/projets/pieces/{budget.pk}/").status_code == 404
+    assert director_client.get(f"/projets/pieces/{summary_document.pk}/").getvalue() == steering_factories.PDF
+    assert director_client.get(f"/projets/pieces/{budget.pk}/").status_code == 404
 
 
 def test_attachment_file_survives_rename_and_is_deleted_on_removal(
-    director, media, django_capture_on_commit_callbacks
+    director_client, media, django_capture_on_commit_callbacks
 ):
-    project = making.project()
+    project = steering_factories.create_project()
     assert (
         "ni un PDF"
-        in director.post(
+        in director_client.post(
             line(project, "attachments"), {"title": "A", "file": SimpleUploadedFile("a.pdf", b"<html>")}
         ).text
     )
-    director.post(
-        line(project, "attachments"), {"title": "A", "file": SimpleUploadedFile("a.pdf", making.PDF)}
+    director_client.post(
+        line(project, "attachments"),
+        {"title": "A", "file": SimpleUploadedFile("a.pdf", steering_factories.PDF)},
     )
     attachment = Attachment.objects.get()
     for form_data, is_kept in (({}, True), ({"removed": "on"}, False)):
         with django_capture_on_commit_callbacks(execute=True):
-            director.post(line(project, "attachments", attachment), {"title": "B"} | form_data)
+            director_client.post(line(project, "attachments", attachment), {"title": "B"} | form_data)
         assert (
             Attachment.objects.filter(title="B").exists(),
             attachment.file.storage.exists(attachment.file.name),
@@ -145,43 +153,48 @@ def test_concurrent_duplicate_submission_creates_one_row():
         run_race(*actions, before=[(Step, "save")])
         return project.steps.count()
 
-    assert race(making.project()) == 1
+    assert race(steering_factories.create_project()) == 1
     with without_locks():
-        assert race(making.project()) == 2
+        assert race(steering_factories.create_project()) == 2
 
 
-def test_awarded_grant_counts_once_and_blocks_project_deletion(director):
-    project = making.project()
-    grant = making.agreement(kind="subvention", amount=900)
+def test_awarded_grant_counts_once_and_blocks_project_deletion(director_client):
+    project = steering_factories.create_project()
+    grant = steering_factories.create_agreement(kind="subvention", amount=900)
     Call.objects.create(
-        title="Appel", funder="Fonds", closes_on=day(0), granted_amount=900, project=project, agreement=grant
+        title="Appel",
+        funder="Fonds",
+        closes_on=days_from_today(0),
+        granted_amount=900,
+        project=project,
+        agreement=grant,
     )
     assert [amount for *_, amount in project.funding()] == [900]
-    assert "en dépend" in director.post(f"/admin/project/delete/{project.pk}/", follow=True).text
+    assert "en dépend" in director_client.post(f"/admin/project/delete/{project.pk}/", follow=True).text
     assert Project.objects.exists()
 
 
-def test_project_detail_hides_agreements_without_permission(director, staff_client):
-    project = making.project()
-    making.agreement(kind="subvention", amount=917, project=project)
-    assert "917,00" in director.get(project.get_backoffice_url()).text
+def test_project_detail_hides_agreements_without_permission(director_client, staff_client):
+    project = steering_factories.create_project()
+    steering_factories.create_agreement(kind="subvention", amount=917, project=project)
+    assert "917,00" in director_client.get(project.get_backoffice_url()).text
     detail_page = staff_client(Role.OBSERVATORY_MANAGER).get(project.get_backoffice_url())
     assert detail_page.status_code == 200 and "917,00" not in detail_page.text
 
 
-def test_attachment_form_does_not_expose_file_url(director, media):
-    project = making.project()
-    file = SimpleUploadedFile("a.pdf", making.PDF)
-    director.post(line(project, "attachments"), {"title": "Budget", "file": file})
+def test_attachment_form_does_not_expose_file_url(director_client, media):
+    project = steering_factories.create_project()
+    file = SimpleUploadedFile("a.pdf", steering_factories.PDF)
+    director_client.post(line(project, "attachments"), {"title": "Budget", "file": file})
     attachment = project.attachments.get()
-    form = director.get(line(project, "attachments", attachment)).text
+    form = director_client.get(line(project, "attachments", attachment)).text
     assert "Un fichier est déjà enregistré" in form and attachment.file.name not in form
 
 
-def test_project_page_lists_its_calls_and_preselects_itself_in_a_new_one(director):
-    project = making.project(kind="etude")
+def test_project_page_lists_its_calls_and_preselects_itself_in_a_new_one(director_client):
+    project = steering_factories.create_project(kind="etude")
     Call.objects.create(title="Appel régional", funder="ARS", closes_on=factories.today(), project=project)
-    sections = director.get(project.get_backoffice_url()).context["sections"]
+    sections = director_client.get(project.get_backoffice_url()).context["sections"]
     (calls,) = (section for section in sections if section.heading == "Appels à projets")
     assert [row[-1] for row in calls.rows] == [status_tag("À déposer", Tone.WARNING)]
-    assert director.get(calls.add_link[1]).context["form"].initial["project"] == project.pk
+    assert director_client.get(calls.add_link[1]).context["form"].initial["project"] == project.pk

@@ -7,8 +7,8 @@ from cms.core.errors import BusinessRuleError
 from cms.ops.installation.progress import StepReporter
 from cms.ops.installation.quiet import suppress_info_logs
 from cms.site.pages.restrictions.team_collections import prepare_collections
+from demo.association.people.staff import ESPACE_SIGN_INS, STAFF_SIGN_INS
 from demo.loading import Outcome, load_demonstration
-from demo.staff import ESPACE_SIGN_INS, STAFF_SIGN_INS
 
 
 class Command(BaseCommand):

@@ -32,7 +32,7 @@ from newsletter.audiences.criteria import build_segment_filter, get_criteria_lab
 from newsletter.audiences.models import Segment
 from newsletter.audiences.services.recipients import format_conditions, format_footer_reason
 from tests import factories
-from tests.cms.imports.files import upload
+from tests.cms.imports.helpers import upload
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -105,7 +105,7 @@ def test_used_choice_can_be_renamed_but_not_removed(manager, hospital):
 
 def test_form_validates_saves_and_logs_values(manager):
     keys = create_fields(Person)
-    person = factories.person()
+    person = factories.create_person()
     url = reverse("person:edit", args=[person.pk])
     data = {"last_name": "Essai", "emails-TOTAL_FORMS": 0, "emails-INITIAL_FORMS": 0}
     data |= keys.values | {"custom_tags": keys.tag}
@@ -150,11 +150,11 @@ def test_list_query_count_is_independent_of_field_count(manager, model):
             )
         return len(queries), response.text.count(">valeur<")
 
-    factories.affiliation()
+    factories.create_affiliation()
     count_queries()
     baseline, _ = count_queries()
     for _ in range(4):
-        factories.affiliation()
+        factories.create_affiliation()
     fields = [
         CustomField.objects.create(target=model._meta.label_lower, label=f"Champ {n}") for n in range(20)
     ]
@@ -194,9 +194,9 @@ def test_import_creates_updates_and_restores_values(name, model, cells):
 
 def test_segments_select_by_person_and_workplace(keys, hospital):
     own = create_fields(Person)
-    tagged = factories.person(custom_values=own.values)
-    worker = factories.person()
-    factories.affiliation(worker, factories.OrganisationFactory(kind="site", parent=hospital))
+    tagged = factories.create_person(custom_values=own.values)
+    worker = factories.create_person()
+    factories.create_affiliation(worker, factories.OrganisationFactory(kind="site", parent=hospital))
     for code, value, person in [
         ("person_tag", own.tag, tagged),
         (own.text, "Hélène Roux", tagged),
@@ -246,13 +246,13 @@ def test_merge_combines_values_and_can_be_undone(keys, hospital):
 
 
 def test_values_are_in_personal_data_and_erased(keys, hospital):
-    person = factories.person(
+    person = factories.create_person(
         first_name="Hélène", last_name="Roux", custom_values=create_fields(Person).values
     )
     assert "Nord" in str(as_json(build_subject(person=person)))
     erase_person(person=person)
     assert Organisation.objects.get().custom_values.keys() == keys.values.keys() - {keys.text}
-    retained = factories.person(custom_values={"custom_1": "oui"})
+    retained = factories.create_person(custom_values={"custom_1": "oui"})
     anonymise_person(retained)
     assert Person.objects.get(pk=retained.pk).custom_values == {}
 

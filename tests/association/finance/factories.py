@@ -15,7 +15,7 @@ from cms.site.pages.models import NetworkSettings
 IBAN = "FR76 3000 6000 0112 3456 7890 189"
 
 
-def identify_network():
+def set_network_identity():
     network = NetworkSettings.load()
     network.siren = "732829320"
     network.address = "1 place de l’Exemple\n31000 Toulouse"
@@ -24,7 +24,7 @@ def identify_network():
 
 def set_finance_settings(**values):
     """Save the settings, with an IBAN unless another is given, and the identity that invoices print."""
-    identify_network()
+    set_network_identity()
     FinanceSettings.objects.update_or_create(pk=FinanceSettings.load().pk, defaults={"iban": IBAN} | values)
 
 
@@ -42,7 +42,11 @@ def make_invoice(*prices, organisation=None, customer=None, **options):
 
 def pay(*invoices, amount=None, **options):
     """Record one payment for these invoices, by default of all that they owe, received today."""
-    amount = sum(reload(invoice).outstanding for invoice in invoices) if amount is None else Decimal(amount)
+    amount = (
+        sum(reload_invoice(invoice).outstanding for invoice in invoices)
+        if amount is None
+        else Decimal(amount)
+    )
     return record_payment(invoices=invoices, amount=amount, **{"received_on": today()} | options)
 
 
@@ -57,7 +61,7 @@ def make_bank_line(label, amount, on=None):
     return BankLine.objects.with_state().latest("pk")
 
 
-def reload(invoice):
+def reload_invoice(invoice):
     """Return an invoice with its current balance."""
     return Invoice.objects.with_balance().get(pk=invoice.pk)
 

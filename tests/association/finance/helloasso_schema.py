@@ -48,19 +48,19 @@ SHAPES = {
 }
 
 
-def fits(value, shape):
+def matches_shape(value, shape):
     if isinstance(shape, dict):
         fields = {name.rstrip("!"): field for name, field in shape.items()}
         has_required = all(name[:-1] in value for name in shape if name.endswith("!"))
         return has_required and all(
-            name in fields and fits(item, fields[name]) for name, item in value.items()
+            name in fields and matches_shape(item, fields[name]) for name, item in value.items()
         )
     if isinstance(shape, list):
-        return all(fits(item, shape[0]) for item in value)
+        return all(matches_shape(item, shape[0]) for item in value)
     if isinstance(shape, set):
         return value in shape
     return isinstance(value, shape) if isinstance(shape, type) else bool(shape(value))
 
 
 def is_valid(message, name):
-    return fits(message, SHAPES[name])
+    return matches_shape(message, SHAPES[name])

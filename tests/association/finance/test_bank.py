@@ -23,10 +23,10 @@ from tests.association.finance.factories import (
     make_invoice,
     make_statement,
     pay,
-    reload,
+    reload_invoice,
     set_finance_settings,
 )
-from tests.racing import run_race, without_locks
+from tests.concurrency import run_race, without_locks
 
 pytestmark = pytest.mark.django_db
 
@@ -95,7 +95,7 @@ def test_line_is_recorded_once_and_is_pending_again_if_its_payment_is_cancelled(
     with pytest.raises(BusinessRuleError, match="déjà rapproché"):
         reconcile(line, make_invoice(120))
     payment = Payment.objects.with_credit().get()
-    assert (payment.credit, payment.reference, reload(invoice).outstanding) == (20, "VIR OPCO", 0)
+    assert (payment.credit, payment.reference, reload_invoice(invoice).outstanding) == (20, "VIR OPCO", 0)
     cancel_payment(payment=payment, reason="Erreur de client")
     assert BankLine.objects.pending().get().remainder == 120
 

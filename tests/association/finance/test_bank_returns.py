@@ -25,7 +25,7 @@ from tests.association.finance.factories import (
     make_statement,
     pay,
     read_fec,
-    reload,
+    reload_invoice,
 )
 
 pytestmark = pytest.mark.django_db
@@ -86,7 +86,11 @@ def test_credit_returned_in_the_same_file_settles_nothing(label):
     assert not get_match(credit).is_exact
     accept(debit)
     assert import_statement(content=content) == ImportCounts(known=2)
-    assert (BankLine.objects.pending().count(), reload(invoice).outstanding, get_balances()) == (0, 250, {})
+    assert (BankLine.objects.pending().count(), reload_invoice(invoice).outstanding, get_balances()) == (
+        0,
+        250,
+        {},
+    )
     services.reopen_line(line=credit)
     assert BankLine.objects.pending().count() == 2
 
@@ -99,7 +103,7 @@ def test_return_months_later_cancels_the_payment_on_its_day():
     debit = make_bank_line("RETOUR VIR CLINIQUE DU PARC", -250, on=ago(3))
     assert (pending_returns(None).count, len(get_match(debit).suggestions)) == (1, 1)
     accept(debit)
-    assert (debit.payments.get().cancelled_on, reload(invoice).outstanding) == (ago(3), 250)
+    assert (debit.payments.get().cancelled_on, reload_invoice(invoice).outstanding) == (ago(3), 250)
     assert (BankLine.objects.pending().count(), get_balances()) == (0, {"bank": 250})
     with pytest.raises(BusinessRuleError, match="déjà rapprochée"):
         services.reconcile(line=debit, candidates=(), fee=Decimal(250))
@@ -147,7 +151,11 @@ def test_cheque_entered_by_hand_is_cancelled_and_its_deposit_does_not_pay_again(
     assert [item.number for (item,) in get_match(debit).suggestions] == [payment.number]
     accept(debit)
     accept(credit)
-    assert (BankLine.objects.pending().count(), reload(invoice).outstanding, get_balances()) == (0, 250, {})
+    assert (BankLine.objects.pending().count(), reload_invoice(invoice).outstanding, get_balances()) == (
+        0,
+        250,
+        {},
+    )
 
 
 @pytest.mark.parametrize(
@@ -169,7 +177,7 @@ def test_line_is_imported_once_booked_and_becomes_a_task_once_cancelled():
     assert import_with_statuses("Annulé") == ImportCounts(returns=1)
     assert import_with_statuses("Annulé") == ImportCounts(known=1)
     accept(BankLine.objects.pending().get())
-    assert reload(invoice).outstanding == 250
+    assert reload_invoice(invoice).outstanding == 250
 
 
 def test_fee_is_posted_and_reversed_if_its_line_is_reopened():
@@ -196,7 +204,7 @@ def test_deposit_net_of_fees_has_one_entry_and_one_of_its_cheques_comes_back_wit
 
     debit = make_bank_line("CHEQUE IMPAYE", -115)
     services.reconcile(line=debit, candidates=services.get_origins(amount__lte=115), fee=Decimal(15))
-    assert [reload(invoice).outstanding for invoice in invoices] == [100, 0]
+    assert [reload_invoice(invoice).outstanding for invoice in invoices] == [100, 0]
     assert (BankLine.objects.pending().count(), get_balances()) == (0, {"bank": 182, "bank_fee": 18})
     entries = JournalLine.objects.filter(role="bank", entry__journal="BQ", entry__reference__startswith="RB")
     assert [entry.amount for entry in entries] == [297, -115]
@@ -238,7 +246,7 @@ def test_refund_of_a_returned_payment_is_owed_until_a_new_payment_covers_it():
     payment = pay(invoice, amount=300, received_on=ago(20), means="cheque")
     refund = refund_payment(payment=payment, amount=Decimal(50), received_on=ago(10))
     accept(make_bank_line("CHEQUE IMPAYE CLINIQUE DU PARC", -300))
-    assert get_balances() == {"bank": -50} and reload(invoice).outstanding == 250
+    assert get_balances() == {"bank": -50} and reload_invoice(invoice).outstanding == 250
     pay(invoice)
     assert [(item.age, item.amount) for item in get_open_items(today())] == [(OWED_REFUND, 50)]
     last = pay(invoice, amount=50)

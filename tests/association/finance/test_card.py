@@ -34,13 +34,13 @@ from tests.association.finance.factories import (
     make_bank_line,
     make_invoice,
     pay,
-    reload,
+    reload_invoice,
     set_finance_settings,
 )
 from tests.association.finance.fake_helloasso import serve_helloasso
 from tests.clock import advance_clock
-from tests.cms.mail.reading import link_in, mailed
-from tests.racing import run_race, without_locks
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.concurrency import run_race, without_locks
 
 pytestmark = pytest.mark.django_db
 FUND = Customer("OPCO Santé", email="factures@opco.invalid")
@@ -92,7 +92,11 @@ def test_lost_notification_gives_one_payment_without_the_contribution(helloasso,
     services.read_checkouts(Checkout.objects.all())
     payment = Payment.objects.get()
     assert (payment.amount, payment.reference) == (Decimal("75.50"), "HelloAsso n° 9001")
-    assert (reload(invoice).outstanding, get_balance("card"), get_balance("bank")) == (0, payment.amount, 0)
+    assert (reload_invoice(invoice).outstanding, get_balance("card"), get_balance("bank")) == (
+        0,
+        payment.amount,
+        0,
+    )
     assert len(helloasso.tokens) == 1
 
 
@@ -144,7 +148,7 @@ def test_unreadable_checkout_blocks_no_other_and_an_unknown_one_is_closed(helloa
     with time_machine.travel(timezone.now() + timedelta(hours=3)):
         with pytest.raises(BusinessRuleError, match="indisponible"):
             read_open_checkouts()
-        assert (reload(paid).outstanding, Checkout.objects.open().get().target_id) == (0, broken.pk)
+        assert (reload_invoice(paid).outstanding, Checkout.objects.open().get().target_id) == (0, broken.pk)
 
 
 def test_timeout_ends_the_reading(helloasso):
@@ -167,7 +171,7 @@ def test_checkout_is_reused_while_it_is_recent_known_and_of_the_same_amount(hell
     invoice = start(start(make_invoice(100)))
     assert Checkout.objects.count() == 1
     pay(invoice, amount=40)
-    start(reload(invoice))
+    start(reload_invoice(invoice))
     del helloasso.intents[1]
     start(invoice)
     start_again_later(invoice)
@@ -287,14 +291,14 @@ def test_fund_pays_from_its_reminder_without_signing_in(helloasso, client):
     invoice = make_invoice(100, customer=FUND, on=today() - timedelta(days=90))
     pay(invoice, amount=40)
     send_reminder(invoice=invoice)
-    url = link_in(mailed(FUND.email)[0], "/paiement/")
+    url = extract_link(get_emails_to(FUND.email)[0], "/paiement/")
     assert client.post(url, {"pay": ""})["Refresh"] == f"0; url={helloasso.url}/payer/1"
     assert helloasso.intents[1]["totalAmount"] == 6000
     assert "Paiement reçu" not in client.get(url, {"retour": 1, "code": "succeeded"}).text
     assert "Aucun paiement n’est confirmé" in client.post(url, follow=True).text
     helloasso.pay()
     assert "Paiement reçu" in client.post(url, {"pay": ""}, follow=True).text  # A stale tab pays nothing.
-    assert (len(helloasso.intents), reload(invoice).outstanding) == (1, 0)
+    assert (len(helloasso.intents), reload_invoice(invoice).outstanding) == (1, 0)
 
 
 def test_link_given_to_helloasso_only_pays_and_expires(helloasso, client):
@@ -345,7 +349,7 @@ class CardRaces(TransactionTestCase):
                 reads = [partial(services.read_checkouts, Checkout.objects.open()) for _ in range(2)]
                 with locks():
                     assert run_race(*reads, before=[(services, "record_payment")]) == outcomes
-                assert reload(invoice).paid == 100
+                assert reload_invoice(invoice).paid == 100
             assert Payment.objects.count() == 2
 
     def test_no_transaction_is_open_during_a_call(self):

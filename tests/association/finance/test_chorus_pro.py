@@ -20,7 +20,7 @@ from association.organisations.models import Organisation, OrganisationType
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from tests.association.finance.factories import make_invoice, pay, reload, set_finance_settings
+from tests.association.finance.factories import make_invoice, pay, reload_invoice, set_finance_settings
 from tests.factories import OrganisationFactory
 from tests.shared_fixtures import shared_fixture
 
@@ -73,7 +73,7 @@ def test_invoice_is_completed_deposited_and_listed_again_after_a_rejection(hospi
     assert "Engagement EJ-42" in page and "À compléter" not in page
     for _ in range(2):
         page = client.post(list_url, {"invoices": [invoice.pk], "deposited_on": today()}, follow=True).text
-    assert "Aucun document à déposer" in page and reload(invoice).deposited_on == today()
+    assert "Aucun document à déposer" in page and reload_invoice(invoice).deposited_on == today()
     client.post(form_url, references)
     assert invoice in Invoice.objects.to_deposit()
 
@@ -107,7 +107,7 @@ def test_accountant_answers_for_an_unknown_sector_completes_and_downloads_togeth
     assert "est inconnu" not in page and "SIRET du réseau, n° SIRET" in page.replace("\u00a0", " ")
     details = {"sector": "public", "siret": "26810001300013", "billing_email": "compta@ch.invalid"}
     client.post(reverse("invoice:customer", args=[organisation.pk]), details)
-    assert reload(invoices[0]).siret == details["siret"]
+    assert reload_invoice(invoices[0]).siret == details["siret"]
     assert not zipfile.ZipFile(io.BytesIO(client.get(f"{url}?zip").content)).namelist()
     set_finance_settings(siret="73282932000074")
     assert "Compléter les documents" in client.get(url).text
@@ -137,4 +137,4 @@ def test_editing_a_customer_spares_closed_years_and_the_invoices_of_a_merged_ent
     Invoice.objects.update(organisation=hospital)
     current = make_invoice(organisation=hospital)
     update_customer(organisation=hospital, values={"order_number": "EJ-1"})
-    assert [reload(row).order_number for row in (closed, *merged, current)] == ["", "", "", "EJ-1"]
+    assert [reload_invoice(row).order_number for row in (closed, *merged, current)] == ["", "", "", "EJ-1"]

@@ -16,7 +16,7 @@ from association.finance.models import Payment
 from association.finance.rules import Source, VatRegime
 from association.finance.services.invoices import Customer, issue_credit_note
 from tests.association.finance.factories import make_invoice, pay, set_finance_settings
-from tests.cms.documents.reading import read
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.factories import OrganisationFactory, PersonFactory
 
 pytestmark = pytest.mark.django_db
@@ -156,8 +156,8 @@ def test_dues_call_is_a_tagged_pdf_a_3_with_the_references_of_the_buyer():
         "",
     )
     assert (reader.xmp_metadata.pdfaid_part, value("IBANID")[:4]) == ("3", "FR76")
-    assert "/OutputIntents" in reader.root_object and read(document).tagged
-    assert all(text in read(document).words for text in (hospital.siret, "DAF", "EJ-12", "IBAN"))
+    assert "/OutputIntents" in reader.root_object and parse_pdf(document).tagged
+    assert all(text in parse_pdf(document).words for text in (hospital.siret, "DAF", "EJ-12", "IBAN"))
 
 
 @pytest.mark.parametrize("regime", VatRegime)
@@ -178,4 +178,4 @@ def test_credit_note_names_its_invoice():
     value = read_xml(document)
     assert (value("TypeCode"), value("DuePayableAmount")) == ("381", "30.00")
     assert value("InvoiceReferencedDocument/*") == invoice.number
-    assert invoice.number in read(document).words
+    assert invoice.number in parse_pdf(document).words

@@ -19,10 +19,10 @@ from association.finance.tasks import store_missing_files
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Attachment, Message
-from tests.association.finance.factories import IBAN, make_invoice, reload, set_finance_settings
-from tests.cms.documents.reading import read
+from tests.association.finance.factories import IBAN, make_invoice, reload_invoice, set_finance_settings
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.concurrency import run_race, without_locks
 from tests.factories import OrganisationFactory
-from tests.racing import run_race, without_locks
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -61,8 +61,8 @@ def test_billing_contact_comes_after_the_address_of_the_invoice_and_before_the_u
     assert list(addresses) == ["compta@ch.invalid", "daf@ch.invalid", "accueil@ch.invalid"]
 
 
-def test_invoice_issued_by_staff_is_stored_even_if_it_is_not_sent(staff):
-    assert make_invoice(user=staff(Role.ACCOUNTANT)).files.count() == 1
+def test_invoice_issued_by_staff_is_stored_even_if_it_is_not_sent(create_staff_user):
+    assert make_invoice(user=create_staff_user(Role.ACCOUNTANT)).files.count() == 1
 
 
 def test_worker_stores_once_with_the_ways_to_pay_of_the_day_of_issue(hospital):
@@ -70,7 +70,7 @@ def test_worker_stores_once_with_the_ways_to_pay_of_the_day_of_issue(hospital):
     set_finance_settings(iban=NEW_IBAN)
     store_missing_files()
     assert store_invoice_pdf(invoice=invoice) == invoice.files.get().read()
-    assert IBAN in read(get_invoice_pdf(invoice)).words
+    assert IBAN in parse_pdf(get_invoice_pdf(invoice)).words
 
 
 def test_demonstration_renders_an_invoice_only_when_it_is_opened(hospital, settings):
@@ -78,7 +78,7 @@ def test_demonstration_renders_an_invoice_only_when_it_is_opened(hospital, setti
     invoice = make_invoice(organisation=hospital)
     store_missing_files()
     assert not invoice.files.exists()
-    assert IBAN in read(get_invoice_pdf(invoice)).words
+    assert IBAN in parse_pdf(get_invoice_pdf(invoice)).words
 
 
 def test_call_imported_on_an_empty_site_shows_the_network_of_today_and_is_never_stored():
@@ -86,11 +86,13 @@ def test_call_imported_on_an_empty_site_shows_the_network_of_today_and_is_never_
     store_missing_files()
     assert store_invoice_pdf(invoice=invoice) and not invoice.files.exists()
     set_finance_settings()
-    assert IBAN in read(get_invoice_pdf(reload(invoice))).words
+    assert IBAN in parse_pdf(get_invoice_pdf(reload_invoice(invoice))).words
     assert issue_credit_note(invoice=invoice, reason="Erreur", send=False).seller["siren"] == SIRET[:9]
     store_missing_files()
     set_finance_settings(iban=NEW_IBAN)
-    assert NEW_IBAN in read(get_invoice_pdf(reload(invoice))).words and not invoice.files.exists()
+    assert (
+        NEW_IBAN in parse_pdf(get_invoice_pdf(reload_invoice(invoice))).words and not invoice.files.exists()
+    )
 
 
 def test_upgrade_fixes_the_ways_to_pay_and_the_siret_that_version_1_0_read_at_each_download(hospital):
@@ -99,7 +101,7 @@ def test_upgrade_fixes_the_ways_to_pay_and_the_siret_that_version_1_0_read_at_ea
     Invoice.objects.update(seller={key: invoice.seller[key] for key in former_keys})
     set_finance_settings(siret=SIRET)
     import_module("association.finance.migrations.0007_freeze_invoices").freeze_invoices(apps, None)
-    assert reload(invoice).seller == invoice.seller | {"siret": SIRET}
+    assert reload_invoice(invoice).seller == invoice.seller | {"siret": SIRET}
 
 
 def test_corrected_references_make_a_new_file_and_keep_the_former(hospital):
@@ -109,7 +111,7 @@ def test_corrected_references_make_a_new_file_and_keep_the_former(hospital):
         correct(invoice, siret="73282932000082", order_number="EJ-42")
     former, current = invoice.files.all()
     assert former.read() == sent and former.replaced_on
-    assert current.read() == get_invoice_pdf(invoice) and "EJ-42" in read(current.read()).words
+    assert current.read() == get_invoice_pdf(invoice) and "EJ-42" in parse_pdf(current.read()).words
 
 
 @pytest.mark.parametrize("siret", ["35600000000048", ""])

@@ -75,8 +75,8 @@ def test_organisation_gives_its_references():
     assert (form.customer.service_code, form.customer.order_number) == ("DAF", "EJ-1")
 
 
-def test_training_staff_see_neither_free_invoices_nor_their_payments(staff):
+def test_training_staff_see_neither_free_invoices_nor_their_payments(create_staff_user):
     pay(make_invoice(source=Source.OTHER))
     for model in (Invoice, Payment):
-        assert not model.objects.for_staff(staff(Role.TRAINING_MANAGER)).exists()
-        assert model.objects.for_staff(staff(Role.ACCOUNTANT)).exists()
+        assert not model.objects.for_staff(create_staff_user(Role.TRAINING_MANAGER)).exists()
+        assert model.objects.for_staff(create_staff_user(Role.ACCOUNTANT)).exists()

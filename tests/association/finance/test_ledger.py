@@ -28,7 +28,7 @@ from tests.association.finance.factories import (
     make_bank_line,
     make_invoice,
     pay,
-    reload,
+    reload_invoice,
     set_finance_settings,
 )
 from tests.factories import OrganisationFactory
@@ -78,9 +78,13 @@ def test_payment_settles_the_earliest_invoice_first_and_can_be_moved():
     recent = make_invoice()
     old = make_invoice(on=DAY)
     payment = pay(recent, old, amount=130)
-    assert (reload(old).outstanding, reload(recent).outstanding) == (0, 70)
+    assert (reload_invoice(old).outstanding, reload_invoice(recent).outstanding) == (0, 70)
     allocate_payment(payment=payment, invoices=[recent])
-    assert (reload(old).outstanding, reload(recent).outstanding, get_credit(payment)) == (100, 0, 30)
+    assert (reload_invoice(old).outstanding, reload_invoice(recent).outstanding, get_credit(payment)) == (
+        100,
+        0,
+        30,
+    )
 
 
 @pytest.mark.parametrize(
@@ -108,26 +112,26 @@ def test_partial_credit_note_on_a_paid_invoice_can_be_refunded():
     payment = pay(invoice)
     issue_credit_note(invoice=invoice, amount=Decimal(140), reason="Absence", send=False)
     assert [line.remainder for line in invoice.lines.uncredited()] == [60, 100]
-    assert (reload(invoice).state, get_credit(payment)) == (InvoiceState.PAID, 140)
+    assert (reload_invoice(invoice).state, get_credit(payment)) == (InvoiceState.PAID, 140)
     with pytest.raises(BusinessRuleError, match="dépasser 140"):
         refund_payment(payment=payment, amount=Decimal(141), received_on=today())
     refund = refund_payment(payment=payment, amount=Decimal(140), received_on=today())
     cancel_payment(payment=refund, reason="Erreur")
     cancel_payment(payment=payment, reason="Rejet")
-    assert reload(invoice).outstanding == 160
+    assert reload_invoice(invoice).outstanding == 160
     issue_credit_note(invoice=invoice, reason="Annulation", send=False)
-    assert reload(invoice).state == InvoiceState.CREDITED
+    assert reload_invoice(invoice).state == InvoiceState.CREDITED
 
 
 def test_write_off_takes_the_balance_until_it_is_reversed():
     invoice = make_invoice()
     pay(invoice, amount=30)
     assert write_off(invoice=invoice, reason="Liquidation").amount == 70
-    assert reload(invoice).state == InvoiceState.WRITTEN_OFF
+    assert reload_invoice(invoice).state == InvoiceState.WRITTEN_OFF
     with pytest.raises(BusinessRuleError, match="passage en perte"):
         issue_credit_note(invoice=invoice, reason="Geste")
     reverse_write_off(invoice=invoice)
-    assert reload(invoice).outstanding == 70
+    assert reload_invoice(invoice).outstanding == 70
 
 
 def test_reminder_goes_to_the_current_address_and_not_twice():

@@ -25,8 +25,14 @@ from association.finance.rules import VatRegime
 from association.finance.services import invoices, payments
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from tests.association.finance.factories import make_invoice, pay, read_fec, reload, set_finance_settings
-from tests.racing import run_race, unlocked, without_locks
+from tests.association.finance.factories import (
+    make_invoice,
+    pay,
+    read_fec,
+    reload_invoice,
+    set_finance_settings,
+)
+from tests.concurrency import run_race, select_without_lock, without_locks
 
 CUSTOMERS = [invoices.Customer("ANFH"), invoices.Customer("OPCO Santé")]
 #: Each action takes some of a customer's invoices, one of their payments, an amount and a past day.
@@ -202,7 +208,7 @@ class TestRaces(TransactionTestCase):
             # Nor must the journal: without its lock, one payment would fail on the number of its entry.
             with locks, mock.patch.object(posting, "post_payment"):
                 run_race(*actions, before=[(payments, "_save_numbered")])
-            assert reload(invoice).outstanding == outstanding
+            assert reload_invoice(invoice).outstanding == outstanding
 
     def test_concurrent_invoices_get_different_numbers(self):
         make_invoice()
@@ -253,7 +259,7 @@ class TestRaces(TransactionTestCase):
             @transaction.atomic
             def pay_slowly(invoice=invoice, closed=closed):
                 pay(invoice, received_on=invoice.issued_on)
-                closed.wait(timeout=1 if QuerySet.select_for_update is not unlocked else 10)
+                closed.wait(timeout=1 if QuerySet.select_for_update is not select_without_lock else 10)
 
             with locks:
                 before = [(FinancialYear.objects, "update_or_create"), (JournalEntry, "save")]

@@ -15,7 +15,15 @@ from association.finance.services.payments import cancel_payment, refund_payment
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.association.finance.factories import make_invoice, pay
-from tests.association.scoping import account, day, member, open_view, represent, request_by, site_of
+from tests.association.row_factories import (
+    create_member,
+    create_person_with_account,
+    create_representative,
+    create_site,
+    days_from_today,
+    make_request_as,
+    set_up_view,
+)
 
 pytestmark = pytest.mark.django_db
 
@@ -25,7 +33,7 @@ def credit(invoice, amount=None):
 
 
 def refund(payment, amount):
-    return refund_payment(payment=payment, amount=Decimal(amount), received_on=day(0))
+    return refund_payment(payment=payment, amount=Decimal(amount), received_on=days_from_today(0))
 
 
 def test_new_invoice_and_credit_note_have_the_balance_that_the_ledger_computes():
@@ -35,22 +43,22 @@ def test_new_invoice_and_credit_note_have_the_balance_that_the_ledger_computes()
             assert str(getattr(document, name)) == str(getattr(stored, name))
 
     check(make_invoice(0))
-    check(invoice := make_invoice(60, "40.5", on=day(-9), due_on=day(-1)))
+    check(invoice := make_invoice(60, "40.5", on=days_from_today(-9), due_on=days_from_today(-1)))
     check(credit(invoice, 30))
 
 
 def test_customer_sees_own_rows_and_those_of_represented_organisations_and_their_sites():
-    anne = account()
-    hospital = represent(anne)
+    anne = create_person_with_account()
+    hospital = create_representative(anne)
     own = [
         make_invoice(customer=Customer("Anne", person=anne)),
         make_invoice(organisation=hospital),
-        make_invoice(organisation=site_of(hospital)),
+        make_invoice(organisation=create_site(hospital)),
     ]
     others = [
-        make_invoice(customer=Customer("Marc", person=account())),
-        make_invoice(organisation=represent(account())),
-        make_invoice(organisation=represent(anne, end_on=day(0))),
+        make_invoice(customer=Customer("Marc", person=create_person_with_account())),
+        make_invoice(organisation=create_representative(create_person_with_account())),
+        make_invoice(organisation=create_representative(anne, end_on=days_from_today(0))),
         make_invoice(customer=Customer(str(hospital))),
     ]
     payments = {invoice: pay(invoice) for invoice in own + others}
@@ -59,24 +67,29 @@ def test_customer_sees_own_rows_and_those_of_represented_organisations_and_their
 
 
 def test_invoice_page_and_panels_show_only_the_users_rows():
-    anne = account()
-    stranger = account()
-    hospital = represent(anne)
-    late = make_invoice(organisation=hospital, on=day(-9), due_on=day(-1))
-    due = make_invoice(organisation=hospital, due_on=day(0))
+    anne = create_person_with_account()
+    stranger = create_person_with_account()
+    hospital = create_representative(anne)
+    late = make_invoice(organisation=hospital, on=days_from_today(-9), due_on=days_from_today(-1))
+    due = make_invoice(organisation=hospital, due_on=days_from_today(0))
     settled = make_invoice(organisation=hospital)
     payment = pay(settled)
     cancel_payment(payment=pay(due), reason="Rejet")
-    pay(make_invoice(organisation=member(), on=day(-9), due_on=day(-1)), amount=1)
-    context = open_view(InvoiceListView, anne).get_context_data()
+    pay(
+        make_invoice(organisation=create_member(), on=days_from_today(-9), due_on=days_from_today(-1)),
+        amount=1,
+    )
+    context = set_up_view(InvoiceListView, anne).get_context_data()
     listed = [{row for row, *_ in context[name]} for name in ("unpaid", "others", "payments")]
     assert listed == [{late, due}, {settled}, {payment}]
-    assert [panel.due for panel in overdue_invoice_panels(request_by(anne.user))] == [day(-1)]
-    assert not has_invoices(request_by(stranger.user))
-    assert overdue_invoice_panels(request_by(stranger.user)) is None
+    assert [panel.due for panel in overdue_invoice_panels(make_request_as(anne.user))] == [
+        days_from_today(-1)
+    ]
+    assert not has_invoices(make_request_as(stranger.user))
+    assert overdue_invoice_panels(make_request_as(stranger.user)) is None
 
 
-def test_training_manager_sees_no_dues_nor_their_payments_and_refunds(staff):
+def test_training_manager_sees_no_dues_nor_their_payments_and_refunds(create_staff_user):
     dues = make_invoice(source=Source.DUES)
     training = make_invoice()
     dues_payment = pay(dues, amount=120)
@@ -88,18 +101,18 @@ def test_training_manager_sees_no_dues_nor_their_payments_and_refunds(staff):
         (Role.ACCOUNTANT, training_rows | dues_rows),
         (Role.MEMBERSHIP_ADMINISTRATOR, training_rows | dues_rows),
     ):
-        user = staff(role)
+        user = create_staff_user(role)
         assert {*Invoice.objects.for_staff(user), *Payment.objects.for_staff(user)} == expected, role
 
 
 def test_customers_of_the_same_name_have_separate_accounts():
     hospital = factories.OrganisationFactory()
-    anne = factories.person()
+    anne = factories.create_person()
     customers = [
         Customer("Martin", organisation=hospital, person=anne),
         Customer("Martin", organisation=factories.OrganisationFactory()),
         Customer("Martin", person=anne),
-        Customer("Martin", person=factories.person()),
+        Customer("Martin", person=factories.create_person()),
         Customer("Martin"),
         Customer("Durand"),
     ]
@@ -108,11 +121,13 @@ def test_customers_of_the_same_name_have_separate_accounts():
 
 
 def test_invoice_is_unpaid_from_its_issue_and_late_after_its_due_date_until_it_is_paid():
-    invoice = make_invoice(on=day(-9), due_on=day(-5))
-    pay(invoice, received_on=day(-2))
+    invoice = make_invoice(on=days_from_today(-9), due_on=days_from_today(-5))
+    pay(invoice, received_on=days_from_today(-2))
     invoices = Invoice.objects.with_balance()
-    assert [offset for offset in range(-10, 1) if invoices.unpaid(day(offset))] == list(range(-9, -2))
-    assert [offset for offset in range(-10, 1) if invoices.late(day(offset))] == [-4, -3]
+    assert [offset for offset in range(-10, 1) if invoices.unpaid(days_from_today(offset))] == list(
+        range(-9, -2)
+    )
+    assert [offset for offset in range(-10, 1) if invoices.late(days_from_today(offset))] == [-4, -3]
 
 
 def test_balance_deducts_payments_credit_notes_and_write_offs():
@@ -127,7 +142,7 @@ def test_balance_deducts_payments_credit_notes_and_write_offs():
 def test_deposited_invoice_and_credit_note_of_a_settled_one_are_not_to_deposit():
     hospital = factories.OrganisationFactory(sector="public", siret="73282932000074")
     unpaid, deposited, settled = (make_invoice(organisation=hospital) for _ in range(3))
-    record_deposit(invoices=[deposited], deposited_on=day(0))
+    record_deposit(invoices=[deposited], deposited_on=days_from_today(0))
     pay(settled)
     credit(settled, 10)
     assert set(Invoice.objects.to_deposit()) == {unpaid}
@@ -156,7 +171,9 @@ def test_refunds_and_cancelled_payments_are_neither_received_nor_credit():
 
 def test_bank_line_is_pending_until_it_is_ignored_or_accounted_for_in_full():
     partial, full, rejected, _ignored = (
-        BankLine.objects.create(booked_on=day(0), amount=100, label="Virement", is_ignored=is_ignored)
+        BankLine.objects.create(
+            booked_on=days_from_today(0), amount=100, label="Virement", is_ignored=is_ignored
+        )
         for is_ignored in (False, False, False, True)
     )
     partial.payments.add(pay(make_invoice(99)))

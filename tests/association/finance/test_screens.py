@@ -11,9 +11,9 @@ from association.finance.services.invoices import Customer, issue_credit_note, r
 from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
 from tests.association.finance.factories import IBAN, make_invoice, pay, set_finance_settings
-from tests.association.membership.dues import called
+from tests.association.membership.dues_factories import create_called_due
 from tests.association.membership.test_proposals_services import make_representative
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
@@ -37,17 +37,17 @@ def test_organisation_page_shows_its_account_to_those_who_see_invoices(staff_cli
     write_off(invoice=invoice, reason="Liquidation")
     url = reverse("organisation:inspect", args=[clinic.pk])
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    assert "Compte client : soldé" in shown(client.get(url))
-    assert "Passage en perte" in shown(client.get(reverse("invoice:account", args=[invoice.pk])))
+    assert "Compte client : soldé" in get_html(client.get(url))
+    assert "Passage en perte" in get_html(client.get(reverse("invoice:account", args=[invoice.pk])))
     reverse_write_off(invoice=invoice)
-    assert "70,00 € à recevoir" in shown(client.get(url))
-    assert invoice.number not in shown(staff_client(Role.NEWSLETTER_MANAGER).get(url))
+    assert "70,00 € à recevoir" in get_html(client.get(url))
+    assert invoice.number not in get_html(staff_client(Role.NEWSLETTER_MANAGER).get(url))
 
 
-def test_account_shows_an_unpaid_cheque_and_its_return(staff):
+def test_account_shows_an_unpaid_cheque_and_its_return(create_staff_user):
     invoice = make_invoice()
     cancel_payment(payment=pay(invoice, means="cheque"), reason="Revenu impayé")
-    rows = build_account_section(invoice, staff(Role.ACCOUNTANT)).rows
+    rows = build_account_section(invoice, create_staff_user(Role.ACCOUNTANT)).rows
     assert [" ".join(" ".join(row[2:]).split()) for row in rows[:2]] == [
         "Annulation : Revenu impayé 100,00 € 100,00 €",
         "Chèque -100,00 € 0,00 €",
@@ -59,7 +59,7 @@ def test_representative_has_nothing_to_pay_once_the_invoice_is_paid(client):
     clinic = OrganisationFactory()
     pay(make_invoice(organisation=clinic))
     client.force_login(make_representative(clinic))
-    assert "Vous n’avez rien à payer" in shown(client.get(reverse("espace_invoices")))
+    assert "Vous n’avez rien à payer" in get_html(client.get(reverse("espace_invoices")))
 
 
 def test_only_the_representative_sees_invoices_and_receipts(client):
@@ -73,7 +73,7 @@ def test_only_the_representative_sees_invoices_and_receipts(client):
     urls.append(reverse("espace_invoice", args=[invoice.pk]))
     for organisation, status in ((clinic, 200), (OrganisationFactory(), 404)):
         client.force_login(make_representative(organisation))
-        text = shown(client.get(reverse("espace_invoices")))
+        text = get_html(client.get(reverse("espace_invoices")))
         assert {part in text for part in ("70,00 €", IBAN, payment.number)} == {status == 200}
         assert {client.get(url).status_code for url in urls} == {status}
 
@@ -88,7 +88,7 @@ def test_training_manager_cannot_reach_dues(staff_client):
 
 
 def test_payment_is_the_main_button_of_an_invoice_and_its_due_only_until_it_is_paid(staff_client):
-    due = called()
+    due = create_called_due()
     client = staff_client(Role.ACCOUNTANT)
     urls = [record.get_backoffice_url() for record in (due, due.invoice)]
     for url in urls:

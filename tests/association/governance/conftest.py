@@ -6,6 +6,6 @@ from cms.backoffice.roles import Role
 
 
 @pytest.fixture
-def secretary(staff_client):
+def secretary_client(staff_client):
     """A client signed in to the back office as governance secretary."""
     return staff_client(Role.GOVERNANCE_SECRETARY)

@@ -35,8 +35,8 @@ from association.membership.models import College
 from association.membership.services import memberships
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.governance import making
-from tests.association.governance.voting import hands
+from tests.association.governance import factories as governance_factories
+from tests.association.governance.vote_helpers import build_hand_count
 
 CHOICES = {"for": [FOR], "against": [AGAINST], "blank": []}
 
@@ -79,7 +79,7 @@ class RandomMeeting:
 
     @property
     def meeting(self):
-        return making.reload_meeting(self.convened)
+        return governance_factories.reload_meeting(self.convened)
 
     def begin(self, meeting):
         self.convened = meeting
@@ -160,9 +160,11 @@ class RandomMeeting:
         member = self.resign()
         name = f"Nouveau {next(self.numbers)}"
         if member.seat_id:
-            making.mandate(member.seat, factories.person(last_name=name), start_on=factories.today())
+            governance_factories.create_mandate(
+                member.seat, factories.create_person(last_name=name), start_on=factories.today()
+            )
         else:
-            making.member(member.college, name)
+            governance_factories.create_member(member.college, name)
 
     def update_roll(self):
         update_roll(meeting=self.meeting, with_rules=self.random.random() < 0.7)
@@ -224,7 +226,7 @@ class RandomMeeting:
 
     def convene(self):
         """Convene a meeting on two items, of which the first has two texts."""
-        meeting = making.create_draft_meeting(self.body)
+        meeting = governance_factories.create_draft_meeting(self.body)
         meeting.items.exclude(kind="patients").delete()
         for title, marks in {"Budget": ["T1", "T2"], "Bail": ["T3"]}.items():
             item = agendas.add_item(meeting=meeting, title=title, kind="decision")
@@ -248,18 +250,20 @@ class RandomMeeting:
         self.happen(5, self.vote_in_writing, self.give_proxy, self.give_proxy, self.amend, *self.changes)
         self.clock.move_to(self.meeting.starts_at)
         self.happen(self.random.choice([1, 5, 9, 12]), self.arrive)
-        opening_and_closing.open_meeting(meeting=self.meeting, chair=making.first_arrived(self.meeting))
+        opening_and_closing.open_meeting(
+            meeting=self.meeting, chair=governance_factories.get_first_arrived(self.meeting)
+        )
         self.meeting.items.filter(kind="patients").update(notes="Personne n’a demandé la parole.")
         moves = [self.arrive, self.arrive, self.leave, self.give_proxy, self.amend]
         for item in self.meeting.items.deciding():
             opening_and_closing.start_agenda_item(item=item)
             for _ in item.resolutions.all():
                 self.happen(3, *moves, *moves, self.withdraw, *self.changes)
-                making.ensure_chair(self.meeting)
+                governance_factories.ensure_chair(self.meeting)
                 if texts := [text for text in self.get_texts() if text.item == item]:
                     text = self.pick(texts)
                     self.put_to_vote(text, is_next=text == texts[0])
-        making.ensure_chair(self.meeting)
+        governance_factories.ensure_chair(self.meeting)
         try:
             self.shown = LiveMeeting(self.meeting).quorums[0].explanation
             opening_and_closing.close_without_quorum(meeting=self.meeting)
@@ -314,6 +318,6 @@ class RandomMeeting:
             return
         if ballot.by_phone:
             ballots.close_phone_voting(ballot=ballot)
-        tallies = [hands(*map(answers.count, CHOICES)) for answers in by_hand]
+        tallies = [build_hand_count(*map(answers.count, CHOICES)) for answers in by_hand]
         for teller in self.tellers if ballot.secret else self.tellers[:1]:
             counting.enter_count(ballot=ballot, tallies=tallies, user=teller)

@@ -19,40 +19,48 @@ from association.governance.votes.espace import (
     has_pending_vote,
 )
 from tests import factories
-from tests.association.governance import rows
-from tests.association.scoping import (
-    account,
-    day,
-    matching,
-    membership,
-    noon,
-    open_view,
-    period,
-    represent,
-    request_by,
+from tests.association.governance import row_factories
+from tests.association.row_factories import (
+    build_period,
+    create_membership,
+    create_person_with_account,
+    create_representative,
+    days_from_today,
+    get_matching_rows,
+    make_request_as,
+    noon_in_days,
+    set_up_view,
 )
 
 pytestmark = pytest.mark.django_db
 
 
 def test_user_sees_the_sent_convocations_of_own_organisations_seats_and_invitations():
-    anne = account()
-    other = account()
-    meeting = rows.meeting()
-    hospital = represent(anne)
+    anne = create_person_with_account()
+    other = create_person_with_account()
+    meeting = row_factories.create_meeting()
+    hospital = create_representative(anne)
     own = {
-        rows.participant(meeting, organisation=hospital),
-        rows.participant(meeting, organisation=represent(anne, kind="deputy")),
-        rows.participant(meeting, seat=rows.mandate(anne).seat),
-        rows.participant(meeting, seat=rows.mandate(anne, kind="deputy").seat),
-        rows.guest(anne, meeting),
+        row_factories.create_participant(meeting, organisation=hospital),
+        row_factories.create_participant(meeting, organisation=create_representative(anne, kind="deputy")),
+        row_factories.create_participant(meeting, seat=row_factories.create_mandate(anne).seat),
+        row_factories.create_participant(
+            meeting, seat=row_factories.create_mandate(anne, kind="deputy").seat
+        ),
+        row_factories.create_guest(anne, meeting),
     }
-    rows.participant(meeting, organisation=represent(anne), invited_at=None)
-    rows.participant(meeting, organisation=represent(other), person=anne)
-    rows.participant(meeting, organisation=represent(anne, membership(end=0).organisation))
-    rows.participant(meeting, organisation=represent(anne, membership(status="candidate").organisation))
-    rows.participant(meeting, seat=rows.mandate(other).seat, organisation=hospital)
-    rows.guest(other, meeting, organisation=hospital)
+    row_factories.create_participant(meeting, organisation=create_representative(anne), invited_at=None)
+    row_factories.create_participant(meeting, organisation=create_representative(other), person=anne)
+    row_factories.create_participant(
+        meeting, organisation=create_representative(anne, create_membership(end=0).organisation)
+    )
+    row_factories.create_participant(
+        meeting, organisation=create_representative(anne, create_membership(status="candidate").organisation)
+    )
+    row_factories.create_participant(
+        meeting, seat=row_factories.create_mandate(other).seat, organisation=hospital
+    )
+    row_factories.create_guest(other, meeting, organisation=hospital)
     assert set(Participant.objects.visible_to(anne.user)) == own
 
 
@@ -64,74 +72,93 @@ def test_convocation_is_for_the_term_on_the_day_of_the_meeting_or_today_once_it_
 ):
     def convene(**dates):
         return {
-            rows.participant(meeting, organisation=represent(anne, **dates)),
-            rows.participant(meeting, seat=rows.mandate(anne, **dates).seat),
+            row_factories.create_participant(meeting, organisation=create_representative(anne, **dates)),
+            row_factories.create_participant(meeting, seat=row_factories.create_mandate(anne, **dates).seat),
         }
 
-    anne = account()
-    meeting = rows.meeting(in_days=in_days, state=state)
-    visible = convene(**period(start=applicable_day)) | convene(**period(end=applicable_day + 1))
-    convene(**period(start=applicable_day + 1))
-    convene(**period(end=applicable_day))
+    anne = create_person_with_account()
+    meeting = row_factories.create_meeting(in_days=in_days, state=state)
+    visible = convene(**build_period(start=applicable_day)) | convene(**build_period(end=applicable_day + 1))
+    convene(**build_period(start=applicable_day + 1))
+    convene(**build_period(end=applicable_day))
     assert set(Participant.objects.visible_to(anne.user)) == visible
 
 
 def test_deputy_answers_only_if_there_is_no_holder():
     def convene(own_kind, other_kind):
-        organisation = represent(account(), represent(anne, kind=own_kind), kind=other_kind)
-        seat = rows.mandate(anne, kind=own_kind).seat
+        organisation = create_representative(
+            create_person_with_account(), create_representative(anne, kind=own_kind), kind=other_kind
+        )
+        seat = row_factories.create_mandate(anne, kind=own_kind).seat
         if other_kind != own_kind:
-            rows.mandate(account(), seat, kind=other_kind)
-        return {rows.participant(meeting, organisation=organisation), rows.participant(meeting, seat=seat)}
+            row_factories.create_mandate(create_person_with_account(), seat, kind=other_kind)
+        return {
+            row_factories.create_participant(meeting, organisation=organisation),
+            row_factories.create_participant(meeting, seat=seat),
+        }
 
-    anne = account()
-    meeting = rows.meeting()
+    anne = create_person_with_account()
+    meeting = row_factories.create_meeting()
     answerable = convene("holder", "deputy") | convene("deputy", "deputy")
-    answerable.add(rows.guest(anne, meeting, organisation=represent(account())))
+    answerable.add(
+        row_factories.create_guest(
+            anne, meeting, organisation=create_representative(create_person_with_account())
+        )
+    )
     convene("deputy", "holder")
-    assert matching(Participant.objects.with_right_to_answer(anne.user), "can_answer") == answerable
+    assert get_matching_rows(Participant.objects.with_right_to_answer(anne.user), "can_answer") == answerable
 
 
 def test_meeting_is_past_once_it_is_held_or_its_day_is_over_unless_it_is_still_open():
     def invite(in_days, state):
-        return rows.guest(anne, rows.meeting(in_days=in_days, state=state))
+        return row_factories.create_guest(anne, row_factories.create_meeting(in_days=in_days, state=state))
 
-    anne = account()
+    anne = create_person_with_account()
     still_open = invite(-1, "open")
     today = invite(0, "convened")
     held = invite(0, "closed")
     elapsed = invite(-1, "convened")
-    rows.guest(account())
+    row_factories.create_guest(create_person_with_account())
     assert list(my_meetings.get_upcoming_participations(anne.user)) == [still_open, today]
     assert list(my_meetings.get_past_participations(anne.user)) == [held, elapsed]
 
 
 def test_menu_entry_is_for_representatives_invited_guests_and_whoever_had_a_mandate():
-    representative, former_holder, guest, outsider = (account() for _ in range(4))
-    represent(representative)
-    rows.mandate(former_holder, end_on=day(0))
-    rows.guest(guest)
-    represent(outsider, end_on=day(0))
-    rows.guest(outsider, invited_at=None)
-    rows.participant(person=outsider)
+    representative, former_holder, guest, outsider = (create_person_with_account() for _ in range(4))
+    create_representative(representative)
+    row_factories.create_mandate(former_holder, end_on=days_from_today(0))
+    row_factories.create_guest(guest)
+    create_representative(outsider, end_on=days_from_today(0))
+    row_factories.create_guest(outsider, invited_at=None)
+    row_factories.create_participant(person=outsider)
     people = (representative, former_holder, guest, outsider)
-    assert [has_governance_role(request_by(person.user)) for person in people] == [True, True, True, False]
+    assert [has_governance_role(make_request_as(person.user)) for person in people] == [
+        True,
+        True,
+        True,
+        False,
+    ]
 
 
 def test_guest_reads_public_items_only_and_nobody_reads_confidential_ones_beforehand():
-    anne = account()
-    meeting = rows.meeting(minutes="minutes.pdf")
+    anne = create_person_with_account()
+    meeting = row_factories.create_meeting(minutes="minutes.pdf")
     documents = {}
     texts = {}
     for audience in AgendaItem.Audience:
-        item = rows.item(meeting, audience=audience)
+        item = row_factories.create_item(meeting, audience=audience)
         documents[audience] = item.documents.create(title=audience, file="note.pdf")
-        texts[audience] = rows.resolution(item, "prepared")
-        rows.resolution(item, "withdrawn")
-    rows.item(audience="everyone").documents.create(title="D’une autre séance", file="note.pdf")
+        texts[audience] = row_factories.create_resolution(item, "prepared")
+        row_factories.create_resolution(item, "withdrawn")
+    row_factories.create_item(audience="everyone").documents.create(
+        title="D’une autre séance", file="note.pdf"
+    )
     for participant, readable in (
-        (rows.guest(anne, meeting), ["everyone"]),
-        (rows.participant(meeting, organisation=represent(anne)), ["everyone", "body"]),
+        (row_factories.create_guest(anne, meeting), ["everyone"]),
+        (
+            row_factories.create_participant(meeting, organisation=create_representative(anne)),
+            ["everyone", "body"],
+        ),
     ):
         audiences = Convocation(participant, anne).audiences
         assert list(get_readable_documents(meeting, audiences)) == [documents[name] for name in readable]
@@ -139,14 +166,14 @@ def test_guest_reads_public_items_only_and_nobody_reads_confidential_ones_before
         assert [text for item in items for text in item.texts] == [texts[name] for name in readable]
         titles = [title for item in items for title, _ in item.documents]
         assert [title for title in titles if title != "Un document"] == readable
-        minutes = open_view(MinutesDownloadView, anne, participant=participant.pk).minutes
+        minutes = set_up_view(MinutesDownloadView, anne, participant=participant.pk).minutes
         assert bool(minutes) != participant.is_guest
 
 
 def test_agenda_does_not_name_a_candidate_who_withdrew():
-    election = rows.resolution(state="prepared", kind="election")
+    election = row_factories.create_resolution(state="prepared", kind="election")
     standing, _ = (
-        election.candidates.create(person=factories.person(), withdrawn=flag) for flag in (False, True)
+        election.candidates.create(person=factories.create_person(), withdrawn=flag) for flag in (False, True)
     )
     ((_, (item,)),) = get_agenda_materials(election.item.meeting, ["body"], str)
     assert item.texts[0].active_candidates == [standing]
@@ -154,15 +181,18 @@ def test_agenda_does_not_name_a_candidate_who_withdrew():
 
 def test_president_follows_own_bodies_and_the_networks_president_the_assembly_too():
     def decide(body, **fields):
-        return rows.resolution(rows.item(rows.meeting(body), **fields), due_on=day(9))
+        return row_factories.create_resolution(
+            row_factories.create_item(row_factories.create_meeting(body), **fields), due_on=days_from_today(9)
+        )
 
-    board = rows.body("board")
-    committee = rows.body()
+    board = row_factories.create_body("board")
+    committee = row_factories.create_body()
     president, chair = (
-        rows.mandate(on=rows.seat(body, office="president")).person for body in (board, committee)
+        row_factories.create_mandate(on=row_factories.create_seat(body, office="president")).person
+        for body in (board, committee)
     )
-    treasurer = rows.mandate(on=rows.seat(board, office="treasurer")).person
-    of_network = {decide(board), decide(rows.body("assembly"))}
+    treasurer = row_factories.create_mandate(on=row_factories.create_seat(board, office="treasurer")).person
+    of_network = {decide(board), decide(row_factories.create_body("assembly"))}
     of_committee = {decide(committee)}
     decide(board, audience="confidential")
     followed = [set(get_decisions_to_carry_out(person)) for person in (president, chair, treasurer)]
@@ -171,89 +201,105 @@ def test_president_follows_own_bodies_and_the_networks_president_the_assembly_to
 
 def test_approval_is_pending_while_its_agenda_or_minutes_are_a_draft():
     def request(subject, state, **fields):
-        approvals = rows.meeting(state=state).approvals
-        return approvals.create(subject=subject, person=factories.person(), requested_at=noon(0), **fields)
+        approvals = row_factories.create_meeting(state=state).approvals
+        return approvals.create(
+            subject=subject, person=factories.create_person(), requested_at=noon_in_days(0), **fields
+        )
 
     pending = {request("agenda", "draft"), request("minutes", "drafted")}
     request("agenda", "drafted")
     request("minutes", "draft")
-    request("agenda", "draft", approved_at=noon(0))
+    request("agenda", "draft", approved_at=noon_in_days(0))
     assert set(get_pending_approvals()) == pending
 
 
 def attend(participant, person, **fields):
-    participant.presences.create(person=person, arrived_at=noon(-1), **fields)
+    participant.presences.create(person=person, arrived_at=noon_in_days(-1), **fields)
     return participant
 
 
 def appoint(person, meeting, role="assessor", until=None, left_at=None, **fields):
-    presence = attend(rows.participant(meeting, **fields), person, left_at=left_at).presences.get()
+    presence = attend(
+        row_factories.create_participant(meeting, **fields), person, left_at=left_at
+    ).presences.get()
     return meeting.officers.create(
-        role=role, presence=presence, name=str(person), since=noon(-1), until=until
+        role=role, presence=presence, name=str(person), since=noon_in_days(-1), until=until
     )
 
 
 def test_assessor_must_be_present_for_a_voting_member_with_a_verified_active_account():
-    meeting = rows.meeting(in_days=0, state="open")
-    eligible = appoint(account(), meeting)
-    appoint(account(), meeting, "secretary")
-    appoint(account(), meeting, until=noon(0))
-    appoint(account(), meeting, left_at=noon(0))
-    appoint(account(), meeting, vote_weight=0)
-    appoint(account(to_confirm="identity"), meeting)
-    appoint(factories.person(user=factories.UserFactory(is_active=False)), meeting)
+    meeting = row_factories.create_meeting(in_days=0, state="open")
+    eligible = appoint(create_person_with_account(), meeting)
+    appoint(create_person_with_account(), meeting, "secretary")
+    appoint(create_person_with_account(), meeting, until=noon_in_days(0))
+    appoint(create_person_with_account(), meeting, left_at=noon_in_days(0))
+    appoint(create_person_with_account(), meeting, vote_weight=0)
+    appoint(create_person_with_account(to_confirm="identity"), meeting)
+    appoint(factories.create_person(user=factories.UserFactory(is_active=False)), meeting)
     assert set(get_eligible_assessors()) == {eligible}
 
 
 def test_assessor_sees_only_the_secret_ballots_being_counted_in_own_open_meeting():
-    anne = account()
-    own, closed, other = (rows.meeting(in_days=0, state=state) for state in ("open", "closed", "open"))
-    for person, meeting in ((anne, own), (anne, closed), (account(), other)):
+    anne = create_person_with_account()
+    own, closed, other = (
+        row_factories.create_meeting(in_days=0, state=state) for state in ("open", "closed", "open")
+    )
+    for person, meeting in ((anne, own), (anne, closed), (create_person_with_account(), other)):
         appoint(person, meeting)
-    to_count, *_ = (rows.ballot(meeting, secret=True, state="counting") for meeting in (own, closed, other))
-    rows.ballot(own, secret=False, state="counting")
-    rows.ballot(own, secret=True, state="open")
+    to_count, *_ = (
+        row_factories.create_ballot(meeting, secret=True, state="counting")
+        for meeting in (own, closed, other)
+    )
+    row_factories.create_ballot(own, secret=False, state="counting")
+    row_factories.create_ballot(own, secret=True, state="open")
     assert set(get_ballots_to_count(anne.user)) == {to_count}
 
 
 def test_user_votes_for_the_participants_they_attend_for_with_a_term_on_the_day():
     def convene(at=None, **dates):
-        return rows.participant(at or meeting, organisation=represent(anne, **dates), person=anne)
+        return row_factories.create_participant(
+            at or meeting, organisation=create_representative(anne, **dates), person=anne
+        )
 
-    anne = account()
-    other = account()
-    meeting = rows.meeting(in_days=0, state="open")
+    anne = create_person_with_account()
+    other = create_person_with_account()
+    meeting = row_factories.create_meeting(in_days=0, state="open")
     attended = {
-        attend(convene(**period(start=0)), anne),
-        attend(convene(**period(end=0)), anne),
+        attend(convene(**build_period(start=0)), anne),
+        attend(convene(**build_period(end=0)), anne),
         attend(convene(), None),
-        attend(rows.participant(meeting, seat=rows.mandate(anne).seat), anne),
-        attend(rows.guest(anne, meeting), anne),
+        attend(row_factories.create_participant(meeting, seat=row_factories.create_mandate(anne).seat), anne),
+        attend(row_factories.create_guest(anne, meeting), anne),
     }
     convene()
     attend(convene(), other)
-    attend(convene(), anne, left_at=noon(0))
-    attend(convene(**period(start=1)), anne)
-    attend(convene(**period(end=-1)), anne)
-    attend(convene(rows.meeting(in_days=0, state="closed")), anne)
-    attend(rows.participant(meeting, organisation=represent(anne, kind="deputy"), person=other), None)
-    attend(rows.participant(meeting, organisation=represent(other)), anne)
-    attend(rows.participant(meeting, seat=rows.mandate(other).seat), anne)
+    attend(convene(), anne, left_at=noon_in_days(0))
+    attend(convene(**build_period(start=1)), anne)
+    attend(convene(**build_period(end=-1)), anne)
+    attend(convene(row_factories.create_meeting(in_days=0, state="closed")), anne)
+    attend(
+        row_factories.create_participant(
+            meeting, organisation=create_representative(anne, kind="deputy"), person=other
+        ),
+        None,
+    )
+    attend(row_factories.create_participant(meeting, organisation=create_representative(other)), anne)
+    attend(row_factories.create_participant(meeting, seat=row_factories.create_mandate(other).seat), anne)
     assert set(get_participants_represented_now(anne.user)) == attended
 
 
 def test_vote_is_pending_only_for_its_caster_in_an_open_ballot_by_phone():
     def call(caster, voted=False, **fields):
-        ballot = rows.ballot(meeting, **{"by_phone": True} | fields)
+        ballot = row_factories.create_ballot(meeting, **{"by_phone": True} | fields)
         ballot.electors.create(participant=caster, caster=caster, box_index=0, voted=voted)
 
-    anne = account()
-    meeting = rows.meeting(in_days=0, state="open")
-    own = attend(rows.participant(meeting, organisation=represent(anne)), anne)
+    anne = create_person_with_account()
+    meeting = row_factories.create_meeting(in_days=0, state="open")
+    own = attend(row_factories.create_participant(meeting, organisation=create_representative(anne)), anne)
     call(own, voted=True)
     call(own, state="closed")
     call(own, by_phone=False)
-    call(rows.participant(meeting))
+    call(row_factories.create_participant(meeting))
     assert not has_pending_vote(anne.user)
     call(own)
     assert has_pending_vote(anne.user)

@@ -21,15 +21,15 @@ from cms.core.errors import BusinessRuleError
 from cms.mail import services as outbox
 from cms.mail.models import Message
 from tests import factories
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import (
-    assembly,
+from tests.association.governance.convocation_helpers import create_account_for
+from tests.association.governance.factories import (
+    create_assembly,
     create_deputy,
     get_participant,
     move_start_to_now,
-    opened,
+    start_meeting,
 )
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -37,12 +37,12 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def hers(site):
-    return get_participant(assembly(), "Hôpitaux 1")
+    return get_participant(create_assembly(), "Hôpitaux 1")
 
 
 def get_warning_subjects(participant):
     """Return the subjects of the warnings sent to the person convened for a roll entry."""
-    sent = mailed(participant.person.emails.get().address)
+    sent = get_emails_to(participant.person.emails.get().address)
     return [message.subject for message in sent if message.kind == "governance.acted_for_you"]
 
 
@@ -58,7 +58,7 @@ def test_proxy_notifies_giver_only_when_recorded_by_staff(hers, client):
 
 
 def test_proxy_given_by_silently_replaced_holder_notifies_convened_person(hers):
-    insider = factories.person(email="moi@exemple.invalid")
+    insider = factories.create_person(email="moi@exemple.invalid")
     Representative.objects.filter(person=hers.person).update(person=insider)
     type(hers).objects.filter(pk=hers.pk).update(person=insider)
     proxies.give_proxy(
@@ -103,7 +103,9 @@ def test_deputy_arrival_noted_by_staff_notifies_the_holder_only(hers):
 
 
 def test_merged_person_is_not_notified_of_their_own_proxy(hers):
-    merge(model="people.Person", survivor_id=hers.person_id, absorbed_id=factories.person().pk, user=None)
+    merge(
+        model="people.Person", survivor_id=hers.person_id, absorbed_id=factories.create_person().pk, user=None
+    )
     proxies.give_proxy(
         giver=hers, holder=get_participant(hers.meeting, "Hôpitaux 2"), via="space", by=hers.person
     )
@@ -112,14 +114,14 @@ def test_merged_person_is_not_notified_of_their_own_proxy(hers):
 
 def test_holder_is_notified_when_membership_end_ends_term(hers):
     dissolve(membership=hers.organisation.memberships.get(), on=factories.today())
-    assert mailed(hers.person.preferred_email)[-1].kind == "membership.representatives_changed"
+    assert get_emails_to(hers.person.preferred_email)[-1].kind == "membership.representatives_changed"
 
 
 @pytest.mark.parametrize("reason", Person.DepartureReason.values)
 def test_departed_holder_is_notified_of_end_of_office_without_reason(hers, reason):
     address = hers.person.preferred_email
     record_departure(person=hers.person, reason=reason, on=factories.today())
-    last = mailed(address)[-1]
+    last = get_emails_to(address)[-1]
     assert last.subject.startswith("Fin des fonctions") and "Hôpitaux 1" in last.text
     assert "décès" not in last.text.lower()
 
@@ -139,7 +141,7 @@ def test_departed_holder_is_notified_of_declined_proxy_and_of_deputy(hers):
         person=Person.objects.get(pk=hers.person_id), reason=Person.DepartureReason.LEFT, on=factories.today()
     )
     proxies.decline_proxy(holder=proxy_holder, giver=hers)
-    opened(hers.meeting)
+    start_meeting(hers.meeting)
     attendance.record_arrival(participant=hers, person=create_deputy(hers.organisation))
     subjects = [subject.partition(" (")[0] for subject in get_warning_subjects(hers)]
     assert sorted(subjects) == ["Claude Second siège", "Un pouvoir a pris fin"]
@@ -148,7 +150,7 @@ def test_departed_holder_is_notified_of_declined_proxy_and_of_deputy(hers):
 def test_attendee_keeps_vote_after_term_ends_but_not_if_term_is_voided(hers):
     account = factories.UserFactory()
     deputy = create_deputy(hers.organisation, user=account)
-    opened(hers.meeting)
+    start_meeting(hers.meeting)
     attendance.record_arrival(participant=hers, person=deputy)
     terms = Representative.objects.filter(person=deputy)
     terms.update(end_on=factories.today())
@@ -172,9 +174,9 @@ def test_holder_is_still_notified_after_member_merge(hers, is_erased):
     """This holds even after a person who worked in both organisations is erased from the merge record."""
     surviving = get_participant(hers.meeting, "Hôpitaux 4")
     address = hers.person.preferred_email
-    intern = factories.person()
+    intern = factories.create_person()
     for entry in (surviving, hers):
-        factories.affiliation(intern, entry.organisation, function="Interne")
+        factories.create_affiliation(intern, entry.organisation, function="Interne")
     record_departure(
         person=Person.objects.get(pk=hers.person_id), reason=Person.DepartureReason.LEFT, on=factories.today()
     )
@@ -189,7 +191,7 @@ def test_holder_is_still_notified_after_member_merge(hers, is_erased):
     proxies.give_proxy(
         giver=surviving, holder=get_participant(hers.meeting, "Hôpitaux 2"), via="space", by=surviving.person
     )
-    assert mailed(address)[-1].kind == "governance.acted_for_you"
+    assert get_emails_to(address)[-1].kind == "governance.acted_for_you"
 
 
 def test_convened_email_is_warned_without_names_after_record_is_reassigned(hers):
@@ -201,15 +203,15 @@ def test_convened_email_is_warned_without_names_after_record_is_reassigned(hers)
         holder=get_participant(hers.meeting, "Hôpitaux 2"),
         via="staff",
     )
-    warning = mailed(address)[-1]
+    warning = get_emails_to(address)[-1]
     assert warning.subject.startswith("Participation enregistrée (Hôpitaux 1)")
     assert "Hôpitaux 2" not in warning.text
 
 
 def test_recipient_of_reminder_only_is_also_warned(hers):
-    insider = factories.person(email="moi@exemple.invalid")
+    insider = factories.create_person(email="moi@exemple.invalid")
     address = hers.person.preferred_email
-    convocation = mailed(address)[-1]
+    convocation = get_emails_to(address)[-1]
     Message.objects.filter(pk=convocation.pk).update(key=convocation.key.replace("convocation", "reminder"))
     Representative.objects.filter(person=hers.person).update(person=insider)
     type(hers).objects.filter(pk=hers.pk).update(person=insider)
@@ -217,7 +219,7 @@ def test_recipient_of_reminder_only_is_also_warned(hers):
     proxies.give_proxy(
         giver=giver, holder=get_participant(hers.meeting, "Hôpitaux 2"), via="space", by=insider
     )
-    assert mailed(address)[-1].kind == "governance.acted_for_you"
+    assert get_emails_to(address)[-1].kind == "governance.acted_for_you"
 
 
 def test_holder_is_notified_when_merged_deputy_departure_is_cancelled(hers):
@@ -231,7 +233,7 @@ def test_holder_is_notified_when_merged_deputy_departure_is_cancelled(hers):
         user=None,
     )
     cancel_departure(person=insider)
-    warning = mailed(hers.person.preferred_email)[-1]
+    warning = get_emails_to(hers.person.preferred_email)[-1]
     assert (warning.kind, insider.last_name in warning.text) == ("membership.representatives_changed", True)
 
 
@@ -243,7 +245,7 @@ def test_holder_is_notified_of_any_member_merge(hers):
         absorbed_id=hers.organisation_id,
         user=None,
     )
-    assert "fusionnée avec une autre" in mailed(hers.person.preferred_email)[-1].subject
+    assert "fusionnée avec une autre" in get_emails_to(hers.person.preferred_email)[-1].subject
 
 
 def test_parallel_membership_application_does_not_suppress_warning(hers):
@@ -252,7 +254,7 @@ def test_parallel_membership_application_does_not_suppress_warning(hers):
     Membership.objects.create(organisation=hers.organisation, status="candidate", ended_on=ends)
     with notify_holders_of_changes([hers.organisation_id]):
         create_deputy(hers.organisation)
-    assert mailed(hers.person.preferred_email)[-1].kind == "membership.representatives_changed"
+    assert get_emails_to(hers.person.preferred_email)[-1].kind == "membership.representatives_changed"
 
 
 def test_giver_is_notified_when_undone_arrival_restores_proxy(hers):
@@ -271,7 +273,7 @@ def test_notification_of_returned_proxy_cannot_be_cancelled(hers):
     proxies.give_proxy(giver=hers, holder=holder, via="space", by=hers.person)
     answers.record_answer(participant=holder, kind="absent", via="staff")
     with pytest.raises(BusinessRuleError, match="alerte de sécurité"):
-        outbox.cancel(message=mailed(hers.person.preferred_email)[-1], user=None)
+        outbox.cancel(message=get_emails_to(hers.person.preferred_email)[-1], user=None)
 
 
 def test_warning_goes_to_convened_email_after_email_is_changed(hers):
@@ -281,7 +283,7 @@ def test_warning_goes_to_convened_email_after_email_is_changed(hers):
     proxies.give_proxy(
         giver=giver, holder=get_participant(hers.meeting, "Hôpitaux 2"), via="space", by=giver.person
     )
-    assert (mailed(convened_email)[-1].kind, mailed("moi@exemple.invalid")) == (
+    assert (get_emails_to(convened_email)[-1].kind, get_emails_to("moi@exemple.invalid")) == (
         "governance.acted_for_you",
         [],
     )
@@ -291,7 +293,7 @@ def test_deputy_is_notified_of_membership_end_when_there_is_no_holder(hers):
     deputy = create_deputy(hers.organisation)
     record_departure(person=hers.person, reason=Person.DepartureReason.LEFT, on=factories.today())
     dissolve(membership=Membership.objects.get(organisation=hers.organisation), on=factories.today())
-    assert mailed(deputy.preferred_email)[-1].kind == "membership.representatives_changed"
+    assert get_emails_to(deputy.preferred_email)[-1].kind == "membership.representatives_changed"
 
 
 def test_holder_is_notified_of_recusal_from_item(hers):
@@ -345,7 +347,7 @@ def test_new_representative_of_former_member_cannot_read_its_assemblies(hers):
 
 
 def test_proxy_is_refused_for_holder_who_declined_twice_or_is_not_coming():
-    meeting = assembly()
+    meeting = create_assembly()
     giver, unwilling, absent = (get_participant(meeting, f"Hôpitaux {number}") for number in (1, 2, 3))
     for _ in range(2):
         proxies.give_proxy(giver=giver, holder=unwilling, via="link")

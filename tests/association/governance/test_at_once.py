@@ -15,22 +15,22 @@ from association.governance.meetings.services.quorum import get_current_quorums
 from association.governance.models import Body, Mandate, Presence, Proxy
 from cms.mail.models import Message
 from tests import factories
-from tests.association.governance.making import (
-    assembly,
+from tests.association.governance.factories import (
+    create_assembly,
     create_draft_meeting,
+    create_mandate,
+    create_seat,
     get_participant,
-    mandate,
     move_start_to_now,
     reload_meeting,
-    seat,
 )
-from tests.racing import run_race, without_locks
+from tests.concurrency import run_race, without_locks
 
 
 @pytest.mark.postgresql
 class TwoAtOnce(TransactionTestCase):
     def the_hour(self, members):
-        return move_start_to_now(assembly(colleges=["Hôpitaux"], per_college=members))
+        return move_start_to_now(create_assembly(colleges=["Hôpitaux"], per_college=members))
 
     def test_concurrent_proxies_cannot_exceed_holder_limit(self):
         meeting = self.the_hour(members=8)
@@ -89,7 +89,7 @@ class TwoAtOnce(TransactionTestCase):
         assert not get_participant(meeting, "Hôpitaux 3").given_proxies.filter(ended_at=None).exists()
 
     def test_concurrent_convocations_send_each_email_once(self):
-        first = assembly(colleges=["Hôpitaux"], per_college=3, convened=False)
+        first = create_assembly(colleges=["Hôpitaux"], per_college=3, convened=False)
         second = create_draft_meeting(first.body)
         for meeting, outcomes in ((first, ["IntegrityError", "done"]), (second, ["done", "refused"])):
             Message.objects.all().delete()
@@ -107,8 +107,10 @@ class TwoAtOnce(TransactionTestCase):
             {"start_on": date(2025, 1, 1), "end_on": None},
         ]
         for label, locked in (("Siège 1", False), ("Siège 2", True)):
-            board_seat = seat(board, label)
-            actions = [partial(mandate, board_seat, factories.person(), **term) for term in terms]
+            board_seat = create_seat(board, label)
+            actions = [
+                partial(create_mandate, board_seat, factories.create_person(), **term) for term in terms
+            ]
             with ExitStack() if locked else without_locks():
                 outcomes = set(run_race(*actions, before=[(Mandate, "save")]))
             # Two inserts that reach the constraint together can deadlock, which aborts one of them.

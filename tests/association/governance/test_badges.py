@@ -5,14 +5,14 @@ import pytest
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
 from association.governance.meetings.services.badge_codes import is_badge_code, make_badge_code
 from association.governance.models import Participant, Presence
-from tests.association.governance.making import (
-    assembly,
+from tests.association.governance.console_helpers import console_url, post_check_in
+from tests.association.governance.factories import (
+    create_assembly,
     create_deputy,
     create_draft_meeting,
     get_participant,
     move_start_to_now,
 )
-from tests.association.governance.sitting import console_url, post_check_in
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -20,30 +20,32 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def meeting():
-    return move_start_to_now(assembly(per_college=2))
+    return move_start_to_now(create_assembly(per_college=2))
 
 
-def test_scanned_badge_checks_in_its_member(secretary, meeting):
+def test_scanned_badge_checks_in_its_member(secretary_client, meeting):
     member = get_participant(meeting, "Hôpitaux 1")
     create_deputy(member.organisation)  # The badge identifies the holder, so no question is asked.
-    assert "Hôpitaux 1 : arrivée enregistrée" in post_check_in(secretary, meeting, make_badge_code(member))
+    assert "Hôpitaux 1 : arrivée enregistrée" in post_check_in(
+        secretary_client, meeting, make_badge_code(member)
+    )
     # When the scanner fails, the code is typed in groups as printed, in lower case.
     typed = format_code_in_groups(make_badge_code(get_participant(meeting, "Libéraux 2"))).lower()
-    assert "Libéraux 2 : arrivée enregistrée" in post_check_in(secretary, meeting, typed)
-    assert "déjà dans la salle" in post_check_in(secretary, meeting, typed)
+    assert "Libéraux 2 : arrivée enregistrée" in post_check_in(secretary_client, meeting, typed)
+    assert "déjà dans la salle" in post_check_in(secretary_client, meeting, typed)
     assert Presence.objects.count() == 2
 
 
-def test_forged_badge_or_badge_of_another_meeting_is_refused(secretary, meeting):
+def test_forged_badge_or_badge_of_another_meeting_is_refused(secretary_client, meeting):
     other = create_draft_meeting(meeting.body, title="Assemblée de l’an dernier")
     stranger = Participant.objects.create(
         meeting=other, organisation=get_participant(meeting, "Hôpitaux 1").organisation
     )
-    response_text = post_check_in(secretary, meeting, make_badge_code(stranger))
+    response_text = post_check_in(secretary_client, meeting, make_badge_code(stranger))
     assert "celui d’une autre séance : « Assemblée de l’an dernier »" in response_text
     code = make_badge_code(get_participant(meeting, "Hôpitaux 1"))
     forged = ("C" if code[0] == "B" else "B") + code[1:]
-    assert "Ce badge est illisible" in post_check_in(secretary, meeting, forged)
+    assert "Ce badge est illisible" in post_check_in(secretary_client, meeting, forged)
     assert not Presence.objects.exists()
 
 
@@ -54,9 +56,9 @@ def test_badge_code_is_independent_of_keyboard_layout():
     assert not is_badge_code("CHU") and not is_badge_code("Krzysztof Brzęk") and is_badge_code("krdt xbnc f")
 
 
-def test_check_in_documents_are_generated(secretary, meeting):
+def test_check_in_documents_are_generated(secretary_client, meeting):
     for name in ("attendance_sheet", "badges"):
-        response = secretary.get(console_url(meeting, name))
+        response = secretary_client.get(console_url(meeting, name))
         assert response.headers["Content-Type"] == "application/pdf"
         assert response.content.startswith(b"%PDF") and len(response.content) > 5000
-    assert console_url(meeting, "badges") in secretary.get(console_url(meeting)).content.decode()
+    assert console_url(meeting, "badges") in secretary_client.get(console_url(meeting)).content.decode()

@@ -5,16 +5,16 @@ import pytest
 from association.governance.meetings.services import convocation
 from association.governance.models import Body, Presence
 from tests import factories
-from tests.association.governance.making import (
-    bodies,
-    college,
+from tests.association.governance.console_helpers import HTMX, console_url, get_page_text, post_check_in
+from tests.association.governance.factories import (
+    create_bodies,
+    create_college,
     create_draft_meeting,
-    mandate,
-    member,
+    create_mandate,
+    create_member,
+    create_seat,
     move_start_to_now,
-    seat,
 )
-from tests.association.governance.sitting import HTMX, console_url, post_check_in, read
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -23,58 +23,62 @@ pytestmark = pytest.mark.django_db
 @shared_fixture
 def meeting():
     """A hybrid meeting of the executive board, with two people from one hospital and a guest."""
-    board = bodies()[Body.Kind.EXECUTIVE_BOARD]
-    hospital = member(college("Hôpitaux"), "CHU des Essais")
+    board = create_bodies()[Body.Kind.EXECUTIVE_BOARD]
+    hospital = create_member(create_college("Hôpitaux"), "CHU des Essais")
     for number, (first_name, last_name) in enumerate([("Anne", "Martin"), ("Marc", "Petit")], start=1):
-        person = factories.person(
+        person = factories.create_person(
             first_name=first_name, last_name=last_name, email=f"{last_name}@essais.invalid"
         )
-        mandate(seat(board, f"Siège {number}"), person, organisation=hospital)
+        create_mandate(create_seat(board, f"Siège {number}"), person, organisation=hospital)
     board_meeting = create_draft_meeting(board, mode="mixed", link="https://visio.exemple.invalid/bureau")
     convocation.convene(meeting=board_meeting)
-    guest = factories.person(first_name="Léa", last_name="Roux", email="lea@essais.invalid")
+    guest = factories.create_person(first_name="Léa", last_name="Roux", email="lea@essais.invalid")
     convocation.invite_guest(meeting=board_meeting, person=guest)
     return move_start_to_now(board_meeting)
 
 
-def test_board_members_are_checked_in_by_personal_name(secretary, meeting):
-    assert "Anne Martin : arrivée enregistrée." in post_check_in(secretary, meeting, "martin")
-    response_text = post_check_in(secretary, meeting, "chu des essais")  # Two people represent this hospital.
+def test_board_members_are_checked_in_by_personal_name(secretary_client, meeting):
+    assert "Anne Martin : arrivée enregistrée." in post_check_in(secretary_client, meeting, "martin")
+    response_text = post_check_in(
+        secretary_client, meeting, "chu des essais"
+    )  # Two people represent this hospital.
     assert "Marc Petit" in response_text and Presence.objects.count() == 1
     participant_id = Presence.objects.get().participant_id
-    page = secretary.post(console_url(meeting, "presence"), {"part": participant_id}, headers=HTMX)
-    assert "Anne Martin : départ enregistré." in read(page)
+    page = secretary_client.post(console_url(meeting, "presence"), {"part": participant_id}, headers=HTMX)
+    assert "Anne Martin : départ enregistré." in get_page_text(page)
 
 
-def test_remote_attendee_counts_if_statutes_allow(secretary, meeting):
-    assert "Participation à distance" in read(secretary.get(console_url(meeting)))
-    response_text = post_check_in(secretary, meeting, "petit", distance="1")
+def test_remote_attendee_counts_if_statutes_allow(secretary_client, meeting):
+    assert "Participation à distance" in get_page_text(secretary_client.get(console_url(meeting)))
+    response_text = post_check_in(secretary_client, meeting, "petit", distance="1")
     assert "arrivée enregistrée, à distance" in response_text and "Dans la salle depuis" in response_text
     type(meeting.rule_set).objects.update(remote_attendance=False)
     assert "n’autorisent pas la participation à distance" in post_check_in(
-        secretary, meeting, "martin", distance="1"
+        secretary_client, meeting, "martin", distance="1"
     )
 
 
-def test_present_guest_does_not_count_for_quorum(secretary, meeting):
-    response_text = post_check_in(secretary, meeting, "roux")
+def test_present_guest_does_not_count_for_quorum(secretary_client, meeting):
+    response_text = post_check_in(secretary_client, meeting, "roux")
     assert (
         "Léa Roux : arrivée enregistrée." in response_text
         and "Sur 2 membres ayant voix délibérative, aucun n’est présent" in response_text
     )
 
 
-def test_check_in_is_closed_if_meeting_is_not_convened_or_weeks_away(secretary, meeting):
+def test_check_in_is_closed_if_meeting_is_not_convened_or_weeks_away(secretary_client, meeting):
     future_meeting = create_draft_meeting(meeting.body, in_days=20)
-    assert "pas encore convoquée" in read(secretary.get(console_url(future_meeting)))
+    assert "pas encore convoquée" in get_page_text(secretary_client.get(console_url(future_meeting)))
     convocation.convene(meeting=future_meeting)
-    page = read(secretary.get(console_url(future_meeting)))
+    page = get_page_text(secretary_client.get(console_url(future_meeting)))
     assert "L’émargement ouvre le" in page and "Quorum non atteint" not in page
     participant = future_meeting.participants.first()
-    page = read(
-        secretary.post(console_url(future_meeting, "presence"), {"arrive": participant.pk}, headers=HTMX)
+    page = get_page_text(
+        secretary_client.post(
+            console_url(future_meeting, "presence"), {"arrive": participant.pk}, headers=HTMX
+        )
     )
     assert "commence trois heures avant la séance" in page
     # A paper proxy can be recorded before check-in opens, so the search offers it.
-    assert "Pouvoir sur papier" in post_check_in(secretary, future_meeting, "martin")
+    assert "Pouvoir sur papier" in post_check_in(secretary_client, future_meeting, "martin")
     assert not Presence.objects.exists()

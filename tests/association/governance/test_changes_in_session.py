@@ -9,37 +9,43 @@ from association.governance.models import DecisionRule, RuleSet
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.rules.tallies import FOR
 from association.governance.votes.services import ballots, counting, resolutions
-from tests.association.governance import making
-from tests.association.governance.making import get_participant, reload_meeting
-from tests.association.governance.minutes_lines import get_lines
-from tests.association.governance.sitting import console_url, read
+from tests.association.governance import factories as governance_factories
+from tests.association.governance.console_helpers import console_url, get_page_text
+from tests.association.governance.factories import get_participant, reload_meeting
+from tests.association.governance.minutes_helpers import get_lines
 from tests.association.governance.test_roll_updates import read_minutes, suspend
 from tests.association.governance.test_written_votes import vote
-from tests.association.governance.voting import hands, resolution, sitting
+from tests.association.governance.vote_helpers import (
+    build_hand_count,
+    create_open_assembly,
+    create_resolution,
+)
 
 pytestmark = pytest.mark.django_db
 
 
 def open_after_vote_ahead():
     """Open an item of two texts. Of the two members needed, one is present and one has voted ahead."""
-    meeting = making.assembly()
+    meeting = governance_factories.create_assembly()
     RuleSet.objects.update(advance_voting=True)
     item = meeting.items.filter(kind="decision").first()
     texts = [resolutions.prepare_resolution(item=item, text=text) for text in ("Un.", "Deux.")]
     vote(get_participant(meeting, "Libéraux 1"), FOR)
-    making.mark_present(meeting, "Hôpitaux 1")
-    making.opened(meeting)
+    governance_factories.mark_present(meeting, "Hôpitaux 1")
+    governance_factories.start_meeting(meeting)
     opening_and_closing.start_agenda_item(item=item)
     return reload_meeting(meeting), *texts
 
 
-def test_console_and_vote_form_give_the_quorum_of_one_text(secretary):
+def test_console_and_vote_form_give_the_quorum_of_one_text(secretary_client):
     meeting, first, second = open_after_vote_ahead()
     resolutions.reword(resolution=second, text="Trois.")
     url = console_url(meeting, "open_vote")
     assert LiveMeeting(meeting).quorums[0].reached
-    assert "1 a voté par correspondance, soit 2" in read(secretary.get(url, {"texte": first.pk}))
-    assert "n’est pas atteint pour ce vote" in read(secretary.get(url, {"texte": second.pk}))
+    assert "1 a voté par correspondance, soit 2" in get_page_text(
+        secretary_client.get(url, {"texte": first.pk})
+    )
+    assert "n’est pas atteint pour ce vote" in get_page_text(secretary_client.get(url, {"texte": second.pk}))
     counting.adopt_unanimously(ballot=ballots.open_ballot(resolution=first))
     assert not LiveMeeting(meeting).quorums[0].reached
 
@@ -56,21 +62,23 @@ def test_minutes_keep_a_vote_ahead_that_was_counted_before_its_author_left_the_r
     meeting, first, _ = open_after_vote_ahead()
     voter, holder = (get_participant(meeting, name) for name in ("Libéraux 1", "Libéraux 2"))
     proxies.give_proxy(giver=voter, holder=holder, via="staff")
-    making.mark_present(meeting, "Libéraux 2")
+    governance_factories.mark_present(meeting, "Libéraux 2")
     counting.adopt_unanimously(ballot=ballots.open_ballot(resolution=first))
     suspend(voter)
     update_roll(meeting=meeting)
-    minutes = " ".join(get_lines(reload_meeting(making.closed(meeting))))
+    minutes = " ".join(get_lines(reload_meeting(governance_factories.end_meeting(meeting))))
     assert "Vote par correspondance (1) : Libéraux 1." in minutes
     assert "écartés pour les textes restant à voter (1) : Libéraux 1." in minutes
     assert "sauf pour les textes votés par correspondance" in minutes
 
 
 def test_majority_of_all_members_is_that_of_the_roll_when_the_vote_opened():
-    meeting = sitting()
+    meeting = create_open_assembly()
     DecisionRule.objects.update(majority_base="members")
-    ballot = ballots.open_ballot(resolution=resolution(meeting))
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting))
     suspend(get_participant(meeting, "Libéraux 4"))
     update_roll(meeting=meeting)
-    result = describe_ballot_result(counting.enter_count(ballot=ballot, tallies=[hands(4, 4)], user=None))
+    result = describe_ballot_result(
+        counting.enter_count(ballot=ballot, tallies=[build_hand_count(4, 4)], user=None)
+    )
     assert result.startswith("Rejetée") and result.endswith("il en fallait 5 (plus de la moitié de 8)")

@@ -31,9 +31,9 @@ from association.governance.votes.voting_link_page import VotingLink
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.governance import making
-from tests.association.governance.coming_in import create_account_for, get_convocation_link
-from tests.association.governance.making import get_participant, reload_meeting
+from tests.association.governance import factories as governance_factories
+from tests.association.governance.convocation_helpers import create_account_for, get_convocation_link
+from tests.association.governance.factories import get_participant, reload_meeting
 from tests.association.governance.test_minutes_signing import sign
 from tests.association.governance.test_offices import (  # noqa: F401
     board,
@@ -41,11 +41,11 @@ from tests.association.governance.test_offices import (  # noqa: F401
     get_names,
     get_presence,
     prepare_election,
-    sit,
+    start_full_meeting,
 )
 from tests.association.governance.test_roll_updates import read_minutes, replace_holder, suspend
 from tests.association.governance.test_written_votes import consult, create_bureau, vote
-from tests.association.governance.voting import hands
+from tests.association.governance.vote_helpers import build_hand_count
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -119,7 +119,7 @@ def get_actors(participant):
 def election_meeting(board):  # noqa: F811
     """An open bureau, chaired by Martin, that has just elected its vice-president Petit in her place."""
     RuleSet.objects.update(has_secret_elections=False)
-    meeting = sit(Body.objects.get(kind="executive"))
+    meeting = start_full_meeting(Body.objects.get(kind="executive"))
     elect(prepare_election(meeting, "Petit", "Bureau 0"))
     return meeting
 
@@ -130,7 +130,7 @@ def test_winner_and_outgoing_president_keep_their_vote_and_the_chair_signs(elect
         assert get_actors(entry) == [entry.person]
         assert Participant.objects.visible_to(create_account_for(entry.person)).get() == entry
         assert client.get(VotingLink(entry, entry.person).path).status_code == 200
-    meeting = minutes.draft_minutes(meeting=making.closed(election_meeting))
+    meeting = minutes.draft_minutes(meeting=governance_factories.end_meeting(election_meeting))
     (signature,) = sign(approvals.request_signatures(meeting=meeting), "minutes").get_online_signatures()
     assert signature.name == "Alix Martin"
 
@@ -164,8 +164,8 @@ def test_members_who_swap_seats_keep_their_written_votes():
     consultation, _ = tie_consultation()
     first, second = consultation.participants.all()[2:]
     Mandate.objects.filter(seat__in=[first.seat, second.seat]).delete()
-    making.mandate(first.seat, second.person)
-    making.mandate(second.seat, first.person)
+    governance_factories.create_mandate(first.seat, second.person)
+    governance_factories.create_mandate(second.seat, first.person)
     update_roll(meeting=consultation)
     assert consultation.participants.get(seat=second.seat).pk == first.pk
     assert close_at_deadline(consultation).quorum_records.get().present == 4
@@ -173,8 +173,8 @@ def test_members_who_swap_seats_keep_their_written_votes():
 
 def test_checked_in_deputy_keeps_their_link_when_the_holder_is_replaced():
     body = create_bureau()
-    deputy = making.mandate(body.seats.last(), kind=Mandate.Kind.DEPUTY).person
-    entry = sit(body).participants.last()
+    deputy = governance_factories.create_mandate(body.seats.last(), kind=Mandate.Kind.DEPUTY).person
+    entry = start_full_meeting(body).participants.last()
     attendance.record_departure(participant=entry)
     attendance.record_arrival(participant=entry, person=deputy)
     replace_holder(entry)
@@ -183,7 +183,7 @@ def test_checked_in_deputy_keeps_their_link_when_the_holder_is_replaced():
 
 def vote_by_post(*texts):
     """Return an assembly and its resolutions, on which « Hôpitaux 2 » has voted by correspondence."""
-    meeting = making.assembly(per_college=2)
+    meeting = governance_factories.create_assembly(per_college=2)
     RuleSet.objects.update(advance_voting=True)
     meeting = reload_meeting(meeting)
     item = meeting.items.filter(kind="decision").first()
@@ -195,15 +195,17 @@ def vote_by_post(*texts):
 @pytest.mark.parametrize("texts", [["Quitus."], ["Quitus.", "Budget."]])
 def test_postal_vote_that_was_counted_is_not_set_aside(texts):
     meeting, (first, *others) = vote_by_post(*texts)
-    meeting = making.move_start_to_now(meeting)
+    meeting = governance_factories.move_start_to_now(meeting)
     for name in ("Hôpitaux 1", "Libéraux 1"):
         attendance.record_arrival(participant=get_participant(meeting, name))
-    meeting = making.opened(meeting)
+    meeting = governance_factories.start_meeting(meeting)
     opening_and_closing.start_agenda_item(item=first.item)
-    counting.enter_count(ballot=ballots.open_ballot(resolution=first), tallies=[hands(1, 1)], user=None)
+    counting.enter_count(
+        ballot=ballots.open_ballot(resolution=first), tallies=[build_hand_count(1, 1)], user=None
+    )
     suspend(get_participant(meeting, "Hôpitaux 2"))
     update_roll(meeting=meeting)
-    blocks = minutes_document.build_minutes(making.closed(reload_meeting(meeting))).blocks
+    blocks = minutes_document.build_minutes(governance_factories.end_meeting(reload_meeting(meeting))).blocks
     assert [block.text for block in blocks if "correspondance (1)" in (block.lead or "")] == ["Hôpitaux 2."]
     assert ("écartés pour les textes restant à voter (1)" in read_minutes(meeting)) is bool(others)
     assert ("écarté" in read_minutes(meeting)) is bool(others)
@@ -221,7 +223,7 @@ def test_postal_voter_is_told_once_of_a_new_wording_while_they_can_vote_again():
     vote(voter, AGAINST)
     resolutions.reword(resolution=text, text="Quitus au trésorier.")
     vote(voter, FOR)
-    making.opened(meeting)
+    governance_factories.start_meeting(meeting)
     resolutions.reword(resolution=text, text="Quitus au bureau.")
     assert sent.count() == 2
 
@@ -229,7 +231,7 @@ def test_postal_voter_is_told_once_of_a_new_wording_while_they_can_vote_again():
 def test_officer_on_the_board_who_is_elected_on_the_bureau_frees_their_office(board):  # noqa: F811
     Seat.objects.filter(label="Siège 3").update(office="treasurer")
     Seat.objects.filter(label="Bureau 3").update(office="")
-    elect(prepare_election(sit(board), "Adam", "Bureau 0"))
+    elect(prepare_election(start_full_meeting(board), "Adam", "Bureau 0"))
     assert get_names(get_offices())["Adam"] == "president"
     assert not Seat.objects.filter(office="treasurer").filled().exists()
 
@@ -240,10 +242,10 @@ def test_office_given_with_an_appointment_is_declared_once_and_not_for_an_old_ma
     held = body.seats.last()
     for seat, office, kind, start_on in (
         (held, "secretary", "deputy", today),
-        (making.seat(body, "Ancien"), "treasurer", "holder", making.BEGUN),
-        (making.seat(body, "Nouveau"), "vice_president", "holder", today),
+        (governance_factories.create_seat(body, "Ancien"), "treasurer", "holder", governance_factories.BEGUN),
+        (governance_factories.create_seat(body, "Nouveau"), "vice_president", "holder", today),
     ):
-        line = {"person": factories.person(last_name=office), "organisation": None, "office": office}
+        line = {"person": factories.create_person(last_name=office), "organisation": None, "office": office}
         appoint_people(body=body, people={seat: line}, kind=kind, start_on=start_on, origin="election")
     assert sorted(change.key.split(":")[0] for change in get_pending_changes()) == ["office", "start"]
     assert Seat.objects.get(pk=held.pk).office_changed_on == today

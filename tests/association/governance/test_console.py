@@ -13,18 +13,18 @@ from association.governance.models import Answer, Meeting, Presence, Proxy, Quor
 from cms.backoffice.detail_buttons import get_detail_buttons
 from cms.core.french import french_time
 from cms.core.primary_keys import parse_pk
-from tests.association.governance.making import (
-    assembly,
+from tests.association.governance.backoffice_helpers import get_action_labels
+from tests.association.governance.console_helpers import HTMX, console_url, get_page_text, post_check_in
+from tests.association.governance.factories import (
+    create_assembly,
     create_deputy,
     ensure_chair,
     get_participant,
     mark_present,
     move_start_to_now,
-    opened,
     reload_meeting,
+    start_meeting,
 )
-from tests.association.governance.screens import buttons
-from tests.association.governance.sitting import HTMX, console_url, post_check_in, read
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -33,48 +33,50 @@ pytestmark = pytest.mark.django_db
 @shared_fixture
 def meeting():
     """An assembly of four hospitals and four practitioners that is about to begin."""
-    return move_start_to_now(assembly())
+    return move_start_to_now(create_assembly())
 
 
-def test_search_with_single_match_checks_in_member_once(secretary, meeting):
+def test_search_with_single_match_checks_in_member_once(secretary_client, meeting):
     assert "Hôpitaux 1 : arrivée enregistrée, Alix de Hôpitaux 1 siège." in post_check_in(
-        secretary, meeting, "hopitaux 1"
+        secretary_client, meeting, "hopitaux 1"
     )
-    assert "Libéraux 2 : arrivée enregistrée" in post_check_in(secretary, meeting, "LIBÉRAUX 2")
+    assert "Libéraux 2 : arrivée enregistrée" in post_check_in(secretary_client, meeting, "LIBÉRAUX 2")
     # The other secretary has just checked this member in.
-    assert "Hôpitaux 1 est déjà dans la salle" in post_check_in(secretary, meeting, "hopitaux 1")
+    assert "Hôpitaux 1 est déjà dans la salle" in post_check_in(secretary_client, meeting, "hopitaux 1")
     assert Presence.objects.count() == 2
 
 
-def test_search_matching_several_members_asks_which_one(secretary, meeting):
-    response_text = post_check_in(secretary, meeting, "hopitaux")
+def test_search_matching_several_members_asks_which_one(secretary_client, meeting):
+    response_text = post_check_in(secretary_client, meeting, "hopitaux")
     assert "Hôpitaux 1" in response_text and "Hôpitaux 4" in response_text and not Presence.objects.exists()
-    assert "Aucun membre convoqué ne correspond" in post_check_in(secretary, meeting, "dupont")
-    page = secretary.post(console_url(meeting, "presence"), {"q": "hopitaux"})  # without JavaScript
-    assert "Enregistrer une arrivée" in read(page) and page.content.decode().count('name="arrive"') > 4
+    assert "Aucun membre convoqué ne correspond" in post_check_in(secretary_client, meeting, "dupont")
+    page = secretary_client.post(console_url(meeting, "presence"), {"q": "hopitaux"})  # without JavaScript
+    assert (
+        "Enregistrer une arrivée" in get_page_text(page) and page.content.decode().count('name="arrive"') > 4
+    )
 
 
-def test_check_in_asks_whether_holder_or_deputy_attends_when_unknown(secretary, meeting):
+def test_check_in_asks_whether_holder_or_deputy_attends_when_unknown(secretary_client, meeting):
     member = get_participant(meeting, "Hôpitaux 1")
     deputy = create_deputy(member.organisation, "Renaud")
-    response_text = post_check_in(secretary, meeting, "hopitaux 1")
+    response_text = post_check_in(secretary_client, meeting, "hopitaux 1")
     assert "Claude Renaud, suppléant" in response_text and not Presence.objects.exists()
     # Searching by the person's name settles who attends, as does the answer to the convocation.
-    assert "Claude Renaud siège" in post_check_in(secretary, meeting, "renaud")
-    secretary.post(console_url(meeting, "presence"), {"annule": member.pk})
+    assert "Claude Renaud siège" in post_check_in(secretary_client, meeting, "renaud")
+    secretary_client.post(console_url(meeting, "presence"), {"annule": member.pk})
     Answer.objects.create(participant=member, kind="deputy", deputy=deputy, via="link")
-    assert "Claude Renaud siège" in post_check_in(secretary, meeting, "hopitaux 1")
+    assert "Claude Renaud siège" in post_check_in(secretary_client, meeting, "hopitaux 1")
 
 
-def test_ineligible_attendee_is_refused(secretary, meeting):
+def test_ineligible_attendee_is_refused(secretary_client, meeting):
     other_representative = get_participant(meeting, "Libéraux 1").person
     member = get_participant(meeting, "Hôpitaux 1")
-    page = secretary.post(
+    page = secretary_client.post(
         console_url(meeting, "presence"), {"arrive": f"{member.pk}-{other_representative.pk}"}, headers=HTMX
     )
-    assert "ne peut pas siéger pour les Hôpitaux 1" in read(page)
-    page = secretary.post(console_url(meeting, "presence"), {"arrive": "999999"}, headers=HTMX)
-    assert "n’est pas convoqué à cette séance" in read(page)
+    assert "ne peut pas siéger pour les Hôpitaux 1" in get_page_text(page)
+    page = secretary_client.post(console_url(meeting, "presence"), {"arrive": "999999"}, headers=HTMX)
+    assert "n’est pas convoqué à cette séance" in get_page_text(page)
     assert not Presence.objects.exists()
 
 
@@ -84,13 +86,15 @@ def test_parse_pk_returns_none_for_invalid_ids(text):
 
 
 @pytest.mark.parametrize("number", ["9" * 25, "\x00"])
-def test_out_of_range_id_is_refused_like_any_unknown_id(secretary, meeting, number):
-    meeting = opened(meeting)
+def test_out_of_range_id_is_refused_like_any_unknown_id(secretary_client, meeting, number):
+    meeting = start_meeting(meeting)
     member = get_participant(meeting, "Hôpitaux 1").pk
     item = meeting.items.first().pk
 
     def post_and_read(name, data, **query):
-        return read(secretary.post(console_url(meeting, name), data, headers=HTMX, query_params=query))
+        return get_page_text(
+            secretary_client.post(console_url(meeting, name), data, headers=HTMX, query_params=query)
+        )
 
     for action in ("arrive", "part", "annule"):
         assert "n’est pas convoqué à cette séance" in post_and_read("presence", {action: number})
@@ -98,295 +102,306 @@ def test_out_of_range_id_is_refused_like_any_unknown_id(secretary, meeting, numb
     assert "n’est pas à l’ordre du jour" in post_and_read("action", {"point": number})
     assert "Choisissez le mandataire de" in post_and_read("proxy", {"porteur": number}, membre=member)
     for name, params in (("proxy", "membre"), ("speaking", "point")):
-        assert secretary.get(console_url(meeting, name), {params: number}).status_code == 302
+        assert secretary_client.get(console_url(meeting, name), {params: number}).status_code == 302
     for params in ({"liste": number}, {"membre": number}, {"q": number}, {"vient": number}):
         for name in ("console", "live", "search"):
-            assert secretary.get(console_url(meeting, name), params).status_code == 200
-    assert secretary.get("/admin/seat/new/", {"body": number}).status_code == 200
+            assert secretary_client.get(console_url(meeting, name), params).status_code == 200
+    assert secretary_client.get("/admin/seat/new/", {"body": number}).status_code == 200
     post_and_read("speaking", {"lu": "", "dit": "Deux\x00 ont parlé."}, point=item)
     assert meeting.items.get(pk=item).notes == "Deux ont parlé."
 
 
-def test_overlong_badge_code_matches_nobody(secretary, meeting):
-    assert "Aucun membre convoqué ne correspond" in post_check_in(secretary, meeting, "C" * 5000)
+def test_overlong_badge_code_matches_nobody(secretary_client, meeting):
+    assert "Aucun membre convoqué ne correspond" in post_check_in(secretary_client, meeting, "C" * 5000)
 
 
-def test_undoing_arrival_restores_proxy(secretary, meeting):
+def test_undoing_arrival_restores_proxy(secretary_client, meeting):
     giver = get_participant(meeting, "Hôpitaux 2")
     holder = get_participant(meeting, "Hôpitaux 1")
     proxies.give_proxy(giver=giver, holder=holder, via="link")
     assert "Son pouvoir donné aux Hôpitaux 1 ne compte plus" in post_check_in(
-        secretary, meeting, "hopitaux 2"
+        secretary_client, meeting, "hopitaux 2"
     )
-    page = secretary.post(console_url(meeting, "presence"), {"annule": giver.pk}, headers=HTMX)
-    assert "arrivée annulée" in read(page)
+    page = secretary_client.post(console_url(meeting, "presence"), {"annule": giver.pk}, headers=HTMX)
+    assert "arrivée annulée" in get_page_text(page)
     assert not Presence.objects.exists() and Proxy.objects.get().ended_at is None
     # Once the quorum has been recorded with the member present, only a departure can be recorded.
     mark_present(meeting, "Hôpitaux 2")
-    assert "Annuler l’arrivée" in post_check_in(secretary, meeting, "hopitaux")
-    opened(meeting)
-    assert "Annuler l’arrivée" not in post_check_in(secretary, meeting, "hopitaux")
-    page = secretary.post(console_url(meeting, "presence"), {"annule": giver.pk}, headers=HTMX)
-    assert "enregistrez plutôt son départ" in read(page) and Presence.objects.count() == 1
+    assert "Annuler l’arrivée" in post_check_in(secretary_client, meeting, "hopitaux")
+    start_meeting(meeting)
+    assert "Annuler l’arrivée" not in post_check_in(secretary_client, meeting, "hopitaux")
+    page = secretary_client.post(console_url(meeting, "presence"), {"annule": giver.pk}, headers=HTMX)
+    assert "enregistrez plutôt son départ" in get_page_text(page) and Presence.objects.count() == 1
 
 
-def test_console_explains_quorum_reached_then_lost(secretary, meeting):
-    page = read(secretary.get(console_url(meeting)))
+def test_console_explains_quorum_reached_then_lost(secretary_client, meeting):
+    page = get_page_text(secretary_client.get(console_url(meeting)))
     assert "Quorum non atteint" in page and "Il en manque 2" in page
-    post_check_in(secretary, meeting, "hopitaux 1")
-    response_text = post_check_in(secretary, meeting, "liberaux 1")
+    post_check_in(secretary_client, meeting, "hopitaux 1")
+    response_text = post_check_in(secretary_client, meeting, "liberaux 1")
     assert (
         "Quorum atteint" in response_text
         and "8 membres ayant voix délibérative, 2 sont présents" in response_text
     )
-    secretary.post(console_url(meeting, "action"), {"ouvrir": "1"}, headers=HTMX)
+    secretary_client.post(console_url(meeting, "action"), {"ouvrir": "1"}, headers=HTMX)
     left = get_participant(meeting, "Libéraux 1").pk
-    page = read(secretary.post(console_url(meeting, "presence"), {"part": left}, headers=HTMX))
+    page = get_page_text(
+        secretary_client.post(console_url(meeting, "presence"), {"part": left}, headers=HTMX)
+    )
     assert "départ enregistré" in page and "Quorum non atteint" in page and "Il en manque 1" in page
 
 
-def test_quorum_headline_names_the_college_that_fails(secretary):
-    meeting = assembly(convened=False)
+def test_quorum_headline_names_the_college_that_fails(secretary_client):
+    meeting = create_assembly(convened=False)
     meeting.rule_set.decision_rules.update(quorum_per_college=True)
     convocation.convene(meeting=meeting)
     meeting = move_start_to_now(reload_meeting(meeting))
     mark_present(meeting, "Hôpitaux 1", "Hôpitaux 2")
-    page = secretary.get(console_url(meeting)).text
+    page = secretary_client.get(console_url(meeting)).text
     assert "Libéraux&nbsp;: <strong>0</strong> membre" in page and "<strong>2</strong>" not in page
 
 
-def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secretary, meeting):
+def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secretary_client, meeting):
     giver = get_participant(meeting, "Hôpitaux 2")
     holder = get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(participant=holder, kind="present", via="link")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
-    page = post_check_in(secretary, meeting, "hopitaux 1")
+    page = post_check_in(secretary_client, meeting, "hopitaux 1")
     assert "Quorum atteint" in page and "1 est représenté" in page
-    opened(meeting)
-    page = read(secretary.post(console_url(meeting, "presence"), {"part": holder.pk}, headers=HTMX))
+    start_meeting(meeting)
+    page = get_page_text(
+        secretary_client.post(console_url(meeting, "presence"), {"part": holder.pk}, headers=HTMX)
+    )
     assert "Il en manque 2" in page and "1 pouvoir non compté" in page
-    assert 'name="carence"' in secretary.get(console_url(meeting, "close_meeting")).text
-    secretary.post(console_url(meeting, "close_meeting"), {"carence": "1"}, headers=HTMX)
-    assert "Établir le procès-verbal" in buttons(secretary, meeting)
+    assert 'name="carence"' in secretary_client.get(console_url(meeting, "close_meeting")).text
+    secretary_client.post(console_url(meeting, "close_meeting"), {"carence": "1"}, headers=HTMX)
+    assert "Établir le procès-verbal" in get_action_labels(secretary_client, meeting)
 
 
-def test_double_click_records_quorum_once(secretary, meeting):
-    meeting = opened(meeting)
+def test_double_click_records_quorum_once(secretary_client, meeting):
+    meeting = start_meeting(meeting)
     QuorumRecord.objects.all().delete()
     for _ in range(2):
-        secretary.post(console_url(meeting, "action"), {"constater": "1"}, headers=HTMX)
+        secretary_client.post(console_url(meeting, "action"), {"constater": "1"}, headers=HTMX)
     assert QuorumRecord.objects.count() == 1
 
 
-def test_paper_proxy_is_recorded_with_reason_it_does_not_count(secretary, meeting):
+def test_paper_proxy_is_recorded_with_reason_it_does_not_count(secretary_client, meeting):
     giver = get_participant(meeting, "Hôpitaux 2")
     holder = get_participant(meeting, "Hôpitaux 1")
     form_url = f"{console_url(meeting, 'proxy')}?membre={giver.pk}"
-    page = read(secretary.get(form_url))
+    page = get_page_text(secretary_client.get(form_url))
     assert "Hôpitaux 2 donne pouvoir" in page and "Hôpitaux 3" in page and "Libéraux 1" not in page
-    secretary.post(form_url, {"porteur": holder.pk})
+    secretary_client.post(form_url, {"porteur": holder.pk})
     list_url = f"{console_url(meeting)}?liste=pouvoirs"
-    assert "Non compté : mandataire absent" in read(secretary.get(list_url))
-    post_check_in(secretary, meeting, "hopitaux 1")
-    assert "1 compté, 0 non compté" in read(secretary.get(list_url))
+    assert "Non compté : mandataire absent" in get_page_text(secretary_client.get(list_url))
+    post_check_in(secretary_client, meeting, "hopitaux 1")
+    assert "1 compté, 0 non compté" in get_page_text(secretary_client.get(list_url))
 
 
-def test_searching_for_proxy_giver_checks_nobody_in(secretary, meeting):
+def test_searching_for_proxy_giver_checks_nobody_in(secretary_client, meeting):
     proxies_tab = f"{console_url(meeting, 'presence')}?liste=pouvoirs"
-    assert "Membre qui donne un pouvoir sur papier" in read(
-        secretary.get(f"{console_url(meeting)}?liste=pouvoirs")
+    assert "Membre qui donne un pouvoir sur papier" in get_page_text(
+        secretary_client.get(f"{console_url(meeting)}?liste=pouvoirs")
     )
-    results = read(secretary.post(proxies_tab, {"q": "hopitaux 2"}, headers=HTMX))
+    results = get_page_text(secretary_client.post(proxies_tab, {"q": "hopitaux 2"}, headers=HTMX))
     assert "Pouvoir sur papier" in results and "arrivée enregistrée" not in results
     assert not Presence.objects.exists()
 
 
-def test_proxies_of_leaving_member_are_listed_and_passed_to_eligible_holders(secretary, meeting):
+def test_proxies_of_leaving_member_are_listed_and_passed_to_eligible_holders(secretary_client, meeting):
     for giver in ("Hôpitaux 2", "Hôpitaux 3"):
         holder = get_participant(meeting, "Hôpitaux 1")
         proxies.give_proxy(
             giver=get_participant(meeting, giver), holder=holder, instruction="Contre le budget", via="staff"
         )
-    post_check_in(secretary, meeting, "hopitaux 1")
-    post_check_in(secretary, meeting, "hopitaux 4")
-    post_check_in(secretary, meeting, "liberaux 1")
+    post_check_in(secretary_client, meeting, "hopitaux 1")
+    post_check_in(secretary_client, meeting, "hopitaux 4")
+    post_check_in(secretary_client, meeting, "liberaux 1")
     leaver = get_participant(meeting, "Hôpitaux 1").pk
     new_holder = get_participant(meeting, "Hôpitaux 4").pk
-    page = secretary.post(console_url(meeting, "presence"), {"part": leaver}, headers=HTMX)
-    assert "2 pouvoirs ne comptent plus : Hôpitaux 2 et Hôpitaux 3. L’onglet" in read(page)
+    page = secretary_client.post(console_url(meeting, "presence"), {"part": leaver}, headers=HTMX)
+    assert "2 pouvoirs ne comptent plus : Hôpitaux 2 et Hôpitaux 3. L’onglet" in get_page_text(page)
     for giver in ("Hôpitaux 2", "Hôpitaux 3"):
         form_url = f"{console_url(meeting, 'proxy')}?membre={get_participant(meeting, giver).pk}"
-        offered = secretary.get(form_url, headers=HTMX).content.decode()
+        offered = secretary_client.get(form_url, headers=HTMX).content.decode()
         assert f'value="{get_participant(meeting, "Libéraux 1").pk}"' not in offered
-        secretary.post(form_url, {"porteur": new_holder, "consigne": ""}, headers=HTMX)
-    assert "2 comptés, 0 non compté" in read(secretary.get(f"{console_url(meeting)}?liste=pouvoirs"))
+        secretary_client.post(form_url, {"porteur": new_holder, "consigne": ""}, headers=HTMX)
+    assert "2 comptés, 0 non compté" in get_page_text(
+        secretary_client.get(f"{console_url(meeting)}?liste=pouvoirs")
+    )
     assert Proxy.objects.filter(ended_at=None, instruction="Contre le budget", holder=new_holder).count() == 2
 
 
-def test_concurrent_note_edit_shows_other_version_before_saving(secretary, meeting):
-    meeting = opened(meeting)
+def test_concurrent_note_edit_shows_other_version_before_saving(secretary_client, meeting):
+    meeting = start_meeting(meeting)
     item = meeting.items.get(kind="patients")
     form_url = f"{console_url(meeting, 'speaking')}?point={item.pk}"
-    secretary.post(form_url, {"lu": "", "dit": "Une association a parlé."}, headers=HTMX)
-    page = read(secretary.post(form_url, {"lu": "", "dit": "Personne."}))  # without JavaScript
+    secretary_client.post(form_url, {"lu": "", "dit": "Une association a parlé."}, headers=HTMX)
+    page = get_page_text(
+        secretary_client.post(form_url, {"lu": "", "dit": "Personne."})
+    )  # without JavaScript
     assert "Quelqu’un vient de modifier cette note" in page and "Une association a parlé." in page
-    refused = secretary.post(form_url, {"lu": "", "dit": "Deux ont parlé."}, headers=HTMX)
+    refused = secretary_client.post(form_url, {"lu": "", "dit": "Deux ont parlé."}, headers=HTMX)
     assert refused["HX-Retarget"] == "#console-desk", "the form takes the place of the old one"
     page = refused.content.decode()
     assert "Texte actuel" in page and "Deux ont parlé.</textarea>" in page
     seen = re.search(r'name="lu" value="([^"]*)"', page)[1]
-    secretary.post(form_url, {"lu": seen, "dit": "Deux ont parlé."}, headers=HTMX)
+    secretary_client.post(form_url, {"lu": seen, "dit": "Deux ont parlé."}, headers=HTMX)
     item.refresh_from_db()
     assert item.notes == "Deux ont parlé."
 
 
-def test_meeting_closes_only_after_patient_associations_item(secretary, meeting):
-    meeting = opened(meeting)
-    post_check_in(secretary, meeting, "hopitaux 1")
-    post_check_in(secretary, meeting, "hopitaux 2")
+def test_meeting_closes_only_after_patient_associations_item(secretary_client, meeting):
+    meeting = start_meeting(meeting)
+    post_check_in(secretary_client, meeting, "hopitaux 1")
+    post_check_in(secretary_client, meeting, "hopitaux 2")
     ensure_chair(meeting)
     unvoted_item = meeting.items.filter(kind="decision").first()
-    assert f"une fois la séance levée : {unvoted_item}" in read(
-        secretary.get(console_url(meeting, "close_meeting"))
+    assert f"une fois la séance levée : {unvoted_item}" in get_page_text(
+        secretary_client.get(console_url(meeting, "close_meeting"))
     )
-    page = secretary.post(console_url(meeting, "close_meeting"), {"lever": "1"}, headers=HTMX)
-    assert "indiquez qui a pris la parole" in read(page)
-    secretary.post(console_url(meeting, "action"), {"silence": meeting.items.get(kind="patients").pk})
-    page = secretary.post(console_url(meeting, "close_meeting"), {"lever": "1"}, follow=True)
-    assert "La séance est levée" in read(page) and reload_meeting(meeting).state == "closed"
-    assert "Cette séance est levée" in post_check_in(secretary, meeting, "hopitaux 3")
+    page = secretary_client.post(console_url(meeting, "close_meeting"), {"lever": "1"}, headers=HTMX)
+    assert "indiquez qui a pris la parole" in get_page_text(page)
+    secretary_client.post(console_url(meeting, "action"), {"silence": meeting.items.get(kind="patients").pk})
+    page = secretary_client.post(console_url(meeting, "close_meeting"), {"lever": "1"}, follow=True)
+    assert "La séance est levée" in get_page_text(page) and reload_meeting(meeting).state == "closed"
+    assert "Cette séance est levée" in post_check_in(secretary_client, meeting, "hopitaux 3")
     assert Presence.objects.count() == 2
 
 
-def test_a_meeting_held_on_paper_is_recorded_afterwards(secretary, meeting):
+def test_a_meeting_held_on_paper_is_recorded_afterwards(secretary_client, meeting):
     day = timedelta(days=2)
     Meeting.objects.update(starts_at=meeting.starts_at - day, ends_at=meeting.ends_at - day)
-    page = read(secretary.get(console_url(meeting)))
+    page = get_page_text(secretary_client.get(console_url(meeting)))
     assert "La date de cette séance est passée. Si elle s’est tenue, ouvrez-la" in page
     assert "Ouvrir la séance" in page and "En attendant" not in page
-    secretary.post(console_url(meeting, "action"), {"ouvrir": "1"})
-    assert "Hôpitaux 1 : arrivée enregistrée" in post_check_in(secretary, meeting, "hopitaux 1")
+    secretary_client.post(console_url(meeting, "action"), {"ouvrir": "1"})
+    assert "Hôpitaux 1 : arrivée enregistrée" in post_check_in(secretary_client, meeting, "hopitaux 1")
 
 
-def test_meeting_cannot_open_before_its_time(secretary):
-    page = read(secretary.get(console_url(assembly(per_college=1))))
+def test_meeting_cannot_open_before_its_time(secretary_client):
+    page = get_page_text(secretary_client.get(console_url(create_assembly(per_college=1))))
     assert "Ouvrir la séance" not in page
 
 
-def test_opening_before_convocation_time_shows_warning(secretary):
-    meeting = assembly(per_college=1)
+def test_opening_before_convocation_time_shows_warning(secretary_client):
+    meeting = create_assembly(per_college=1)
     starts_at = timezone.now() + timedelta(minutes=42)
     Meeting.objects.update(starts_at=starts_at)
     hour = french_time(starts_at).replace("\u00a0", " ")
-    assert f"La séance est convoquée pour {hour}. Si vous l’ouvrez avant" in read(
-        secretary.get(console_url(meeting))
+    assert f"La séance est convoquée pour {hour}. Si vous l’ouvrez avant" in get_page_text(
+        secretary_client.get(console_url(meeting))
     )
     Meeting.objects.update(starts_at=timezone.now())
-    assert "Si vous l’ouvrez avant" not in read(secretary.get(console_url(meeting)))
+    assert "Si vous l’ouvrez avant" not in get_page_text(secretary_client.get(console_url(meeting)))
 
 
-def test_waiting_page_refreshes_when_check_in_opens(secretary):
-    meeting = assembly(per_college=1)
+def test_waiting_page_refreshes_when_check_in_opens(secretary_client):
+    meeting = create_assembly(per_college=1)
     for page, live in (("console", "live"), ("projector", "projector_refresh")):
         poll_match = re.search(
-            r'hx-get="([^"]*)" hx-trigger="every', secretary.get(console_url(meeting, page)).content.decode()
+            r'hx-get="([^"]*)" hx-trigger="every',
+            secretary_client.get(console_url(meeting, page)).content.decode(),
         )
         poll_url = unescape(poll_match[1])
         assert poll_url.startswith(console_url(meeting, live))
-        assert "HX-Refresh" not in secretary.get(poll_url).headers
+        assert "HX-Refresh" not in secretary_client.get(poll_url).headers
         Meeting.objects.update(starts_at=timezone.now())
-        assert secretary.get(poll_url)["HX-Refresh"] == "true"
-        reloaded_page = secretary.get(console_url(meeting, page)).content.decode()
+        assert secretary_client.get(poll_url)["HX-Refresh"] == "true"
+        reloaded_page = secretary_client.get(console_url(meeting, page)).content.decode()
         assert "portes=fermees" not in reloaded_page, "it is loaded once, not for ever"
         Meeting.objects.update(starts_at=meeting.starts_at)
 
 
-def test_selected_roll_section_persists_across_forms(secretary, meeting):
-    meeting = opened(meeting)
+def test_selected_roll_section_persists_across_forms(secretary_client, meeting):
+    meeting = start_meeting(meeting)
     member = get_participant(meeting, "Hôpitaux 1").pk
     pages = [
-        secretary.get(console_url(meeting), {"liste": "attendus", "membre": member}),
-        secretary.get(console_url(meeting, "close_meeting"), {"liste": "attendus"}),
-        secretary.get(console_url(meeting, "proxy"), {"liste": "attendus", "membre": member}),
+        secretary_client.get(console_url(meeting), {"liste": "attendus", "membre": member}),
+        secretary_client.get(console_url(meeting, "close_meeting"), {"liste": "attendus"}),
+        secretary_client.get(console_url(meeting, "proxy"), {"liste": "attendus", "membre": member}),
     ]
     for page in pages:
         urls = re.findall(
             rf'(?:action|hx-get|hx-post)="({console_url(meeting)}[^"]*)"', page.content.decode()
         )
         assert urls and [url for url in urls if "liste=attendus" not in url] == []
-    response = secretary.post(f"{console_url(meeting, 'presence')}?liste=attendus", {"arrive": member})
+    response = secretary_client.post(f"{console_url(meeting, 'presence')}?liste=attendus", {"arrive": member})
     assert response.url == f"{console_url(meeting)}?liste=attendus"
 
 
-def test_remote_check_in_option_persists_until_unchecked(secretary, meeting):
+def test_remote_check_in_option_persists_until_unchecked(secretary_client, meeting):
     meeting.rule_set.remote_attendance = True
     meeting.rule_set.save()
     Meeting.objects.update(mode="mixed")
     # Without JavaScript, the checkbox is posted with the check-in form, then kept in the URLs.
-    response = secretary.post(console_url(meeting, "presence"), {"q": "hopitaux 1", "distance": "1"})
-    page = secretary.get(response.url).content.decode()
+    response = secretary_client.post(console_url(meeting, "presence"), {"q": "hopitaux 1", "distance": "1"})
+    page = secretary_client.get(response.url).content.decode()
     assert re.search(r'id="console-distance" checked', page)
     tab = unescape(re.search(r'href="([^"]*liste=attendus[^"]*)"', page)[1])
-    page = secretary.get(tab).content.decode()
+    page = secretary_client.get(tab).content.decode()
     assert re.search(r'id="console-distance" checked', page)
-    choice = secretary.get(response.url, {"q": "liberaux", "distance": "1"}).content.decode()
+    choice = secretary_client.get(response.url, {"q": "liberaux", "distance": "1"}).content.decode()
     form = unescape(re.search(r'class="console-matches" method="post" action="([^"]*)"', choice)[1])
-    secretary.post(form, {"arrive": get_participant(meeting, "Libéraux 1").pk})
+    secretary_client.post(form, {"arrive": get_participant(meeting, "Libéraux 1").pk})
     assert Presence.objects.filter(remote=True).count() == 2
     # With JavaScript, the current state of the checkbox is sent: the results form has no copy of it.
     params = {"q": "liberaux", "distance": "1"}
-    results = secretary.get(console_url(meeting, "search"), params, headers=HTMX).content.decode()
+    results = secretary_client.get(console_url(meeting, "search"), params, headers=HTMX).content.decode()
     assert 'hx-include="#console-distance"' in results and 'name="distance"' not in results
-    secretary.post(
+    secretary_client.post(
         re.search(r'hx-post="([^"]*)"', results)[1], {"arrive": get_participant(meeting, "Libéraux 2").pk}
     )
     assert Presence.objects.filter(remote=False).count() == 1
 
 
-def test_refresh_link_works_after_a_search_without_javascript(secretary, meeting):
-    page = secretary.post(console_url(meeting, "presence"), {"q": "hopitaux"}).content.decode()
+def test_refresh_link_works_after_a_search_without_javascript(secretary_client, meeting):
+    page = secretary_client.post(console_url(meeting, "presence"), {"q": "hopitaux"}).content.decode()
     refresh = re.search(r'<a href="([^"]*)">(?:(?!</a>).)*Actualiser', page, re.DOTALL)[1]
-    assert secretary.get(refresh).status_code == 200
+    assert secretary_client.get(refresh).status_code == 200
 
 
-def test_zero_count_uses_singular(secretary, meeting):
-    assert "0 membre," in read(secretary.get(console_url(meeting)))
+def test_zero_count_uses_singular(secretary_client, meeting):
+    assert "0 membre," in get_page_text(secretary_client.get(console_url(meeting)))
 
 
-def test_polling_sends_no_content_when_nothing_changed(secretary, meeting):
-    page = secretary.get(console_url(meeting, "live"))
+def test_polling_sends_no_content_when_nothing_changed(secretary_client, meeting):
+    page = secretary_client.get(console_url(meeting, "live"))
     seen = re.search(r'name="vu" value="(\d+)"', page.content.decode())[1]
-    assert secretary.get(console_url(meeting, "live"), {"vu": seen}).status_code == 204
+    assert secretary_client.get(console_url(meeting, "live"), {"vu": seen}).status_code == 204
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via="link")
-    assert "Attendus 1" in read(secretary.get(console_url(meeting, "live"), {"vu": seen}))
+    assert "Attendus 1" in get_page_text(secretary_client.get(console_url(meeting, "live"), {"vu": seen}))
 
 
-def test_dashboard_links_to_console_on_meeting_day(secretary, meeting):
-    page = secretary.get("/admin/")
-    assert "Tenir la séance" in read(page) and f'href="{console_url(meeting)}"' in page.content.decode()
+def test_dashboard_links_to_console_on_meeting_day(secretary_client, meeting):
+    page = secretary_client.get("/admin/")
+    assert (
+        "Tenir la séance" in get_page_text(page) and f'href="{console_url(meeting)}"' in page.content.decode()
+    )
     labels = [button.label for button in get_detail_buttons(meeting, page.wsgi_request.user)]
     assert "Badges" in labels
 
 
-def test_room_display_follows_meeting_and_shows_no_names(secretary):
-    meeting = move_start_to_now(assembly())
+def test_room_display_follows_meeting_and_shows_no_names(secretary_client):
+    meeting = move_start_to_now(create_assembly())
     code = get_arrival_code(meeting)
-    page = read(secretary.get(console_url(meeting, "projector")))
+    page = get_page_text(secretary_client.get(console_url(meeting, "projector")))
     assert "Bienvenue" in page and f"{code[:3]} {code[3:]}" in page.replace("\u00a0", " ")
     assert "lien de votre convocation" in page and "/espace" not in page
     mark_present(meeting, "Hôpitaux 1", "Libéraux 1")
-    meeting = opened(meeting)
-    assert "Badges" not in read(secretary.get(console_url(meeting)))
+    meeting = start_meeting(meeting)
+    assert "Badges" not in get_page_text(secretary_client.get(console_url(meeting)))
     first, second = meeting.items.all()[:2]
     opening_and_closing.start_agenda_item(item=first)
-    page = read(secretary.get(console_url(meeting, "projector_refresh")))
+    page = get_page_text(secretary_client.get(console_url(meeting, "projector_refresh")))
     assert f"Point en cours {first.title} Ensuite : {second.title}" in page
     assert "Le quorum est atteint : 2 présents ou représentés, il en faut 2." in page
     assert "Hôpitaux" not in page
 
 
-def test_room_display_shows_that_meeting_is_over(secretary):
-    meeting = opened(assembly(per_college=2))
+def test_room_display_shows_that_meeting_is_over(secretary_client):
+    meeting = start_meeting(create_assembly(per_college=2))
     opening_and_closing.close_without_quorum(meeting=meeting)
-    page = read(secretary.get(console_url(reload_meeting(meeting), "projector")))
+    page = get_page_text(secretary_client.get(console_url(reload_meeting(meeting), "projector")))
     assert "Cette séance est levée." in page and "Code de la salle" not in page

@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 
 from association.governance.models import Body, Resolution
 from tests import factories
-from tests.association.governance import making
-from tests.association.governance.minutes_lines import get_lines
+from tests.association.governance import factories as governance_factories
+from tests.association.governance.minutes_helpers import get_lines
 from tests.association.governance.minutes_oracle import Minutes, Quorum
 from tests.association.governance.random_meetings import CHOICES, RandomMeeting
 from tests.association.governance.test_written_votes import create_bureau
@@ -23,14 +23,15 @@ def create_body(kind):
     if kind == "bureau":
         body = create_bureau()
         for number, name in enumerate(("Escande", "Fabre"), start=4):
-            making.mandate(
-                making.seat(body, f"Siège {number}", order=number), factories.person(last_name=name)
+            governance_factories.create_mandate(
+                governance_factories.create_seat(body, f"Siège {number}", order=number),
+                factories.create_person(last_name=name),
             )
         return body
-    body = making.bodies()[Body.Kind.ASSEMBLY]
-    for college in map(making.college, ("Hôpitaux", "Libéraux")):
+    body = governance_factories.create_bodies()[Body.Kind.ASSEMBLY]
+    for college in map(governance_factories.create_college, ("Hôpitaux", "Libéraux")):
         for number in range(1, 6):
-            making.member(college, f"{college.name} {number}")
+            governance_factories.create_member(college, f"{college.name} {number}")
     return body
 
 

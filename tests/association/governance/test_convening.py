@@ -28,21 +28,21 @@ from cms.mail.message_queue import message_queue
 from cms.mail.models import Message
 from cms.mail.sender import drain
 from tests import factories
-from tests.association.governance.making import (
-    assembly,
-    bodies,
-    college,
+from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
+from tests.association.governance.factories import (
+    create_assembly,
+    create_bodies,
+    create_college,
     create_deputy,
     create_draft_meeting,
+    create_mandate,
+    create_member,
+    create_seat,
     get_participant,
-    mandate,
-    member,
     reload_meeting,
-    seat,
 )
-from tests.association.governance.screens import get_meeting_detail, meeting_action_url
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -65,13 +65,13 @@ def reschedule_form_data(meeting, **changes):
     } | changes
 
 
-def test_preview_lists_recipients_and_members_who_cannot_vote(secretary):
-    meeting = assembly(per_college=2, convened=False)
-    member(College.objects.get(name="Libéraux"), "Cabinet Muet", email=False)
-    member(college("Industriels", voting_right="advisory"), "Fabricant")
-    guest = factories.person(last_name="Visiteur", email="visiteur@ailleurs.invalid")
-    secretary.post(meeting_action_url(meeting, "inviter"), {"person": guest.pk, "organisation": ""})
-    page = shown(secretary.get(meeting_action_url(meeting, "convoquer")))
+def test_preview_lists_recipients_and_members_who_cannot_vote(secretary_client):
+    meeting = create_assembly(per_college=2, convened=False)
+    create_member(College.objects.get(name="Libéraux"), "Cabinet Muet", email=False)
+    create_member(create_college("Industriels", voting_right="advisory"), "Fabricant")
+    guest = factories.create_person(last_name="Visiteur", email="visiteur@ailleurs.invalid")
+    secretary_client.post(meeting_action_url(meeting, "inviter"), {"person": guest.pk, "organisation": ""})
+    page = get_html(secretary_client.get(meeting_action_url(meeting, "convoquer")))
     for expected in (
         "6 e-mails non envoyés (l’envoi d’e-mails est désactivé)",
         "Hôpitaux (2)",
@@ -84,31 +84,31 @@ def test_preview_lists_recipients_and_members_who_cannot_vote(secretary):
     ):
         assert expected in page, expected
     assert not Message.objects.exists()
-    result_page = shown(secretary.post(meeting_action_url(meeting, "convoquer"), follow=True))
+    result_page = get_html(secretary_client.post(meeting_action_url(meeting, "convoquer"), follow=True))
     assert "à prévenir autrement : Alix de Cabinet Muet" in result_page
     assert len(sent("convocation")) == 6
-    assert "mais pas encore ouverte" in shown(
-        secretary.post(meeting_action_url(meeting, "convoquer"), follow=True)
+    assert "mais pas encore ouverte" in get_html(
+        secretary_client.post(meeting_action_url(meeting, "convoquer"), follow=True)
     )
     assert Message.objects.count() == 6, "a second click sends nothing"
 
 
 @shared_fixture
 def draft_meeting():
-    return assembly(per_college=1, convened=False)
+    return create_assembly(per_college=1, convened=False)
 
 
-def test_secretary_previews_convocation_with_custom_message(draft_meeting, secretary):
+def test_secretary_previews_convocation_with_custom_message(draft_meeting, secretary_client):
     meeting = draft_meeting
     note = {"note": "Un buffet suit la séance."}
-    page = shown(secretary.post(meeting_action_url(meeting, "convoquer"), note | {"copy": "1"}))
+    page = get_html(secretary_client.post(meeting_action_url(meeting, "convoquer"), note | {"copy": "1"}))
     assert "e-mail de test est adressé à" in page and "Un buffet suit la séance.</textarea>" in page
     copy = Message.objects.get()
     assert (
         "Un buffet suit la séance." in copy.text and "E-mail de test, envoyé à vous uniquement" in copy.text
     )
     assert reload_meeting(meeting).state == "draft"
-    secretary.post(meeting_action_url(meeting, "convoquer"), note)
+    secretary_client.post(meeting_action_url(meeting, "convoquer"), note)
     message = Message.objects.filter(kind="governance.convocation").first()
     assert (
         "Un buffet suit la séance." in message.text
@@ -116,15 +116,15 @@ def test_secretary_previews_convocation_with_custom_message(draft_meeting, secre
     )
     assert (
         "Un buffet suit la séance."
-        in read(secretary.get(meeting_action_url(meeting, "convocation")).content).words
+        in parse_pdf(secretary_client.get(meeting_action_url(meeting, "convocation")).content).words
     )
 
 
-def test_worker_sends_each_convocation_once_even_after_a_crash(secretary, monkeypatch):
+def test_worker_sends_each_convocation_once_even_after_a_crash(secretary_client, monkeypatch):
     monkeypatch.setattr(email_batches, "MAX_INLINE_EMAILS", 3)
-    meeting = assembly(per_college=3, convened=False)
-    assert "la séance est convoquée" in shown(
-        secretary.post(meeting_action_url(meeting, "convoquer"), follow=True)
+    meeting = create_assembly(per_college=3, convened=False)
+    assert "la séance est convoquée" in get_html(
+        secretary_client.post(meeting_action_url(meeting, "convoquer"), follow=True)
     )
     assert not Message.objects.exists(), "nobody waits for them"
     with monkeypatch.context() as patch:
@@ -143,44 +143,46 @@ def test_worker_sends_each_convocation_once_even_after_a_crash(secretary, monkey
 
 @shared_fixture
 def meeting_of_four():
-    return assembly(per_college=2)
+    return create_assembly(per_college=2)
 
 
-def test_only_new_member_is_emailed_when_joining_after_convocation(meeting_of_four, secretary):
+def test_only_new_member_is_emailed_when_joining_after_convocation(meeting_of_four, secretary_client):
     meeting = meeting_of_four
-    assert "déjà à jour" in shown(secretary.get(meeting_action_url(meeting, "nouveaux")))
-    assert "est à jour" in shown(secretary.post(meeting_action_url(meeting, "nouveaux")))
-    member(College.objects.get(name="Libéraux"), "Nouveau")
-    successor = factories.person(last_name="Successeur", email="successeur@membres.invalid")
+    assert "déjà à jour" in get_html(secretary_client.get(meeting_action_url(meeting, "nouveaux")))
+    assert "est à jour" in get_html(secretary_client.post(meeting_action_url(meeting, "nouveaux")))
+    create_member(College.objects.get(name="Libéraux"), "Nouveau")
+    successor = factories.create_person(last_name="Successeur", email="successeur@membres.invalid")
     former = Representative.objects.get(organisation__display_name="Hôpitaux 1")
     Representative.objects.filter(pk=former.pk).update(end_on=timezone.localdate() + timedelta(days=1))
     Representative.objects.create(
         organisation=former.organisation, person=successor, start_on=timezone.localdate() + timedelta(days=1)
     )
-    assert "Nouveau siège désormais, avec 1 voix" in get_meeting_detail(secretary, meeting)
-    assert "2 e-mails non envoyés (l’envoi d’e-mails est désactivé)" in shown(
-        secretary.get(meeting_action_url(meeting, "nouveaux"))
+    assert "Nouveau siège désormais, avec 1 voix" in get_meeting_detail(secretary_client, meeting)
+    assert "2 e-mails non envoyés (l’envoi d’e-mails est désactivé)" in get_html(
+        secretary_client.get(meeting_action_url(meeting, "nouveaux"))
     )
-    secretary.post(meeting_action_url(meeting, "nouveaux"))
+    secretary_client.post(meeting_action_url(meeting, "nouveaux"))
     assert set(sent("convocation")[:2]) == {"successeur@membres.invalid", "nouveau@membres.invalid"}
     assert Message.objects.count() == 6
-    assert "Depuis la convocation" not in get_meeting_detail(secretary, meeting)
+    assert "Depuis la convocation" not in get_meeting_detail(secretary_client, meeting)
 
 
 @shared_fixture
 def meeting():
-    return assembly(per_college=1)
+    return create_assembly(per_college=1)
 
 
-def test_venue_change_is_notified_and_keeps_answers(meeting, secretary):
+def test_venue_change_is_notified_and_keeps_answers(meeting, secretary_client):
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
-    assert "Rien ne change" in shown(
-        secretary.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting))
+    assert "Rien ne change" in get_html(
+        secretary_client.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting))
     )
-    assert "Indiquez le lieu de" in shown(
-        secretary.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, place=""))
+    assert "Indiquez le lieu de" in get_html(
+        secretary_client.post(
+            meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, place="")
+        )
     )
-    secretary.post(
+    secretary_client.post(
         meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, place="Salle Ariège")
     )
     message = Message.objects.filter(kind="governance.meeting_changed").first()
@@ -191,20 +193,22 @@ def test_venue_change_is_notified_and_keeps_answers(meeting, secretary):
     assert meeting.participants.with_answer().filter(answer="present").count() == 1
 
 
-def test_date_change_respects_notice_period_and_resets_answers(meeting_of_four, secretary):
+def test_date_change_respects_notice_period_and_resets_answers(meeting_of_four, secretary_client):
     meeting = meeting_of_four
     first = get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(participant=first, kind="present", via=LINK)
     answers.record_answer(
         participant=get_participant(meeting, "Hôpitaux 2"), kind="proxy", holder=first, via=LINK
     )
-    refused = shown(
-        secretary.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, days=-20))
+    refused = get_html(
+        secretary_client.post(
+            meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, days=-20)
+        )
     )
     assert "Le délai de convocation est de 15 jours" in refused
     assert not sent("meeting_changed")
 
-    secretary.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, days=7))
+    secretary_client.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, days=7))
     message = Message.objects.filter(kind="governance.meeting_changed").first()
     assert "Votre réponse précédente n’est plus" in message.text
     assert not meeting.participants.with_answer().exclude(answer="").exists()
@@ -237,21 +241,23 @@ def test_switch_to_remote_meeting_asks_for_answers_again(meeting):
     assert not meeting.participants.with_answer().exclude(answer="").exists()
 
 
-def test_only_non_respondents_are_reminded_once_a_day(meeting, secretary):
+def test_only_non_respondents_are_reminded_once_a_day(meeting, secretary_client):
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
-    assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in shown(
-        secretary.get(meeting_action_url(meeting, "relancer"))
+    assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in get_html(
+        secretary_client.get(meeting_action_url(meeting, "relancer"))
     )
     for _ in ("once", "a second click"):
-        page = shown(secretary.post(meeting_action_url(meeting, "relancer")))
+        page = get_html(secretary_client.post(meeting_action_url(meeting, "relancer")))
     assert "déjà été envoyée aujourd’hui" in page
     assert sent("reminder") == ["libéraux-1@membres.invalid"]
     answers.record_answer(participant=get_participant(meeting, "Libéraux 1"), kind="absent", via=LINK)
-    assert "Tout le monde a répondu" in shown(secretary.get(meeting_action_url(meeting, "relancer")))
+    assert "Tout le monde a répondu" in get_html(
+        secretary_client.get(meeting_action_url(meeting, "relancer"))
+    )
 
 
 def test_paper_proxy_counts_as_answer_and_stops_reminders():
-    meeting = assembly(colleges=["Hôpitaux"], per_college=3)
+    meeting = create_assembly(colleges=["Hôpitaux"], per_college=3)
     first = get_participant(meeting, "Hôpitaux 1")
     second = get_participant(meeting, "Hôpitaux 2")
     for _ in range(2):
@@ -284,11 +290,13 @@ def test_guest_who_is_also_a_member_is_convened_once(draft_meeting):
     assert get_participant(meeting, "Hôpitaux 1").has_vote
 
 
-def test_cancellation_sends_reason_to_everybody(meeting, secretary):
-    assert "Champ requis" in shown(secretary.post(meeting_action_url(meeting, "annuler"), {"reason": ""}))
-    secretary.post(meeting_action_url(meeting, "annuler"), {"reason": "Grève des trains"})
+def test_cancellation_sends_reason_to_everybody(meeting, secretary_client):
+    assert "Champ requis" in get_html(
+        secretary_client.post(meeting_action_url(meeting, "annuler"), {"reason": ""})
+    )
+    secretary_client.post(meeting_action_url(meeting, "annuler"), {"reason": "Grève des trains"})
     assert len(sent("cancelled")) == 2
-    assert "Annulée : Grève des trains" in get_meeting_detail(secretary, meeting)
+    assert "Annulée : Grève des trains" in get_meeting_detail(secretary_client, meeting)
 
 
 def test_representative_of_two_members_is_told_of_a_cancellation_once(draft_meeting):
@@ -299,32 +307,34 @@ def test_representative_of_two_members_is_told_of_a_cancellation_once(draft_meet
     assert (len(sent("convocation")), len(sent("cancelled"))) == (2, 1)
 
 
-def test_secretary_records_answer_given_by_phone(meeting_of_four, secretary):
+def test_secretary_records_answer_given_by_phone(meeting_of_four, secretary_client):
     meeting = meeting_of_four
     caller = get_participant(meeting, "Hôpitaux 1")
     deputy = create_deputy(caller.organisation)
     url = reverse("meeting:reponse", args=[meeting.pk, caller.pk])
-    assert url in get_meeting_detail(secretary, meeting)
-    assert "Indiquez le suppléant qui sera présent" in shown(secretary.post(url, {"kind": "deputy"}))
-    secretary.post(url, {"kind": "deputy", "deputy": deputy.pk})
+    assert url in get_meeting_detail(secretary_client, meeting)
+    assert "Indiquez le suppléant qui sera présent" in get_html(
+        secretary_client.post(url, {"kind": "deputy"})
+    )
+    secretary_client.post(url, {"kind": "deputy", "deputy": deputy.pk})
     assert sent("deputy_expected") == ["second@membres.invalid"]
     stranger = get_participant(meeting, "Libéraux 1")
-    refused = secretary.post(url, {"kind": "proxy", "holder": stranger.pk})
+    refused = secretary_client.post(url, {"kind": "proxy", "holder": stranger.pk})
     assert refused.status_code == 200 and not Proxy.objects.exists(), "another college may not hold it"
-    secretary.post(url, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
-    page = get_meeting_detail(secretary, meeting)
+    secretary_client.post(url, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
+    page = get_meeting_detail(secretary_client, meeting)
     assert "Je donne pouvoir aux Hôpitaux 2" in page
     assert "Secrétariat" in page
     assert Answer.objects.filter(via=Answer.Via.STAFF, answered_by__isnull=False).count() == 2
-    other = assembly(colleges=("Experts",), per_college=1)
+    other = create_assembly(colleges=("Experts",), per_college=1)
     wrong_url = reverse("meeting:reponse", args=[other.pk, caller.pk])
-    assert secretary.get(wrong_url).status_code == 404
+    assert secretary_client.get(wrong_url).status_code == 404
 
 
 def test_detail_page_shows_proof_of_sending_and_flags_uncertain_delivery(meeting_of_four, staff_client):
     meeting = meeting_of_four
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="absent", via=LINK)
-    other = assembly(colleges=("Experts",), per_college=1, title="Autre séance")
+    other = create_assembly(colleges=("Experts",), per_college=1, title="Autre séance")
     doubtful = get_meeting_messages(meeting).get(address="libéraux-1@membres.invalid")
     Message.objects.filter(pk=doubtful.pk).update(state="uncertain")
     reader = staff_client(Role.NETWORK_ADMINISTRATOR)
@@ -338,11 +348,11 @@ def test_detail_page_shows_proof_of_sending_and_flags_uncertain_delivery(meeting
 
 
 def test_deputy_receives_convocation_when_there_is_no_holder():
-    body = bodies()[Body.Kind.BOARD]
-    hospital = member(college("Hôpitaux"), "Hôpital Nord")
-    person = factories.person(last_name="Second", email="second@nord.invalid")
-    mandate(
-        seat(body, college=College.objects.get()),
+    body = create_bodies()[Body.Kind.BOARD]
+    hospital = create_member(create_college("Hôpitaux"), "Hôpital Nord")
+    person = factories.create_person(last_name="Second", email="second@nord.invalid")
+    create_mandate(
+        create_seat(body, college=College.objects.get()),
         person,
         organisation=hospital,
         kind="deputy",
@@ -356,26 +366,26 @@ def test_deputy_receives_convocation_when_there_is_no_holder():
     assert reload_meeting(meeting).state == "convened"
 
 
-def test_meeting_is_not_ready_without_resolution_text_or_candidate(draft_meeting, secretary):
+def test_meeting_is_not_ready_without_resolution_text_or_candidate(draft_meeting, secretary_client):
     meeting = draft_meeting
     meeting.items.exclude(kind="patients").delete()
     statutes = agendas.add_item(meeting=meeting, title="Article 16", kind="decision")
     election = agendas.add_item(meeting=meeting, title="Conseil", kind="election")
-    page = get_meeting_detail(secretary, meeting)
+    page = get_meeting_detail(secretary_client, meeting)
     assert "Texte à voter non rédigé : « Article 16 »" in page and "La convocation est prête" not in page
     assert "Élection encore sans candidat : « Conseil »" in page
     resolutions.prepare_resolution(item=statutes, text="On vote aussi à distance.")
     election_resolution = resolutions.prepare_election(
-        item=election, seats=[seat(Body.objects.get(kind="board"))]
+        item=election, seats=[create_seat(Body.objects.get(kind="board"))]
     )
-    resolutions.add_candidate(resolution=election_resolution, person=factories.person())
+    resolutions.add_candidate(resolution=election_resolution, person=factories.create_person())
     assert "La convocation est prête à être envoyée. Date limite de convocation" in get_meeting_detail(
-        secretary, meeting
+        secretary_client, meeting
     )
 
 
 def test_bounced_convocation_is_shown_beside_its_member(staff_client):
-    meeting = assembly(colleges=("Experts",), per_college=2)
+    meeting = create_assembly(colleges=("Experts",), per_college=2)
     drain(message_queue)
     message_queue.record_bounce(
         get_meeting_messages(meeting).get(address="experts-1@membres.invalid").pk, BounceKind.HARD_BOUNCE

@@ -29,19 +29,19 @@ from cms.core.models import AuditEntry
 from cms.documents import pdf_bundle
 from cms.mail.models import Message
 from tests import factories
-from tests.association.governance.coming_in import get_convocation_link, link
-from tests.association.governance.making import (
-    assembly,
+from tests.association.governance.convocation_helpers import get_convocation_link, get_emailed_link
+from tests.association.governance.factories import (
+    create_assembly,
     create_deputy,
     create_draft_meeting,
+    create_seat,
     get_participant,
-    opened,
     reload_meeting,
-    seat,
+    start_meeting,
 )
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read
-from tests.images import png
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.images import make_png
 from tests.public_site import make_site
 from tests.shared_fixtures import shared_fixture
 
@@ -51,7 +51,7 @@ pytestmark = pytest.mark.django_db
 @shared_fixture
 def meeting():
     make_site()
-    return assembly()
+    return create_assembly()
 
 
 def last_message(kind):
@@ -60,7 +60,7 @@ def last_message(kind):
 
 def test_answering_twice_is_idempotent(client, meeting):
     path = get_convocation_link(meeting, "Hôpitaux 1")
-    page = shown(client.get(path))
+    page = get_html(client.get(path))
     for expected in (
         "Séance d’essai",
         "· Hôpitaux 1",
@@ -71,7 +71,7 @@ def test_answering_twice_is_idempotent(client, meeting):
         assert expected in page, expected
     assert not Answer.objects.exists(), "opening a link answers nothing"
     for _ in range(2):
-        page = shown(client.post(path, {"kind": "present"}, follow=True))
+        page = get_html(client.post(path, {"kind": "present"}, follow=True))
         assert "Votre réponse est enregistrée" in page
     answer = Answer.objects.get()
     assert (answer.kind, answer.via, answer.participant) == (
@@ -85,15 +85,15 @@ def test_proxy_holder_is_chosen_among_eligible_members(client, meeting):
     client.post(get_convocation_link(meeting, "Hôpitaux 3"), {"kind": "absent"})
     client.post(get_convocation_link(meeting, "Hôpitaux 4"), {"kind": "present"})
     path = get_convocation_link(meeting, "Hôpitaux 1")
-    offered = shown(client.get(path))
+    offered = get_html(client.get(path))
     assert "Hôpitaux 2" in offered and "présence confirmée" in offered
     assert "Hôpitaux 3" not in offered, "it said that it does not come"
     assert "Libéraux 1" not in offered, "another college"
-    assert "Choisissez à qui" in shown(client.post(path, {"kind": "proxy"}))
+    assert "Choisissez à qui" in get_html(client.post(path, {"kind": "proxy"}))
     page = client.post(
         path, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 4").pk}, follow=True
     )
-    assert "Vous donnez pouvoir aux Hôpitaux 4" in shown(page)
+    assert "Vous donnez pouvoir aux Hôpitaux 4" in get_html(page)
     assert (
         last_message("proxy_received").address
         == get_participant(meeting, "Hôpitaux 4").person.preferred_email
@@ -122,10 +122,10 @@ def test_proxy_forbidden_by_statutes_shows_error_and_changes_nothing(client, mee
         (get_participant(meeting, "Hôpitaux 2"), "a lui-même donné pouvoir"),
         (other_meeting_participant, "n’est pas convoqué à cette séance"),
     ):
-        page = shown(client.post(path, {"kind": "proxy", "holder": holder.pk}))
+        page = get_html(client.post(path, {"kind": "proxy", "holder": holder.pk}))
         assert "Enregistrement impossible" in page and error in page, error
-    assert "Choisissez l’une des réponses" in shown(client.post(path, {"kind": "remote-control"}))
-    assert "réponse n’est pas possible pour cette séance" in shown(client.post(path, {"kind": "remote"}))
+    assert "Choisissez l’une des réponses" in get_html(client.post(path, {"kind": "remote-control"}))
+    assert "réponse n’est pas possible pour cette séance" in get_html(client.post(path, {"kind": "remote"}))
     assert (Proxy.objects.count(), Answer.objects.count()) == before
 
 
@@ -133,17 +133,17 @@ def test_declined_proxy_returns_to_giver(client, meeting):
     giver = get_convocation_link(meeting, "Hôpitaux 1")
     holder = get_convocation_link(meeting, "Hôpitaux 2")
     client.post(giver, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
-    page = shown(client.get(holder))
+    page = get_html(client.get(holder))
     assert "Pouvoirs reçus" in page and "Hôpitaux 1" in page
     assert "Je donne pouvoir" not in page, "whoever holds a proxy comes"
     for _ in range(2):
-        page = shown(
+        page = get_html(
             client.post(holder, {"operation": "decline", "proxy": Proxy.objects.get().pk}, follow=True)
         )
         assert "Vous avez refusé ce pouvoir" in page
     assert Proxy.objects.get().end_reason == Proxy.EndReason.DECLINED
     assert Message.objects.filter(kind="governance.proxy_refused").count() == 1
-    assert "Votre pouvoir n’a plus de mandataire" in shown(
+    assert "Votre pouvoir n’a plus de mandataire" in get_html(
         client.get(get_convocation_link(meeting, "Hôpitaux 1"))
     )
     client.post(giver, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
@@ -152,8 +152,8 @@ def test_declined_proxy_returns_to_giver(client, meeting):
 
 
 def test_guessing_ids_reveals_no_names(client, meeting):
-    stranger = factories.person(last_name="Inconnue")
-    page = shown(
+    stranger = factories.create_person(last_name="Inconnue")
+    page = get_html(
         client.post(
             get_convocation_link(meeting, "Hôpitaux 1"),
             {"kind": "deputy", "deputy": stranger.pk},
@@ -167,22 +167,24 @@ def test_guessing_ids_reveals_no_names(client, meeting):
 def test_deputy_can_be_announced_then_withdrawn(client, meeting):
     deputy = create_deputy(get_participant(meeting, "Hôpitaux 1").organisation)
     path = get_convocation_link(meeting, "Hôpitaux 1")
-    assert "Mon suppléant vient&nbsp;: Claude Second" in shown(client.get(path))
+    assert "Mon suppléant vient&nbsp;: Claude Second" in get_html(client.get(path))
     client.post(path, {"kind": "deputy", "deputy": deputy.pk})
-    deputy_path = link("second@membres.invalid")
-    page = shown(client.get(deputy_path))
+    deputy_path = get_emailed_link("second@membres.invalid")
+    page = get_html(client.get(deputy_path))
     assert "Votre présence est attendue à cette séance" in page and "Je viens" not in page
-    assert "C’est à Alix de Hôpitaux 1 de répondre" in shown(client.post(deputy_path, {"kind": "present"}))
+    assert "C’est à Alix de Hôpitaux 1 de répondre" in get_html(client.post(deputy_path, {"kind": "present"}))
     for _ in range(2):
         client.post(deputy_path, {"operation": "withdraw"})
     assert Answer.objects.count() == 2
-    assert "Claude Second ne peut pas venir à votre place" in shown(client.get(path))
+    assert "Claude Second ne peut pas venir à votre place" in get_html(client.get(path))
     assert get_convocation_link(meeting, "Hôpitaux 1") and last_message("deputy_away")
     client.post(path, {"kind": "deputy", "deputy": deputy.pk})
     client.post(path, {"kind": "present"})
     assert last_message("deputy_released").address == "second@membres.invalid"
-    assert "votre présence n’est pas nécessaire" in shown(client.get(deputy_path))
-    assert "Votre présence n’est plus attendue" in shown(client.post(deputy_path, {"operation": "withdraw"}))
+    assert "votre présence n’est pas nécessaire" in get_html(client.get(deputy_path))
+    assert "Votre présence n’est plus attendue" in get_html(
+        client.post(deputy_path, {"operation": "withdraw"})
+    )
 
 
 def test_deputy_answers_when_seat_has_no_holder(client, meeting):
@@ -202,19 +204,19 @@ def test_link_sent_to_unverified_email_expires_when_better_email_is_known(client
     path = ConvocationLink(get_participant(meeting, "Hôpitaux 1"), holder).path
     assert client.get(path).status_code == 200
     add_email(person=holder, address="eva@chu.invalid")
-    assert "ne mène plus" in shown(client.get(path)) or client.get(path).status_code == 404
+    assert "ne mène plus" in get_html(client.get(path)) or client.get(path).status_code == 404
 
 
 def test_only_proxy_can_be_given_after_meeting_opens(client, meeting):
     path = get_convocation_link(meeting, "Hôpitaux 1")
-    opened(meeting)
-    assert "Cette séance est en cours" in shown(client.post(path, {"kind": "present"}))
+    start_meeting(meeting)
+    assert "Cette séance est en cours" in get_html(client.post(path, {"kind": "present"}))
     assert not Answer.objects.exists()
-    assert "Je viens" not in shown(client.get(path))
+    assert "Je viens" not in get_html(client.get(path))
     page = client.post(
         path, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk}, follow=True
     )
-    assert "Vous donnez pouvoir aux Hôpitaux 2" in shown(page)
+    assert "Vous donnez pouvoir aux Hôpitaux 2" in get_html(page)
 
 
 def test_forged_or_expired_link_shows_message_and_changes_nothing(client, meeting):
@@ -229,7 +231,7 @@ def test_forged_or_expired_link_shows_message_and_changes_nothing(client, meetin
 
     def assert_invalid_link(path):
         for response in (client.get(path), client.post(path, {"kind": "absent"})):
-            assert response.status_code == 404 and "Ce lien n’est plus valable" in shown(response)
+            assert response.status_code == 404 and "Ce lien n’est plus valable" in get_html(response)
             assert response["Referrer-Policy"] == "strict-origin" and "no-store" in response["Cache-Control"]
 
     for path in paths:
@@ -250,9 +252,9 @@ def test_forged_or_expired_link_shows_message_and_changes_nothing(client, meetin
 def test_cancelled_meeting_shows_reason(client, meeting):
     path = get_convocation_link(meeting, "Hôpitaux 1")
     convocation.cancel(meeting=meeting, reason="Salle inondée")
-    page = shown(client.get(path))
+    page = get_html(client.get(path))
     assert "Cette séance est annulée" in page and "Salle inondée" in page and "Je viens" not in page
-    assert "Cette séance est annulée" in shown(client.post(path, {"kind": "present"}))
+    assert "Cette séance est annulée" in get_html(client.post(path, {"kind": "present"}))
     assert not Answer.objects.exists()
 
 
@@ -264,12 +266,12 @@ def test_link_serves_documents_and_calendar_file_but_nothing_confidential(client
         for item, title in ((first, "Rapport moral"), (second, "Litige en cours"))
     )
     convocation.invite_guest(
-        meeting=reload_meeting(meeting), person=factories.person(email="invite@essais.invalid")
+        meeting=reload_meeting(meeting), person=factories.create_person(email="invite@essais.invalid")
     )
     path = get_convocation_link(meeting, "Hôpitaux 1")
-    page = shown(client.get(path))
+    page = get_html(client.get(path))
     assert f"{path}documents/{document.pk}/" in page and "remis en séance" in page
-    printed = read(render_convocation_pdf(reload_meeting(meeting))).words
+    printed = parse_pdf(render_convocation_pdf(reload_meeting(meeting))).words
     assert "Rapport moral" in printed and "Litige en cours" not in printed + page
     assert f"{path}documents/{confidential_document.pk}/" not in page
     document_response = client.get(f"{path}documents/{document.pk}/")
@@ -278,8 +280,8 @@ def test_link_serves_documents_and_calendar_file_but_nothing_confidential(client
         and "rapport-moral.pdf" in document_response["Content-Disposition"]
     )
     assert client.get(f"{path}documents/{confidential_document.pk}/").status_code == 404
-    guest_path = link("invite@essais.invalid")
-    assert "réservé aux membres" in shown(client.get(guest_path))
+    guest_path = get_emailed_link("invite@essais.invalid")
+    assert "réservé aux membres" in get_html(client.get(guest_path))
     assert client.get(f"{guest_path}documents/{document.pk}/").status_code == 404
     calendar = client.get(f"{path}rendez-vous/")
     assert b"BEGIN:VEVENT" in calendar.content and calendar["Content-Type"].startswith("text/calendar")
@@ -290,29 +292,29 @@ def test_resolutions_and_candidates_are_shown_before_answering(client, meeting):
     resolutions.prepare_resolution(item=report, text="Le rapport moral est approuvé.")
     type(vote).objects.filter(pk=vote.pk).update(kind="election")
     vote.refresh_from_db()
-    election = resolutions.prepare_election(item=vote, seats=[seat(Body.objects.get(kind="board"))])
+    election = resolutions.prepare_election(item=vote, seats=[create_seat(Body.objects.get(kind="board"))])
     member = get_participant(meeting, "Hôpitaux 2")
     resolutions.add_candidate(resolution=election, person=member.person, organisation=member.organisation)
     path = get_convocation_link(meeting, "Hôpitaux 1")
-    page = shown(client.get(path))
+    page = get_html(client.get(path))
     assert "Le rapport moral est approuvé." in page
     assert "Alix de Hôpitaux 2, Hôpitaux 2" in page
     type(report).objects.filter(pk=report.pk).update(audience="confidential")
-    assert "Le rapport moral est approuvé." not in shown(client.get(path))
+    assert "Le rapport moral est approuvé." not in get_html(client.get(path))
 
 
 def test_documents_are_merged_into_one_file_with_bookmarks(client, meeting):
     pdf = render_convocation_pdf(meeting)
-    files = {"Rapport.pdf": pdf, "Photo.png": png(), "Budget.xlsx": b"PK", "Abîmé.pdf": b"%PDF-1.4"}
+    files = {"Rapport.pdf": pdf, "Photo.png": make_png(), "Budget.xlsx": b"PK", "Abîmé.pdf": b"%PDF-1.4"}
     for item, (name, content) in zip(meeting.items.all(), files.items(), strict=False):
         item.documents.create(title=PurePath(name).stem, file=ContentFile(content, name=name))
     path = get_convocation_link(meeting, "Hôpitaux 1")
-    assert f'{path}documents/"' not in shown(client.get(path))
+    assert f'{path}documents/"' not in get_html(client.get(path))
     build_document_bundles.call()
-    assert f'{path}documents/"' in shown(client.get(path))
+    assert f'{path}documents/"' in get_html(client.get(path))
     bundle = b"".join(client.get(f"{path}documents/"))
-    parsed = read(bundle)
-    assert parsed.pages == 1 + read(pdf).pages + 1
+    parsed = parse_pdf(bundle)
+    assert parsed.pages == 1 + parse_pdf(pdf).pages + 1
     assert all(
         title in parsed.words for title in ("Rapport , page 2", "Photo , page", "Budget – à télécharger")
     )
@@ -332,7 +334,7 @@ def test_documents_too_large_to_merge_are_served_separately(meeting, monkeypatch
     pdf = render_convocation_pdf(meeting)
     documents = [{"title": name, "item": "", "file": ContentFile(pdf, "a.pdf")} for name in ("Un", "Deux")]
     monkeypatch.setattr(pdf_bundle, "MAX_TOTAL_BYTES", len(pdf) + 1)
-    text = read(
+    text = parse_pdf(
         pdf_bundle.build_bundle(
             "association/governance/meetings/documents/document_bundle.typ",
             get_meeting_header_data(meeting),
@@ -343,10 +345,10 @@ def test_documents_too_large_to_merge_are_served_separately(meeting, monkeypatch
     assert "Deux – à télécharger à part" in text
 
 
-def test_action_by_link_records_signed_in_user(client, meeting, staff):
+def test_action_by_link_records_signed_in_user(client, meeting, create_staff_user):
     """A proxy that staff give through a member's link is not attributed to the member."""
     path = get_convocation_link(meeting, "Hôpitaux 1")
-    insider = staff(Role.NETWORK_ADMINISTRATOR)
+    insider = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     client.force_login(insider)
     client.post(path, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
     for record, user_field in ((Proxy.objects.get(), "recorded_by"), (Answer.objects.get(), "answered_by")):

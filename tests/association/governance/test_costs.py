@@ -7,18 +7,18 @@ from django.urls import reverse
 
 from association.governance.meetings.services import proxies
 from association.governance.models import Body, RuleSet
-from tests.association.governance.coming_in import create_account_for, get_convocation_link
-from tests.association.governance.making import (
-    assembly,
+from tests.association.governance.backoffice_helpers import meeting_action_url
+from tests.association.governance.console_helpers import console_url
+from tests.association.governance.convocation_helpers import create_account_for, get_convocation_link
+from tests.association.governance.factories import (
+    create_assembly,
     create_draft_meeting,
+    create_mandate,
+    create_seat,
     get_participant,
-    mandate,
     mark_present,
     move_start_to_now,
-    seat,
 )
-from tests.association.governance.screens import meeting_action_url
-from tests.association.governance.sitting import console_url
 from tests.public_site import make_site
 from tests.queries import count_page_queries
 from tests.shared_fixtures import shared_fixture
@@ -32,16 +32,16 @@ ELECTED = date(2024, 4, 1)
 def meeting():
     """An assembly about to begin. Half the members are present, each with a proxy and a board seat."""
     make_site()
-    assembly_meeting = assembly(colleges=["Hôpitaux"], per_college=MEMBERS)
+    assembly_meeting = create_assembly(colleges=["Hôpitaux"], per_college=MEMBERS)
     board = Body.objects.get(kind="board")
     for rank in range(1, MEMBERS, 2):
         holder = get_participant(assembly_meeting, f"Hôpitaux {rank}")
         giver = get_participant(assembly_meeting, f"Hôpitaux {rank + 1}")
         proxies.give_proxy(giver=giver, holder=holder, via="staff")
-        board_seat = seat(board, f"Siège {rank}", holder.college)
-        mandate(board_seat, holder.person, organisation=holder.organisation, start_on=ELECTED)
-        mandate(board_seat, organisation=holder.organisation, start_on=ELECTED, kind="deputy")
-        seat(board, f"Siège vide {rank}")
+        board_seat = create_seat(board, f"Siège {rank}", holder.college)
+        create_mandate(board_seat, holder.person, organisation=holder.organisation, start_on=ELECTED)
+        create_mandate(board_seat, organisation=holder.organisation, start_on=ELECTED, kind="deputy")
+        create_seat(board, f"Siège vide {rank}")
         create_draft_meeting(assembly_meeting.body)
         RuleSet.objects.create(
             body=assembly_meeting.body, version=rank + 1, effective_on=f"{2090 + rank}-01-01"
@@ -50,7 +50,7 @@ def meeting():
     return move_start_to_now(assembly_meeting)
 
 
-def test_back_office_pages_have_no_n_plus_one_queries(secretary, meeting):
+def test_back_office_pages_have_no_n_plus_one_queries(secretary_client, meeting):
     board = Body.objects.get(kind="board")
     draft = meeting.body.meetings.filter(state="draft").first()
     absent = get_participant(meeting, "Hôpitaux 2")
@@ -63,7 +63,7 @@ def test_back_office_pages_have_no_n_plus_one_queries(secretary, meeting):
         reverse("meeting:reponse", args=[meeting.pk, absent.pk]),
         *(console_url(meeting, name) for name in ("console", "live", "projector")),
     ]
-    assert {page: cost for page in pages if (cost := count_page_queries(secretary, page)) >= 46} == {}
+    assert {page: cost for page in pages if (cost := count_page_queries(secretary_client, page)) >= 46} == {}
 
 
 def test_member_facing_pages_have_no_n_plus_one_queries(client, meeting):

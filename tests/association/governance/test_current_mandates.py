@@ -10,31 +10,33 @@ from association.governance.bodies.signatories import get_office_holder
 from association.governance.models import Mandate
 from cms.core.dated import today
 from tests import factories
-from tests.association.governance.making import bodies, college, member
-from tests.cms.backoffice.forms import shown
+from tests.association.governance.factories import create_bodies, create_college, create_member
+from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
 
 
-def test_current_mandates_fill_seats_created_today_all_at_once_or_not_at_all(secretary):
-    board = bodies()["board"]
-    hospitals = college("Hôpitaux")
-    expert = factories.person()
-    deputy = factories.person()
-    clinic = member(hospitals, "Clinique")
+def test_current_mandates_fill_seats_created_today_all_at_once_or_not_at_all(secretary_client):
+    board = create_bodies()["board"]
+    hospitals = create_college("Hôpitaux")
+    expert = factories.create_person()
+    deputy = factories.create_person()
+    clinic = create_member(hospitals, "Clinique")
     first, _, last = create_seats(body=board, numbers={hospitals: 2, None: 1}, start_on=today())
     url = reverse("body:mandats", args=[board.pk])
     data = {"start_on": "01/04/2025", "origin": "election"}
-    assert "au moins un siège" in shown(secretary.post(url, data))
+    assert "au moins un siège" in get_html(secretary_client.post(url, data))
     data |= {f"{first.pk}-organisation": clinic.pk}
     data |= {f"{first.pk}-office": "president", f"{last.pk}-office": "president"}
-    assert "Choisissez la personne" in shown(secretary.post(url, data))
+    assert "Choisissez la personne" in get_html(secretary_client.post(url, data))
     data[f"{last.pk}-person"] = expert.pk
-    assert "Siège 3 : La fonction « Présidence » est déjà" in shown(secretary.post(url, data))
+    assert "Siège 3 : La fonction « Présidence » est déjà" in get_html(secretary_client.post(url, data))
     assert not Mandate.objects.exists()
 
-    secretary.post(url, data | {f"{last.pk}-office": ""})
-    secretary.post(f"{url}?qualite=deputy", data | {f"{first.pk}-person": deputy.pk, f"{last.pk}-person": ""})
+    secretary_client.post(url, data | {f"{last.pk}-office": ""})
+    secretary_client.post(
+        f"{url}?qualite=deputy", data | {f"{first.pk}-person": deputy.pk, f"{last.pk}-person": ""}
+    )
     representative = clinic.representatives.get().person
     assert sorted(Mandate.objects.values_list("seat", "kind", "person", "end_on")) == [
         (first.pk, "deputy", deputy.pk, date(2028, 4, 1)),

@@ -18,21 +18,21 @@ from association.organisations.models import Organisation
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import (
-    assembly,
-    closed,
+from tests.association.governance.backoffice_helpers import meeting_action_url
+from tests.association.governance.console_helpers import console_url, get_page_text
+from tests.association.governance.convocation_helpers import create_account_for
+from tests.association.governance.factories import (
+    create_assembly,
+    create_mandate,
+    create_seat,
+    end_meeting,
     get_participant,
-    mandate,
     reload_meeting,
-    seat,
 )
 from tests.association.governance.recount import recount
-from tests.association.governance.screens import meeting_action_url
-from tests.association.governance.sitting import console_url, read
-from tests.association.governance.voting import sitting, votes
-from tests.cms.backoffice.forms import shown
-from tests.cms.mail.reading import mailed
+from tests.association.governance.vote_helpers import cast_member_vote, create_open_assembly
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -41,17 +41,17 @@ pytestmark = pytest.mark.django_db
 @shared_fixture
 def meeting():
     """An assembly about to elect the seats of a college."""
-    return sitting(per_college=5, kind=ItemKind.DECISION)
+    return create_open_assembly(per_college=5, kind=ItemKind.DECISION)
 
 
-def election(meeting, *, seats=1):
+def create_election(meeting, *, seats=1):
     """Prepare an election to board seats of the « Hôpitaux » college, and return its Resolution."""
     item = meeting.current_item
     type(item).objects.filter(pk=item.pk).update(kind=ItemKind.ELECTION)
     item.refresh_from_db()
     board = Body.objects.get(kind=Body.Kind.BOARD)
     college = College.objects.get(name="Hôpitaux")
-    board_seats = [seat(board, f"Siège {number}", college) for number in range(1, seats + 1)]
+    board_seats = [create_seat(board, f"Siège {number}", college) for number in range(1, seats + 1)]
     return resolutions.prepare_election(item=item, seats=board_seats)
 
 
@@ -68,15 +68,17 @@ def hold_round(resolution, **choices_by_member):
     meeting = reload_meeting(resolution.item.meeting)
     ballot = ballots.open_ballot(resolution=resolution, secret=True, by_phone=True)
     for name, chosen in choices_by_member.items():
-        votes(ballot, meeting, name.replace("_", " "), *[str(candidate.pk) for candidate in chosen])
+        cast_member_vote(
+            ballot, meeting, name.replace("_", " "), *[str(candidate.pk) for candidate in chosen]
+        )
     ballots.close_phone_voting(ballot=ballot)
     return counting.close_without_manual_count(ballot=ballot)
 
 
 def test_college_election_gives_mandates_to_winners(meeting):
-    resolution = election(meeting, seats=2)
+    resolution = create_election(meeting, seats=2)
     incumbent = get_participant(meeting, "Hôpitaux 1")
-    former_mandate = mandate(
+    former_mandate = create_mandate(
         resolution.seats.get(label="Siège 2"),
         incumbent.person,
         organisation=incumbent.organisation,
@@ -101,7 +103,7 @@ def test_college_election_gives_mandates_to_winners(meeting):
     }, "who sat there keeps the seat"
     former_mandate.refresh_from_db()
     assert former_mandate.end_on == today()
-    subjects = [mailed(row.person.preferred_email)[-1].subject for row in mandates]
+    subjects = [get_emails_to(row.person.preferred_email)[-1].subject for row in mandates]
     assert "votre réélection" in subjects[0] and "votre élection" in subjects[1]
     assert mandates[0].end_on == get_term_end(today(), 3)
     assert mandates[0].origin == Mandate.Origin.ELECTION
@@ -110,12 +112,12 @@ def test_college_election_gives_mandates_to_winners(meeting):
 
 @shared_fixture
 def resolution(meeting):
-    return election(meeting)
+    return create_election(meeting)
 
 
 def test_winner_replaces_a_holder_appointed_on_the_day_of_the_election(resolution, meeting):
     holder = get_participant(meeting, "Hôpitaux 1")
-    mandate(resolution.seats.get(), holder.person, organisation=holder.organisation, start_on=today())
+    create_mandate(resolution.seats.get(), holder.person, organisation=holder.organisation, start_on=today())
     winner = add_candidate(resolution, "Hôpitaux 2")
     hold_round(resolution, Hôpitaux_1=[winner], Hôpitaux_2=[winner], Hôpitaux_3=[winner])
     elections.proclaim(resolution=resolution)
@@ -190,7 +192,7 @@ def test_a_contested_round_is_held_again_and_elects_somebody_else(resolution, me
     second_ballot = corrections.repeat_vote(ballot=first_ballot, **repeat_options)
     assert second_ballot.round == 1, "its majority is that of the round it takes the place of"
     for name in ("Hôpitaux 1", "Hôpitaux 2"):
-        votes(second_ballot, meeting, name, str(second_winner.pk))
+        cast_member_vote(second_ballot, meeting, name, str(second_winner.pk))
     ballots.close_phone_voting(ballot=second_ballot)
     counting.close_without_manual_count(ballot=second_ballot)
     (mandate,) = elections.proclaim(resolution=resolution)
@@ -199,27 +201,29 @@ def test_a_contested_round_is_held_again_and_elects_somebody_else(resolution, me
         corrections.repeat_vote(ballot=second_ballot, **repeat_options)
 
 
-def test_meeting_cannot_close_before_winners_are_declared(resolution, secretary, meeting):
-    candidate = add_candidate(resolution, "Hôpitaux 1", deputy=factories.person())
+def test_meeting_cannot_close_before_winners_are_declared(resolution, secretary_client, meeting):
+    candidate = add_candidate(resolution, "Hôpitaux 1", deputy=factories.create_person())
     hold_round(resolution, Hôpitaux_1=[candidate], Hôpitaux_2=[candidate], Hôpitaux_3=[candidate])
-    for close in (closed, lambda meeting: opening_and_closing.close_without_quorum(meeting=meeting)):
+    for close in (end_meeting, lambda meeting: opening_and_closing.close_without_quorum(meeting=meeting)):
         with pytest.raises(BusinessRuleError, match="proclamez d’abord les élus"):
             close(reload_meeting(meeting))
-    confirmation_page = read(secretary.get(f"{console_url(meeting, 'proclaim')}?texte={resolution.pk}"))
+    confirmation_page = get_page_text(
+        secretary_client.get(f"{console_url(meeting, 'proclaim')}?texte={resolution.pk}")
+    )
     assert "Une fois proclamée, l’élection ne peut plus être refaite" in confirmation_page
     holder, deputy = elections.proclaim(resolution=resolution)
     assert (holder.kind, deputy.kind) == ("holder", "deputy")
     with pytest.raises(BusinessRuleError, match="ne peut pas être proclamée pour le moment"):
         elections.proclaim(resolution=resolution)
-    assert closed(reload_meeting(meeting)).state == "closed"
+    assert end_meeting(reload_meeting(meeting)).state == "closed"
 
 
 def test_elected_candidate_may_decline(resolution, meeting):
     candidate = add_candidate(resolution, "Hôpitaux 1")
     hold_round(resolution, Hôpitaux_1=[candidate], Hôpitaux_2=[candidate], Hôpitaux_3=[candidate])
     resolutions.withdraw_candidate(candidate=candidate)
-    assert mailed(candidate.person.preferred_email)[-1].subject == "Votre candidature est retirée"
-    assert closed(reload_meeting(meeting)).closed_at
+    assert get_emails_to(candidate.person.preferred_email)[-1].subject == "Votre candidature est retirée"
+    assert end_meeting(reload_meeting(meeting)).closed_at
 
 
 def test_candidate_who_declined_is_not_reelected_by_recount_or_cancellation(resolution):
@@ -242,7 +246,7 @@ def test_meeting_cannot_close_while_candidates_are_tied(resolution, meeting):
     type(meeting.rule_set).objects.update(first_round_absolute=False)
     hold_round(resolution, Hôpitaux_1=[first], Hôpitaux_2=[second])
     with pytest.raises(BusinessRuleError, match="départagez d’abord"):
-        closed(reload_meeting(meeting))
+        end_meeting(reload_meeting(meeting))
 
 
 def test_seats_of_withdrawn_election_are_offered_again(resolution, meeting):
@@ -268,10 +272,10 @@ def set_list_election_rules(meeting, method):
 
 
 def test_list_wins_all_seats_after_two_rounds_and_a_tie_break(meeting):
-    resolution = election(set_list_election_rules(meeting, "winner"), seats=2)
+    resolution = create_election(set_list_election_rules(meeting, "winner"), seats=2)
     leader = get_participant(meeting, "Hôpitaux 1")
     last_seat = resolution.seats.get(label="Siège 2")
-    mandate(last_seat, leader.person, organisation=leader.organisation, start_on=date(2024, 6, 1))
+    create_mandate(last_seat, leader.person, organisation=leader.organisation, start_on=date(2024, 6, 1))
     lists = add_candidate_lists(resolution, Ensemble=[1, 2], Renouveau=[3, 4])
     winner, loser = lists.values()
     tie = {
@@ -300,7 +304,7 @@ def test_list_wins_all_seats_after_two_rounds_and_a_tie_break(meeting):
 
 
 def test_repeating_list_election_unseats_whole_list_until_cancelled(meeting):
-    resolution = election(set_list_election_rules(meeting, "winner"), seats=2)
+    resolution = create_election(set_list_election_rules(meeting, "winner"), seats=2)
     candidate, _ = add_candidate_lists(resolution, Ensemble=[1, 2], Renouveau=[3, 4]).values()
     first = hold_round(resolution, Hôpitaux_1=[candidate], Hôpitaux_2=[candidate])
     contested = corrections.repeat_vote(ballot=first, because="Un bulletin de trop", secret=True)
@@ -311,7 +315,7 @@ def test_repeating_list_election_unseats_whole_list_until_cancelled(meeting):
 
 
 def test_lists_share_the_seats_in_proportion(meeting):
-    resolution = election(set_list_election_rules(meeting, "average"), seats=3)
+    resolution = create_election(set_list_election_rules(meeting, "average"), seats=3)
     ensemble, renouveau = add_candidate_lists(resolution, Ensemble=[1, 2, 3], Renouveau=[4, 5]).values()
     ballot = hold_round(
         resolution,
@@ -332,16 +336,16 @@ def test_lists_share_the_seats_in_proportion(meeting):
 
 
 def test_list_election_refuses_individual_candidates(meeting):
-    resolution = election(set_list_election_rules(meeting, "winner"))
+    resolution = create_election(set_list_election_rules(meeting, "winner"))
     add_candidate(resolution, "Hôpitaux 1")
     with pytest.raises(BusinessRuleError, match="n’est sur aucune liste"):
         ballots.open_ballot(resolution=resolution, secret=True)
 
 
-def test_lists_can_be_entered_and_are_shown_to_voters(secretary, meeting):
-    resolution = election(set_list_election_rules(meeting, "winner"), seats=2)
+def test_lists_can_be_entered_and_are_shown_to_voters(secretary_client, meeting):
+    resolution = create_election(set_list_election_rules(meeting, "winner"), seats=2)
     add_candidate_lists(resolution, Ensemble=[1])
-    page = secretary.get(f"/admin/resolution/candidat/{resolution.pk}/")
+    page = secretary_client.get(f"/admin/resolution/candidat/{resolution.pk}/")
     assert 'value="Ensemble"' in page.content.decode(), "the next one is likely on the same list"
     participant = get_participant(meeting, "Hôpitaux 2")
     data = {
@@ -349,42 +353,44 @@ def test_lists_can_be_entered_and_are_shown_to_voters(secretary, meeting):
         "organisation": participant.organisation_id,
         "list_name": "Ensemble",
     }
-    secretary.post(f"/admin/resolution/candidat/{resolution.pk}/", data)
-    assert "liste « Ensemble » (Alix de Hôpitaux 1, Alix de Hôpitaux 2)" in read(
-        secretary.get(console_url(meeting))
+    secretary_client.post(f"/admin/resolution/candidat/{resolution.pk}/", data)
+    assert "liste « Ensemble » (Alix de Hôpitaux 1, Alix de Hôpitaux 2)" in get_page_text(
+        secretary_client.get(console_url(meeting))
     )
     ballots.open_ballot(resolution=resolution, secret=True, by_phone=True)
-    projector_text = read(secretary.get(console_url(meeting, "projector")))
+    projector_text = get_page_text(secretary_client.get(console_url(meeting, "projector")))
     assert "Candidat : liste « Ensemble » (Alix de Hôpitaux 1, Alix de Hôpitaux 2)" in projector_text
     phone = Client()
     phone.force_login(create_account_for(participant.person))
-    assert "Liste « Ensemble » Alix de Hôpitaux 1, Alix de Hôpitaux 2" in read(
+    assert "Liste « Ensemble » Alix de Hôpitaux 1, Alix de Hôpitaux 2" in get_page_text(
         phone.get("/espace/instances/voter/")
     )
 
 
-def test_election_form_lists_vacant_seats_first_and_hides_unelected_seats(secretary):
-    meeting = assembly(per_college=1, convened=False)
-    page = shown(secretary.get(meeting_action_url(meeting, "election")))
+def test_election_form_lists_vacant_seats_first_and_hides_unelected_seats(secretary_client):
+    meeting = create_assembly(per_college=1, convened=False)
+    page = get_html(secretary_client.get(meeting_action_url(meeting, "election")))
     assert "Aucun point de l’ordre du jour n’est de nature « Élection »" in page
     agendas.add_item(meeting=meeting, title="Renouvellement", kind="election")
     board = Body.objects.get(kind="board")
     college = College.objects.get(name="Hôpitaux")
     member = Organisation.objects.get(display_name="Hôpitaux 1")
     holder = member.representatives.get().person
-    filled, vacant, designated = (seat(board, label, college) for label in ("Occupé", "Libre", "Désigné"))
+    filled, vacant, designated = (
+        create_seat(board, label, college) for label in ("Occupé", "Libre", "Désigné")
+    )
     for held_seat in (filled, designated):
-        mandate(held_seat, holder, organisation=member, start_on=today())
+        create_mandate(held_seat, holder, organisation=member, start_on=today())
     Mandate.objects.filter(seat=designated).update(origin=Mandate.Origin.DESIGNATION)
-    seat(Body.objects.get(kind="executive"), "Trésorerie")
-    page = shown(secretary.get(meeting_action_url(meeting, "election")))
+    create_seat(Body.objects.get(kind="executive"), "Trésorerie")
+    page = get_html(secretary_client.get(meeting_action_url(meeting, "election")))
     assert page.index("CA, Hôpitaux : à pourvoir") < page.index("Libre (vacant, jamais pourvu)")
     assert page.index("Libre (") < page.index("CA, Hôpitaux : pourvus") < page.index("Occupé (")
     assert "Désigné (" not in page and "Trésorerie (" not in page
-    page = shown(secretary.get(f"{meeting_action_url(meeting, 'election')}?tous"))
+    page = get_html(secretary_client.get(f"{meeting_action_url(meeting, 'election')}?tous"))
     assert "Désigné (" in page and "Trésorerie (" in page
     item = meeting.items.get(kind="election")
-    secretary.post(
+    secretary_client.post(
         meeting_action_url(meeting, "election"), {"item": item.pk, "seats": [vacant.pk], "voters": "statutes"}
     )
     assert item.resolutions.get().seats.get() == vacant
@@ -400,7 +406,7 @@ def test_candidate_cannot_change_deputy_after_a_vote(resolution, meeting):
 
 
 def test_candidate_cannot_join_list_after_vote(meeting):
-    resolution = election(set_list_election_rules(meeting, "winner"))
+    resolution = create_election(set_list_election_rules(meeting, "winner"))
     lists = add_candidate_lists(resolution, A=[1], B=[2])
     hold_round(resolution, Hôpitaux_1=[lists["A"]], Hôpitaux_2=[lists["B"]])
     with pytest.raises(BusinessRuleError, match="ne peut plus être complétée"):
@@ -408,7 +414,7 @@ def test_candidate_cannot_join_list_after_vote(meeting):
 
 
 def test_candidate_who_left_list_cannot_rejoin_after_vote(meeting):
-    resolution = election(set_list_election_rules(meeting, "winner"))
+    resolution = create_election(set_list_election_rules(meeting, "winner"))
     lists = add_candidate_lists(resolution, A=[1], B=[2])
     resolutions.withdraw_candidate(candidate=add_candidate(resolution, "Hôpitaux 3", list_name="A"))
     hold_round(resolution, Hôpitaux_1=[lists["A"]], Hôpitaux_2=[lists["B"]])
@@ -427,7 +433,7 @@ def test_two_candidates_cannot_be_sole_tellers_of_their_election(resolution):
 
 
 def test_candidate_stands_by_default_for_the_member_of_the_college_that_they_represent(meeting):
-    resolution = election(meeting)
+    resolution = create_election(meeting)
     member = get_participant(meeting, "Hôpitaux 1")
     candidate = resolutions.add_candidate(resolution=resolution, person=member.person)
     assert candidate.organisation == member.organisation

@@ -8,8 +8,14 @@ from association.governance.models import Body, GovernancePage, Seat
 from association.people.services.public_profiles import set_public_profile
 from cms.site.search import index_rebuild
 from tests import factories
-from tests.association.governance.making import bodies, college, mandate, member, seat
-from tests.public_site import add, make_site
+from tests.association.governance.factories import (
+    create_bodies,
+    create_college,
+    create_mandate,
+    create_member,
+    create_seat,
+)
+from tests.public_site import add_page, make_site
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 from tests.shared_fixtures import shared_fixture
 
@@ -19,23 +25,26 @@ ELECTED = date(2024, 4, 1)
 @shared_fixture
 def site():
     public_site = make_site()
-    public_site.governance = add(public_site.home, GovernancePage(title="Instances", slug="instances"))
+    public_site.governance = add_page(public_site.home, GovernancePage(title="Instances", slug="instances"))
     return public_site
 
 
 @shared_fixture
 def board(site):
-    body = bodies()[Body.Kind.BOARD]
+    body = create_bodies()[Body.Kind.BOARD]
     Body.objects.filter(pk=body.pk).update(mission="Il arrête les orientations du réseau.")
     return body
 
 
 def sits(board, last_name, organisation=None, **fields):
-    person = factories.person(
+    person = factories.create_person(
         first_name="Anne", last_name=last_name, email=f"{last_name.lower()}@essais.invalid"
     )
-    mandate(
-        seat(board, f"Siège de {last_name}", **fields), person, organisation=organisation, start_on=ELECTED
+    create_mandate(
+        create_seat(board, f"Siège de {last_name}", **fields),
+        person,
+        organisation=organisation,
+        start_on=ELECTED,
     )
     return person
 
@@ -57,16 +66,16 @@ def test_each_body_shows_purpose_and_president(client, board):
 
 
 def test_board_is_listed_by_college_with_names_and_organisations_only(client, board):
-    hospitals = college("Hôpitaux", order=1)
-    clinic = member(hospitals, "Clinique")
+    hospitals = create_college("Hôpitaux", order=1)
+    clinic = create_member(hospitals, "Clinique")
     public_person = sits(board, "Roux", clinic, college=hospitals)
     set_public_profile(person=public_person, user=None, published=True)
     sits(board, "Blanc")
-    seat(board, "Vide", hospitals)
+    create_seat(board, "Vide", hospitals)
     replaced_mandate = Seat.objects.get(label="Siège de Blanc").mandates.get()
-    mandate(
+    create_mandate(
         replaced_mandate.seat,
-        factories.person(last_name="Noir", first_name="Zoé"),
+        factories.create_person(last_name="Noir", first_name="Zoé"),
         start_on=date(2025, 1, 1),
         replace=True,
     )
@@ -84,7 +93,7 @@ def test_board_is_listed_by_college_with_names_and_organisations_only(client, bo
 
 
 def test_assembly_page_counts_members_by_college_without_naming_people(client, board):
-    member(college("Hôpitaux"), "Clinique")
+    create_member(create_college("Hôpitaux"), "Clinique")
     page = client.get("/instances/assemblee-generale/").text
     assert 'href="/adherents/?college=hôpitaux"' in page and "<strong>1</strong>" in page
     assert "Alix" not in page
@@ -98,8 +107,8 @@ def test_body_is_found_by_site_search(client, board):
 
 
 def test_page_with_many_seats_stays_within_query_budget(client, board):
-    hospitals = college("Hôpitaux")
+    hospitals = create_college("Hôpitaux")
     for rank in range(MAX_PUBLIC_PAGE_QUERIES):
-        sits(board, f"Martin-{rank}", member(hospitals, f"Clinique {rank}"), college=hospitals)
+        sits(board, f"Martin-{rank}", create_member(hospitals, f"Clinique {rank}"), college=hospitals)
     for path in ("", "conseil-d-administration/", "assemblee-generale/"):
         assert count_page_queries(client, f"/instances/{path}") <= MAX_PUBLIC_PAGE_QUERIES

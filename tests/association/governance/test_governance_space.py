@@ -11,19 +11,19 @@ from association.governance.models import AgendaDocument, Answer, Body, Mandate,
 from association.membership.representatives.models import Representative
 from association.membership.services import memberships
 from tests import factories
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import (
-    assembly,
-    bodies,
-    closed,
+from tests.association.governance.convocation_helpers import create_account_for
+from tests.association.governance.factories import (
+    create_assembly,
+    create_bodies,
     create_draft_meeting,
+    create_mandate,
+    create_seat,
+    end_meeting,
     get_participant,
-    mandate,
-    opened,
-    seat,
+    start_meeting,
 )
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.public_site import make_site
 from tests.shared_fixtures import shared_fixture
 
@@ -34,7 +34,7 @@ SPACE = "/espace/instances/"
 @shared_fixture
 def meeting():
     make_site()
-    return assembly(colleges=("Hôpitaux",))
+    return create_assembly(colleges=("Hôpitaux",))
 
 
 def get_convocation_url(meeting, name):
@@ -43,10 +43,10 @@ def get_convocation_url(meeting, name):
 
 def test_a_representative_answers_from_the_home_page(client, meeting):
     client.force_login(create_account_for(get_participant(meeting, "Hôpitaux 1").person))
-    home = shown(client.get("/espace/"))
+    home = get_html(client.get("/espace/"))
     meeting_url = get_convocation_url(meeting, "Hôpitaux 1")
     assert "Mes instances" in home and "Merci d’indiquer si vous participez" in home and meeting_url in home
-    list_page = shown(client.get(SPACE))
+    list_page = get_html(client.get(SPACE))
     assert (
         "Séance d’essai" in list_page
         and "Répondre" in list_page
@@ -55,8 +55,8 @@ def test_a_representative_answers_from_the_home_page(client, meeting):
     client.post(meeting_url, {"kind": "present"})
     answer = Answer.objects.get()
     assert (answer.via, answer.answered_by) == ("space", get_participant(meeting, "Hôpitaux 1").person.user)
-    assert "Merci d’indiquer si vous participez" not in shown(client.get("/espace/"))
-    assert "Je viens" in shown(client.get(SPACE))
+    assert "Merci d’indiquer si vous participez" not in get_html(client.get("/espace/"))
+    assert "Je viens" in get_html(client.get(SPACE))
 
 
 def test_giver_is_asked_to_answer_again_after_proxy_is_declined(client, meeting):
@@ -64,40 +64,40 @@ def test_giver_is_asked_to_answer_again_after_proxy_is_declined(client, meeting)
     holder = get_participant(meeting, "Hôpitaux 2")
     client.force_login(create_account_for(giver.person))
     client.post(get_convocation_url(meeting, "Hôpitaux 1"), {"kind": "proxy", "holder": holder.pk})
-    assert "Merci d’indiquer si vous participez" not in shown(client.get("/espace/"))
+    assert "Merci d’indiquer si vous participez" not in get_html(client.get("/espace/"))
     client.force_login(create_account_for(holder.person))
     client.post(
         get_convocation_url(meeting, "Hôpitaux 2"), {"operation": "decline", "proxy": Proxy.objects.get().pk}
     )
     client.force_login(giver.person.user)
-    assert "Merci d’indiquer si vous participez" in shown(client.get("/espace/"))
+    assert "Merci d’indiquer si vous participez" in get_html(client.get("/espace/"))
 
 
 def test_paper_proxy_counts_as_answer_and_cancelled_meeting_needs_none(client, meeting):
     giver = get_participant(meeting, "Hôpitaux 1")
     client.force_login(create_account_for(giver.person))
     proxies.give_proxy(giver=giver, holder=get_participant(meeting, "Hôpitaux 2"), via="staff")
-    assert "Je donne pouvoir" in shown(client.get(SPACE)) and "Répondre" not in shown(client.get(SPACE))
-    assert "Vous donnez pouvoir aux Hôpitaux 2" in shown(
+    assert "Je donne pouvoir" in get_html(client.get(SPACE)) and "Répondre" not in get_html(client.get(SPACE))
+    assert "Vous donnez pouvoir aux Hôpitaux 2" in get_html(
         client.get(get_convocation_url(meeting, "Hôpitaux 1"))
     )
     proxies.revoke_proxy(giver=giver)
     convocation.cancel(meeting=meeting, reason="Grève des trains")
-    page = shown(client.get(SPACE))
+    page = get_html(client.get(SPACE))
     assert "Annulée" in page and "Répondre" not in page
-    assert "Merci d’indiquer si vous participez" not in shown(client.get("/espace/"))
+    assert "Merci d’indiquer si vous participez" not in get_html(client.get("/espace/"))
 
 
 def test_applicant_for_former_member_cannot_read_its_past_meetings(client, meeting):
     hospital = get_participant(meeting, "Hôpitaux 1").organisation
-    minutes.draft_minutes(meeting=closed(opened(meeting)))
+    minutes.draft_minutes(meeting=end_meeting(start_meeting(meeting)))
     memberships.resign(membership=hospital.memberships.get(), on=factories.today(), user=None)
-    factories.candidate(hospital, on=factories.today())
-    stranger = factories.person(user=factories.UserFactory())
-    factories.representative(stranger, hospital, start_on=factories.today())
+    factories.create_candidate(hospital, on=factories.today())
+    stranger = factories.create_person(user=factories.UserFactory())
+    factories.create_representative(stranger, hospital, start_on=factories.today())
     client.force_login(stranger.user)
     assert client.get(get_convocation_url(meeting, "Hôpitaux 1")).status_code == 404
-    assert "Mes instances" not in shown(client.get("/espace/"))
+    assert "Mes instances" not in get_html(client.get("/espace/"))
 
 
 def test_meeting_document_and_proxy_of_another_user_are_not_found(client, meeting):
@@ -110,9 +110,9 @@ def test_meeting_document_and_proxy_of_another_user_are_not_found(client, meetin
         holder=get_participant(meeting, "Hôpitaux 2"),
         via="link",
     )
-    stranger = factories.person(user=factories.UserFactory())
+    stranger = factories.create_person(user=factories.UserFactory())
     client.force_login(stranger.user)
-    assert "Mes instances" not in shown(client.get("/espace/"))
+    assert "Mes instances" not in get_html(client.get("/espace/"))
     for user in (stranger.user, create_account_for(get_participant(meeting, "Hôpitaux 1").person)):
         client.force_login(user)
         for suffix in ("", f"documents/{document.pk}/", "rendez-vous/", "proces-verbal/"):
@@ -130,19 +130,19 @@ def test_draft_meeting_is_hidden_and_minutes_are_visible_once_issued(client, mee
     own_url = get_convocation_url(meeting, "Hôpitaux 1")
     person = get_participant(meeting, "Hôpitaux 1").person
     client.force_login(create_account_for(person))
-    guest = factories.person(email="invite@essais.invalid", user=factories.UserFactory())
+    guest = factories.create_person(email="invite@essais.invalid", user=factories.UserFactory())
     convocation.invite_guest(meeting=meeting, person=guest)
     create_draft_meeting(meeting.body, title="Encore en préparation")
     assert client.get(f"{own_url}proces-verbal/").status_code == 404
-    assert "Encore en préparation" not in shown(client.get(SPACE))
-    minutes.draft_minutes(meeting=closed(opened(meeting)))
-    assert "pas encore approuvé" in shown(client.get(own_url)) and "Je viens" not in shown(
+    assert "Encore en préparation" not in get_html(client.get(SPACE))
+    minutes.draft_minutes(meeting=end_meeting(start_meeting(meeting)))
+    assert "pas encore approuvé" in get_html(client.get(own_url)) and "Je viens" not in get_html(
         client.get(own_url)
     )
-    assert "Projet de procès-verbal (PDF)" in shown(client.get(SPACE))
-    assert "Projet de procès-verbal" in read(client.get(f"{own_url}proces-verbal/").content).words
+    assert "Projet de procès-verbal (PDF)" in get_html(client.get(SPACE))
+    assert "Projet de procès-verbal" in parse_pdf(client.get(f"{own_url}proces-verbal/").content).words
     # A successor can read earlier meetings, and the former representative no longer can.
-    successor = factories.person(user=factories.UserFactory())
+    successor = factories.create_person(user=factories.UserFactory())
     representation = Representative.objects.get(person=person)
     today = timezone.localdate()
     Representative.objects.filter(pk=representation.pk).update(end_on=today)
@@ -164,25 +164,27 @@ def test_past_meeting_accepts_no_answer(client, meeting):
     Meeting.objects.update(
         starts_at=timezone.now() - timedelta(days=2), ends_at=timezone.now() - timedelta(days=1, hours=20)
     )
-    assert "Séances passées" in shown(client.get(SPACE))
+    assert "Séances passées" in get_html(client.get(SPACE))
     for data in ({"kind": "present"}, {"operation": "arrive", "code": "123456"}):
-        assert "La date de cette séance est passée" in shown(client.post(own_url, data))
-    assert not Answer.objects.exists() and "Je viens" not in shown(client.get(own_url))
+        assert "La date de cette séance est passée" in get_html(client.post(own_url, data))
+    assert not Answer.objects.exists() and "Je viens" not in get_html(client.get(own_url))
 
 
 def test_mandate_gives_access_only_to_meetings_within_its_term(client):
     make_site()
-    board = bodies()[Body.Kind.BOARD]
+    board = create_bodies()[Body.Kind.BOARD]
     today = timezone.localdate()
-    current_mandate = mandate(seat(board), factories.person(user=factories.UserFactory()))
+    current_mandate = create_mandate(
+        create_seat(board), factories.create_person(user=factories.UserFactory())
+    )
     Mandate.objects.filter(pk=current_mandate.pk).update(end_on=today + timedelta(days=20))
-    successor = factories.person(user=factories.UserFactory())
-    mandate(current_mandate.seat, successor, start_on=today + timedelta(days=20))
+    successor = factories.create_person(user=factories.UserFactory())
+    create_mandate(current_mandate.seat, successor, start_on=today + timedelta(days=20))
     meeting = create_draft_meeting(board, title="Conseil de printemps")
     convocation.convene(meeting=meeting)
     client.force_login(current_mandate.person.user)
-    page = shown(client.get(SPACE))
+    page = get_html(client.get(SPACE))
     assert "Conseil d’administration" in page and "Conseil de printemps" not in page
     client.force_login(successor.user)
-    page = shown(client.get(SPACE))
+    page = get_html(client.get(SPACE))
     assert "Conseil de printemps" in page and "à venir" in page

@@ -11,9 +11,16 @@ from association.governance.bodies.signatories import Signatory, get_people_mist
 from association.governance.models import Body, Mandate, Seat
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.association.governance.making import bodies, college, create_deputy, mandate, member, seat
-from tests.cms.backoffice.forms import edit_data, get_actions, shown
-from tests.cms.mail.reading import mailed
+from tests.association.governance.factories import (
+    create_bodies,
+    create_college,
+    create_deputy,
+    create_mandate,
+    create_member,
+    create_seat,
+)
+from tests.cms.backoffice.helpers import get_actions, get_edit_data, get_html
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -23,11 +30,11 @@ ELECTED = date(2024, 4, 1)
 
 @shared_fixture
 def board():
-    return bodies()[Body.Kind.BOARD]
+    return create_bodies()[Body.Kind.BOARD]
 
 
 def read_detail_page(client, record):
-    return shown(client.get(record.get_backoffice_url()))
+    return get_html(client.get(record.get_backoffice_url()))
 
 
 def action_url(client, record, label):
@@ -43,101 +50,105 @@ def on_line(of_seat, data):
     }
 
 
-def test_new_site_suggests_default_bodies_then_board_seats(secretary):
-    hospitals = college("Hôpitaux", board_seats=24)
-    patients = college("Usagers", board_seats=6, voting_right="advisory")
-    assert "Créer les instances proposées" in shown(secretary.get(reverse("body:index")))
-    response = secretary.post(reverse("body:proposer"), {"start_on": "01/01/2020"}, follow=True)
-    assert "Conseil d’administration" in shown(response) and "Aucun siège" in shown(response)
-    assert "Créer les instances proposées" not in shown(secretary.get(reverse("body:index")))
+def test_new_site_suggests_default_bodies_then_board_seats(secretary_client):
+    hospitals = create_college("Hôpitaux", board_seats=24)
+    patients = create_college("Usagers", board_seats=6, voting_right="advisory")
+    assert "Créer les instances proposées" in get_html(secretary_client.get(reverse("body:index")))
+    response = secretary_client.post(reverse("body:proposer"), {"start_on": "01/01/2020"}, follow=True)
+    assert "Conseil d’administration" in get_html(response) and "Aucun siège" in get_html(response)
+    assert "Créer les instances proposées" not in get_html(secretary_client.get(reverse("body:index")))
 
     board = Body.objects.get(kind=Body.Kind.BOARD)
-    form = secretary.get(action_url(secretary, board, "Créer des sièges")).context["form"]
+    form = secretary_client.get(action_url(secretary_client, board, "Créer des sièges")).context["form"]
     proposed = {field.name: field.initial for field in form.visible_fields()}
     assert proposed[f"college_{hospitals.pk}"] == 24 and proposed[f"college_{patients.pk}"] == 6
     data = {"start_on": "01/01/2020", f"college_{hospitals.pk}": 24, f"college_{patients.pk}": 6}
-    page = shown(secretary.post(reverse("body:creer-sieges", args=[board.pk]), data, follow=True))
+    page = get_html(secretary_client.post(reverse("body:creer-sieges", args=[board.pk]), data, follow=True))
     assert "0 siège pourvu sur 30" in page and "30</strong> vacants" in page
     assert board.seats.count() == 30
 
 
-def test_seat_given_to_member_is_held_by_its_representative(secretary, board):
-    hospitals = college("Hôpitaux")
-    clinic = member(hospitals, "Clinique")
+def test_seat_given_to_member_is_held_by_its_representative(secretary_client, board):
+    hospitals = create_college("Hôpitaux")
+    clinic = create_member(hospitals, "Clinique")
     deputy = create_deputy(clinic)
-    vacant_seat = seat(board, "Siège 12", hospitals)
-    page = secretary.get(board.get_backoffice_url())
-    assert "Nommer un titulaire, Siège 12" in shown(page)
-    url = action_url(secretary, vacant_seat, "Nommer un titulaire")
+    vacant_seat = create_seat(board, "Siège 12", hospitals)
+    page = secretary_client.get(board.get_backoffice_url())
+    assert "Nommer un titulaire, Siège 12" in get_html(page)
+    url = action_url(secretary_client, vacant_seat, "Nommer un titulaire")
     data = {"organisation": clinic.pk, "person": "", "start_on": "01/04/2024", "end_on": "",
             "origin": "election", "decision": "AG du 1er avril 2024"}  # fmt: skip
-    response = secretary.post(url, on_line(vacant_seat, data))
+    response = secretary_client.post(url, on_line(vacant_seat, data))
     assert response["Location"].endswith(f"#siege-{vacant_seat.pk}"), "back to the chart, at the seat"
     holder = Mandate.objects.get()
     assert holder.person == clinic.representatives.get(kind="holder").person
     assert holder.end_on == date(2027, 4, 1), "three years, the term of the body"
-    secretary.post(action_url(secretary, vacant_seat, "Nommer un suppléant"), on_line(vacant_seat, data))
+    secretary_client.post(
+        action_url(secretary_client, vacant_seat, "Nommer un suppléant"), on_line(vacant_seat, data)
+    )
     assert Mandate.objects.get(kind="deputy").person == deputy
-    text = read_detail_page(secretary, board)
+    text = read_detail_page(secretary_client, board)
     assert "Alix de Clinique" in text and "Claude Second" in text
     for record in (vacant_seat, holder.person, clinic, holder):
-        assert "31 mars 2027" in read_detail_page(secretary, record), record
+        assert "31 mars 2027" in read_detail_page(secretary_client, record), record
 
-    other = member(college("Libéraux"), "Cabinet")
-    other_seat = seat(board, "Siège 13", hospitals)
-    refused = secretary.post(
+    other = create_member(create_college("Libéraux"), "Cabinet")
+    other_seat = create_seat(board, "Siège 13", hospitals)
+    refused = secretary_client.post(
         get_appointment_url(other_seat), on_line(other_seat, data | {"organisation": other.pk})
     )
-    assert "Sélectionnez un choix valide" in shown(refused), "only members of the college are offered"
+    assert "Sélectionnez un choix valide" in get_html(refused), "only members of the college are offered"
 
 
-def test_naming_deputy_asks_for_person_when_member_has_no_deputy(secretary, board):
-    hospitals = college("Hôpitaux")
-    clinic = member(hospitals, "Clinique")
-    vacant_seat = seat(board, college=hospitals)
+def test_naming_deputy_asks_for_person_when_member_has_no_deputy(secretary_client, board):
+    hospitals = create_college("Hôpitaux")
+    clinic = create_member(hospitals, "Clinique")
+    vacant_seat = create_seat(board, college=hospitals)
     data = {"organisation": clinic.pk, "start_on": "01/04/2024", "origin": "election"}
-    page = secretary.post(get_appointment_url(vacant_seat, "deputy"), on_line(vacant_seat, data))
-    assert "Choisissez la personne, faute d’un seul représentant suppléant" in shown(page)
+    page = secretary_client.post(get_appointment_url(vacant_seat, "deputy"), on_line(vacant_seat, data))
+    assert "Choisissez la personne, faute d’un seul représentant suppléant" in get_html(page)
     assert not Mandate.objects.exists()
 
 
-def test_mandate_is_replaced_ended_and_corrected_through_actions(secretary, board):
-    president = seat(board, "Présidence de la CRSA", office="president")
-    first = factories.person(last_name="Roux")
-    second = factories.person(last_name="Blanc")
-    first_mandate = mandate(president, first, end_on=date(2090, 1, 1))
-    assert "Nommer un titulaire" not in read_detail_page(secretary, president), "somebody sits there for long"
-    page = secretary.get(action_url(secretary, first_mandate, "Remplacer"))
-    assert "La fonction « Présidence » est attachée au siège" in shown(page)
+def test_mandate_is_replaced_ended_and_corrected_through_actions(secretary_client, board):
+    president = create_seat(board, "Présidence de la CRSA", office="president")
+    first = factories.create_person(last_name="Roux")
+    second = factories.create_person(last_name="Blanc")
+    first_mandate = create_mandate(president, first, end_on=date(2090, 1, 1))
+    assert "Nommer un titulaire" not in read_detail_page(secretary_client, president), (
+        "somebody sits there for long"
+    )
+    page = secretary_client.get(action_url(secretary_client, first_mandate, "Remplacer"))
+    assert "La fonction « Présidence » est attachée au siège" in get_html(page)
     form = page.context["form"]
     assert form.initial["end_on"] == date(2090, 1, 1), "what is left of the mandate"
     assert form["end_on"].value() == date(2089, 12, 31), "the form shows the last day included"
     data = {"person": second.pk, "organisation": "", "start_on": "01/05/2025", "end_on": "01/01/2090",
             "origin": "ex_officio"}  # fmt: skip
-    secretary.post(reverse("mandate:remplacer", args=[first_mandate.pk]), on_line(president, data))
+    secretary_client.post(reverse("mandate:remplacer", args=[first_mandate.pk]), on_line(president, data))
     assert [active_mandate.person for active_mandate in president.mandates.active()] == [second]
 
     new_mandate = president.mandates.active().get()
     url = reverse("mandate:terminer", args=[new_mandate.pk])
-    secretary.post(url, {"on": "31/05/2025", "reason": "resignation"})
-    repeated = secretary.post(url, {"on": "31/05/2025", "reason": "term"}, follow=True)
-    assert "n’est pas possible" in shown(repeated)
-    assert "Vacant : depuis le 1er juin 2025 (démission)" in read_detail_page(secretary, president)
+    secretary_client.post(url, {"on": "31/05/2025", "reason": "resignation"})
+    repeated = secretary_client.post(url, {"on": "31/05/2025", "reason": "term"}, follow=True)
+    assert "n’est pas possible" in get_html(repeated)
+    assert "Vacant : depuis le 1er juin 2025 (démission)" in read_detail_page(secretary_client, president)
 
-    data = edit_data(
-        secretary, reverse("mandate:corriger", args=[new_mandate.pk]), end_on="", organisation=""
+    data = get_edit_data(
+        secretary_client, reverse("mandate:corriger", args=[new_mandate.pk]), end_on="", organisation=""
     )
-    secretary.post(reverse("mandate:corriger", args=[new_mandate.pk]), data)
+    secretary_client.post(reverse("mandate:corriger", args=[new_mandate.pk]), data)
     new_mandate.refresh_from_db()
     assert (new_mandate.end_on, new_mandate.end_reason) == (None, "")
-    history = shown(secretary.get(reverse("mandate:history", args=[new_mandate.pk])))
+    history = get_html(secretary_client.get(reverse("mandate:history", args=[new_mandate.pk])))
     assert "Correction d’un mandat" in history
 
 
 @pytest.mark.parametrize("how", ["remplacer", "terminer", "corriger", "suppleant", "supprimer"])
-def test_holder_is_notified_of_any_seat_change_by_staff(secretary, board, how):
-    holder_mandate = mandate(seat(board), factories.person(email="elle@chu.invalid"))
-    insider = factories.person()
+def test_holder_is_notified_of_any_seat_change_by_staff(secretary_client, board, how):
+    holder_mandate = create_mandate(create_seat(board), factories.create_person(email="elle@chu.invalid"))
+    insider = factories.create_person()
     day = f"{factories.today():%d/%m/%Y}"
     designation = {"person": insider.pk, "start_on": day, "no_term": "on", "origin": "ex_officio"}
     designation = on_line(holder_mandate.seat, designation)
@@ -153,163 +164,175 @@ def test_holder_is_notified_of_any_seat_change_by_staff(secretary, board, how):
         if how == "suppleant"
         else reverse(f"{record._meta.model_name}:{how}", args=[record.pk])
     )
-    assert "informées par e-mail" in shown(secretary.get(url))
-    secretary.post(url, data)
+    assert "informées par e-mail" in get_html(secretary_client.get(url))
+    secretary_client.post(url, data)
     kind = "seat_changed" if how in ("corriger", "suppleant") else "mandate_ended"
-    assert [message.kind for message in mailed("elle@chu.invalid")] == [f"governance.{kind}"]
+    assert [message.kind for message in get_emails_to("elle@chu.invalid")] == [f"governance.{kind}"]
 
 
-def test_correcting_mandate_decision_does_not_notify_holder(secretary, board):
-    holder_mandate = mandate(seat(board), factories.person(email="elle@chu.invalid"))
+def test_correcting_mandate_decision_does_not_notify_holder(secretary_client, board):
+    holder_mandate = create_mandate(create_seat(board), factories.create_person(email="elle@chu.invalid"))
     url = reverse("mandate:corriger", args=[holder_mandate.pk])
-    assert secretary.post(url, edit_data(secretary, url, decision="AG", organisation="")).status_code == 302
-    assert not mailed("elle@chu.invalid")
+    assert (
+        secretary_client.post(
+            url, get_edit_data(secretary_client, url, decision="AG", organisation="")
+        ).status_code
+        == 302
+    )
+    assert not get_emails_to("elle@chu.invalid")
 
 
-def test_seat_label_is_editable_but_college_is_locked_once_held(secretary, board):
-    hospitals = college("Hôpitaux")
-    others = college("Libéraux")
-    free = seat(board, "Siège 1", hospitals)
-    taken = seat(board, "Siège 2")
-    mandate(taken)
+def test_seat_label_is_editable_but_college_is_locked_once_held(secretary_client, board):
+    hospitals = create_college("Hôpitaux")
+    others = create_college("Libéraux")
+    free = create_seat(board, "Siège 1", hospitals)
+    taken = create_seat(board, "Siège 2")
+    create_mandate(taken)
     for edited_seat in (free, taken):
         url = reverse("seat:edit", args=[edited_seat.pk])
-        data = edit_data(
-            secretary,
+        data = get_edit_data(
+            secretary_client,
             url,
             college=others.pk,
             label=f"{edited_seat.label} bis",
             start_on="03/01/2022",
             order=1,
         )
-        response = secretary.post(url, data)
+        response = secretary_client.post(url, data)
         assert response.status_code == 302, response.context["form"].errors
     assert list(Seat.objects.values_list("label", "college__name")) == [
         ("Siège 1 bis", "Libéraux"),
         ("Siège 2 bis", None),
     ]
-    late_start_data = edit_data(
-        secretary, reverse("seat:edit", args=[taken.pk]), start_on="03/01/2023", order=1
+    late_start_data = get_edit_data(
+        secretary_client, reverse("seat:edit", args=[taken.pk]), start_on="03/01/2023", order=1
     )
-    assert "y siège depuis le 3 janvier 2022" in shown(
-        secretary.post(reverse("seat:edit", args=[taken.pk]), late_start_data)
+    assert "y siège depuis le 3 janvier 2022" in get_html(
+        secretary_client.post(reverse("seat:edit", args=[taken.pk]), late_start_data)
     )
 
 
-def test_holder_is_notified_when_seat_loses_its_vote(secretary, board):
-    held_seat = seat(board, "Siège 1")
-    mandate(held_seat, factories.person(email="elle@chu.invalid"))
+def test_holder_is_notified_when_seat_loses_its_vote(secretary_client, board):
+    held_seat = create_seat(board, "Siège 1")
+    create_mandate(held_seat, factories.create_person(email="elle@chu.invalid"))
     url = reverse("seat:edit", args=[held_seat.pk])
-    data = edit_data(secretary, url, label="Siège 1 bis", start_on="03/01/2022", order=1)
-    assert secretary.post(url, data).status_code == 302
-    assert not mailed("elle@chu.invalid")
-    data = edit_data(secretary, url, start_on="03/01/2022", order=1)
-    secretary.post(url, data | {"has_vote": ""})
-    (message,) = mailed("elle@chu.invalid")
+    data = get_edit_data(secretary_client, url, label="Siège 1 bis", start_on="03/01/2022", order=1)
+    assert secretary_client.post(url, data).status_code == 302
+    assert not get_emails_to("elle@chu.invalid")
+    data = get_edit_data(secretary_client, url, start_on="03/01/2022", order=1)
+    secretary_client.post(url, data | {"has_vote": ""})
+    (message,) = get_emails_to("elle@chu.invalid")
     assert "consultative, sans droit de vote" in " ".join(message.text.split())
 
 
-def test_seat_label_is_unique_within_a_body(secretary, board):
-    removed_seat = seat(board, "Siège 1", end_on=date(2025, 1, 1))
-    current_seat = seat(board, "Siège 2")
+def test_seat_label_is_unique_within_a_body(secretary_client, board):
+    removed_seat = create_seat(board, "Siège 1", end_on=date(2025, 1, 1))
+    current_seat = create_seat(board, "Siège 2")
     data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": "01/02/2025", "order": 3}
-    assert secretary.post(reverse("seat:add"), data).status_code == 302, "that seat was taken away"
+    assert secretary_client.post(reverse("seat:add"), data).status_code == 302, "that seat was taken away"
     for _ in range(2):
-        refused = shown(secretary.post(reverse("seat:add"), data | {"label": "Siège 2"}))
+        refused = get_html(secretary_client.post(reverse("seat:add"), data | {"label": "Siège 2"}))
         assert "Un siège de cette instance a déjà cet intitulé" in refused
     url = reverse("seat:edit", args=[current_seat.pk])
-    assert "a déjà cet intitulé" in shown(secretary.post(url, data))
-    assert secretary.post(url, data | {"label": "Siège 2"}).status_code == 302, "its own title"
+    assert "a déjà cet intitulé" in get_html(secretary_client.post(url, data))
+    assert secretary_client.post(url, data | {"label": "Siège 2"}).status_code == 302, "its own title"
     url = reverse("seat:edit", args=[removed_seat.pk])
-    assert secretary.post(url, data | {"start_on": "01/01/2024"}).status_code == 302
-    assert "supprimé depuis le 1er janvier 2025" in shown(secretary.post(url, data))
+    assert secretary_client.post(url, data | {"start_on": "01/01/2024"}).status_code == 302
+    assert "supprimé depuis le 1er janvier 2025" in get_html(secretary_client.post(url, data))
     assert Seat.objects.count() == 3
 
 
-def test_double_submit_creates_one_seat(secretary, board):
+def test_double_submit_creates_one_seat(secretary_client, board):
     data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": "01/02/2025", "order": 1}
-    pages = [secretary.post(reverse("seat:add"), data) for _ in range(2)]
-    assert "a déjà cet intitulé" in shown(pages[1]) and Seat.objects.count() == 1
+    pages = [secretary_client.post(reverse("seat:add"), data) for _ in range(2)]
+    assert "a déjà cet intitulé" in get_html(pages[1]) and Seat.objects.count() == 1
 
 
 @pytest.mark.parametrize("day", ["01/01/0001", "31/12/9999"])
-def test_seat_start_date_must_be_plausible(secretary, board, day):
+def test_seat_start_date_must_be_plausible(secretary_client, board, day):
     data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": day, "order": 1}
-    assert "Indiquez une date entre 1901 et 2200" in shown(secretary.post(reverse("seat:add"), data))
+    assert "Indiquez une date entre 1901 et 2200" in get_html(
+        secretary_client.post(reverse("seat:add"), data)
+    )
 
 
-def test_removed_seat_leaves_seat_list_and_stays_on_detail_page(secretary, board):
-    removed_seat = seat(board, "Siège 56")
-    ended_mandate = mandate(removed_seat)
-    secretary.post(reverse("seat:supprimer", args=[removed_seat.pk]), {"on": "30/04/2025"})
+def test_removed_seat_leaves_seat_list_and_stays_on_detail_page(secretary_client, board):
+    removed_seat = create_seat(board, "Siège 56")
+    ended_mandate = create_mandate(removed_seat)
+    secretary_client.post(reverse("seat:supprimer", args=[removed_seat.pk]), {"on": "30/04/2025"})
     ended_mandate.refresh_from_db()
     assert ended_mandate.end_on == date(2025, 5, 1) and ended_mandate.end_reason == "seat"
-    assert "Sièges supprimés" in read_detail_page(secretary, board)
-    assert "supprimé depuis le 1er mai 2025" in read_detail_page(secretary, removed_seat)
-    assert "Siège 56" not in shown(secretary.get(reverse("seat:index")))
-    assert "Siège 56" in shown(secretary.get(reverse("seat:index", query={"on": "2025-04-30"})))
+    assert "Sièges supprimés" in read_detail_page(secretary_client, board)
+    assert "supprimé depuis le 1er mai 2025" in read_detail_page(secretary_client, removed_seat)
+    assert "Siège 56" not in get_html(secretary_client.get(reverse("seat:index")))
+    assert "Siège 56" in get_html(secretary_client.get(reverse("seat:index", query={"on": "2025-04-30"})))
 
 
-def test_seats_needing_attention_are_linked_from_dashboard(secretary, board):
-    mandate(seat(board, "Siège tenu"))
-    seat(board, "Siège vide")
-    page = shown(secretary.get("/admin/"))
+def test_seats_needing_attention_are_linked_from_dashboard(secretary_client, board):
+    create_mandate(create_seat(board, "Siège tenu"))
+    create_seat(board, "Siège vide")
+    page = get_html(secretary_client.get("/admin/"))
     assert "Sièges à suivre" in page and "Siège vide – CA : vacant" in page
-    list_page = shown(secretary.get(reverse("seat:index", query={"status": "watch"})))
+    list_page = get_html(secretary_client.get(reverse("seat:index", query={"status": "watch"})))
     assert "Siège vide" in list_page and "Siège tenu" not in list_page
 
 
 def test_membership_manager_has_read_only_access(staff_client, board):
-    seat(board)
+    create_seat(board)
     page = read_detail_page(staff_client(Role.MEMBERSHIP_ADMINISTRATOR), board)
     assert "Nommer un titulaire" not in page
     assert "Version 1, du" in page and "/admin/ruleset/" not in page
 
 
-def test_successor_can_be_named_before_mandate_ends(secretary, board):
-    board_seat = seat(board)
+def test_successor_can_be_named_before_mandate_ends(secretary_client, board):
+    board_seat = create_seat(board)
     ends = factories.today() + timedelta(days=30)
-    mandate(board_seat, factories.person(last_name="Roux"), end_on=ends)
+    create_mandate(board_seat, factories.create_person(last_name="Roux"), end_on=ends)
     url = get_appointment_url(board_seat)
-    assert secretary.get(url).context["form"].initial["start_on"] == ends
-    data = {"person": factories.person().pk, "organisation": "", "start_on": f"{ends:%d/%m/%Y}",
+    assert secretary_client.get(url).context["form"].initial["start_on"] == ends
+    data = {"person": factories.create_person().pk, "organisation": "", "start_on": f"{ends:%d/%m/%Y}",
             "no_term": "on", "origin": "ex_officio"}  # fmt: skip
-    secretary.post(url, on_line(board_seat, data))
+    secretary_client.post(url, on_line(board_seat, data))
     assert board_seat.mandates.get(start_on=ends).end_on is None
-    assert "bientôt échu" not in read_detail_page(secretary, board)
+    assert "bientôt échu" not in read_detail_page(secretary_client, board)
 
 
-def test_manually_created_body_gets_slug_and_keeps_its_kind(secretary):
+def test_manually_created_body_gets_slug_and_keeps_its_kind(secretary_client):
     data = {"name": "Conseil scientifique", "short_name": "CS", "kind": "scientific", "role": "advises",
             "term_years": 3, "order": 4, "in_use": "on", "published": "on"}  # fmt: skip
-    secretary.post(reverse("body:add"), data)
+    secretary_client.post(reverse("body:add"), data)
     body = Body.objects.get()
     assert body.slug == "conseil-scientifique"
-    seat(body)
-    secretary.post(reverse("body:edit", args=[body.pk]), data | {"kind": "assembly", "slug": "cs"})
+    create_seat(body)
+    secretary_client.post(reverse("body:edit", args=[body.pk]), data | {"kind": "assembly", "slug": "cs"})
     body.refresh_from_db()
     assert (body.kind, body.slug) == ("scientific", "cs")
     non_latin_data = data | {"name": "Συμβούλιο", "short_name": "Σ"}
-    assert "saisissez une adresse" in shown(secretary.post(reverse("body:add"), non_latin_data))
+    assert "saisissez une adresse" in get_html(secretary_client.post(reverse("body:add"), non_latin_data))
 
 
 def test_only_its_holder_is_notified_when_a_seat_becomes_a_presidency(board):
-    president_mandate = mandate(
-        seat(board, "Présidence", office="president"), factories.person(email="elle@chu.invalid")
+    president_mandate = create_mandate(
+        create_seat(board, "Présidence", office="president"),
+        factories.create_person(email="elle@chu.invalid"),
     )
-    other_mandate = mandate(
-        seat(board, "Autre"), factories.person(last_name="Inventé", email="moi@exemple.invalid")
+    other_mandate = create_mandate(
+        create_seat(board, "Autre"), factories.create_person(last_name="Inventé", email="moi@exemple.invalid")
     )
     other_mandate.seat.office = president_mandate.seat.office
     notify_office_changed(other_mandate.seat)
-    assert not mailed("elle@chu.invalid")
-    assert "la fonction de votre siège a changé" in mailed("moi@exemple.invalid")[-1].subject
+    assert not get_emails_to("elle@chu.invalid")
+    assert "la fonction de votre siège a changé" in get_emails_to("moi@exemple.invalid")[-1].subject
 
 
 def test_fake_signatory_is_matched_to_namesake_and_officers_of_inactive_body(board):
-    member = mandate(seat(board), factories.person(last_name="Laporte", first_name="Nadia")).person
-    president = mandate(seat(board, "Présidence", office="president"), factories.person()).person
-    mandate(seat(board, "Autre"), factories.person(last_name="Autre"))
+    member = create_mandate(
+        create_seat(board), factories.create_person(last_name="Laporte", first_name="Nadia")
+    ).person
+    president = create_mandate(
+        create_seat(board, "Présidence", office="president"), factories.create_person()
+    ).person
+    create_mandate(create_seat(board, "Autre"), factories.create_person(last_name="Autre"))
     type(board).objects.update(in_use=False)
-    fake_signatory = Signatory(factories.person(last_name="Laporte", first_name="Nadia"), "president")
+    fake_signatory = Signatory(factories.create_person(last_name="Laporte", first_name="Nadia"), "president")
     assert set(get_people_mistakable_for(fake_signatory)) == {member, president}

@@ -15,8 +15,12 @@ from association.governance.votes.result_sheet import get_weighted_totals
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import ballots, counting, roll_call, voting
 from cms.core.errors import BusinessRuleError
-from tests.association.governance.oracle import get_valid_proxies as that_count
-from tests.association.governance.voting import hands, resolution, sitting
+from tests.association.governance.quorum_oracle import get_valid_proxies
+from tests.association.governance.vote_helpers import (
+    build_hand_count,
+    create_open_assembly,
+    create_resolution,
+)
 from tests.examples import few_examples
 from tests.factories import UserFactory
 
@@ -80,14 +84,14 @@ class MeetingSimulation:
         if self.ballot:
             return
         self.ballot = ballots.open_ballot(
-            resolution=resolution(self.meeting), secret=bool(index % 2), by_phone=True
+            resolution=create_resolution(self.meeting), secret=bool(index % 2), by_phone=True
         )
         roll = [RollMember(rank, participant.college_id) for rank, participant in enumerate(self.lines)]
         given = [
             GivenProxy(giver, holder)
             for giver, (_, holder) in sorted(self.given.items(), key=lambda row: row[1])
         ]
-        counted = that_count(roll, self.here, given, self.meeting.rule_set.proxy_rule)
+        counted = get_valid_proxies(roll, self.here, given, self.meeting.rule_set.proxy_rule)
         self.there = self.here | {proxy.giver for proxy in counted}
         electors = set(self.ballot.electors.values_list("participant", flat=True))
         assert electors == {self.lines[rank].pk for rank in self.there}
@@ -130,7 +134,7 @@ class MeetingSimulation:
         if not self.ballot:
             return
         if self.ballot.secret:
-            tallies = [hands(number) for number in counting.count_remaining_electors(self.ballot)]
+            tallies = [build_hand_count(number) for number in counting.count_remaining_electors(self.ballot)]
             for assessor in self.assessors:
                 closed_ballot = counting.enter_count(ballot=self.ballot, tallies=tallies, user=assessor)
         else:
@@ -154,7 +158,7 @@ BEFORE = [("arrive", 0, 0), ("arrive", 1, 0), ("arrive", 3, 0), ("give", 2, 0), 
 
 @pytest.mark.slow
 def test_simulated_meeting_counts_each_voter_exactly_once():
-    meeting = sitting(per_college=MEMBERS // 2, present=[])
+    meeting = create_open_assembly(per_college=MEMBERS // 2, present=[])
     assessors = [UserFactory(), UserFactory()]
 
     @few_examples

@@ -17,20 +17,24 @@ from association.records.terms import Term
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.governance.making import (
-    assembly,
-    bodies,
-    closed,
+from tests.association.governance.factories import (
+    create_assembly,
+    create_bodies,
     create_draft_meeting,
+    create_mandate,
+    create_member,
+    create_seat,
+    end_meeting,
     get_participant,
-    mandate,
     mark_present,
-    member,
-    opened,
-    seat,
+    start_meeting,
 )
-from tests.association.governance.voting import resolution, sitting, votes
-from tests.association.merging.snapshots import difference, snapshot
+from tests.association.governance.vote_helpers import (
+    cast_member_vote,
+    create_open_assembly,
+    create_resolution,
+)
+from tests.association.merging.snapshots import diff_snapshots, take_snapshot
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LINK = Answer.Via.LINK
@@ -45,7 +49,7 @@ def absorb(survivor, absorbed):
 
 def undone(made, before):
     undo(merge=made, user=None)
-    assert difference(before, snapshot()) == []
+    assert diff_snapshots(before, take_snapshot()) == []
 
 
 @given(span, st.lists(span, max_size=4))
@@ -69,12 +73,12 @@ def test_overlapping_term_is_trimmed_to_uncovered_days(term, others):
 )
 @pytest.mark.parametrize("swapped", [False, True])
 def test_merge_trims_deputy_term_that_overlaps_holder_term(deputy, left, swapped):
-    board_seat = seat(bodies()[Body.Kind.BOARD], start_on=date(2020, 1, 1))
-    people = [factories.person(), factories.person()]
+    board_seat = create_seat(create_bodies()[Body.Kind.BOARD], start_on=date(2020, 1, 1))
+    people = [factories.create_person(), factories.create_person()]
     for person, kind, (start, end) in zip(people, ("holder", "deputy"), ((2022, 2024), deputy), strict=True):
         days = {"start_on": date(start, 1, 1), "end_on": end and date(end, 1, 1)}
-        mandate(board_seat, person, kind=kind, **days)
-    before = snapshot()
+        create_mandate(board_seat, person, kind=kind, **days)
+    before = take_snapshot()
     merge_record = absorb(*(reversed(people) if swapped else people))
     terms = [
         (row.kind, row.start_on.year, row.end_on and row.end_on.year)
@@ -86,10 +90,10 @@ def test_merge_trims_deputy_term_that_overlaps_holder_term(deputy, left, swapped
 
 
 def test_undo_is_refused_if_mandate_has_ended_since_merge():
-    board_seat = seat(bodies()[Body.Kind.BOARD], start_on=DAY)
-    people = [factories.person(), factories.person()]
+    board_seat = create_seat(create_bodies()[Body.Kind.BOARD], start_on=DAY)
+    people = [factories.create_person(), factories.create_person()]
     for person, kind in zip(people, ("deputy", "holder"), strict=True):
-        mandate(board_seat, person, kind=kind, start_on=DAY, end_on=None)
+        create_mandate(board_seat, person, kind=kind, start_on=DAY, end_on=None)
     merge_record = absorb(*people)
     board_seat.mandates.update(end_on=DAY + timedelta(days=30))
     with pytest.raises(BusinessRuleError, match="a changé depuis"):
@@ -97,8 +101,8 @@ def test_undo_is_refused_if_mandate_has_ended_since_merge():
 
 
 def test_merge_gives_present_guest_no_vote_and_deduplicates_guests():
-    meeting = assembly()
-    guests = [factories.person(), factories.person()]
+    meeting = create_assembly()
+    guests = [factories.create_person(), factories.create_person()]
     for person in guests:
         convocation.invite_guest(meeting=meeting, person=person)
     Presence.objects.bulk_create(
@@ -112,8 +116,8 @@ def test_merge_gives_present_guest_no_vote_and_deduplicates_guests():
 
 
 def test_attendee_cannot_be_merged_until_meeting_is_over():
-    meeting = opened(assembly())
-    insider = factories.person(user=factories.UserFactory())
+    meeting = start_meeting(create_assembly())
+    insider = factories.create_person(user=factories.UserFactory())
     attendance.record_arrival(participant=get_participant(meeting, "Hôpitaux 1"))
     with pytest.raises(BusinessRuleError, match="fusionnez après la séance"):
         absorb(get_participant(meeting, "Hôpitaux 1").person, insider)
@@ -122,14 +126,14 @@ def test_attendee_cannot_be_merged_until_meeting_is_over():
 
 
 def test_merged_guest_is_invited_once_and_not_at_all_if_member():
-    meeting = assembly(convened=False)
-    duplicates = [factories.person(), factories.person()]
+    meeting = create_assembly(convened=False)
+    duplicates = [factories.create_person(), factories.create_person()]
     for person in duplicates:
         convocation.invite_guest(meeting=meeting, person=person)
     convocation.convene(meeting=meeting)
     guest = Participant.objects.get(person=duplicates[1])
     answers.record_answer(participant=guest, kind="present", via=LINK)
-    before = snapshot()
+    before = take_snapshot()
     merge_record = absorb(*duplicates)
     assert meeting.participants.get(is_guest=True).answers.get().kind == "present"
     undone(merge_record, before)
@@ -142,7 +146,7 @@ def test_merged_guest_is_invited_once_and_not_at_all_if_member():
 
 def two_members_of_one_assembly():
     """Return an assembly and its eight participants. Tests treat the first two as duplicates."""
-    meeting = assembly(colleges=["Hôpitaux"], per_college=8)
+    meeting = create_assembly(colleges=["Hôpitaux"], per_college=8)
     return meeting, [get_participant(meeting, f"Hôpitaux {number}") for number in range(1, 9)]
 
 
@@ -153,19 +157,19 @@ def merged(stays, goes):
 
 def changed_tables(before):
     """Return the tables changed since a snapshot, except the outbox: undo does not recall e-mails."""
-    return {table for table, *_ in difference(before, snapshot()) if not table.startswith("outbox.")}
+    return {table for table, *_ in diff_snapshots(before, take_snapshot()) if not table.startswith("outbox.")}
 
 
 def test_merged_member_has_one_roll_entry_and_keeps_both_answers():
     meeting, (first, duplicate, other, *_) = two_members_of_one_assembly()
     answers.record_answer(participant=first, kind="proxy", holder=other, via=LINK)
     answers.record_answer(participant=duplicate, kind="present", via=LINK)
-    meeting = opened(meeting)
+    meeting = start_meeting(meeting)
     mark_present(meeting, "Hôpitaux 2", "Hôpitaux 3")
     with pytest.raises(BusinessRuleError, match="Fusionnez après la séance"), transaction.atomic():
         merged(first, duplicate)
-    closed(meeting)
-    before = snapshot()
+    end_meeting(meeting)
+    before = take_snapshot()
     absorbed = duplicate.organisation
     membership = absorbed.memberships.get()
     merge_record = merged(first, duplicate)
@@ -182,9 +186,9 @@ def test_merged_member_has_one_roll_entry_and_keeps_both_answers():
 def test_merge_ends_proxy_between_duplicates_and_keeps_both_arrivals():
     meeting, (first, duplicate, *_) = two_members_of_one_assembly()
     proxies.give_proxy(giver=duplicate, holder=first, via=LINK)
-    meeting = opened(meeting)
+    meeting = start_meeting(meeting)
     mark_present(meeting, "Hôpitaux 1", "Hôpitaux 2")
-    closed(meeting)
+    end_meeting(meeting)
     merged(first, duplicate)
     assert Presence.objects.filter(participant=first).count() == 2
     assert Proxy.objects.get().end_reason == Proxy.EndReason.REPLACED
@@ -198,7 +202,7 @@ def test_merge_turns_proxies_over_the_limit_into_blank_proxies():
     active_proxies = Proxy.objects.filter(ended_at=None)
     assert active_proxies.filter(holder=first).count() == 2
     assert active_proxies.filter(holder=None).count() == 2
-    meeting = opened(meeting)
+    meeting = start_meeting(meeting)
     attendance.record_arrival(participant=first)
     attendance.record_arrival(participant=givers[4])
     assert proxies.assign_blank_proxies(meeting=meeting) == 2
@@ -207,13 +211,13 @@ def test_merge_turns_proxies_over_the_limit_into_blank_proxies():
 
 
 def test_votes_and_conflicts_of_interest_move_to_surviving_entry():
-    meeting = sitting(colleges=["Hôpitaux"], per_college=4)
+    meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=4)
     first, duplicate, third, _ = (get_participant(meeting, f"Hôpitaux {number}") for number in range(1, 5))
     attendance.record_departure(participant=third)
     proxies.give_proxy(giver=third, holder=duplicate, via=LINK)
-    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
-    votes(ballot, meeting, "Hôpitaux 1", "for")
-    votes(ballot, meeting, "Hôpitaux 2", "against", for_=["Hôpitaux 2", "Hôpitaux 3"])
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
+    cast_member_vote(ballot, meeting, "Hôpitaux 1", "for")
+    cast_member_vote(ballot, meeting, "Hôpitaux 2", "against", for_=["Hôpitaux 2", "Hôpitaux 3"])
     ballots.close_phone_voting(ballot=ballot)
     interests.declare_interest(
         participant=duplicate, item=meeting.items.last(), reason="Je vends ce logiciel."
@@ -225,7 +229,7 @@ def test_votes_and_conflicts_of_interest_move_to_surviving_entry():
     ):  # Undoing the merge would swap their votes.
         merged(first, duplicate)
     counting.close_without_manual_count(ballot=ballot)
-    before = snapshot()
+    before = take_snapshot()
     merge_record = merged(first, duplicate)
     electors = ballot.electors.filter(participant__in=[first, third]).order_by("participant")
     assert [(row.caster, row.choice) for row in electors] == [(first, ["for"]), (first, ["against"])]
@@ -235,15 +239,15 @@ def test_votes_and_conflicts_of_interest_move_to_surviving_entry():
 
 
 def test_mandate_of_absorbed_organisation_moves_to_surviving_one():
-    board = bodies()[Body.Kind.BOARD]
+    board = create_bodies()[Body.Kind.BOARD]
     college = factories.CollegeFactory()
-    surviving = member(college, "CHU")
+    surviving = create_member(college, "CHU")
     absorbed = factories.OrganisationFactory()
-    board_seat = seat(board)
-    moved_mandate = mandate(board_seat, organisation=absorbed)
+    board_seat = create_seat(board)
+    moved_mandate = create_mandate(board_seat, organisation=absorbed)
     meeting = create_draft_meeting(board)
     convocation.convene(meeting=meeting)
-    before = snapshot()
+    before = take_snapshot()
     merge_record = absorb(surviving, absorbed)
     moved_mandate.refresh_from_db()
     assert moved_mandate.organisation == surviving

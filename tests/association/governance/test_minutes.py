@@ -25,27 +25,35 @@ from association.membership.services import memberships
 from cms.core.models import AuditEntry
 from cms.mail import identity
 from tests import factories
-from tests.association.governance.making import (
+from tests.association.governance.backoffice_helpers import (
+    get_action_labels,
+    get_meeting_detail,
+    meeting_action_url,
+)
+from tests.association.governance.console_helpers import HTMX, console_url
+from tests.association.governance.factories import (
     appoint_chair,
-    assembly,
-    bodies,
-    closed,
+    create_assembly,
+    create_bodies,
     create_draft_meeting,
+    create_mandate,
+    create_seat,
+    end_meeting,
     get_participant,
-    mandate,
     mark_present,
     move_start_to_now,
-    opened,
     reload_meeting,
-    seat,
+    start_meeting,
 )
-from tests.association.governance.screens import buttons, get_meeting_detail, meeting_action_url
-from tests.association.governance.sitting import HTMX, console_url
-from tests.association.governance.voting import by_hand, hands, sitting
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read
-from tests.cms.forms.pages import answer_conflicts, read_form
-from tests.images import png
+from tests.association.governance.vote_helpers import (
+    build_hand_count,
+    create_open_assembly,
+    hold_show_of_hands,
+)
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.forms.helpers import answer_conflicts, read_form
+from tests.images import make_png
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -53,16 +61,16 @@ pytestmark = pytest.mark.django_db
 
 def held(**changes):
     """Return a closed assembly in which one member attended, one gave it a proxy and one was excused."""
-    meeting = assembly(per_college=2, **changes)
+    meeting = create_assembly(per_college=2, **changes)
     first = get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(
         participant=get_participant(meeting, "Hôpitaux 2"), kind="proxy", holder=first, via="link"
     )
     answers.record_answer(participant=get_participant(meeting, "Libéraux 1"), kind="absent", via="link")
-    meeting = opened(meeting)
+    meeting = start_meeting(meeting)
     appoint_chair(meeting, "Hôpitaux 1")
     opening_and_closing.start_agenda_item(item=meeting.items.get(title="Rapport moral"))
-    return closed(meeting)
+    return end_meeting(meeting)
 
 
 def notes(client, meeting, **notes_by_title):
@@ -82,7 +90,7 @@ def extract_words(text):
 def read_minutes(client, meeting):
     response = client.get(meeting_action_url(meeting, "minutes"))
     assert response["Content-Type"] == "application/pdf"
-    return read(response.getvalue()).words
+    return parse_pdf(response.getvalue()).words
 
 
 @shared_fixture
@@ -90,15 +98,15 @@ def meeting():
     return held()
 
 
-def test_minutes_list_attendees_discussion_and_signatories(meeting, secretary):
+def test_minutes_list_attendees_discussion_and_signatories(meeting, secretary_client):
     item = meeting.items.get(title="Rapport moral")
-    data = notes(secretary, meeting, **{"Rapport moral": "Quarante-deux réunions en un an."})
+    data = notes(secretary_client, meeting, **{"Rapport moral": "Quarante-deux réunions en un an."})
     assert data["chair"] == "Alix de Hôpitaux 1"
-    secretary.post(meeting_action_url(meeting, "notes"), data | {"secretary": "Paul Petit"})
+    secretary_client.post(meeting_action_url(meeting, "notes"), data | {"secretary": "Paul Petit"})
     item.refresh_from_db()
     assert item.notes == "Quarante-deux réunions en un an."
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    text = read_minutes(secretary, meeting)
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
+    text = read_minutes(secretary_client, meeting)
     for expected in (
         "Hôpitaux 2 1 1",
         "Ensemble 4 1 1",
@@ -113,16 +121,16 @@ def test_minutes_list_attendees_discussion_and_signatories(meeting, secretary):
     assert "Absent" not in text
 
 
-def test_word_minutes_match_pdf_and_use_built_in_styles(secretary):
+def test_word_minutes_match_pdf_and_use_built_in_styles(secretary_client):
     from docx import Document
 
     meeting = held()
-    secretary.post(
+    secretary_client.post(
         meeting_action_url(meeting, "notes"),
-        notes(secretary, meeting, **{"Rapport moral": "Adopté.\nMerci."}),
+        notes(secretary_client, meeting, **{"Rapport moral": "Adopté.\nMerci."}),
     )
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    response = secretary.get(meeting_action_url(meeting, "minutes_in_word"))
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
+    response = secretary_client.get(meeting_action_url(meeting, "minutes_in_word"))
     assert "proces-verbal" in response["Content-Disposition"] and ".docx" in response["Content-Disposition"]
     document = Document(BytesIO(response.content))
     cells = [cell.text for table in document.tables for row in table.rows for cell in row.cells]
@@ -132,7 +140,7 @@ def test_word_minutes_match_pdf_and_use_built_in_styles(secretary):
         f"Page sur {meeting.title} {network.name} {network.postal_address} "
         f"{network.phone} {network.email} {network.legal_details}"
     )
-    assert extract_words(read_minutes(secretary, meeting)) <= extract_words(
+    assert extract_words(read_minutes(secretary_client, meeting)) <= extract_words(
         f"{word_text} {header_and_footer}"
     )
     styles = {element.text: element.style.name for element in document.paragraphs}
@@ -149,14 +157,14 @@ def test_name_of_body_takes_the_right_article(expected):
     assert format_body_complement(Body(name=capfirst(name))) == expected
 
 
-def test_console_autosaves_notes(secretary):
-    meeting = opened(assembly(per_college=1))
+def test_console_autosaves_notes(secretary_client):
+    meeting = start_meeting(create_assembly(per_college=1))
     item = opening_and_closing.start_agenda_item(item=meeting.items.get(title="Rapport moral"))
-    assert "Résumé des débats" in shown(secretary.get(console_url(meeting)))
+    assert "Résumé des débats" in get_html(secretary_client.get(console_url(meeting)))
 
     def typed(text, seen, **more):
         data = {"point": item.pk, "dit": text, "lu": seen} | more
-        return shown(secretary.post(console_url(meeting, "note"), data, headers=HTMX))
+        return get_html(secretary_client.post(console_url(meeting, "note"), data, headers=HTMX))
 
     assert "Enregistré" in typed("Le rapport", "")
     typed("Le rapport est lu.", "Le rapport")
@@ -169,26 +177,26 @@ def test_console_autosaves_notes(secretary):
     assert item.notes == "Autre texte.\nDébat."
 
 
-def test_minutes_omit_confidential_content(meeting, secretary):
+def test_minutes_omit_confidential_content(meeting, secretary_client):
     item = meeting.items.get(title="Rapport moral")
     AgendaItem.objects.filter(pk=item.pk).update(audience="confidential", notes="Un litige en cours.")
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    text = read_minutes(secretary, meeting)
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
+    text = read_minutes(secretary_client, meeting)
     assert "Point confidentiel" in text and "litige" not in text
 
 
-def test_patient_associations_notes_cannot_be_emptied(meeting, secretary):
+def test_patient_associations_notes_cannot_be_emptied(meeting, secretary_client):
     item = meeting.items.get(kind="patients")
-    emptied = notes(secretary, meeting) | {f"said_{item.pk}": ""}
-    assert "indiquez qui a pris la parole" in shown(
-        secretary.post(meeting_action_url(meeting, "notes"), emptied)
+    emptied = notes(secretary_client, meeting) | {f"said_{item.pk}": ""}
+    assert "indiquez qui a pris la parole" in get_html(
+        secretary_client.post(meeting_action_url(meeting, "notes"), emptied)
     )
     item.refresh_from_db()
     assert item.notes == "Personne n’a demandé la parole."
 
 
-def test_proxy_excluded_from_quorum_is_not_counted_in_minutes(secretary):
-    meeting = assembly(per_college=2)
+def test_proxy_excluded_from_quorum_is_not_counted_in_minutes(secretary_client):
+    meeting = create_assembly(per_college=2)
     first = get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(
         participant=get_participant(meeting, "Hôpitaux 2"), kind="proxy", holder=first, via="link"
@@ -197,164 +205,174 @@ def test_proxy_excluded_from_quorum_is_not_counted_in_minutes(secretary):
         membership=first.organisation.memberships.get(), on=timezone.localdate(), reason="Ne répond plus"
     )
     update_roll(meeting=meeting)
-    meeting = opened(meeting)
+    meeting = start_meeting(meeting)
     appoint_chair(meeting, "Hôpitaux 1")
     opening_and_closing.save_item_notes(
         item=meeting.items.get(kind="patients"), notes="Personne n’a demandé la parole."
     )
     opening_and_closing.close_without_quorum(meeting=meeting)
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    text = read_minutes(secretary, meeting)
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
+    text = read_minutes(secretary_client, meeting)
     assert "non compté : le mandataire n’a pas le droit de vote" in text and "Ensemble 3 0 0" in text
 
 
-def test_secretary_previews_minutes_as_draft_until_they_are_issued(meeting, secretary):
-    assert "Projet de procès-verbal" in read_minutes(secretary, meeting)
-    assert "Il est aussitôt visible par les membres" in shown(
-        secretary.get(meeting_action_url(meeting, "proces-verbal"))
+def test_secretary_previews_minutes_as_draft_until_they_are_issued(meeting, secretary_client):
+    assert "Projet de procès-verbal" in read_minutes(secretary_client, meeting)
+    assert "Il est aussitôt visible par les membres" in get_html(
+        secretary_client.get(meeting_action_url(meeting, "proces-verbal"))
     )
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    assert "Projet" not in read_minutes(secretary, meeting), "it is signed so"
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
+    assert "Projet" not in read_minutes(secretary_client, meeting), "it is signed so"
 
 
-def test_concurrent_edits_do_not_silently_overwrite_each_other(meeting, secretary):
+def test_concurrent_edits_do_not_silently_overwrite_each_other(meeting, secretary_client):
     item = meeting.items.get(title="Rapport moral")
-    data = read_form(secretary.get(meeting_action_url(meeting, "notes"))) | {f"said_{item.pk}": "Mon texte"}
+    data = read_form(secretary_client.get(meeting_action_url(meeting, "notes"))) | {
+        f"said_{item.pk}": "Mon texte"
+    }
     opening_and_closing.save_item_notes(
         item=item, notes="Le sien", user=factories.UserFactory(first_name="Léa", last_name="Roux")
     )
-    page = secretary.post(meeting_action_url(meeting, "notes"), data)
-    assert "Version enregistrée par Léa Roux" in shown(page)
-    assert "Le sien" in shown(page) and "Mon texte" in shown(page)
+    page = secretary_client.post(meeting_action_url(meeting, "notes"), data)
+    assert "Version enregistrée par Léa Roux" in get_html(page)
+    assert "Le sien" in get_html(page) and "Mon texte" in get_html(page)
     item.refresh_from_db()
     assert item.notes == "Le sien"
-    secretary.post(meeting_action_url(meeting, "notes"), answer_conflicts(page, "submitted"))
+    secretary_client.post(meeting_action_url(meeting, "notes"), answer_conflicts(page, "submitted"))
     item.refresh_from_db()
     assert item.notes == "Mon texte"
 
 
-def test_correcting_notes_regenerates_minutes_until_approval(meeting, secretary):
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    assert "Adopté." not in read_minutes(secretary, meeting)
-    secretary.post(
+def test_correcting_notes_regenerates_minutes_until_approval(meeting, secretary_client):
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
+    assert "Adopté." not in read_minutes(secretary_client, meeting)
+    secretary_client.post(
         meeting_action_url(meeting, "notes"),
-        notes(secretary, meeting, **{"Budget et cotisations": "Adopté."}),
+        notes(secretary_client, meeting, **{"Budget et cotisations": "Adopté."}),
     )
-    assert "Adopté." in read_minutes(secretary, meeting)
+    assert "Adopté." in read_minutes(secretary_client, meeting)
     tomorrow = timezone.localdate() + timedelta(days=1)
-    refused = secretary.post(meeting_action_url(meeting, "approuver"), {"on": f"{tomorrow:%d/%m/%Y}"})
-    assert "ni dans le futur" in shown(refused)
-    secretary.post(meeting_action_url(meeting, "approuver"), {"on": f"{timezone.localdate():%d/%m/%Y}"})
-    assert "Procès-verbal approuvé le" in read_minutes(secretary, meeting)
-    assert buttons(secretary, meeting) == ["Envoyer le procès-verbal"]
-    assert "plus modifiable" in shown(secretary.get(meeting_action_url(meeting, "notes"), follow=True))
-    assert secretary.get(meeting_action_url(meeting, "minutes_in_word")).status_code == 404
+    refused = secretary_client.post(meeting_action_url(meeting, "approuver"), {"on": f"{tomorrow:%d/%m/%Y}"})
+    assert "ni dans le futur" in get_html(refused)
+    secretary_client.post(
+        meeting_action_url(meeting, "approuver"), {"on": f"{timezone.localdate():%d/%m/%Y}"}
+    )
+    assert "Procès-verbal approuvé le" in read_minutes(secretary_client, meeting)
+    assert get_action_labels(secretary_client, meeting) == ["Envoyer le procès-verbal"]
+    assert "plus modifiable" in get_html(
+        secretary_client.get(meeting_action_url(meeting, "notes"), follow=True)
+    )
+    assert secretary_client.get(meeting_action_url(meeting, "minutes_in_word")).status_code == 404
 
 
-def test_minutes_changed_during_approval_must_be_reviewed_again(meeting, secretary):
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
+def test_minutes_changed_during_approval_must_be_reviewed_again(meeting, secretary_client):
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
     version_read = (
-        secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["content_hash"].value()
+        secretary_client.get(meeting_action_url(meeting, "approuver")).context["form"]["content_hash"].value()
     )
     opening_and_closing.save_item_notes(
         item=meeting.items.get(title="Budget et cotisations"), notes="Rejeté."
     )
     data = {"on": f"{timezone.localdate():%d/%m/%Y}", "content_hash": version_read}
-    assert "vient d’être modifié" in shown(secretary.post(meeting_action_url(meeting, "approuver"), data))
-    data["content_hash"] = (
-        secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["content_hash"].value()
+    assert "vient d’être modifié" in get_html(
+        secretary_client.post(meeting_action_url(meeting, "approuver"), data)
     )
-    secretary.post(meeting_action_url(meeting, "approuver"), data)
-    assert "Procès-verbal approuvé le" in read_minutes(secretary, meeting)
+    data["content_hash"] = (
+        secretary_client.get(meeting_action_url(meeting, "approuver")).context["form"]["content_hash"].value()
+    )
+    secretary_client.post(meeting_action_url(meeting, "approuver"), data)
+    assert "Procès-verbal approuvé le" in read_minutes(secretary_client, meeting)
 
 
-def test_signed_copy_replaces_generated_minutes(meeting, secretary):
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
+def test_signed_copy_replaces_generated_minutes(meeting, secretary_client):
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
     day = f"{timezone.localdate():%d/%m/%Y}"
-    picture = SimpleUploadedFile("pv.png", png())
-    assert "doit être un fichier PDF" in shown(
-        secretary.post(meeting_action_url(meeting, "exemplaire-signe"), {"signed": picture})
+    picture = SimpleUploadedFile("pv.png", make_png())
+    assert "doit être un fichier PDF" in get_html(
+        secretary_client.post(meeting_action_url(meeting, "exemplaire-signe"), {"signed": picture})
     )
     scan = SimpleUploadedFile("pv.pdf", b"%PDF-1.7 signed %%EOF")
-    secretary.post(meeting_action_url(meeting, "exemplaire-signe"), {"signed": scan})
-    secretary.post(meeting_action_url(meeting, "approuver"), {"on": day})
-    assert secretary.get(meeting_action_url(meeting, "minutes")).getvalue() == b"%PDF-1.7 signed %%EOF"
+    secretary_client.post(meeting_action_url(meeting, "exemplaire-signe"), {"signed": scan})
+    secretary_client.post(meeting_action_url(meeting, "approuver"), {"on": day})
+    assert secretary_client.get(meeting_action_url(meeting, "minutes")).getvalue() == b"%PDF-1.7 signed %%EOF"
 
 
-def test_missing_quorum_produces_record_and_suggests_earliest_second_call(secretary):
-    meeting = opened(assembly(per_college=4))
+def test_missing_quorum_produces_record_and_suggests_earliest_second_call(secretary_client):
+    meeting = start_meeting(create_assembly(per_college=4))
     appoint_chair(meeting, "Hôpitaux 1")
     opening_and_closing.close_without_quorum(meeting=meeting)
-    assert buttons(secretary, meeting) == [
+    assert get_action_labels(secretary_client, meeting) == [
         "Établir le procès-verbal",
         "Convoquer une seconde fois",
     ]
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    text = read_minutes(secretary, meeting)
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
+    text = read_minutes(secretary_client, meeting)
     assert "Procès-verbal de carence" in text and "aucune décision n’a été prise" in text
     assert "Ensemble 8 1 0" in text
 
-    form = secretary.get(meeting_action_url(meeting, "seconde")).context["form"]
+    form = secretary_client.get(meeting_action_url(meeting, "seconde")).context["form"]
     earliest = timezone.localdate() + timedelta(days=15)
     assert form.initial["on"] == earliest
     too_soon = {"on": f"{earliest - timedelta(days=1):%d/%m/%Y}", "begins": "18:00"}
-    assert "au plus tôt" in shown(secretary.post(meeting_action_url(meeting, "seconde"), too_soon))
-    response = secretary.post(
+    assert "au plus tôt" in get_html(secretary_client.post(meeting_action_url(meeting, "seconde"), too_soon))
+    response = secretary_client.post(
         meeting_action_url(meeting, "seconde"), {"on": f"{earliest:%d/%m/%Y}", "begins": "18:00"}, follow=True
     )
-    assert "la seconde séance est préparée" in shown(response)
+    assert "la seconde séance est préparée" in get_html(response)
     second = Meeting.objects.get(first_call=meeting)
-    secretary.post(meeting_action_url(second, "convoquer"))
+    secretary_client.post(meeting_action_url(second, "convoquer"))
     assert reload_meeting(second).state == "convened"
-    assert "Convoquer une seconde fois" not in buttons(secretary, meeting)
-    assert "Convoquée une seconde fois" in get_meeting_detail(secretary, meeting)
+    assert "Convoquer une seconde fois" not in get_action_labels(secretary_client, meeting)
+    assert "Convoquée une seconde fois" in get_meeting_detail(secretary_client, meeting)
 
 
-def test_second_call_is_offered_when_one_part_lacked_quorum(secretary):
-    meeting = assembly(convened=False)
+def test_second_call_is_offered_when_one_part_lacked_quorum(secretary_client):
+    meeting = create_assembly(convened=False)
     agendas.add_item(meeting=meeting, title="Dissolution", kind="decision", regime="dissolution")
     convocation.convene(meeting=meeting)
-    meeting = opened(meeting)
+    meeting = start_meeting(meeting)
     mark_present(meeting, "Hôpitaux 1", "Hôpitaux 2")  # A quarter of the members, but not half.
     for title in ("Rapport moral", "Dissolution"):
         opening_and_closing.start_agenda_item(item=meeting.items.get(title=title))
-    closed(meeting)
-    assert "les points restés sans décision peuvent être repris" in get_meeting_detail(secretary, meeting)
-    assert "Convoquer une seconde fois" in buttons(secretary, meeting)
+    end_meeting(meeting)
+    assert "les points restés sans décision peuvent être repris" in get_meeting_detail(
+        secretary_client, meeting
+    )
+    assert "Convoquer une seconde fois" in get_action_labels(secretary_client, meeting)
 
 
-def test_printed_convocation_has_agenda_and_proxy_form_if_allowed(secretary):
-    meeting = assembly(per_college=1, convened=False)
+def test_printed_convocation_has_agenda_and_proxy_form_if_allowed(secretary_client):
+    meeting = create_assembly(per_college=1, convened=False)
     agendas.add_item(
         meeting=meeting, title="Siège social", kind="decision", regime="extraordinary", minutes=20
     )
-    text = read(secretary.get(meeting_action_url(meeting, "convocation")).content).words
+    text = parse_pdf(secretary_client.get(meeting_action_url(meeting, "convocation")).content).words
     assert "Décisions extraordinaires 1. Siège social – Décision, 20 min" in text
     assert "Je soussigné(e)" in text and "Bon pour pouvoir" in text
     meeting.rule_set.proxy_cap = 0
     meeting.rule_set.save()
-    text = read(secretary.get(meeting_action_url(meeting, "convocation")).content).words
+    text = parse_pdf(secretary_client.get(meeting_action_url(meeting, "convocation")).content).words
     assert "n’autorisent pas les pouvoirs" in text and "soussigné" not in text
 
 
-def test_board_minutes_omit_irrelevant_content(secretary):
+def test_board_minutes_omit_irrelevant_content(secretary_client):
     """A small body lists its members by name, without a table of colleges or an annex."""
-    board = bodies()["board"]
+    board = create_bodies()["board"]
     for name, office in (("Petit", "president"), ("Roux", "")):
-        person = factories.person(first_name="Paul", last_name=name)
-        mandate(seat(board, f"Siège de {name}", office=office), person)
+        person = factories.create_person(first_name="Paul", last_name=name)
+        create_mandate(create_seat(board, f"Siège de {name}", office=office), person)
     meeting = create_draft_meeting(board)
     convocation.convene(meeting=meeting)
     meeting = move_start_to_now(meeting)
     attendance.record_arrival(participant=meeting.participants.get(person__last_name="Petit"))
-    meeting = opened(meeting)
+    meeting = start_meeting(meeting)
     item = opening_and_closing.start_agenda_item(item=meeting.items.filter(kind="decision").first())
     cancelled = ballots.open_ballot(
         resolution=resolutions.prepare_resolution(item=item, text="Le bail est signé.")
     )
     ballots.cancel_ballot(ballot=cancelled, because="Une page manque.")
-    secretary.post(meeting_action_url(closed(reload_meeting(meeting)), "proces-verbal"))
-    minutes_text = read_minutes(secretary, meeting)
+    secretary_client.post(meeting_action_url(end_meeting(reload_meeting(meeting)), "proces-verbal"))
+    minutes_text = read_minutes(secretary_client, meeting)
     assert "Présent (1) : Paul Petit, présidence." in minutes_text
     assert (
         "Un vote à main levée a été annulé (Une page manque). Le projet suivant n’a pas été voté"
@@ -364,17 +382,17 @@ def test_board_minutes_omit_irrelevant_content(secretary):
     assert "Annexe" not in minutes_text and "Collège" not in minutes_text
 
 
-def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary):
-    meeting = sitting(per_college=2)
-    by_hand(meeting, hands(for_=4), "Le siège reste à Toulouse.")
+def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary_client):
+    meeting = create_open_assembly(per_college=2)
+    hold_show_of_hands(meeting, build_hand_count(for_=4), "Le siège reste à Toulouse.")
     attendance.record_departure(participant=get_participant(meeting, "Libéraux 2"))
-    by_hand(meeting, hands(for_=2), "La cotisation augmente.")
+    hold_show_of_hands(meeting, build_hand_count(for_=2), "La cotisation augmente.")
     # An information item is started afterwards. It has no decision, so the minutes show no quorum for it.
     opening_and_closing.start_agenda_item(
         item=meeting.items.create(title="Informations", kind="information", order=0)
     )
-    secretary.post(meeting_action_url(closed(reload_meeting(meeting)), "proces-verbal"))
-    text = read_minutes(secretary, meeting)
+    secretary_client.post(meeting_action_url(end_meeting(reload_meeting(meeting)), "proces-verbal"))
+    text = read_minutes(secretary_client, meeting)
     assert text.count("Informations") == 1, "It is only on the agenda."
     first, second = text.split("Le siège reste à Toulouse.")[1].split("La cotisation augmente.")
     assert (
@@ -385,9 +403,9 @@ def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary):
     assert "(2 voix pour). Participation : 2 votants sur 3." in second
 
 
-def test_minutes_show_departure_time_of_proxy_holder(secretary):
+def test_minutes_show_departure_time_of_proxy_holder(secretary_client):
     """One proxy is transferred, one is not, and the giver of the third arrives late."""
-    meeting = assembly(per_college=6)
+    meeting = create_assembly(per_college=6)
     leaver = get_participant(meeting, "Hôpitaux 1")
     remaining_holder = get_participant(meeting, "Hôpitaux 2")
     for giver, holder in (("Hôpitaux 3", leaver), ("Hôpitaux 4", leaver), ("Hôpitaux 5", remaining_holder)):
@@ -400,8 +418,8 @@ def test_minutes_show_departure_time_of_proxy_holder(secretary):
     attendance.record_departure(participant=leaver)
     proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 4"), holder=remaining_holder, via="staff")
     attendance.record_arrival(participant=get_participant(meeting, "Hôpitaux 5"))
-    secretary.post(meeting_action_url(closed(reload_meeting(meeting)), "proces-verbal"))
-    text = re.sub(r"\d+ h( \d\d)?", "19 h", read_minutes(secretary, meeting))
+    secretary_client.post(meeting_action_url(end_meeting(reload_meeting(meeting)), "proces-verbal"))
+    text = re.sub(r"\d+ h( \d\d)?", "19 h", read_minutes(secretary_client, meeting))
     assert "Hôpitaux 3 Hôpitaux 1 jusqu’à 19 h Hôpitaux 4 Hôpitaux 1 jusqu’à 19 h, puis" in text
     assert "puis Hôpitaux 2 à partir de 19 h Hôpitaux 5 Hôpitaux 2 jusqu’à 19 h" in text
     assert "Hôpitaux 6 3 2" in text

@@ -30,15 +30,15 @@ from association.governance.votes.services.show_of_hands import record_show_of_h
 from association.people.models import Person
 from cms.core.errors import BusinessRuleError, get_refusal
 from tests import factories
-from tests.association.governance.coming_in import link
-from tests.association.governance.making import (
-    closed,
+from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
+from tests.association.governance.convocation_helpers import get_emailed_link
+from tests.association.governance.factories import (
     create_draft_meeting,
-    first_arrived,
+    end_meeting,
+    get_first_arrived,
     move_start_to_now,
     reload_meeting,
 )
-from tests.association.governance.screens import get_meeting_detail, meeting_action_url
 from tests.association.governance.test_president import (
     MEMBER,
     PRESIDENT,
@@ -46,10 +46,10 @@ from tests.association.governance.test_president import (
     get_emails,
     read_pdf,
 )
-from tests.association.governance.voting import hands
+from tests.association.governance.vote_helpers import build_hand_count
 from tests.clock import advance_clock
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -62,13 +62,13 @@ def hold(meeting, text=None, *, against=0, staff=None, after_vote=lambda: None):
     for name in ("Petit", "Roux"):
         presence = attendance.record_arrival(participant=meeting.participants.get(person__last_name=name))
     opening_and_closing.open_meeting(
-        meeting=meeting, chair=first_arrived(meeting), secretary=None if staff else presence, user=staff
+        meeting=meeting, chair=get_first_arrived(meeting), secretary=None if staff else presence, user=staff
     )
     item = meeting.items.first()
     resolution = resolutions.prepare_resolution(item=item, text=text or get_proposed_text(item))
     record_show_of_hands(resolution=resolution, against=against)
     after_vote()
-    return minutes.draft_minutes(meeting=closed(meeting))
+    return minutes.draft_minutes(meeting=end_meeting(meeting))
 
 
 def sign(meeting, subject):
@@ -132,13 +132,13 @@ def test_employee_cannot_sign_for_a_member_of_the_same_name(meeting):
 
 
 def test_correction_is_a_new_version_and_the_signed_file_is_kept(
-    meeting, secretary, django_capture_on_commit_callbacks
+    meeting, secretary_client, django_capture_on_commit_callbacks
 ):
     sign(meeting, "minutes")
     signed = get_bytes(sign(meeting, "secretary").minutes)
     item = meeting.items.first()
-    assert secretary.get(link(MEMBER)).getvalue() == signed
-    assert "conforme à sa version 1" in read(extract_pdf(Resolution.objects.get())).words
+    assert secretary_client.get(get_emailed_link(MEMBER)).getvalue() == signed
+    assert "conforme à sa version 1" in parse_pdf(extract_pdf(Resolution.objects.get())).words
     with django_capture_on_commit_callbacks(execute=True):
         meeting = minutes.save_minutes_notes(
             meeting=meeting,
@@ -148,14 +148,14 @@ def test_correction_is_a_new_version_and_the_signed_file_is_kept(
         )
     text = read_pdf(meeting.minutes)
     assert "La version 1, signée, a été rectifiée le" in text and "électroniquement" not in text
-    extract = read(extract_pdf(Resolution.objects.get())).words
+    extract = parse_pdf(extract_pdf(Resolution.objects.get())).words
     assert "un projet (version 2)" in extract and "Pour extrait" not in extract
     told = [email.address for email in get_emails("minutes") if "ne font plus foi" in email.text]
     assert sorted(told) == [PRESIDENT, MEMBER]
     query = f"?remplace={meeting.replaced_minutes.get().pk}"
-    assert query in secretary.get(meeting.get_backoffice_url()).text
-    assert secretary.get(meeting_action_url(meeting, "minutes") + query).getvalue() == signed
-    assert "quorum atteint" in get_meeting_detail(secretary, meeting)
+    assert query in secretary_client.get(meeting.get_backoffice_url()).text
+    assert secretary_client.get(meeting_action_url(meeting, "minutes") + query).getvalue() == signed
+    assert "quorum atteint" in get_meeting_detail(secretary_client, meeting)
 
 
 def hold_next(meeting, *args, **kwargs):
@@ -198,17 +198,17 @@ def edit_notes(meeting):
 
 
 def correct_vote(in_favour, against):
-    tallies = [hands(in_favour, against)]
+    tallies = [build_hand_count(in_favour, against)]
     corrections.correct_show_of_hands(ballot=Ballot.objects.latest("pk"), tallies=tallies, because="Erreur")
 
 
-def test_vote_does_not_approve_minutes_changed_before_the_meeting_closes(meeting, secretary):
+def test_vote_does_not_approve_minutes_changed_before_the_meeting_closes(meeting, secretary_client):
     sign(meeting, "minutes")
     sign(meeting, "secretary")
     meeting = hold_next(meeting, after_vote=lambda: edit_notes(meeting))
     assert (meeting.minutes_version, meeting.minutes_approved_on) == (2, None)
     for row in Meeting.objects.all():
-        assert "n’est pas enregistré comme approuvé" in get_meeting_detail(secretary, row)
+        assert "n’est pas enregistré comme approuvé" in get_meeting_detail(secretary_client, row)
 
 
 def test_change_after_the_vote_withdraws_the_approval(meeting):
@@ -269,13 +269,13 @@ def test_corrected_vote_withdraws_the_approval_until_it_is_sealed(meeting):
     assert Ballot.objects.latest("pk").outcome == "adopted"
 
 
-def test_employee_reads_on_the_form_the_text_to_sign(secretary):
+def test_employee_reads_on_the_form_the_text_to_sign(secretary_client):
     meeting = hold(create_board_meeting(), staff=factories.UserFactory(first_name="Odile", last_name="Marty"))
     former = minutes.get_minutes_hash(meeting)
     Person.objects.filter(last_name="Roux").update(last_name="Autrenom")
     url = meeting_action_url(meeting, "signer")
-    for page in (secretary.get(url), secretary.post(url, {"content_hash": former})):
-        assert "Autrenom" in shown(page)
+    for page in (secretary_client.get(url), secretary_client.post(url, {"content_hash": former})):
+        assert "Autrenom" in get_html(page)
         assert minutes.get_minutes_hash(reload_meeting(meeting)) in page.text
 
 
@@ -301,16 +301,16 @@ def test_minutes_signed_under_version_1_0_stay_as_signed_until_corrected():
     assert edit_notes(meeting).minutes_version == 2
 
 
-def test_corrected_version_is_a_draft_that_gathers_its_reasons_until_it_is_signed(meeting, secretary):
+def test_corrected_version_is_a_draft_that_gathers_its_reasons_until_it_is_signed(meeting, secretary_client):
     sign(meeting, "minutes")
     sign(meeting, "secretary")
     former_link = approvals.ApprovalLink(meeting.approvals.get(subject="minutes")).path
-    page = secretary.get(
+    page = secretary_client.get(
         reverse("console:correct", args=[meeting.pk], query={"scrutin": Ballot.objects.get().pk})
     )
-    assert "annule les signatures" in shown(page)
+    assert "annule les signatures" in get_html(page)
     edit_notes(meeting)
-    assert "rectifié" in shown(secretary.get(former_link))
+    assert "rectifié" in get_html(secretary_client.get(former_link))
     for _ in range(2):
         meeting = minutes.draft_minutes(meeting=meeting, reason="correction d’un vote")
     first, second = meeting.replaced_minutes.get().reason.split(" ; ")

@@ -15,19 +15,24 @@ from association.governance.models import Body, ItemKind, Seat
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import ballots, corrections, elections, interests, resolutions
 from tests import factories
-from tests.association.governance.making import (
-    assembly,
-    closed,
+from tests.association.governance.backoffice_helpers import meeting_action_url
+from tests.association.governance.console_helpers import (
+    HTMX,
+    console_url,
+    get_page_text,
+    submit_show_of_hands,
+)
+from tests.association.governance.factories import (
+    create_assembly,
+    create_mandate,
+    create_seat,
+    end_meeting,
     get_participant,
-    mandate,
     move_start_to_now,
     reload_meeting,
-    seat,
 )
-from tests.association.governance.minutes_lines import assert_pdf_lines, get_docx_lines
-from tests.association.governance.screens import meeting_action_url
-from tests.association.governance.sitting import HTMX, console_url, read, submit_show_of_hands
-from tests.association.governance.voting import votes
+from tests.association.governance.minutes_helpers import assert_pdf_lines, get_docx_lines
+from tests.association.governance.vote_helpers import cast_member_vote
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -45,18 +50,20 @@ MINUTES = Path(__file__).with_name("mixed_evening_minutes.txt")
 @shared_fixture
 def meeting():
     """An assembly of ten members about to begin. The president (Hôpitaux 1) is absent and gave a proxy."""
-    new_meeting = assembly(per_college=5, convened=False, title="Assemblée d’automne")
+    new_meeting = create_assembly(per_college=5, convened=False, title="Assemblée d’automne")
     new_meeting.items.exclude(title__in=[REPORT, BUDGET, SPEAKING]).delete()
     agendas.add_item(meeting=new_meeting, title=ELECTION, kind=ItemKind.ELECTION)
     agendas.add_item(meeting=new_meeting, title=STATUTES, kind=ItemKind.DECISION, regime="extraordinary")
     type(new_meeting.rule_set).objects.filter(pk=new_meeting.rule_set_id).update(election_method="winner")
     board = Body.objects.get(kind=Body.Kind.BOARD)
     convocation.invite_guest(
-        meeting=new_meeting, person=factories.person(first_name="Jeanne", last_name="Roux")
+        meeting=new_meeting, person=factories.create_person(first_name="Jeanne", last_name="Roux")
     )
     convocation.convene(meeting=new_meeting)
     for name, office in (("Hôpitaux 1", Seat.Office.PRESIDENT), ("Libéraux 1", Seat.Office.VICE_PRESIDENT)):
-        mandate(seat(board, office.label, office=office), get_participant(new_meeting, name).person)
+        create_mandate(
+            create_seat(board, office.label, office=office), get_participant(new_meeting, name).person
+        )
     for giver, holder in (("Hôpitaux 1", "Hôpitaux 2"), ("Libéraux 3", "Libéraux 2")):
         answers.record_answer(
             participant=get_participant(new_meeting, giver),
@@ -69,7 +76,7 @@ def meeting():
     for name in ROOM:
         attendance.record_arrival(participant=get_participant(new_meeting, name))
     attendance.record_arrival(participant=new_meeting.participants.get(is_guest=True))
-    return prepare_resolutions(new_meeting, [seat(board, f"Siège {number}") for number in (1, 2)])
+    return prepare_resolutions(new_meeting, [create_seat(board, f"Siège {number}") for number in (1, 2)])
 
 
 def prepare_resolutions(meeting, seats):
@@ -96,24 +103,27 @@ def prepare_resolutions(meeting, seats):
     return meeting
 
 
-def test_minutes_record_every_incident_of_assembly(secretary, meeting):
+def test_minutes_record_every_incident_of_assembly(secretary_client, meeting):
     giver = get_participant(meeting, "Libéraux 3")
-    assert "Libéraux 3" in post(secretary, meeting, "proxy", f"membre={giver.pk}", reprendre="1")
-    open_with_vice_president(secretary, meeting)
-    approve_report(secretary, meeting)
-    close_phone_vote_early(secretary, meeting)
-    rerun_contested_election(secretary, meeting)
-    reject_statutes_amendment(secretary, meeting)
-    closed(reload_meeting(meeting))
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
+    assert "Libéraux 3" in post(secretary_client, meeting, "proxy", f"membre={giver.pk}", reprendre="1")
+    open_with_vice_president(secretary_client, meeting)
+    approve_report(secretary_client, meeting)
+    close_phone_vote_early(secretary_client, meeting)
+    rerun_contested_election(secretary_client, meeting)
+    reject_statutes_amendment(secretary_client, meeting)
+    end_meeting(reload_meeting(meeting))
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
     minutes = MINUTES.read_text().splitlines()
-    assert get_docx_lines(secretary.get(meeting_action_url(meeting, "minutes_in_word")).getvalue()) == minutes
-    assert_pdf_lines(secretary.get(meeting_action_url(meeting, "minutes")).getvalue(), minutes)
+    assert (
+        get_docx_lines(secretary_client.get(meeting_action_url(meeting, "minutes_in_word")).getvalue())
+        == minutes
+    )
+    assert_pdf_lines(secretary_client.get(meeting_action_url(meeting, "minutes")).getvalue(), minutes)
 
 
 def post(secretary, meeting, name, query="", **data):
     """Submit a form of the console and return the text of the response."""
-    return read(secretary.post(f"{console_url(meeting, name)}?{query}", data, headers=HTMX))
+    return get_page_text(secretary.post(f"{console_url(meeting, name)}?{query}", data, headers=HTMX))
 
 
 def open_vote(meeting, title, **way):
@@ -146,14 +156,14 @@ def approve_report(secretary, meeting):
 def close_phone_vote_early(secretary, meeting):
     """Close a phone vote too early, then reopen and complete it."""
     ballot = open_vote(meeting, BUDGET, by_phone=True)
-    votes(ballot, meeting, "Hôpitaux 3", FOR)
+    cast_member_vote(ballot, meeting, "Hôpitaux 3", FOR)
     assert "6 votants restent" in post(secretary, meeting, "votes", clore=ballot.pk)
     post(secretary, meeting, "votes", rouvrir=ballot.pk)
-    votes(ballot, meeting, "Hôpitaux 4", AGAINST)
-    votes(ballot, meeting, "Hôpitaux 2", FOR, for_=["Hôpitaux 1", "Hôpitaux 2"])
-    votes(ballot, meeting, "Libéraux 1", FOR)
-    votes(ballot, meeting, "Libéraux 2", AGAINST)
-    votes(ballot, meeting, "Libéraux 5")
+    cast_member_vote(ballot, meeting, "Hôpitaux 4", AGAINST)
+    cast_member_vote(ballot, meeting, "Hôpitaux 2", FOR, for_=["Hôpitaux 1", "Hôpitaux 2"])
+    cast_member_vote(ballot, meeting, "Libéraux 1", FOR)
+    cast_member_vote(ballot, meeting, "Libéraux 2", AGAINST)
+    cast_member_vote(ballot, meeting, "Libéraux 5")
     assert "Adoptée" in post(secretary, meeting, "votes", clore=ballot.pk)
 
 
@@ -178,7 +188,7 @@ def all_vote(ballot, meeting, choices):
     for name, members in choices.items():
         for member in members:
             for_ = ["Hôpitaux 1", "Hôpitaux 2"] if member == "Hôpitaux 2" else None
-            votes(ballot, meeting, member, lists[name], for_=for_)
+            cast_member_vote(ballot, meeting, member, lists[name], for_=for_)
 
 
 def reject_statutes_amendment(secretary, meeting):

@@ -12,8 +12,8 @@ from association.governance.votes.rules.model_resolutions import (
     write_minutes_approval,
 )
 from association.membership.dues.models import DuesRate
-from tests.association.governance.making import bodies, college, create_draft_meeting
-from tests.cms.backoffice.forms import shown
+from tests.association.governance.factories import create_bodies, create_college, create_draft_meeting
+from tests.cms.backoffice.helpers import get_html
 
 
 @pytest.mark.parametrize(
@@ -58,24 +58,24 @@ def test_other_wordings_are_not_read_as_an_approval(text):
 
 
 @pytest.mark.django_db
-def test_agenda_proposes_the_usual_texts_of_an_item(secretary):
-    meeting = create_draft_meeting(bodies()[Body.Kind.ASSEMBLY])
-    DuesRate.objects.create(college=college("Hôpitaux"), year=2022, amount=300)
+def test_agenda_proposes_the_usual_texts_of_an_item(secretary_client):
+    meeting = create_draft_meeting(create_bodies()[Body.Kind.ASSEMBLY])
+    DuesRate.objects.create(college=create_college("Hôpitaux"), year=2022, amount=300)
     url = reverse("meeting:ordre-du-jour", args=[meeting.pk])
-    ((_, rows),) = secretary.get(url).context["parts"]
+    ((_, rows),) = secretary_client.get(url).context["parts"]
     row = next(row for row in rows if row.item.title == "Budget et cotisations")
     data = {field.html_name: field.value() for field in row.texts_form} | {
         "operation": "texts",
         "item": row.item.pk,
     }
-    assert "ou effacez ce texte" in shown(secretary.post(url, data))
+    assert "ou effacez ce texte" in get_html(secretary_client.post(url, data))
     assert not Resolution.objects.exists()
     data = {name: str(value).replace("[montant]", "1 200") for name, value in data.items()}
     for _ in range(2):
-        assert secretary.post(url, data).status_code == 302
+        assert secretary_client.post(url, data).status_code == 302
     budget, dues = Resolution.objects.values_list("text", flat=True)
     assert budget.startswith("L’assemblée générale") and "Hôpitaux, 300" in dues
-    secretary.post(
+    secretary_client.post(
         url, {"operation": "texts", "item": row.item.pk, f"texts-{row.item.pk}-text_0": "Un autre texte."}
     )
     assert Resolution.objects.count() == 3

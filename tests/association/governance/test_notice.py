@@ -15,15 +15,15 @@ from association.governance.meetings.services import attendance, convocation, pr
 from association.governance.models import AgendaItem, RuleSet
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
-from tests.association.governance.making import (
-    assembly,
+from tests.association.governance.backoffice_helpers import meeting_action_url
+from tests.association.governance.factories import (
+    create_assembly,
     create_draft_meeting,
     get_participant,
     reload_meeting,
 )
-from tests.association.governance.screens import meeting_action_url
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
 
 DAY = date(2026, 6, 30)
 AGENDA = [AgendaItem(kind="patients")]
@@ -65,24 +65,26 @@ def test_a_quarter_of_the_members_may_call_a_meeting_and_one_less_may_not():
 
 
 @pytest.mark.django_db
-def test_short_notice_needs_a_reason_which_the_convocation_gives(secretary):
-    meeting = assembly(per_college=1, convened=False, in_days=2)
+def test_short_notice_needs_a_reason_which_the_convocation_gives(secretary_client):
+    meeting = create_assembly(per_college=1, convened=False, in_days=2)
     with pytest.raises(BusinessRuleError, match="indiquez le motif de l’urgence"):
         convocation.convene(meeting=meeting, short_notice_reason=" ")
     url = meeting_action_url(meeting, "convoquer")
     reason = "Réponse attendue par l’ARS"
-    assert "Motif de l’urgence" in shown(secretary.get(url))
-    secretary.post(url, {"short_notice_reason": reason})
+    assert "Motif de l’urgence" in get_html(secretary_client.get(url))
+    secretary_client.post(url, {"short_notice_reason": reason})
     assert reload_meeting(meeting).short_notice_reason == reason
     assert reason in Message.objects.first().text
-    assert reason in read(secretary.get(meeting_action_url(meeting, "convocation")).content).words
+    assert reason in parse_pdf(secretary_client.get(meeting_action_url(meeting, "convocation")).content).words
     in_time = create_draft_meeting(meeting.body)
-    assert "Motif de l’urgence" not in shown(secretary.get(meeting_action_url(in_time, "convoquer")))
+    assert "Motif de l’urgence" not in get_html(
+        secretary_client.get(meeting_action_url(in_time, "convoquer"))
+    )
 
 
 @pytest.mark.django_db
 def test_moved_meeting_keeps_a_reason_only_while_its_notice_is_short():
-    meeting = assembly(per_college=1)
+    meeting = create_assembly(per_college=1)
     for days, recorded in ((-25, "Audit"), (5, "")):
         times = {name: getattr(meeting, name) + timedelta(days=days) for name in ("starts_at", "ends_at")}
         rescheduling.move_meeting(meeting=meeting, short_notice_reason="Audit", **times)
@@ -91,7 +93,7 @@ def test_moved_meeting_keeps_a_reason_only_while_its_notice_is_short():
 
 @pytest.mark.django_db
 def test_meeting_in_the_past_cannot_be_convened():
-    meeting = assembly(convened=False)
+    meeting = create_assembly(convened=False)
     meeting.rule_set.notice_days = 0
     meeting.rule_set.save()
     type(meeting).objects.update(starts_at=meeting.starts_at - timedelta(days=30, minutes=1))
@@ -101,7 +103,7 @@ def test_meeting_in_the_past_cannot_be_convened():
 
 @pytest.mark.django_db
 def test_past_unopened_meeting_refuses_check_in_and_proxies():
-    meeting = assembly()
+    meeting = create_assembly()
     past = timedelta(days=32)
     type(meeting).objects.update(starts_at=meeting.starts_at - past, ends_at=meeting.ends_at - past)
     meeting = reload_meeting(meeting)

@@ -18,22 +18,22 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from tests import factories
-from tests.association.governance.making import (
-    bodies,
-    college,
+from tests.association.governance.backoffice_helpers import meeting_action_url
+from tests.association.governance.console_helpers import console_url, get_page_text
+from tests.association.governance.factories import (
+    create_bodies,
+    create_college,
     create_draft_meeting,
-    mandate,
-    member,
+    create_mandate,
+    create_member,
+    create_seat,
     move_start_to_now,
-    opened,
     reload_meeting,
-    seat,
+    start_meeting,
 )
 from tests.association.governance.recount import recount
-from tests.association.governance.screens import meeting_action_url
-from tests.association.governance.sitting import console_url, read
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read as read_pdf
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -43,21 +43,21 @@ COLLEGES = {"Hôpitaux": ("Adam", "Blanc", "Castan"), "Libéraux": ("Dumas", "Ev
 @shared_fixture
 def meeting():
     """An executive board of five, all present, whose secretary and treasurer come from two colleges."""
-    body = bodies()[Body.Kind.EXECUTIVE_BOARD]
+    body = create_bodies()[Body.Kind.EXECUTIVE_BOARD]
     for (name, people), office in zip(COLLEGES.items(), ("secretary", "treasurer"), strict=True):
-        group = college(name)
-        organisation = member(group, f"{name} réunis")
-        seat(body, Seat.Office(office).label, group, office=office)
+        group = create_college(name)
+        organisation = create_member(group, f"{name} réunis")
+        create_seat(body, Seat.Office(office).label, group, office=office)
         for last_name in people:
-            person = factories.person(first_name="Noé", last_name=last_name)
-            member_seat = seat(body, f"Membre {body.seats.count()}", group)
-            mandate(member_seat, person, organisation=organisation, start_on=today())
+            person = factories.create_person(first_name="Noé", last_name=last_name)
+            member_seat = create_seat(body, f"Membre {body.seats.count()}", group)
+            create_mandate(member_seat, person, organisation=organisation, start_on=today())
     board_meeting = create_draft_meeting(body)
     item = agendas.add_item(meeting=board_meeting, title="Élections", kind="election")
     convocation.convene(meeting=board_meeting)
     for participant in move_start_to_now(board_meeting).participants.all():
         attendance.record_arrival(participant=participant)
-    opened(board_meeting)
+    start_meeting(board_meeting)
     opening_and_closing.start_agenda_item(item=item)
     return reload_meeting(board_meeting)
 
@@ -117,7 +117,7 @@ def test_statutes_or_secretary_decide_who_elects_an_officer(meeting, by_college,
 def test_ordinary_seats_of_two_colleges_share_a_ballot_only_if_the_whole_body_is_chosen(meeting):
     board = Body.objects.get(kind=Body.Kind.BOARD)
     for office in Seat.objects.exclude(office=""):
-        seat(board, f"Siège {office.college}", office.college)
+        create_seat(board, f"Siège {office.college}", office.college)
     labels = ("Siège Hôpitaux", "Siège Libéraux")
     with pytest.raises(BusinessRuleError, match="pas tous réservés au même collège"):
         prepare(meeting, *labels)
@@ -166,8 +166,8 @@ def test_posts_with_numbered_labels_are_named_after_their_office(meeting):
 def test_office_and_ordinary_seat_of_one_college_ask_who_votes(meeting):
     board = Body.objects.get(kind=Body.Kind.BOARD)
     group = Seat.objects.get(office="treasurer").college
-    seat(board, "Finances", group, office="treasurer")
-    seat(board, "Siège libéral", group)
+    create_seat(board, "Finances", group, office="treasurer")
+    create_seat(board, "Siège libéral", group)
     with pytest.raises(BusinessRuleError, match="choisissez qui vote"):
         prepare(meeting, "Finances", "Siège libéral")
     assert len(get_posts(prepare(meeting, "Finances", "Siège libéral", voters="body"))) == 2
@@ -207,30 +207,30 @@ def test_extract_and_minutes_name_the_office_and_the_term_as_voted(meeting):
     last_day = french_date(get_term_end(today(), 3) - timedelta(days=1))
     term = f"Noé Dumas Bureau, Trésorerie Du {french_date(today())} au {last_day} inclus"
     term = " ".join(term.split())
-    text = read_pdf(extract_pdf(Resolution.objects.get())).words
+    text = parse_pdf(extract_pdf(Resolution.objects.get())).words
     assert term in text and "Le quorum est atteint" in text
-    assert term in read_pdf(render_minutes_pdf(reload_meeting(meeting))).words
+    assert term in parse_pdf(render_minutes_pdf(reload_meeting(meeting))).words
 
 
-def test_screens_ask_who_votes_and_for_which_post_and_warn_of_a_second_seat(secretary, meeting):
-    assert "Qui vote ?" in shown(secretary.get(meeting_action_url(meeting, "election")))
+def test_screens_ask_who_votes_and_for_which_post_and_warn_of_a_second_seat(secretary_client, meeting):
+    assert "Qui vote ?" in get_html(secretary_client.get(meeting_action_url(meeting, "election")))
     offices = {row.label: row.pk for row in Seat.objects.exclude(office="")}
     data = {"item": meeting.current_item_id, "seats": list(offices.values()), "voters": "statutes"}
-    page = shown(secretary.post(meeting_action_url(meeting, "election"), data, follow=True))
+    page = get_html(secretary_client.post(meeting_action_url(meeting, "election"), data, follow=True))
     assert "Tous les membres de l’instance" in page
     election = Resolution.objects.get()
     dumas = meeting.participants.get(person__last_name="Dumas")
     data = {"person": dumas.person_id, "organisation": dumas.organisation_id, "seat": offices["Trésorerie"]}
-    secretary.post(f"/admin/resolution/candidat/{election.pk}/", data)
+    secretary_client.post(f"/admin/resolution/candidat/{election.pk}/", data)
     hold_round(election, [[election.candidates.get(post_name="Trésorerie")]] * 5)
-    page = read(secretary.get(f"{console_url(meeting, 'proclaim')}?texte={election.pk}"))
+    page = get_page_text(secretary_client.get(f"{console_url(meeting, 'proclaim')}?texte={election.pk}"))
     assert f"Noé Dumas garde aussi le siège « {dumas.seat.label} »" in page
 
 
-def test_office_that_somebody_held_can_be_opened_to_candidates_of_every_college(secretary, meeting):
+def test_office_that_somebody_held_can_be_opened_to_candidates_of_every_college(secretary_client, meeting):
     office = Seat.objects.get(label="Trésorerie")
     dumas = meeting.participants.get(person__last_name="Dumas")
-    mandate(office, dumas.person, organisation=dumas.organisation, start_on=today())
+    create_mandate(office, dumas.person, organisation=dumas.organisation, start_on=today())
     data = {
         "label": office.label,
         "office": office.office,
@@ -238,5 +238,5 @@ def test_office_that_somebody_held_can_be_opened_to_candidates_of_every_college(
         "start_on": "03/01/2022",
         "order": 0,
     }
-    secretary.post(reverse("seat:edit", args=[office.pk]), data | {"college": ""})
+    secretary_client.post(reverse("seat:edit", args=[office.pk]), data | {"college": ""})
     assert stand(prepare(meeting, "Trésorerie"), "Adam").person.last_name == "Adam"

@@ -11,20 +11,20 @@ from association.governance.models import Body, Officer, Resolution, Seat
 from association.governance.votes.resolution_text import describe_ballot_incidents
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.governance.making import (
-    bodies,
-    closed,
+from tests.association.governance.backoffice_helpers import meeting_action_url
+from tests.association.governance.console_helpers import HTMX, console_url, get_page_text, post_check_in
+from tests.association.governance.factories import (
+    create_bodies,
     create_draft_meeting,
-    mandate,
+    create_mandate,
+    create_seat,
+    end_meeting,
     move_start_to_now,
-    opened,
     reload_meeting,
-    seat,
+    start_meeting,
 )
-from tests.association.governance.screens import meeting_action_url
-from tests.association.governance.sitting import HTMX, console_url, post_check_in, read
-from tests.association.governance.voting import by_hand, hands
-from tests.cms.documents.reading import read as read_pdf
+from tests.association.governance.vote_helpers import build_hand_count, hold_show_of_hands
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -34,7 +34,7 @@ ELECTED = date(2024, 4, 1)
 @shared_fixture
 def meeting():
     """A board meeting of four, about to begin. Anne Martin is president and Paul Petit vice-president."""
-    board = bodies()[Body.Kind.BOARD]
+    board = create_bodies()[Body.Kind.BOARD]
     people = [
         ("Anne", "Martin", Seat.Office.PRESIDENT),
         ("Zoé", "Adam", ""),
@@ -42,10 +42,10 @@ def meeting():
         ("Jean", "Roux", Seat.Office.SECRETARY),
     ]
     for first_name, last_name, office in people:
-        person = factories.person(
+        person = factories.create_person(
             first_name=first_name, last_name=last_name, title="dr", email=f"{last_name.lower()}@chu.invalid"
         )
-        mandate(seat(board, f"Siège de {last_name}", office=office), person, start_on=ELECTED)
+        create_mandate(create_seat(board, f"Siège de {last_name}", office=office), person, start_on=ELECTED)
     board_meeting = create_draft_meeting(board)
     convocation.convene(meeting=board_meeting)
     return move_start_to_now(board_meeting)
@@ -65,11 +65,11 @@ def number(meeting, name):
     return meeting.participants.get(person__last_name=name).presences.get(left_at=None).pk
 
 
-def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secretary, meeting):
+def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secretary_client, meeting):
     for name in ("Adam", "Petit", "Roux"):
-        post_check_in(secretary, meeting, name)
-    response = secretary.post(console_url(meeting, "action"), {"ouvrir": "1"}, headers=HTMX)
-    assert "Confirmer l’ouverture" in read(response) and reload_meeting(meeting).state == "convened"
+        post_check_in(secretary_client, meeting, name)
+    response = secretary_client.post(console_url(meeting, "action"), {"ouvrir": "1"}, headers=HTMX)
+    assert "Confirmer l’ouverture" in get_page_text(response) and reload_meeting(meeting).state == "convened"
     chairs = options(response, "preside")
     assert [name for name, _ in chairs] == [
         "Choisir…",
@@ -84,67 +84,69 @@ def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secr
         "secretaire": number(meeting, "Roux"),
         "assesseur": [number(meeting, "Adam"), ""],
     }
-    assert "Paul Petit préside la séance" in read(
-        secretary.post(console_url(meeting, "officers"), data, headers=HTMX)
+    assert "Paul Petit préside la séance" in get_page_text(
+        secretary_client.post(console_url(meeting, "officers"), data, headers=HTMX)
     )
-    secretary.post(
+    secretary_client.post(
         console_url(meeting, "action"), {"point": meeting.items.filter(kind="decision").first().pk}
     )
-    by_hand(reload_meeting(meeting), hands(1, 1, 1))
-    assert "La voix du Dr Paul Petit, qui préside, est prépondérante" in read(
-        secretary.get(console_url(meeting))
+    hold_show_of_hands(reload_meeting(meeting), build_hand_count(1, 1, 1))
+    assert "La voix du Dr Paul Petit, qui préside, est prépondérante" in get_page_text(
+        secretary_client.get(console_url(meeting))
     )
     ballot = Resolution.objects.get().ballots.get()
-    assert "avec la voix prépondérante de la présidence" in read(
-        secretary.post(console_url(meeting, "votes"), {"pour": ballot.pk}, headers=HTMX)
+    assert "avec la voix prépondérante de la présidence" in get_page_text(
+        secretary_client.post(console_url(meeting, "votes"), {"pour": ballot.pk}, headers=HTMX)
     )
-    closed(reload_meeting(meeting))
+    end_meeting(reload_meeting(meeting))
     minutes.draft_minutes(meeting=reload_meeting(meeting))
-    text = read_pdf(secretary.get(meeting_action_url(meeting, "minutes")).getvalue()).words
+    text = parse_pdf(secretary_client.get(meeting_action_url(meeting, "minutes")).getvalue()).words
     chair = "Dr Paul Petit (vice-présidence), en l’absence de la présidence (Dr Anne Martin)"
     assert f"présidée par le {chair}" in text and "assesseur sont assurées par le Dr Zoé Adam" in text
     assert "La présidence de séance Dr Paul Petit" in text and "séance Dr Jean Roux" in text
-    extract = secretary.get(f"/admin/resolution/extrait/{Resolution.objects.get().pk}/")
-    assert "Dr Paul Petit" in read_pdf(extract.content).words
+    extract = secretary_client.get(f"/admin/resolution/extrait/{Resolution.objects.get().pk}/")
+    assert "Dr Paul Petit" in parse_pdf(extract.content).words
 
 
-def test_departure_of_chair_requires_new_chair_and_records_time_of_change(secretary, meeting):
+def test_departure_of_chair_requires_new_chair_and_records_time_of_change(secretary_client, meeting):
     for name in ("Martin", "Petit"):
-        post_check_in(secretary, meeting, name)
-    secretary.post(console_url(meeting, "officers"), {"preside": number(meeting, "Petit")})
+        post_check_in(secretary_client, meeting, name)
+    secretary_client.post(console_url(meeting, "officers"), {"preside": number(meeting, "Petit")})
     # The first choice was a mistake. It is replaced at once and does not appear in the minutes.
-    secretary.post(console_url(meeting, "officers"), {"preside": number(meeting, "Martin")})
+    secretary_client.post(console_url(meeting, "officers"), {"preside": number(meeting, "Martin")})
     assert [str(officer) for officer in Officer.objects.filter(role="chair")] == ["Dr Anne Martin"]
     Officer.objects.update(since=meeting.starts_at - timedelta(hours=1))
     president = meeting.participants.get(person__last_name="Martin")
     president_presence_id = number(meeting, "Martin")
-    page = secretary.post(console_url(meeting, "presence"), {"part": president.pk}, headers=HTMX)
-    assert "Dr Anne Martin présidait : indiquez qui préside désormais" in read(page)
+    page = secretary_client.post(console_url(meeting, "presence"), {"part": president.pk}, headers=HTMX)
+    assert "Dr Anne Martin présidait : indiquez qui préside désormais" in get_page_text(page)
     assert dict(options(page, "preside"))["Paul Petit, vice-présidence"]
-    refused = secretary.post(
+    refused = secretary_client.post(
         console_url(meeting, "officers"), {"preside": president_presence_id}, headers=HTMX
     )
-    assert "n’est plus dans la salle" in read(refused)
-    secretary.post(console_url(meeting, "officers"), {"preside": number(meeting, "Petit")})
+    assert "n’est plus dans la salle" in get_page_text(refused)
+    secretary_client.post(console_url(meeting, "officers"), {"preside": number(meeting, "Petit")})
     attendance.record_arrival(participant=president)
-    closed(reload_meeting(meeting))
-    detail_text = read(secretary.get(meeting_action_url(meeting, "inspect")))
+    end_meeting(reload_meeting(meeting))
+    detail_text = get_page_text(secretary_client.get(meeting_action_url(meeting, "inspect")))
     assert "Dr Anne Martin, puis le Dr Paul Petit (vice-présidence) à partir de" in detail_text
 
 
-def test_temporary_chair_who_settles_tie_is_named_except_to_the_public(secretary, meeting):
+def test_temporary_chair_who_settles_tie_is_named_except_to_the_public(secretary_client, meeting):
     def presides(name):
-        secretary.post(console_url(meeting, "officers"), {"preside": number(meeting, name)}, headers=HTMX)
+        secretary_client.post(
+            console_url(meeting, "officers"), {"preside": number(meeting, name)}, headers=HTMX
+        )
 
     for name in ("Adam", "Petit", "Roux"):
-        post_check_in(secretary, meeting, name)
+        post_check_in(secretary_client, meeting, name)
     presides("Petit")
-    secretary.post(
+    secretary_client.post(
         console_url(meeting, "action"), {"point": meeting.items.filter(kind="decision").first().pk}
     )
-    ballot = by_hand(reload_meeting(meeting), hands(1, 1, 1))
+    ballot = hold_show_of_hands(reload_meeting(meeting), build_hand_count(1, 1, 1))
     presides("Roux")
-    secretary.post(console_url(meeting, "votes"), {"pour": ballot.pk}, headers=HTMX)
+    secretary_client.post(console_url(meeting, "votes"), {"pour": ballot.pk}, headers=HTMX)
     presides("Petit")
     assert "puis le Dr Jean Roux" in describe_chairs(reload_meeting(meeting))
     ballot = Resolution.objects.get().ballots.get()
@@ -164,11 +166,11 @@ def test_meeting_with_attendees_does_not_open_without_a_chair(meeting):
 
 
 def test_meeting_opened_before_any_arrival_needs_a_chair_to_vote_and_to_close(meeting):
-    opened(meeting)
+    start_meeting(meeting)
     arrive(meeting, "Adam", "Petit")
     opening_and_closing.start_agenda_item(item=meeting.items.filter(kind="decision").first())
     with pytest.raises(BusinessRuleError, match="qui préside"):
-        by_hand(reload_meeting(meeting), hands(2))
+        hold_show_of_hands(reload_meeting(meeting), build_hand_count(2))
     opening_and_closing.save_item_notes(item=meeting.items.get(kind="patients"), notes="Personne.")
     with pytest.raises(BusinessRuleError, match="qui préside"):
         opening_and_closing.close_meeting(meeting=meeting)
@@ -176,22 +178,24 @@ def test_meeting_opened_before_any_arrival_needs_a_chair_to_vote_and_to_close(me
 
 def test_minutes_of_unattended_meeting_have_no_signature_box_for_chair(meeting):
     user = factories.UserFactory(first_name="Odile", last_name="Marty")
-    record = opening_and_closing.close_without_quorum(meeting=opened(meeting), user=user)
-    text = read_pdf(render_minutes_pdf(record)).words
+    record = opening_and_closing.close_without_quorum(meeting=start_meeting(meeting), user=user)
+    text = parse_pdf(render_minutes_pdf(record)).words
     assert "Le secrétariat de séance Odile Marty" in text and "La présidence de séance" not in text
 
 
 @pytest.mark.parametrize(("chair", "secretary_name"), [("Dr Anne Martin", ""), ("Dr Zoé Adam", "jean roux")])
 def test_absent_member_cannot_be_named_to_sign_the_minutes(meeting, chair, secretary_name):
     arrive(meeting, "Adam", "Petit")
-    closed(opened(meeting))
+    end_meeting(start_meeting(meeting))
     with pytest.raises(BusinessRuleError, match=r"personnes présentes|n’a pas assisté"):
         minutes.save_minutes_notes(meeting=meeting, notes={}, chair=chair, secretary=secretary_name)
 
 
-def test_opening_without_quorum_shows_warning(secretary, meeting):
+def test_opening_without_quorum_shows_warning(secretary_client, meeting):
     arrive(meeting, "Adam")
-    page = read(
-        secretary.post(console_url(meeting, "officers"), {"preside": number(meeting, "Adam")}, headers=HTMX)
+    page = get_page_text(
+        secretary_client.post(
+            console_url(meeting, "officers"), {"preside": number(meeting, "Adam")}, headers=HTMX
+        )
     )
     assert "La séance est ouverte. Le quorum n’est pas atteint pour les décisions ordinaires." in page

@@ -31,18 +31,18 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.association.governance.making import (
-    bodies,
-    closed,
+from tests.association.governance.console_helpers import console_url, get_page_text
+from tests.association.governance.factories import (
+    create_bodies,
     create_draft_meeting,
-    mandate,
+    create_mandate,
+    create_seat,
+    end_meeting,
     move_start_to_now,
     reload_meeting,
-    seat,
 )
-from tests.association.governance.sitting import console_url, read
-from tests.cms.backoffice.forms import shown
-from tests.cms.mail.reading import mailed
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -52,11 +52,15 @@ OFFICES = {"Martin": "president", "Roux": "vice_president", "Petit": "vice_presi
 @shared_fixture
 def board():
     """A board of four directors, who each have an office on the executive board."""
-    by_kind = bodies()
+    by_kind = create_bodies()
     for order, (name, office) in enumerate(OFFICES.items()):
-        person = factories.person(first_name="Alix", last_name=name, email=f"{name.lower()}@chu.invalid")
-        mandate(seat(by_kind["board"], f"Siège {order}"), person)
-        mandate(seat(by_kind["executive"], f"Bureau {order}", office=office, order=order), person)
+        person = factories.create_person(
+            first_name="Alix", last_name=name, email=f"{name.lower()}@chu.invalid"
+        )
+        create_mandate(create_seat(by_kind["board"], f"Siège {order}"), person)
+        create_mandate(
+            create_seat(by_kind["executive"], f"Bureau {order}", office=office, order=order), person
+        )
     by_kind["board"].rule_sets.update(has_secret_elections=False)
     return by_kind["board"]
 
@@ -69,7 +73,7 @@ def get_presence(name):
     return Presence.objects.filter(person__last_name=name).last()
 
 
-def sit(body, kind="election"):
+def start_full_meeting(body, kind="election"):
     """Open a meeting that everybody attends and that the first proposed person chairs, on one item."""
     meeting = create_draft_meeting(body)
     item = agendas.add_item(meeting=meeting, title="Point", kind=kind)
@@ -99,14 +103,14 @@ def test_officers_of_the_network_are_the_same_in_its_three_bodies_but_not_in_a_c
     for body in Body.objects.all():
         assert list(get_names(get_offices(body)).items()) == list(OFFICES.items())
     committee = Body.objects.create(name="Comité", short_name="C", slug="c", kind="committee")
-    mandate(seat(committee, office="president"), factories.person(last_name="Blanc"))
+    create_mandate(create_seat(committee, office="president"), factories.create_person(last_name="Blanc"))
     assert get_names(get_offices(committee)) == {"Blanc": "president"}
     assert get_names(get_offices()) == OFFICES
 
 
 @shared_fixture
 def meeting(board):
-    return sit(board)
+    return start_full_meeting(board)
 
 
 def test_everything_follows_a_vice_president_elected_president(meeting, board):
@@ -116,22 +120,24 @@ def test_everything_follows_a_vice_president_elected_president(meeting, board):
     assert list(petit.mandates.active().values_list("seat__label", flat=True)) == ["Siège 2", "Bureau 0"]
     assert next(iter(get_signatories())) == petit.pk
     assert get_approver(create_draft_meeting(board), "agenda") == petit
-    assert officers.get_current_chair(sit(board)).name == "Alix Petit"
+    assert officers.get_current_chair(start_full_meeting(board)).name == "Alix Petit"
     assert [row.person for row in get_officers() if "Présidence (Bureau)" in row.offices] == [petit]
     for public in build_public_bodies(Body.objects.exclude(kind="assembly")):
         assert [row.name for _, row in public.offices] == ["Alix Petit", "Alix Roux", "Alix Adam"]
 
     assert Mandate.objects.get(person__last_name="Martin", seat__label="Bureau 0").last_day == today()
-    farewell = next(mail for mail in mailed("martin@chu.invalid") if "fin de votre mandat" in mail.subject)
+    farewell = next(
+        mail for mail in get_emails_to("martin@chu.invalid") if "fin de votre mandat" in mail.subject
+    )
     assert f"a pris fin le {today():%d/%m/%Y}, à la proclamation" in " ".join(farewell.text.split())
     assert officers.get_offices_at_opening(meeting)[petit.pk] == "vice_president"
     assert "Le scrutin est présidé par Alix Martin." in describe_ballot_incidents(ballot)
 
 
 def test_later_election_of_the_same_day_leaves_earlier_minutes_alone(board):
-    held = closed(sit(Body.objects.get(kind="executive"), "decision"))
+    held = end_meeting(start_full_meeting(Body.objects.get(kind="executive"), "decision"))
     before = minutes.get_minutes_hash(reload_meeting(held))
-    elect(prepare_election(sit(board), "Petit", "Bureau 0"))
+    elect(prepare_election(start_full_meeting(board), "Petit", "Bureau 0"))
     assert minutes.get_minutes_hash(reload_meeting(held)) == before
 
 
@@ -142,12 +148,14 @@ def test_person_elected_to_two_offices_in_one_meeting_keeps_the_last(meeting):
     assert Mandate.objects.active().filter(person__last_name="Adam").count() == 2
 
 
-def test_chair_who_stands_is_asked_to_hand_over_and_the_minutes_name_the_replacement(meeting, secretary):
+def test_chair_who_stands_is_asked_to_hand_over_and_the_minutes_name_the_replacement(
+    meeting, secretary_client
+):
     election = prepare_election(meeting, "Martin", "Bureau 0")
     url = f"{console_url(meeting, 'open_vote')}?texte={election.pk}"
-    assert "Alix Martin préside la séance et se présente" in read(secretary.get(url))
+    assert "Alix Martin préside la séance et se présente" in get_page_text(secretary_client.get(url))
     officers.appoint_officers(meeting=meeting, chair=get_presence("Adam"))
-    assert "se présente" not in read(secretary.get(url))
+    assert "se présente" not in get_page_text(secretary_client.get(url))
     ballot = elect(election)
     officers.appoint_officers(meeting=meeting, chair=get_presence("Martin"))
     assert "présidé par Alix Adam" in describe_ballot_incidents(ballot)
@@ -164,7 +172,9 @@ def test_chair_who_stands_is_asked_to_hand_over_and_the_minutes_name_the_replace
     ],
 )
 def test_recorded_vote_of_the_chair_is_the_casting_vote(board, answers, outcome, casting_vote):
-    text = resolutions.prepare_resolution(item=sit(board, "decision").current_item, text="Budget")
+    text = resolutions.prepare_resolution(
+        item=start_full_meeting(board, "decision").current_item, text="Budget"
+    )
     ballot = ballots.open_ballot(resolution=text, by_phone=True)
     for name, answer in zip(OFFICES, answers.split(), strict=True):
         elector = ballot.electors.get(participant__person__last_name=name)
@@ -185,15 +195,15 @@ def test_only_vice_presidency_can_have_a_second_seat_and_only_in_the_same_body(b
     assert free == {("executive", "vice_president"), ("executive", "treasurer"), ("board", "treasurer")}
 
 
-def test_seat_form_refuses_a_second_presidency(secretary, board):
+def test_seat_form_refuses_a_second_presidency(secretary_client, board):
     data = {"body": board.pk, "label": "P", "office": "president", "start_on": "01/01/2022", "order": 1}
-    assert "déjà attachée au siège" in shown(secretary.post(reverse("seat:add"), data))
+    assert "déjà attachée au siège" in get_html(secretary_client.post(reverse("seat:add"), data))
 
 
 def test_upgrade_keeps_each_office_on_the_body_where_it_is_held(board):
     Seat.objects.filter(label="Siège 1").update(office="president")
     Seat.objects.filter(label="Siège 3").update(office="treasurer")
-    vacant = seat(Body.objects.get(kind="executive"), "Trésorerie", office="treasurer")
+    vacant = create_seat(Body.objects.get(kind="executive"), "Trésorerie", office="treasurer")
     import_module("association.governance.migrations.0006_store_each_office_once").store_each_office_once(
         apps, None
     )
@@ -209,21 +219,21 @@ def vote_on_a_text(meeting):
 
 
 def test_own_election_is_not_minuted_as_an_ignored_change(board):
-    meeting = sit(Body.objects.get(kind="executive"))
+    meeting = start_full_meeting(Body.objects.get(kind="executive"))
     meeting.body.rule_sets.update(has_secret_elections=False)
     elect(prepare_election(meeting, "Petit", "Bureau 0"))
     vote_on_a_text(meeting)
-    assert reload_meeting(closed(meeting)).later_changes == ""
+    assert reload_meeting(end_meeting(meeting)).later_changes == ""
 
 
 @pytest.mark.parametrize("later_votes", [0, 2])
 def test_resignation_is_minuted_once_and_only_if_a_vote_follows_it(board, later_votes):
-    meeting = sit(board, "decision")
+    meeting = start_full_meeting(board, "decision")
     vote_on_a_text(meeting)
     mandates.end(row=Mandate.objects.get(seat__label="Siège 3"), on=today(), reason="resignation")
     for _ in range(later_votes):
         vote_on_a_text(meeting)
-    noted = reload_meeting(closed(meeting)).later_changes
+    noted = reload_meeting(end_meeting(meeting)).later_changes
     assert noted.count("Alix Adam quitte") == noted.count("À partir du point") == bool(later_votes)
 
 
@@ -235,39 +245,43 @@ def test_only_who_replaces_a_holder_mid_term_finishes_that_term(board, winner, d
     end_on = today() + timedelta(days=days_left)
     held = Mandate.objects.filter(seat__label="Bureau 0")
     held.update(end_on=end_on)
-    elect(prepare_election(sit(board), winner, "Bureau 0"))
+    elect(prepare_election(start_full_meeting(board), winner, "Bureau 0"))
     new = held.active().get()
     assert new.end_on == (end_on if finishes_term else get_term_end(today(), new.seat.body.term_years))
 
 
-def test_term_is_shown_and_can_be_changed_at_the_proclamation(board, secretary):
+def test_term_is_shown_and_can_be_changed_at_the_proclamation(board, secretary_client):
     held = Mandate.objects.filter(seat__label="Bureau 0")
     last_day = today() + timedelta(days=400)
     held.update(end_on=today() + timedelta(days=171))
-    meeting = sit(board)
+    meeting = start_full_meeting(board)
     election = prepare_election(meeting, "Petit", "Bureau 0")
     ballot = ballots.open_ballot(resolution=election)
     counting.enter_count(ballot=ballot, tallies=[Tally(4, 0, 0, {ballot.options[0]: 4})], user=None)
     url = reverse("console:proclaim", args=[meeting.pk], query={"texte": election.pk})
     name = str(election.candidates.get().pk)
-    assert f'value="{today() + timedelta(days=170):%d/%m/%Y}"' in secretary.get(url).text
-    assert "sous la forme" in shown(secretary.post(url, {name: "bientôt"}))
-    assert "avant le jour" in shown(secretary.post(url, {name: "01/01/2001"}))
-    secretary.post(url, {name: f"{last_day:%d/%m/%Y}"})
+    assert f'value="{today() + timedelta(days=170):%d/%m/%Y}"' in secretary_client.get(url).text
+    assert "sous la forme" in get_html(secretary_client.post(url, {name: "bientôt"}))
+    assert "avant le jour" in get_html(secretary_client.post(url, {name: "01/01/2001"}))
+    secretary_client.post(url, {name: f"{last_day:%d/%m/%Y}"})
     assert held.active().get().last_day == last_day
 
 
-def test_election_of_a_meeting_convened_outside_can_be_prepared_and_defaults_to_paper(board, secretary):
+def test_election_of_a_meeting_convened_outside_can_be_prepared_and_defaults_to_paper(
+    board, secretary_client
+):
     board.rule_sets.update(has_secret_elections=True)
-    meeting = sit(board)
+    meeting = start_full_meeting(board)
     board.meetings.update(outside_convocation="par courrier")
     for page in (meeting.get_run_url(), console_url(meeting)):
-        assert reverse("meeting:election", args=[meeting.pk]) in secretary.get(page).text
+        assert reverse("meeting:election", args=[meeting.pk]) in secretary_client.get(page).text
     election = prepare_election(meeting, "Petit", "Bureau 0")
     url = reverse("console:open_vote", args=[meeting.pk], query={"texte": election.pk})
-    assert 'value="papier" checked' in secretary.get(url).text
+    assert 'value="papier" checked' in secretary_client.get(url).text
 
 
 def test_officer_is_not_also_listed_as_a_plain_member_of_the_same_body(board):
-    mandate(seat(Body.objects.get(kind="executive"), "Membre"), Person.objects.get(last_name="Martin"))
+    create_mandate(
+        create_seat(Body.objects.get(kind="executive"), "Membre"), Person.objects.get(last_name="Martin")
+    )
     assert get_officers()[0].offices == ["Présidence (Bureau)", "Membre (CA)"]

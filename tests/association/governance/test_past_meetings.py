@@ -13,26 +13,30 @@ from association.governance.models import RegisterEntry
 from association.governance.register.services import verify_register
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import assembly, get_participant
-from tests.association.governance.screens import buttons, get_meeting_detail, meeting_action_url
+from tests.association.governance.backoffice_helpers import (
+    get_action_labels,
+    get_meeting_detail,
+    meeting_action_url,
+)
+from tests.association.governance.convocation_helpers import create_account_for
+from tests.association.governance.factories import create_assembly, get_participant
 
 pytestmark = pytest.mark.django_db
 PDF = b"%PDF-1.7\n%%EOF"
 
 
-def test_past_meeting_enters_the_register_with_its_signed_minutes(secretary):
-    meeting = assembly(per_college=1, convened=False, in_days=-2)
+def test_past_meeting_enters_the_register_with_its_signed_minutes(secretary_client):
+    meeting = create_assembly(per_college=1, convened=False, in_days=-2)
     assert not meeting.items.exists()
-    assert buttons(secretary, meeting)[0] == "Joindre le procès-verbal signé"
+    assert get_action_labels(secretary_client, meeting)[0] == "Joindre le procès-verbal signé"
     url = meeting_action_url(meeting, "enregistrer")
     data = {"on": f"{timezone.localdate():%d/%m/%Y}"}
-    assert list(secretary.post(url, data).context["form"].errors) == ["signed"]
+    assert list(secretary_client.post(url, data).context["form"].errors) == ["signed"]
     for _ in range(2):
-        secretary.post(url, data | {"signed": SimpleUploadedFile("pv.pdf", PDF)})
+        secretary_client.post(url, data | {"signed": SimpleUploadedFile("pv.pdf", PDF)})
     assert RegisterEntry.objects.get().meeting == meeting and verify_register(meeting.body) is None
-    assert secretary.get(meeting_action_url(meeting, "minutes")).getvalue() == PDF
-    page = get_meeting_detail(secretary, meeting)
+    assert secretary_client.get(meeting_action_url(meeting, "minutes")).getvalue() == PDF
+    page = get_meeting_detail(secretary_client, meeting)
     assert "enregistrée après coup" in page and "Word" not in page
     assert not Message.objects.exists()
 
@@ -46,7 +50,7 @@ def test_past_meeting_enters_the_register_with_its_signed_minutes(secretary):
     [(2, 0, "pas encore terminée"), (-2, 4, "antérieure à la séance"), (-2, -1, "dans le futur")],
 )
 def test_impossible_dates_are_refused(in_days, days_ago, message):
-    meeting = assembly(per_college=1, convened=False, in_days=in_days)
+    meeting = create_assembly(per_college=1, convened=False, in_days=in_days)
     on = timezone.localdate() - timedelta(days=days_ago)
     with pytest.raises(BusinessRuleError, match=message):
         record_past_meeting(meeting=meeting, signed=SimpleUploadedFile("pv.pdf", PDF), on=on)

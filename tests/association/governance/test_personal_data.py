@@ -12,26 +12,26 @@ from association.privacy.services.erasure import erase_person
 from association.privacy.services.former_contacts import get_former_contacts
 from cms.core.dated import today
 from tests import factories
-from tests.association.governance.making import (
-    assembly,
-    bodies,
+from tests.association.governance.factories import (
+    create_assembly,
+    create_bodies,
     create_deputy,
     create_draft_meeting,
+    create_mandate,
+    create_seat,
     get_participant,
-    mandate,
-    seat,
 )
 
 pytestmark = pytest.mark.django_db
 
 
 def test_erasure_vacates_seat_and_anonymises_past_mandates():
-    board = bodies()[Body.Kind.BOARD]
-    person = factories.person(last_name="Serres")
-    board_seat = seat(board)
-    past_mandate = mandate(board_seat, person, decision="AG du 3 mars, Mme Serres élue")
+    board = create_bodies()[Body.Kind.BOARD]
+    person = factories.create_person(last_name="Serres")
+    board_seat = create_seat(board)
+    past_mandate = create_mandate(board_seat, person, decision="AG du 3 mars, Mme Serres élue")
     next_year = today() + timedelta(days=365)
-    mandate(seat(board, "Siège 2"), person, start_on=next_year)
+    create_mandate(create_seat(board, "Siège 2"), person, start_on=next_year)
     meeting = create_draft_meeting(board)
     convocation.convene(meeting=meeting)
     convocation.invite_guest(meeting=create_draft_meeting(board, title="Autre"), person=person)
@@ -45,7 +45,7 @@ def test_erasure_vacates_seat_and_anonymises_past_mandates():
 
 
 def test_deputy_referenced_only_by_an_answer_can_be_erased():
-    meeting = assembly()
+    meeting = create_assembly()
     member = get_participant(meeting, "Hôpitaux 1")
     deputy = create_deputy(member.organisation)
     answers.record_answer(participant=member, kind="deputy", deputy=deputy, via=Answer.Via.LINK)
@@ -55,9 +55,9 @@ def test_deputy_referenced_only_by_an_answer_can_be_erased():
 
 
 def test_seat_holder_or_recently_convened_person_is_not_former_contact():
-    seat_holder, guest, unrelated = (factories.person() for _ in range(3))
-    mandate(seat(bodies()[Body.Kind.BOARD]), seat_holder)
-    meeting = assembly(convened=False)
+    seat_holder, guest, unrelated = (factories.create_person() for _ in range(3))
+    create_mandate(create_seat(create_bodies()[Body.Kind.BOARD]), seat_holder)
+    meeting = create_assembly(convened=False)
     convocation.invite_guest(meeting=meeting, person=guest)
     member = line_without_anybody(meeting)
     later = timezone.now() + timedelta(days=3 * 365 + 10)

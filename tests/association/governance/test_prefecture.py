@@ -19,15 +19,15 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from cms.site.pages.models import NetworkSettings
 from tests import factories
-from tests.association.governance.making import (
+from tests.association.governance.factories import (
     BEGUN,
-    bodies,
+    create_bodies,
     create_draft_meeting,
-    mandate,
+    create_mandate,
+    create_seat,
     move_start_to_now,
-    seat,
 )
-from tests.cms.backoffice.forms import edit_data, shown
+from tests.cms.backoffice.helpers import get_edit_data, get_html
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -43,13 +43,15 @@ def get_descriptions():
 
 @shared_fixture
 def treasurer():
-    treasury = seat(bodies()[Body.Kind.EXECUTIVE_BOARD], "Trésorerie", office="treasurer")
-    return mandate(treasury, factories.person(first_name="Noé", last_name="Castan"), start_on=days_ago(10))
+    treasury = create_seat(create_bodies()[Body.Kind.EXECUTIVE_BOARD], "Trésorerie", office="treasurer")
+    return create_mandate(
+        treasury, factories.create_person(first_name="Noé", last_name="Castan"), start_on=days_ago(10)
+    )
 
 
 def test_declaration_covers_only_changes_known_and_effective_on_its_day(treasurer):
-    mandate(treasurer.seat, kind="deputy", start_on=days_ago(10))
-    mandate(seat(treasurer.seat.body, "Siège ancien"))
+    create_mandate(treasurer.seat, kind="deputy", start_on=days_ago(10))
+    create_mandate(create_seat(treasurer.seat.body, "Siège ancien"))
     assert get_descriptions() == ["Début de mandat : Noé Castan, Trésorerie (Bureau)"]
     record_declaration(declared_on=days_ago(11))
     assert get_descriptions()
@@ -64,7 +66,7 @@ def test_declaration_covers_only_changes_known_and_effective_on_its_day(treasure
 
 
 def test_amendment_of_statutes_is_one_change_with_its_decision():
-    meeting = move_start_to_now(create_draft_meeting(bodies()[Body.Kind.ASSEMBLY]))
+    meeting = move_start_to_now(create_draft_meeting(create_bodies()[Body.Kind.ASSEMBLY]))
     item = meeting.items.create(title="Modification des statuts", kind="decision", regime="extraordinary")
     item.resolutions.create(text="Article 3", state="rejected")
     assert not get_pending_changes()
@@ -81,49 +83,55 @@ def test_network_that_is_not_an_association_declares_nothing(treasurer):
     assert not get_pending_changes()
 
 
-def test_new_office_of_a_seat_is_a_change(secretary, treasurer):
+def test_new_office_of_a_seat_is_a_change(secretary_client, treasurer):
     record_declaration(declared_on=today())
     url = reverse("seat:edit", args=[treasurer.seat_id])
-    secretary.post(url, edit_data(secretary, url, office="president", start_on="03/01/2022", order=1))
+    secretary_client.post(
+        url, get_edit_data(secretary_client, url, office="president", start_on="03/01/2022", order=1)
+    )
     assert get_descriptions() == ["Nouvelle fonction : Noé Castan, Présidence (Bureau)"]
 
 
-def test_secretary_goes_from_task_to_receipt(secretary, treasurer):
+def test_secretary_goes_from_task_to_receipt(secretary_client, treasurer):
     due_on = french_date(days_ago(10) + relativedelta(months=3))
-    assert f"échéance le {due_on}" in shown(secretary.get("/admin/"))
+    assert f"échéance le {due_on}" in get_html(secretary_client.get("/admin/"))
     url = reverse("prefecturedeclaration:add")
     person = treasurer.person_id
-    assert "Il manque des informations pour 1 personne" in shown(secretary.get(url))
+    assert "Il manque des informations pour 1 personne" in get_html(secretary_client.get(url))
     details = {"profession": "Médecin", "nationality": "Française", "home_address": "3 rue Haute, Albi"}
-    secretary.post(reverse("prefecturedeclaration:officers"), details | {"personne": person})
+    secretary_client.post(reverse("prefecturedeclaration:officers"), details | {"personne": person})
     assert OfficerDetails.objects.values(*details).get() == details
-    assert secretary.get(reverse("prefecturedeclaration:officer_list")).content.startswith(b"%PDF")
+    assert secretary_client.get(reverse("prefecturedeclaration:officer_list")).content.startswith(b"%PDF")
 
-    secretary.post(url, {"declared_on": f"{today():%d/%m/%Y}"})
-    assert "Déclaration en préfecture" not in shown(secretary.get("/admin/"))
+    secretary_client.post(url, {"declared_on": f"{today():%d/%m/%Y}"})
+    assert "Déclaration en préfecture" not in get_html(secretary_client.get("/admin/"))
     declaration = PrefectureDeclaration.objects.get()
     data = {"subject": declaration.subject, "file": SimpleUploadedFile("recu.pdf", b"%PDF-1.4 recu")}
-    secretary.post(reverse("prefecturedeclaration:edit", args=[declaration.pk]), data)
+    secretary_client.post(reverse("prefecturedeclaration:edit", args=[declaration.pk]), data)
     assert (
-        secretary.get(reverse("prefecturedeclaration:file", args=[declaration.pk])).getvalue()
+        secretary_client.get(reverse("prefecturedeclaration:file", args=[declaration.pk])).getvalue()
         == b"%PDF-1.4 recu"
     )
-    secretary.post(reverse("prefecturedeclaration:delete", args=[declaration.pk]))
+    secretary_client.post(reverse("prefecturedeclaration:delete", args=[declaration.pk]))
     assert get_pending_changes()
 
 
 def test_volunteer_role_is_not_proposed_as_a_profession():
     role, _ = Profession.objects.get_or_create(code="patient-partenaire")
-    mandate(seat(bodies()["board"]), factories.person()).person.professions.add(role)
+    create_mandate(create_seat(create_bodies()["board"]), factories.create_person()).person.professions.add(
+        role
+    )
     assert [officer.details.profession for officer in get_officers()] == [""]
 
 
-def test_details_are_asked_one_officer_at_a_time(secretary, treasurer):
-    other = mandate(seat(treasurer.seat.body, "Membre")).person
+def test_details_are_asked_one_officer_at_a_time(secretary_client, treasurer):
+    other = create_mandate(create_seat(treasurer.seat.body, "Membre")).person
     url = reverse("prefecturedeclaration:officers")
-    assert len(secretary.get(url).context["form"].fields) == 3
-    response = secretary.post(url, {"personne": treasurer.person_id, "profession": "Médecin"})
+    assert len(secretary_client.get(url).context["form"].fields) == 3
+    response = secretary_client.post(url, {"personne": treasurer.person_id, "profession": "Médecin"})
     assert response["Location"] == f"{url}?personne={other.pk}"
-    assert secretary.post(url, {"personne": other.pk})["Location"] == reverse("prefecturedeclaration:add")
-    assert secretary.post(url, {"personne": factories.person().pk}).status_code == 404
+    assert secretary_client.post(url, {"personne": other.pk})["Location"] == reverse(
+        "prefecturedeclaration:add"
+    )
+    assert secretary_client.post(url, {"personne": factories.create_person().pk}).status_code == 404
     assert OfficerDetails.objects.get(profession="Médecin").person == treasurer.person

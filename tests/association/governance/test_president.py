@@ -28,19 +28,19 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.governance.coming_in import create_account_for, link
-from tests.association.governance.making import (
-    bodies,
+from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
+from tests.association.governance.convocation_helpers import create_account_for, get_emailed_link
+from tests.association.governance.factories import (
+    create_bodies,
     create_draft_meeting,
-    mandate,
+    create_mandate,
+    create_seat,
     move_start_to_now,
-    opened,
     reload_meeting,
-    seat,
+    start_meeting,
 )
-from tests.association.governance.screens import get_meeting_detail, meeting_action_url
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -50,19 +50,19 @@ MEMBER = "roux@exemple.invalid"
 
 def create_board_meeting():
     """Create a draft meeting of a board made of Anne Petit, its president, and Anne Roux."""
-    board = bodies()["board"]
+    board = create_bodies()["board"]
     for name, office, email in (("Petit", "president", PRESIDENT), ("Roux", "", MEMBER)):
-        person = factories.person(first_name="Anne", last_name=name, email=email)
-        mandate(seat(board, f"Siège de {name}", office=office), person)
+        person = factories.create_person(first_name="Anne", last_name=name, email=email)
+        create_mandate(create_seat(board, f"Siège de {name}", office=office), person)
     return create_draft_meeting(board)
 
 
-def hold(meeting, chair="Petit"):
+def hold_meeting(meeting, chair="Petit"):
     """Hold the meeting with one attendee, who chairs it, and generate its minutes."""
     convocation.convene(meeting=meeting)
     meeting = move_start_to_now(meeting)
     attendance.record_arrival(participant=meeting.participants.get(person__last_name=chair))
-    meeting = opened(meeting)
+    meeting = start_meeting(meeting)
     meeting.items.update(notes="Aucune remarque.")
     return minutes.draft_minutes(meeting=opening_and_closing.close_meeting(meeting=meeting))
 
@@ -75,34 +75,34 @@ def sign(meeting):
 
 def read_pdf(file):
     with file.open("rb"):
-        return read(file.read()).words
+        return parse_pdf(file.read()).words
 
 
 def get_emails(kind):
     return Message.objects.filter(kind=f"governance.{kind}").order_by("pk")
 
 
-def test_president_asks_for_changes_then_approves_agenda(secretary):
+def test_president_asks_for_changes_then_approves_agenda(secretary_client):
     meeting = create_board_meeting()
     phone = Client()
     for _ in range(2):
-        secretary.post(meeting_action_url(meeting, "faire-valider"))
+        secretary_client.post(meeting_action_url(meeting, "faire-valider"))
     assert get_emails("approval_request").count() == 1
-    path = link(PRESIDENT)
+    path = get_emailed_link(PRESIDENT)
     former_hash = phone.get(path).context["content_hash"]
     phone.post(path, {"comment": "Ajoutez le bail."})
     assert "Ajoutez le bail." in get_emails("approval_answer").get().text
-    assert "Ajoutez le bail." in get_meeting_detail(secretary, meeting)
+    assert "Ajoutez le bail." in get_meeting_detail(secretary_client, meeting)
 
     agendas.add_item(meeting=meeting, title="Bail", kind="decision")
     page = phone.post(path, {"content_hash": former_hash}, follow=True)
-    assert "vient d’être modifié" in shown(page)
+    assert "vient d’être modifié" in get_html(page)
     for _ in range(2):
         phone.post(path, {"content_hash": page.context["content_hash"]})
     assert get_emails("approval_answer").count() == 2
-    assert "Ordre du jour validé par Anne Petit" in get_meeting_detail(secretary, meeting)
+    assert "Ordre du jour validé par Anne Petit" in get_meeting_detail(secretary_client, meeting)
     agendas.add_item(meeting=meeting, title="Divers")
-    assert "mais modifié depuis" in get_meeting_detail(secretary, meeting)
+    assert "mais modifié depuis" in get_meeting_detail(secretary_client, meeting)
 
 
 def test_former_president_cannot_approve():
@@ -122,7 +122,7 @@ def meeting():
 def test_agenda_link_opens_no_minutes_and_ends_when_president_leaves(meeting, client):
     approval = approvals.request_approval(meeting=meeting, subject="agenda")
     token = approvals.ApprovalLink(approval).token
-    hold(meeting)
+    hold_meeting(meeting)
     assert client.get(reverse("governance_approval_minutes", args=[token])).status_code == 404
     assert approvals.ApprovalLink.load(token)
     Person.objects.filter(pk=approval.person_id).update(departed_on=today())
@@ -130,10 +130,10 @@ def test_agenda_link_opens_no_minutes_and_ends_when_president_leaves(meeting, cl
     assert approvals.ApprovalLink.load(token) is None
 
 
-def test_signature_of_chair_is_printed_and_sealed_in_register(secretary):
-    meeting = sign(hold(create_board_meeting(), chair="Roux"))
+def test_signature_of_chair_is_printed_and_sealed_in_register(secretary_client):
+    meeting = sign(hold_meeting(create_board_meeting(), chair="Roux"))
     assert get_emails("approval_request").get().address == MEMBER
-    assert "signé électroniquement par Anne Roux" in get_meeting_detail(secretary, meeting)
+    assert "signé électroniquement par Anne Roux" in get_meeting_detail(secretary_client, meeting)
     assert {email.address for email in get_emails("minutes")} == {PRESIDENT, MEMBER}
     meeting = minutes.approve_minutes(meeting=meeting, on=today())
     assert "Signé électroniquement par Anne Roux" in read_pdf(meeting.minutes)
@@ -141,25 +141,25 @@ def test_signature_of_chair_is_printed_and_sealed_in_register(secretary):
     assert verify_register(meeting.body) is None
 
 
-def test_signature_is_main_action_until_it_is_given(secretary):
-    meeting = hold(create_board_meeting())
-    page = secretary.get(meeting.get_backoffice_url())
+def test_signature_is_main_action_until_it_is_given(secretary_client):
+    meeting = hold_meeting(create_board_meeting())
+    page = secretary_client.get(meeting.get_backoffice_url())
     assert page.context["primary_action"]["label"] == "Faire signer le procès-verbal"
     assert "Date et signature" not in read_pdf(sign(meeting).minutes)
-    assert "Faire signer" not in get_meeting_detail(secretary, meeting)
-    assert "signé, à approuver" in shown(secretary.get(reverse("wagtailadmin_home")))
+    assert "Faire signer" not in get_meeting_detail(secretary_client, meeting)
+    assert "signé, à approuver" in get_html(secretary_client.get(reverse("wagtailadmin_home")))
 
 
 def test_chair_reads_minutes_on_page_and_as_pdf(client):
-    approvals.request_approval(meeting=hold(create_board_meeting()), subject="minutes")
-    page = client.get(link(PRESIDENT))
-    assert "Aucune remarque." in shown(page)
-    assert "Aucune remarque." in read(client.get(page.context["minutes_url"]).getvalue()).words
+    approvals.request_approval(meeting=hold_meeting(create_board_meeting()), subject="minutes")
+    page = client.get(get_emailed_link(PRESIDENT))
+    assert "Aucune remarque." in get_html(page)
+    assert "Aucune remarque." in parse_pdf(client.get(page.context["minutes_url"]).getvalue()).words
 
 
 @shared_fixture
 def signed_meeting():
-    return sign(hold(create_board_meeting()))
+    return sign(hold_meeting(create_board_meeting()))
 
 
 def test_signature_does_not_cover_changed_minutes(signed_meeting):
@@ -192,33 +192,33 @@ def test_signature_does_not_cover_uploaded_minutes(signed_meeting):
 
 
 def test_members_but_not_guests_get_minutes_once_by_link(meeting, client, monkeypatch):
-    convocation.invite_guest(meeting=meeting, person=factories.person(email="invite@exemple.invalid"))
-    meeting = hold(meeting)
+    convocation.invite_guest(meeting=meeting, person=factories.create_person(email="invite@exemple.invalid"))
+    meeting = hold_meeting(meeting)
     monkeypatch.setattr(email_batches, "MAX_INLINE_EMAILS", 0)
     with time_machine.travel(timezone.now() + timedelta(days=8)):
         assert minutes_distribution.send_minutes(meeting=meeting).queued_count == 2
         email_batches.process_email_batch.call(EmailBatch.objects.get().pk)
-        assert "Projet de procès-verbal" in read(client.get(link(MEMBER)).getvalue()).words
+        assert "Projet de procès-verbal" in parse_pdf(client.get(get_emailed_link(MEMBER)).getvalue()).words
         with pytest.raises(BusinessRuleError, match="déjà été envoyé"):
             minutes_distribution.send_minutes(meeting=meeting)
 
 
-def test_staff_replace_forwarded_link_to_minutes(signed_meeting, client, secretary):
+def test_staff_replace_forwarded_link_to_minutes(signed_meeting, client, secretary_client):
     meeting = signed_meeting
-    forwarded = link(MEMBER)
+    forwarded = get_emailed_link(MEMBER)
     member = meeting.participants.get(person__last_name="Roux")
-    secretary.post(meeting_action_url(meeting, "remplacer-un-lien"), {"participant": member.pk})
+    secretary_client.post(meeting_action_url(meeting, "remplacer-un-lien"), {"participant": member.pk})
     assert client.get(forwarded).status_code == 404
-    assert client.get(link(MEMBER)).getvalue().startswith(b"%PDF")
+    assert client.get(get_emailed_link(MEMBER)).getvalue().startswith(b"%PDF")
 
 
 @pytest.mark.parametrize("is_planned_first", [True, False])
 def test_latest_minutes_are_attached_to_next_meeting_only(meeting, is_planned_first):
     if not is_planned_first:
-        hold(meeting)
+        hold_meeting(meeting)
     following, _ = (create_draft_meeting(meeting.body, in_days=days) for days in (60, 90))
     if is_planned_first:
-        hold(meeting)
+        hold_meeting(meeting)
     meeting.items.update(notes="Un autre texte.")
     minutes.draft_minutes(meeting=meeting)
     document = AgendaDocument.objects.get()
@@ -231,7 +231,7 @@ def test_latest_minutes_are_attached_to_next_meeting_only(meeting, is_planned_fi
 
 
 def test_minutes_are_never_attached_to_public_item():
-    meeting = hold(create_board_meeting())
+    meeting = hold_meeting(create_board_meeting())
     item = create_draft_meeting(meeting.body, in_days=60).items.get(title__startswith="Approbation")
     with pytest.raises(BusinessRuleError, match="réservé aux membres"):
         agendas.change_item(item=item, audience="everyone")
@@ -252,8 +252,8 @@ def test_president_finds_requests_and_pending_decisions_in_personal_area(meeting
             text=text, state="adopted", due_on=today() - timedelta(days=1), done_on=done_on
         )
     client.force_login(create_account_for(approval.person))
-    assert "Ordre du jour à valider" in shown(client.get(reverse("espace_home")))
+    assert "Ordre du jour à valider" in get_html(client.get(reverse("espace_home")))
     page = client.get(reverse("espace_governance"))
     assert [decision.text for decision in page.context["decisions"]] == ["Signer le bail."]
-    assert "En retard" in shown(page)
+    assert "En retard" in get_html(page)
     assert not approvals.get_decisions_to_carry_out(Mandate.objects.get(seat__office="").person)

@@ -14,26 +14,28 @@ from association.governance.meetings.rules.proxies import (
     get_proxy_denial_reason,
     partition_proxies,
 )
-from tests.association.governance import oracle
+from tests.association.governance import quorum_oracle
 
 
 def by_key(roll):
     return {member.key: member for member in roll}
 
 
-@given(oracle.rooms(), oracle.proxy_rules)
+@given(quorum_oracle.attendance_scenarios(), quorum_oracle.proxy_rules)
 def test_valid_proxies_match_statutes(room, rule):
     roll, present, proxies = room
     counted, uncounted = partition_proxies(by_key(roll), present, proxies, rule)
-    assert counted == oracle.get_valid_proxies(roll, present, proxies, rule)
+    assert counted == quorum_oracle.get_valid_proxies(roll, present, proxies, rule)
     givers = [proxy.giver for proxy in (*counted, *(proxy for proxy, _ in uncounted))]
     assert sorted(givers) == sorted({proxy.giver for proxy in proxies}), "each proxy counts, or says why not"
 
 
-@given(st.data(), oracle.proxy_rules)
+@given(st.data(), quorum_oracle.proxy_rules)
 def test_merged_members_have_proxy_limits_of_one_member(data, rule):
     """A merge moves the absorbed member's rows to the survivor, even if together they break the rules."""
-    roll, present, proxies = data.draw(oracle.rooms(allowed_by=rule).filter(lambda room: len(room[0]) > 1))
+    roll, present, proxies = data.draw(
+        quorum_oracle.attendance_scenarios(allowed_by=rule).filter(lambda room: len(room[0]) > 1)
+    )
     surviving, absorbed = data.draw(st.permutations(sorted(by_key(roll))))[:2]
 
     def now(key):
@@ -50,10 +52,10 @@ def test_merged_members_have_proxy_limits_of_one_member(data, rule):
     assert not present.intersection(givers) and present.issuperset(holders)
 
 
-@given(st.data(), oracle.proxy_rules)
+@given(st.data(), quorum_oracle.proxy_rules)
 def test_valid_proxies_all_count_when_only_holders_are_present(data, rule):
     """Proxies accepted one by one never form a chain or exceed the cap, so only blank ones are uncounted."""
-    roll, _, proxies = data.draw(oracle.rooms(allowed_by=rule))
+    roll, _, proxies = data.draw(quorum_oracle.attendance_scenarios(allowed_by=rule))
     _, uncounted = partition_proxies(by_key(roll), {proxy.holder for proxy in proxies}, proxies, rule)
     assert {reason for _, reason in uncounted} <= {UncountedReason.BLANK}
 

@@ -8,19 +8,19 @@ from association.governance.register.public_decisions import get_erased_candidat
 from association.governance.search import get_search_entries
 from association.people.models import Person
 from tests import factories
-from tests.association.governance import rows
-from tests.association.scoping import day, member, membership, profile
-from tests.public_site import add
+from tests.association.governance import row_factories
+from tests.association.row_factories import create_member, create_membership, create_profile, days_from_today
+from tests.public_site import add_page
 
 pytestmark = pytest.mark.django_db
 
 
 def test_only_published_bodies_in_use_are_listed_and_searched_while_the_page_is_public(site):
-    board = rows.body()
-    other = rows.body()
-    rows.body(published=False)
-    rows.body(in_use=False)
-    page = add(site.home, GovernancePage(title="Gouvernance", slug="gouvernance"))
+    board = row_factories.create_body()
+    other = row_factories.create_body()
+    row_factories.create_body(published=False)
+    row_factories.create_body(in_use=False)
+    page = add_page(site.home, GovernancePage(title="Gouvernance", slug="gouvernance"))
     ids = Body.objects.exclude(pk=other.pk).values("pk")
     assert set(public_directory.get_published_bodies()) == {board, other}
     assert [entry.record_id for entry in get_search_entries(ids)] == [board.pk]
@@ -29,16 +29,16 @@ def test_only_published_bodies_in_use_are_listed_and_searched_while_the_page_is_
 
 
 def test_body_shows_its_current_seats_and_holders_and_only_its_filled_offices():
-    board = rows.body()
-    president = rows.seat(board, office="president")
-    vacant = rows.seat(board, office="treasurer")
-    plain = rows.seat(board)
-    holder = rows.mandate(on=president, end_on=day(1))
-    other = rows.mandate(on=plain, start_on=day(0))
-    rows.mandate(on=vacant, end_on=day(0))
-    rows.mandate(on=vacant, start_on=day(1))
-    rows.seat(board, end_on=day(0))
-    rows.seat()
+    board = row_factories.create_body()
+    president = row_factories.create_seat(board, office="president")
+    vacant = row_factories.create_seat(board, office="treasurer")
+    plain = row_factories.create_seat(board)
+    holder = row_factories.create_mandate(on=president, end_on=days_from_today(1))
+    other = row_factories.create_mandate(on=plain, start_on=days_from_today(0))
+    row_factories.create_mandate(on=vacant, end_on=days_from_today(0))
+    row_factories.create_mandate(on=vacant, start_on=days_from_today(1))
+    row_factories.create_seat(board, end_on=days_from_today(0))
+    row_factories.create_seat()
     (public,) = public_directory.build_public_bodies([board])
     assert [(row.seat, row.holder and row.holder.name) for row in public.chairs] == [
         (president, str(holder.person)),
@@ -49,14 +49,22 @@ def test_body_shows_its_current_seats_and_holders_and_only_its_filled_offices():
 
 
 def test_seat_holder_is_linked_only_to_a_public_profile_and_a_current_member():
-    board = rows.body()
+    board = row_factories.create_body()
     college = factories.CollegeFactory()
-    published = profile()
-    hospital = member(college)
-    rows.mandate(published.person, rows.seat(board, college=college), organisation=hospital)
-    former = membership(college=college, end=0).organisation
-    rows.mandate(profile(published=False).person, rows.seat(board, college=college), organisation=former)
-    rows.mandate(on=rows.seat(board), organisation=factories.OrganisationFactory())
+    published = create_profile()
+    hospital = create_member(college)
+    row_factories.create_mandate(
+        published.person, row_factories.create_seat(board, college=college), organisation=hospital
+    )
+    former = create_membership(college=college, end=0).organisation
+    row_factories.create_mandate(
+        create_profile(published=False).person,
+        row_factories.create_seat(board, college=college),
+        organisation=former,
+    )
+    row_factories.create_mandate(
+        on=row_factories.create_seat(board), organisation=factories.OrganisationFactory()
+    )
     (public,) = public_directory.build_public_bodies([board])
     links = [(row.holder.profile, row.holder.member) for row in public.chairs]
     assert links == [(published.slug, hospital.slug), ("", ""), ("", "")]
@@ -65,14 +73,16 @@ def test_seat_holder_is_linked_only_to_a_public_profile_and_a_current_member():
 
 def test_decision_is_public_if_its_item_is_once_the_minutes_of_a_publishing_body_are_approved():
     def hold_meeting(**fields):
-        meeting = rows.meeting(rows.body(**{"publishes_decisions": True} | fields), -9, "approved")
+        meeting = row_factories.create_meeting(
+            row_factories.create_body(**{"publishes_decisions": True} | fields), -9, "approved"
+        )
         RegisterEntry.objects.create(
             body=meeting.body, meeting=meeting, position=1, year=2030, number=1, record={}
         )
         return meeting
 
     def decide(meeting, state="adopted", audience="everyone"):
-        return rows.resolution(rows.item(meeting, audience=audience), state)
+        return row_factories.create_resolution(row_factories.create_item(meeting, audience=audience), state)
 
     meeting = hold_meeting()
     public = {decide(meeting, state) for state in ("adopted", "rejected", "proclaimed")}
@@ -80,7 +90,7 @@ def test_decision_is_public_if_its_item_is_once_the_minutes_of_a_publishing_body
         decide(meeting, state)
     for audience in ("body", "confidential"):
         decide(meeting, audience=audience)
-    decide(rows.meeting(meeting.body, -5, "drafted"))
+    decide(row_factories.create_meeting(meeting.body, -5, "drafted"))
     for flag in ("publishes_decisions", "published", "in_use"):
         decide(hold_meeting(**{flag: False}))
     of_another_body = decide(hold_meeting())
@@ -89,14 +99,16 @@ def test_decision_is_public_if_its_item_is_once_the_minutes_of_a_publishing_body
 
 
 def test_only_the_names_of_erased_candidates_are_hidden_and_not_those_of_their_lists():
-    election = rows.resolution(state="proclaimed", kind="election")
+    election = row_factories.create_resolution(state="proclaimed", kind="election")
     options = {}
     for name, source, list_name in (
         ("Anne", "", ""),
         ("Marc", Person.ERASED, ""),
         ("Liste A", Person.ERASED, "A"),
     ):
-        candidate = election.candidates.create(person=factories.person(source=source), list_name=list_name)
+        candidate = election.candidates.create(
+            person=factories.create_person(source=source), list_name=list_name
+        )
         options[candidate.pk] = name
     election.ballots.create(opened_at=factories.now(), state="closed", result_sheet={"options": options})
     assert get_erased_candidate_names([election]) == ["Marc"]

@@ -7,12 +7,16 @@ from association.governance.register.public_decisions import get_erased_candidat
 from association.governance.votes.decision_documents import extract_pdf
 from association.privacy.services.erasure import erase_person
 from cms.mail.models import Message
-from tests.association.governance.sitting import read
-from tests.association.governance.test_elections import add_candidate, election, hold_round
-from tests.association.governance.test_register import approved
-from tests.association.governance.voting import by_hand, hands, sitting
-from tests.cms.documents.reading import read as read_pdf
-from tests.public_site import add, make_site
+from tests.association.governance.console_helpers import get_page_text
+from tests.association.governance.test_elections import add_candidate, create_election, hold_round
+from tests.association.governance.test_register import create_register_entry
+from tests.association.governance.vote_helpers import (
+    build_hand_count,
+    create_open_assembly,
+    hold_show_of_hands,
+)
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.public_site import add_page, make_site
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -22,23 +26,23 @@ PAGE = "/instances/assemblee-generale/"
 @shared_fixture
 def decided():
     """An assembly that adopted a budget under a public item. Its minutes are not approved yet."""
-    add(make_site().home, GovernancePage(title="Instances", slug="instances"))
+    add_page(make_site().home, GovernancePage(title="Instances", slug="instances"))
     Body.objects.update(publishes_decisions=True)
-    meeting = sitting()
-    by_hand(meeting, hands(7, 1))
+    meeting = create_open_assembly()
+    hold_show_of_hands(meeting, build_hand_count(7, 1))
     AgendaItem.objects.update(audience="everyone")
     Body.objects.update(publishes_decisions=True)
     return meeting
 
 
 def test_a_decision_is_public_once_its_minutes_are_approved(client, decided):
-    assert "Dernières décisions" not in read(client.get(PAGE))
-    entry = approved(decided)
-    page = read(client.get(PAGE))
+    assert "Dernières décisions" not in get_page_text(client.get(PAGE))
+    entry = create_register_entry(decided)
+    page = get_page_text(client.get(PAGE))
     assert "Le budget est adopté." in page
     assert "Adoptée : 7 voix pour, 1 contre" in page and str(entry) in page
     list_response = client.get(f"{PAGE}decisions/")
-    assert "Extrait (PDF)" in read(list_response)
+    assert "Extrait (PDF)" in get_page_text(list_response)
     (decision,) = [row for row, _ in list_response.context["decisions"]]
     assert client.get(f"{PAGE}decisions/{decision.pk}/").content.startswith(b"%PDF")
 
@@ -52,7 +56,7 @@ def test_a_decision_is_public_once_its_minutes_are_approved(client, decided):
     ],
 )
 def test_internal_decisions_are_not_published(client, decided, what, changed):
-    approved(decided)
+    create_register_entry(decided)
     what.objects.update(**changed)
     decision = decided.items.get(resolutions__isnull=False).resolutions.get()
     assert client.get(f"{PAGE}decisions/{decision.pk}/").status_code == 404
@@ -60,7 +64,7 @@ def test_internal_decisions_are_not_published(client, decided, what, changed):
 
 
 def test_a_candidate_who_was_erased_is_not_named_to_the_public(client, decided):
-    vote = election(decided)
+    vote = create_election(decided)
     winner = add_candidate(vote, "Hôpitaux 1")
     loser = add_candidate(vote, "Hôpitaux 2")
     hold_round(vote, Hôpitaux_1=[winner], Hôpitaux_2=[winner], Hôpitaux_3=[loser])
@@ -71,5 +75,6 @@ def test_a_candidate_who_was_erased_is_not_named_to_the_public(client, decided):
     [(_, result_text)] = pair_with_results([vote])
     assert winner.entered_name in result_text and loser.entered_name not in result_text
     assert (
-        loser.entered_name not in read_pdf(extract_pdf(vote, hidden=get_erased_candidate_names([vote]))).words
+        loser.entered_name
+        not in parse_pdf(extract_pdf(vote, hidden=get_erased_candidate_names([vote]))).words
     )

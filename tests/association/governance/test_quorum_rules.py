@@ -11,21 +11,21 @@ from association.governance.meetings.backoffice.detail import describe_quorum_re
 from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember
 from association.governance.meetings.rules.quorum import QuorumRule, compute_quorum, explain_quorum
 from association.governance.models import QuorumRecord
-from tests.association.governance import oracle
+from tests.association.governance import quorum_oracle
 
 QUARTER = QuorumRule(RequiredFraction(1, 4), article="article 12")
 TWO = ProxyRule(cap=2, same_college=True)
 NAMES = {"H": "Hôpitaux", "L": "Libéraux", None: "Sièges de droit"}
 
 
-@given(oracle.rooms(), oracle.quorum_rules, oracle.proxy_rules)
+@given(quorum_oracle.attendance_scenarios(), quorum_oracle.quorum_rules, quorum_oracle.proxy_rules)
 def test_quorum_matches_statutes(room, rule, proxy_rule):
     result = compute_quorum(*room, rule=rule, proxies=proxy_rule)
-    assert result.reached == oracle.is_quorate(*room, rule, proxy_rule)
+    assert result.reached == quorum_oracle.is_quorate(*room, rule, proxy_rule)
     explain_quorum(result, rule=rule, names=dict.fromkeys(result.colleges, "Collège"))
 
 
-@given(oracle.rooms(), oracle.quorum_rules, oracle.proxy_rules)
+@given(quorum_oracle.attendance_scenarios(), quorum_oracle.quorum_rules, quorum_oracle.proxy_rules)
 def test_arrival_never_loses_quorum_and_departure_never_reaches_it(room, rule, proxy_rule):
     """With the same proxies, an arrival never lowers the overall count or that of any college."""
     roll, present, proxies = room
@@ -39,7 +39,7 @@ def test_arrival_never_loses_quorum_and_departure_never_reaches_it(room, rule, p
         assert after.reached >= before.reached
 
 
-@given(oracle.rooms(), oracle.quorum_rules, oracle.proxy_rules)
+@given(quorum_oracle.attendance_scenarios(), quorum_oracle.quorum_rules, quorum_oracle.proxy_rules)
 def test_college_counts_add_up_to_the_total(room, rule, proxy_rule):
     """This holds whether the quorum counts members or votes."""
     result = compute_quorum(*room, rule=rule, proxies=proxy_rule)
@@ -51,7 +51,7 @@ def test_college_counts_add_up_to_the_total(room, rule, proxy_rule):
     assert result.whole.entitled == (sum(voting) if rule.by_weight else len(voting))
 
 
-@given(oracle.shares, st.integers(0, 10_000))
+@given(quorum_oracle.shares, st.integers(0, 10_000))
 def test_fractional_threshold_is_reached_at_exact_count(share, whole):
     """The threshold is compared with the exact fraction, without rounding."""
     exact = Fraction(share.numerator, share.denominator) * whole

@@ -13,25 +13,29 @@ from association.governance.models import Meeting, RegisterEntry, Resolution
 from association.governance.register import services
 from association.governance.register.rules import get_next_minutes_number
 from cms.core.dated import today
-from tests.association.governance.making import (
-    closed,
+from tests.association.governance.backoffice_helpers import meeting_action_url
+from tests.association.governance.factories import (
     create_draft_meeting,
+    end_meeting,
     mark_present,
-    opened,
     reload_meeting,
+    start_meeting,
 )
-from tests.association.governance.screens import meeting_action_url
-from tests.association.governance.sealing import run_verify_register, tampered
-from tests.association.governance.voting import by_hand, hands, sitting
-from tests.cms.backoffice.forms import shown
+from tests.association.governance.register_helpers import make_tampered_copy, run_verify_register
+from tests.association.governance.vote_helpers import (
+    build_hand_count,
+    create_open_assembly,
+    hold_show_of_hands,
+)
+from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-def approved(meeting):
+def create_register_entry(meeting):
     """Close an open meeting, draft and approve its minutes, and return the register entry."""
-    closed(reload_meeting(meeting))
+    end_meeting(reload_meeting(meeting))
     minutes.draft_minutes(meeting=meeting)
     minutes.approve_minutes(meeting=meeting, on=today())
     return RegisterEntry.objects.get(meeting=meeting)
@@ -42,14 +46,18 @@ def open_next_meeting(meeting):
     other = create_draft_meeting(meeting.body)
     convocation.convene(meeting=other)
     mark_present(other, *[f"Hôpitaux {number}" for number in range(1, 5)])
-    return opened(other)
+    return start_meeting(other)
 
 
 @shared_fixture
 def entries():
-    first = sitting()
-    by_hand(first, hands(8))
-    return [approved(first), approved(open_next_meeting(first)), approved(open_next_meeting(first))]
+    first = create_open_assembly()
+    hold_show_of_hands(first, build_hand_count(8))
+    return [
+        create_register_entry(first),
+        create_register_entry(open_next_meeting(first)),
+        create_register_entry(open_next_meeting(first)),
+    ]
 
 
 def test_minutes_are_numbered_without_gap_and_register_verifies(entries):
@@ -70,17 +78,17 @@ def test_numbers_follow_meeting_dates_not_approval_order(order):
     assert all(rank == number for rank, number in assigned.items())
 
 
-def test_minutes_approved_late_get_the_number_reserved_for_their_meeting(secretary):
-    june = sitting()
+def test_minutes_approved_late_get_the_number_reserved_for_their_meeting(secretary_client):
+    june = create_open_assembly()
     meetings_by_month = dict(
         zip((6, 9, 12), (june, open_next_meeting(june), open_next_meeting(june)), strict=True)
     )
     for month, meeting in meetings_by_month.items():
-        closed(reload_meeting(meeting))
+        end_meeting(reload_meeting(meeting))
         moment = datetime(2025, month, 4, 18, tzinfo=timezone.get_default_timezone())
         Meeting.objects.filter(pk=meeting.pk).update(starts_at=moment, ends_at=moment + timedelta(hours=3))
         minutes.draft_minutes(meeting=meeting)
-    page = shown(secretary.get(meeting_action_url(meetings_by_month[12], "approuver")))
+    page = get_html(secretary_client.get(meeting_action_url(meetings_by_month[12], "approuver")))
     assert "AG 2025-3 du registre" in page
     assert "réservé aux séances antérieures : mercredi 4 juin 2025 et jeudi 4 septembre 2025" in page
     for month in (12, 6):
@@ -91,7 +99,7 @@ def test_minutes_approved_late_get_the_number_reserved_for_their_meeting(secreta
     ]
     # A meeting held on paper is recorded after the others were approved.
     forgotten = open_next_meeting(june)
-    closed(reload_meeting(forgotten))
+    end_meeting(reload_meeting(forgotten))
     Meeting.objects.filter(pk=forgotten.pk).update(starts_at=datetime(2025, 2, 4, 18, tzinfo=UTC))
     minutes.draft_minutes(meeting=forgotten)
     minutes.approve_minutes(meeting=forgotten, on=today())
@@ -100,11 +108,11 @@ def test_minutes_approved_late_get_the_number_reserved_for_their_meeting(secreta
     assert "intact" in run_verify_register()
 
 
-def test_approving_minutes_on_meeting_day_shows_warning(secretary):
-    meeting = sitting()
-    closed(meeting)
+def test_approving_minutes_on_meeting_day_shows_warning(secretary_client):
+    meeting = create_open_assembly()
+    end_meeting(meeting)
     minutes.draft_minutes(meeting=meeting)
-    page = shown(secretary.get(meeting_action_url(meeting, "approuver")))
+    page = get_html(secretary_client.get(meeting_action_url(meeting, "approuver")))
     assert "est généralement approuvé à la séance suivante" in page
 
 
@@ -136,7 +144,7 @@ def test_exported_register_is_verified_offline(entries, tmp_path):
     copy = tmp_path / "registre.zip"
     copy.write_bytes(services.export_register(entries[0].body))
     assert run_verify_register(copy) == "registre.zip : intact.\n"
-    copy.write_bytes(tampered(copy.read_bytes()))
+    copy.write_bytes(make_tampered_copy(copy.read_bytes()))
     assert f"{entries[0]}, son contenu" in run_verify_register(copy)
     copy.write_bytes(b"not a ZIP")
     assert "pas la copie d’un registre" in run_verify_register(copy)

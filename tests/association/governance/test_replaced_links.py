@@ -10,8 +10,8 @@ from django.utils import timezone
 from association.governance.meetings.services.meeting_emails import ConvocationLink
 from association.merging.services.merging import merge
 from tests import factories
-from tests.association.governance.making import assembly, get_participant
-from tests.cms.mail.reading import link_in, mailed
+from tests.association.governance.factories import create_assembly, get_participant
+from tests.cms.mail.helpers import extract_link, get_emails_to
 
 pytestmark = pytest.mark.django_db
 
@@ -21,7 +21,7 @@ def opens(link):
 
 
 def test_replacing_link_revokes_forwarded_convocation_and_issues_new_link(site, client):
-    meeting = assembly()
+    meeting = create_assembly()
     participant = get_participant(meeting, "Hôpitaux 1")
     other = get_participant(meeting, "Hôpitaux 2")
     with time_machine.travel(timezone.now() - timedelta(minutes=1)):
@@ -29,11 +29,14 @@ def test_replacing_link_revokes_forwarded_convocation_and_issues_new_link(site, 
         other_link = ConvocationLink(other, other.person).url
     client.force_login(factories.UserFactory(is_superuser=True))
     client.post(f"/admin/meeting/remplacer-un-lien/{meeting.pk}/", {"participant": participant.pk})
-    message = mailed(participant.person.preferred_email)[-1]
+    message = get_emails_to(participant.person.preferred_email)[-1]
     assert message.subject.startswith("Votre nouveau lien")
-    links = (forwarded, link_in(message, "/seances/"), other_link)
+    links = (forwarded, extract_link(message, "/seances/"), other_link)
     assert list(map(opens, links)) == [False, True, True]
     merge(
-        model="people.Person", survivor_id=factories.person().pk, absorbed_id=participant.person_id, user=None
+        model="people.Person",
+        survivor_id=factories.create_person().pk,
+        absorbed_id=participant.person_id,
+        user=None,
     )
     assert list(map(opens, links)) == [False, True, True]

@@ -12,54 +12,59 @@ from association.governance.votes.services.roll_call_answers import notify_proxy
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.association.governance.making import closed, get_participant, reload_meeting
+from tests.association.governance.backoffice_helpers import meeting_action_url
+from tests.association.governance.console_helpers import HTMX, console_url, get_page_text
+from tests.association.governance.factories import end_meeting, get_participant, reload_meeting
 from tests.association.governance.recount import recount
-from tests.association.governance.screens import meeting_action_url
-from tests.association.governance.sitting import HTMX, console_url, read
-from tests.association.governance.voting import hands, resolution, sitting, votes
-from tests.cms.documents.reading import read as read_pdf
-from tests.cms.mail.reading import mailed
+from tests.association.governance.vote_helpers import (
+    build_hand_count,
+    cast_member_vote,
+    create_open_assembly,
+    create_resolution,
+)
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-def test_roll_call_combines_with_phone_votes_and_is_listed_in_minutes(secretary):
-    meeting = sitting(per_college=3)
-    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
-    votes(ballot, meeting, "Hôpitaux 1", AGAINST)
+def test_roll_call_combines_with_phone_votes_and_is_listed_in_minutes(secretary_client):
+    meeting = create_open_assembly(per_college=3)
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
+    cast_member_vote(ballot, meeting, "Hôpitaux 1", AGAINST)
     roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={ballot.pk}"
 
     def answers(**data):
-        return secretary.post(roll_call_url, data, headers=HTMX)
+        return secretary_client.post(roll_call_url, data, headers=HTMX)
 
     def elector(name):
         return ballot.electors.get(participant=get_participant(meeting, name)).pk
 
-    page = secretary.get(roll_call_url)
-    assert "Contre : 1" in read(page) and "Restent : 5" in read(page)
+    page = secretary_client.get(roll_call_url)
+    assert "Contre : 1" in get_page_text(page) and "Restent : 5" in get_page_text(page)
     assert has_focus(page) == elector("Hôpitaux 2"), "who voted from a telephone is not called"
-    assert "depuis son téléphone" in read(page)
-    assert "lui seul peut changer son vote" in read(answers(pour=elector("Hôpitaux 1")))
+    assert "depuis son téléphone" in get_page_text(page)
+    assert "lui seul peut changer son vote" in get_page_text(answers(pour=elector("Hôpitaux 1")))
     assert has_focus(answers(abstention=elector("Hôpitaux 2"))) == elector("Hôpitaux 3")
     answers(pour=elector("Hôpitaux 3"))
     answers(contre=elector("Hôpitaux 3"))  # Corrects the previous answer.
     assert AuditEntry.objects.filter(action="governance.call_name").latest("pk").data["instead_of"] == "pour"
     answers(absent=elector("Libéraux 1"))
-    assert "Les 2 autres sont pour" in read(secretary.get(roll_call_url))
-    assert "Restent : 0" in read(answers(autres="1"))
-    assert "Tous les membres ont déjà été appelés" in read(answers(autres="1"))
+    assert "Les 2 autres sont pour" in get_page_text(secretary_client.get(roll_call_url))
+    assert "Restent : 0" in get_page_text(answers(autres="1"))
+    assert "Tous les membres ont déjà été appelés" in get_page_text(answers(autres="1"))
     response = answers(fin="1")
     assert response["HX-Retarget"] == "#console-live"
-    assert "Rejetée : 2 voix pour, 2 contre, 1 abstention, sans voix prépondérante" in read(response)
+    assert "Rejetée : 2 voix pour, 2 contre, 1 abstention, sans voix prépondérante" in get_page_text(response)
 
     ballot = corrections.reopen_count(ballot=again_(ballot), because="Hôpitaux 3 avait dit pour")
     answers(pour=elector("Hôpitaux 3"))
-    assert "Adoptée : 3 voix pour, 1 contre, 1 abstention" in read(answers(fin="1"))
-    assert "rien n’a été enregistré" in read(answers(pour=elector("Hôpitaux 1")))
+    assert "Adoptée : 3 voix pour, 1 contre, 1 abstention" in get_page_text(answers(fin="1"))
+    assert "rien n’a été enregistré" in get_page_text(answers(pour=elector("Hôpitaux 1")))
     assert recount(again_(ballot).result_sheet)[1] == []
-    minutes.draft_minutes(meeting=closed(reload_meeting(meeting)))
-    text = read_pdf(secretary.get(meeting_action_url(meeting, "minutes")).getvalue()).words
+    minutes.draft_minutes(meeting=end_meeting(reload_meeting(meeting)))
+    text = parse_pdf(secretary_client.get(meeting_action_url(meeting, "minutes")).getvalue()).words
     for expected in (
         "Pour (3) : Hôpitaux 3, Libéraux 2, Libéraux 3.",
         "Contre (1) : Hôpitaux 1.",
@@ -71,33 +76,35 @@ def test_roll_call_combines_with_phone_votes_and_is_listed_in_minutes(secretary)
 
 @shared_fixture
 def meeting():
-    return sitting(colleges=["Hôpitaux"])
+    return create_open_assembly(colleges=["Hôpitaux"])
 
 
-def test_member_who_left_is_excluded_when_remaining_members_vote_for(meeting, secretary):
-    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+def test_member_who_left_is_excluded_when_remaining_members_vote_for(meeting, secretary_client):
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 4"))
     roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={ballot.pk}"
-    assert "Hôpitaux 4 a quitté la salle" in read(secretary.get(roll_call_url))
+    assert "Hôpitaux 4 a quitté la salle" in get_page_text(secretary_client.get(roll_call_url))
     elector_id = ballot.electors.get(participant=get_participant(meeting, "Hôpitaux 4")).pk
-    assert re.search(rf'name="pour" value="{elector_id}"[^>]* disabled', secretary.get(roll_call_url).text)
-    assert "enregistrez d’abord son retour" in read(
-        secretary.post(roll_call_url, {"pour": elector_id}, headers=HTMX)
+    assert re.search(
+        rf'name="pour" value="{elector_id}"[^>]* disabled', secretary_client.get(roll_call_url).text
     )
-    secretary.post(roll_call_url, {"autres": "1"})
-    assert "Adoptée : 3 voix pour, à l’unanimité" in read(
-        secretary.post(roll_call_url, {"fin": "1"}, headers=HTMX)
+    assert "enregistrez d’abord son retour" in get_page_text(
+        secretary_client.post(roll_call_url, {"pour": elector_id}, headers=HTMX)
+    )
+    secretary_client.post(roll_call_url, {"autres": "1"})
+    assert "Adoptée : 3 voix pour, à l’unanimité" in get_page_text(
+        secretary_client.post(roll_call_url, {"fin": "1"}, headers=HTMX)
     )
 
 
-def test_phone_vote_overrides_vote_entered_at_console(meeting, secretary):
-    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+def test_phone_vote_overrides_vote_entered_at_console(meeting, secretary_client):
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={ballot.pk}"
     electors = ballot.electors.filter(participant=get_participant(meeting, "Hôpitaux 1"))
-    secretary.post(roll_call_url, {"contre": electors.get().pk})
+    secretary_client.post(roll_call_url, {"contre": electors.get().pk})
     assert electors.get().by_roll_call
-    votes(ballot, meeting, "Hôpitaux 1", AGAINST)
-    secretary.post(roll_call_url, {"pour": electors.get().pk})
+    cast_member_vote(ballot, meeting, "Hôpitaux 1", AGAINST)
+    secretary_client.post(roll_call_url, {"pour": electors.get().pk})
     assert electors.get().choice == [AGAINST]
 
 
@@ -110,23 +117,25 @@ def has_focus(page):
     return int(re.search(r'name="pour" value="(\d+)"[^>]* autofocus', page.content.decode())[1])
 
 
-def test_roll_call_has_no_show_of_hands_and_secret_ballot_has_no_roll_call(secretary):
-    meeting = sitting()
-    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+def test_roll_call_has_no_show_of_hands_and_secret_ballot_has_no_roll_call(secretary_client):
+    meeting = create_open_assembly()
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     ballots.close_phone_voting(ballot=ballot)
     with pytest.raises(BusinessRuleError, match="un par un"):
-        counting.enter_count(ballot=ballot, tallies=[hands(8)], user=None)
+        counting.enter_count(ballot=ballot, tallies=[build_hand_count(8)], user=None)
     ballots.cancel_ballot(ballot=ballot, because="Le secret est demandé")
     secret = ballots.open_ballot(resolution=ballot.resolution, secret=True, by_phone=True)
     roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={secret.pk}"
-    assert "n’est en cours pour ce vote" in read(secretary.get(roll_call_url))
-    assert "rien n’a été enregistré" in read(secretary.post(roll_call_url, {"autres": "1"}, headers=HTMX))
+    assert "n’est en cours pour ce vote" in get_page_text(secretary_client.get(roll_call_url))
+    assert "rien n’a été enregistré" in get_page_text(
+        secretary_client.post(roll_call_url, {"autres": "1"}, headers=HTMX)
+    )
     assert not secret.electors.filter(voted=True).exists()
 
 
 @pytest.mark.parametrize("how", ["before her", "after she left", "after the result"])
 def test_voter_is_emailed_when_vote_is_changed_without_their_knowledge(meeting, site, how):
-    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     participant = get_participant(meeting, "Hôpitaux 4")
     roll_call.record_roll_call_answer(ballot=ballot, answer="contre")
     if how == "after she left":
@@ -138,7 +147,7 @@ def test_voter_is_emailed_when_vote_is_changed_without_their_knowledge(meeting, 
     )
     messages = [
         message
-        for message in mailed(participant.person.preferred_email)
+        for message in get_emails_to(participant.person.preferred_email)
         if message.subject.startswith("Un vote est corrigé")
     ]
     assert len(messages) == (how != "before her")
@@ -149,7 +158,7 @@ def get_vote_notifications(participant, ballot):
     assert DBTaskResult.objects.filter(task_path__endswith="notify_proxy_givers").exists()
     for _ in range(2):
         notify_proxy_givers.call(ballot.pk)
-    sent = mailed(participant.person.preferred_email)
+    sent = get_emails_to(participant.person.preferred_email)
     return [
         " ".join(message.text.split())
         for message in sent
@@ -160,7 +169,7 @@ def get_vote_notifications(participant, ballot):
 @shared_fixture
 def giver(site):
     """A member who has left the meeting and given a proxy to « Hôpitaux 2 »."""
-    meeting = sitting(colleges=["Hôpitaux"])
+    meeting = create_open_assembly(colleges=["Hôpitaux"])
     giver = get_participant(meeting, "Hôpitaux 4")
     attendance.record_departure(participant=giver)
     proxies.give_proxy(
@@ -170,7 +179,7 @@ def giver(site):
 
 
 def hold_roll_call(meeting):
-    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     roll_call.record_roll_call_answer(ballot=ballot, answer="contre")
     return roll_call.end_roll_call(ballot=ballot)
 
@@ -194,13 +203,15 @@ def test_vote_notification_does_not_quote_confidential_resolution(giver):
 
 
 def test_former_representative_is_sent_neither_resolution_nor_vote(giver):
-    giver.organisation.representatives.update(person=factories.person(email="suite@chu.invalid"))
+    giver.organisation.representatives.update(person=factories.create_person(email="suite@chu.invalid"))
     assert not get_vote_notifications(giver, hold_roll_call(giver.meeting))
-    assert mailed(giver.person.preferred_email)[-1].subject.startswith("Participation enregistrée")
-    assert mailed("suite@chu.invalid")[-1].subject.startswith("Un vote est enregistré")
+    assert get_emails_to(giver.person.preferred_email)[-1].subject.startswith("Participation enregistrée")
+    assert get_emails_to("suite@chu.invalid")[-1].subject.startswith("Un vote est enregistré")
 
 
 def test_end_roll_call_is_refused_for_secret_ballot():
-    ballot = ballots.open_ballot(resolution=resolution(sitting()), secret=True, by_phone=True)
+    ballot = ballots.open_ballot(
+        resolution=create_resolution(create_open_assembly()), secret=True, by_phone=True
+    )
     with pytest.raises(BusinessRuleError, match="appel nominal"):
         roll_call.end_roll_call(ballot=ballot)

@@ -33,13 +33,18 @@ from cms.core.french import french_date
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
-from tests.association.governance import making
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import assembly, get_participant, opened, reload_meeting
-from tests.association.governance.screens import get_meeting_detail, meeting_action_url
-from tests.association.governance.sitting import read
+from tests.association.governance import factories as governance_factories
+from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
+from tests.association.governance.console_helpers import get_page_text
+from tests.association.governance.convocation_helpers import create_account_for
+from tests.association.governance.factories import (
+    create_assembly,
+    get_participant,
+    reload_meeting,
+    start_meeting,
+)
 from tests.association.governance.test_written_votes import consult, create_bureau, vote
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -49,8 +54,8 @@ def replace_holder(participant, name="Successeur"):
     """Give the seat of a participant to a new person from today, and return that person."""
     today = factories.today()
     Mandate.objects.filter(seat=participant.seat).update(end_on=today, end_reason=Mandate.EndReason.OTHER)
-    person = factories.person(first_name="Sam", last_name=name, email=f"{name.lower()}@bureau.invalid")
-    return making.mandate(participant.seat, person, start_on=today).person
+    person = factories.create_person(first_name="Sam", last_name=name, email=f"{name.lower()}@bureau.invalid")
+    return governance_factories.create_mandate(participant.seat, person, start_on=today).person
 
 
 def adopt_rules(body, **fields):
@@ -66,7 +71,7 @@ def read_minutes(meeting):
 
 @shared_fixture
 def meeting():
-    return assembly(per_college=2)
+    return create_assembly(per_college=2)
 
 
 def test_applied_suspension_notifies_member_and_its_proxy_givers(meeting, db):
@@ -97,14 +102,16 @@ def test_consultation_is_counted_as_its_page_announced(is_applied, voters, membe
     """11 of 17 vote; then three of the voters are replaced, and a seat is filled."""
     body = create_bureau()
     for number in range(4, 17):
-        making.mandate(making.seat(body, f"Siège {number}", order=number))
+        governance_factories.create_mandate(
+            governance_factories.create_seat(body, f"Siège {number}", order=number)
+        )
     consultation = consult(body)
     participants = list(consultation.participants.all())
     for participant in participants[:11]:
         vote(participant, FOR)
     for number, participant in enumerate(participants[1:4]):
         replace_holder(participant, f"Successeur{number}")
-    making.mandate(making.seat(body, "Siège 17", order=17))
+    governance_factories.create_mandate(governance_factories.create_seat(body, "Siège 17", order=17))
     assert "7 changements" in describe_pending_changes(consultation)
     if is_applied:
         update_roll(meeting=consultation)
@@ -160,16 +167,16 @@ def test_vote_set_aside_counts_again_when_the_replacement_is_undone(consultation
     assert consultation.participants.voting().count() == 4
 
 
-def test_secretary_sees_the_change_and_the_vote_it_sets_aside(consultation, secretary):
+def test_secretary_sees_the_change_and_the_vote_it_sets_aside(consultation, secretary_client):
     former = consultation.participants.last()
     url = meeting_action_url(consultation, "nouveaux")
     vote(former, FOR)
     replace_holder(former)
-    assert "Sam Successeur siège désormais" in get_meeting_detail(secretary, consultation)
-    preview = secretary.get(url)
-    assert "Votes par écrit écartés (1) : Alix Durand" in read(preview)
-    secretary.post(url, {"preview_hash": preview.context["preview_hash"]})
-    assert "Vote écarté" in get_meeting_detail(secretary, consultation)
+    assert "Sam Successeur siège désormais" in get_meeting_detail(secretary_client, consultation)
+    preview = secretary_client.get(url)
+    assert "Votes par écrit écartés (1) : Alix Durand" in get_page_text(preview)
+    secretary_client.post(url, {"preview_hash": preview.context["preview_hash"]})
+    assert "Vote écarté" in get_meeting_detail(secretary_client, consultation)
 
 
 def suspend(participant):
@@ -184,7 +191,7 @@ def test_moving_opening_and_calling_again_keep_the_roll_and_the_rules(meeting):
     rescheduling.move_meeting(
         meeting=meeting, starts_at=meeting.starts_at + day, ends_at=meeting.ends_at + day
     )
-    first = opening_and_closing.close_without_quorum(meeting=opened(meeting))
+    first = opening_and_closing.close_without_quorum(meeting=start_meeting(meeting))
     second = second_call.plan_second_call(meeting=first, starts_at=timezone.now() + 40 * day)
     agendas.update_draft_meeting(meeting=second, place="Salle Tarn")
     assert "Hôpitaux 1 ne siège plus ; d’autres règles" in " ".join(describe_pending_changes(second).split())
@@ -194,7 +201,7 @@ def test_moving_opening_and_calling_again_keep_the_roll_and_the_rules(meeting):
 
 
 def test_new_rules_and_their_weights_apply_only_on_request():
-    meeting = assembly(per_college=1)
+    meeting = create_assembly(per_college=1)
     hospital = get_participant(meeting, "Hôpitaux 1")
     adopt_rules(meeting.body).college_weights.update_or_create(
         college=hospital.college, defaults={"vote_weight": 3}
@@ -208,7 +215,7 @@ def test_new_rules_and_their_weights_apply_only_on_request():
 
 
 def test_new_rules_cannot_drop_votes_cast_ahead():
-    meeting = assembly(per_college=1)
+    meeting = create_assembly(per_college=1)
     RuleSet.objects.update(advance_voting=True)
     resolutions.prepare_resolution(item=meeting.items.filter(kind="decision").first(), text="Quitus.")
     vote(get_participant(meeting, "Hôpitaux 1"), FOR)
@@ -222,7 +229,9 @@ def hold_begun_meeting():
     create_bureau()
     body = Body.objects.get(kind=Body.Kind.EXECUTIVE_BOARD)
     start = timezone.now() - timedelta(minutes=20)
-    meeting = making.create_draft_meeting(body, starts_at=start, ends_at=start + timedelta(hours=2))
+    meeting = governance_factories.create_draft_meeting(
+        body, starts_at=start, ends_at=start + timedelta(hours=2)
+    )
     meeting.items.create(title="Bail", kind="decision")
     Message.objects.all().delete()
     convocation.record_outside_convocation(
@@ -234,7 +243,7 @@ def hold_begun_meeting():
 
 @time_machine.travel("2026-03-12 17:45 +0000")
 def test_meeting_convened_outside_is_held_at_its_true_hour_without_email():
-    meeting = making.closed(hold_begun_meeting())
+    meeting = governance_factories.end_meeting(hold_begun_meeting())
     assert not Message.objects.exists()
     minutes = read_minutes(meeting)
     assert "à 18 h 25" in minutes and "envoyée le 20 février 2026 par invitation Outlook." in minutes
@@ -242,7 +251,7 @@ def test_meeting_convened_outside_is_held_at_its_true_hour_without_email():
 
 @pytest.mark.parametrize(("days", "message"), [(1, "dans le futur"), (0, "motif de l’urgence")])
 def test_outside_convocation_is_refused_in_the_future_or_late_without_reason(days, message):
-    meeting = making.create_draft_meeting(create_bureau(), in_days=2)
+    meeting = governance_factories.create_draft_meeting(create_bureau(), in_days=2)
     with pytest.raises(BusinessRuleError, match=message):
         convocation.record_outside_convocation(
             meeting=meeting, sent_on=factories.today() + timedelta(days=days), means="par courrier"
@@ -264,29 +273,31 @@ def test_successor_joins_an_open_meeting_and_earlier_votes_keep_their_electors()
     for resolution, person in ((first, former.person), (second, successor)):
         electors = resolution.ballots.get().electors
         assert electors.count() == 4 and electors.filter(participant__person=person).exists()
-    minutes = read_minutes(making.closed(meeting))
+    minutes = read_minutes(governance_factories.end_meeting(meeting))
     assert "mise à jour pour la suite de la séance : Alix Durand quitte le siège" in minutes
     assert "sans droit de vote" not in minutes
 
 
-def test_begun_meeting_leads_from_its_main_button_to_the_attendance(secretary):
+def test_begun_meeting_leads_from_its_main_button_to_the_attendance(secretary_client):
     start = timezone.now() - timedelta(minutes=2)
-    meeting = making.create_draft_meeting(
+    meeting = governance_factories.create_draft_meeting(
         create_bureau(), starts_at=start, ends_at=start + timedelta(hours=2)
     )
-    url = secretary.get(meeting.get_backoffice_url()).context["primary_action"]["url"]
+    url = secretary_client.get(meeting.get_backoffice_url()).context["primary_action"]["url"]
     sent_on = meeting.day - timedelta(days=20)
-    assert secretary.post(url, {"sent_on": sent_on, "means": "par e-mail"}).url == meeting.get_run_url()
+    assert (
+        secretary_client.post(url, {"sent_on": sent_on, "means": "par e-mail"}).url == meeting.get_run_url()
+    )
 
 
-def test_extension_skips_a_departed_member_and_is_not_a_reminder(consultation, secretary):
+def test_extension_skips_a_departed_member_and_is_not_a_reminder(consultation, secretary_client):
     replace_holder(consultation.participants.last())
-    page = shown(secretary.get(reverse("meeting:prolonger", args=[consultation.pk])))
+    page = get_html(secretary_client.get(reverse("meeting:prolonger", args=[consultation.pk])))
     assert "3 e-mails" in page and "Mettre la liste à jour" in page
     last_day = consultation.day + timedelta(days=5)
     result = consultations.extend_consultation(meeting=consultation, last_day=last_day, reason="Congés")
     assert result.queued_count == 3 and "autrement" not in str(result)
-    assert making.reload_meeting(consultation).reminded_on is None
+    assert governance_factories.reload_meeting(consultation).reminded_on is None
 
 
 def test_early_closing_and_votes_entered_by_staff_are_recorded(consultation):
@@ -303,4 +314,4 @@ def test_early_closing_and_votes_entered_by_staff_are_recorded(consultation):
     minutes = read_minutes(closed)
     assert f"clos avant son terme, fixé au {french_date(consultation.day)}" in minutes
     assert f"saisi le vote de : {last}." in minutes
-    assert format_meeting_time(making.reload_meeting(closed)).startswith("vote clos le")
+    assert format_meeting_time(governance_factories.reload_meeting(closed)).startswith("vote clos le")

@@ -5,10 +5,10 @@ from django.urls import reverse
 
 from association.governance.bodies.services import statutes
 from association.governance.models import Body, RuleSet
-from tests.association.governance.making import bodies, college
-from tests.association.governance.screens import build_post_data
-from tests.cms.backoffice.forms import shown
-from tests.cms.forms.pages import answer_conflicts, read_form
+from tests.association.governance.backoffice_helpers import build_post_data
+from tests.association.governance.factories import create_bodies, create_college
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.forms.helpers import answer_conflicts, read_form
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -16,9 +16,9 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def assembly():
-    college("Hôpitaux")
-    college("Amis du réseau", voting_right="advisory")
-    return bodies()[Body.Kind.ASSEMBLY]
+    create_college("Hôpitaux")
+    create_college("Amis du réseau", voting_right="advisory")
+    return create_bodies()[Body.Kind.ASSEMBLY]
 
 
 def at(name, record):
@@ -31,11 +31,11 @@ def draft_form_data(client, draft, **changes):
     return build_post_data([*form, *(field for part in form.decisions for field in part)], changes)
 
 
-def test_rules_are_displayed_as_plain_sentences(secretary, assembly):
+def test_rules_are_displayed_as_plain_sentences(secretary_client, assembly):
     rules = assembly.rule_sets.get()
-    page = shown(secretary.get(reverse("ruleset:index")))
+    page = get_html(secretary_client.get(reverse("ruleset:index")))
     assert "Règles de l’instance « AG », version 1" in page and "En vigueur" in page
-    page = shown(secretary.get(rules.get_backoffice_url()))
+    page = get_html(secretary_client.get(rules.get_backoffice_url()))
     for expected in (
         "Il faut un quart des membres ayant voix délibérative, présents ou représentés.",
         "Hôpitaux : chaque membre a une voix. Amis du réseau : chaque membre a voix consultative",
@@ -47,12 +47,12 @@ def test_rules_are_displayed_as_plain_sentences(secretary, assembly):
     assert "Abandonner" not in page
 
 
-def test_next_version_is_drafted_previewed_and_adopted(secretary, assembly):
-    secretary.post(reverse("ruleset:add"), {"body": assembly.pk})
+def test_next_version_is_drafted_previewed_and_adopted(secretary_client, assembly):
+    secretary_client.post(reverse("ruleset:add"), {"body": assembly.pk})
     draft = RuleSet.objects.get(version=2)
     changed = {"notice_days": 21, "notice_article": "Statuts, art. 9", "ordinary-quorum": "un tiers"}
-    data = draft_form_data(secretary, draft, **changed, **{"dissolution-ruled": None})
-    page = shown(secretary.post(at("modifier", draft), data | {"relire": "1"}))
+    data = draft_form_data(secretary_client, draft, **changed, **{"dissolution-ruled": None})
+    page = get_html(secretary_client.post(at("modifier", draft), data | {"relire": "1"}))
     assert (
         "Il faut un tiers des membres ayant voix délibérative" in page and "Cette règle est supprimée" in page
     )
@@ -61,25 +61,27 @@ def test_next_version_is_drafted_previewed_and_adopted(secretary, assembly):
         "reading again saves nothing"
     )
 
-    page = shown(secretary.post(at("modifier", draft), data, follow=True))
+    page = get_html(secretary_client.post(at("modifier", draft), data, follow=True))
     assert "les règles sont enregistrées" in page and "au moins 21 jours avant la séance" in page
-    assert "Statuts, art. 9" in shown(secretary.get(at("history", draft)))
-    page = secretary.get(at("adopter", draft))
-    assert "La convocation est envoyée au moins 15 jours avant" in shown(page), (
+    assert "Statuts, art. 9" in get_html(secretary_client.get(at("history", draft)))
+    page = secretary_client.get(at("adopter", draft))
+    assert "La convocation est envoyée au moins 15 jours avant" in get_html(page), (
         "what it was, beside what it becomes"
     )
 
     initial = page.context["form"].initial
-    page = shown(secretary.post(at("adopter", draft), initial | {"effective_on": "", "adopted_by": ""}))
+    page = get_html(
+        secretary_client.post(at("adopter", draft), initial | {"effective_on": "", "adopted_by": ""})
+    )
     assert "Champ requis" in page
     adoption = initial | {"effective_on": "01/03/2026", "adopted_by": "AGE du 12 mai 2026, résolution 3"}
-    page = shown(secretary.post(at("adopter", draft), adoption, follow=True))
+    page = get_html(secretary_client.post(at("adopter", draft), adoption, follow=True))
     assert "la version est adoptée" in page and "AGE du 12 mai 2026" in page
-    assert "déjà adoptée" in shown(secretary.post(at("abandonner", draft), follow=True))
-    assert "Ancienne" in shown(secretary.get(at("inspect", versions.get(version=1))))
+    assert "déjà adoptée" in get_html(secretary_client.post(at("abandonner", draft), follow=True))
+    assert "Ancienne" in get_html(secretary_client.get(at("inspect", versions.get(version=1))))
 
 
-def test_invalid_rules_show_errors_and_keep_input(secretary, assembly):
+def test_invalid_rules_show_errors_and_keep_input(secretary_client, assembly):
     draft = statutes.draft_rules(body=assembly)
     invalid = {
         "ordinary-majority": "aucun",
@@ -88,8 +90,10 @@ def test_invalid_rules_show_errors_and_keep_input(secretary, assembly):
         "ordinary-second_call_days": 10**30,
     }
     for extra_data in ({}, {"relire": "1"}):
-        page = shown(
-            secretary.post(at("modifier", draft), draft_form_data(secretary, draft, **invalid) | extra_data)
+        page = get_html(
+            secretary_client.post(
+                at("modifier", draft), draft_form_data(secretary_client, draft, **invalid) | extra_data
+            )
         )
         for expected in (
             "Sélectionnez un choix valide",
@@ -98,44 +102,48 @@ def test_invalid_rules_show_errors_and_keep_input(secretary, assembly):
             'value="33"',
         ):
             assert expected in page, expected
-    assert secretary.post(at("modifier", draft), {}).status_code == 200, "a form sent empty is shown again"
-    stale_data = read_form(secretary.get(at("modifier", draft))) | {"notice_days": "33"}
+    assert secretary_client.post(at("modifier", draft), {}).status_code == 200, (
+        "a form sent empty is shown again"
+    )
+    stale_data = read_form(secretary_client.get(at("modifier", draft))) | {"notice_days": "33"}
     draft.notice_days = 20
     draft.save()
-    page = secretary.post(at("modifier", draft), stale_data)
-    assert 'value="33"' in shown(page)
+    page = secretary_client.post(at("modifier", draft), stale_data)
+    assert 'value="33"' in get_html(page)
     draft.refresh_from_db()
     assert draft.notice_days == 20
-    secretary.post(at("modifier", draft), answer_conflicts(page, "submitted"))
+    secretary_client.post(at("modifier", draft), answer_conflicts(page, "submitted"))
     draft.refresh_from_db()
     assert draft.notice_days == 33
 
 
-def test_draft_can_be_discarded(secretary, assembly):
+def test_draft_can_be_discarded(secretary_client, assembly):
     draft = statutes.draft_rules(body=assembly)
-    page = shown(secretary.post(at("abandonner", draft), follow=True))
+    page = get_html(secretary_client.post(at("abandonner", draft), follow=True))
     assert "abandonnée" in page and not RuleSet.objects.filter(pk=draft.pk).exists()
 
 
-def test_a_body_without_rules_is_offered_its_first_version(secretary, assembly):
+def test_a_body_without_rules_is_offered_its_first_version(secretary_client, assembly):
     statutes.draft_rules(body=assembly)
     council = Body.objects.create(name="Conseil scientifique", short_name="CS", slug="cs", kind="scientific")
-    page = secretary.get(reverse("ruleset:add"))
+    page = secretary_client.get(reverse("ruleset:add"))
     offered = [str(body) for body in page.context["form"].fields["body"].queryset]
     assert "Conseil scientifique" in offered and "Assemblée générale" not in offered
-    response = secretary.post(reverse("ruleset:add"), {"body": council.pk}, follow=True)
-    assert response.status_code == 200 and "Ce sont les premières règles" in shown(response)
+    response = secretary_client.post(reverse("ruleset:add"), {"body": council.pk}, follow=True)
+    assert response.status_code == 200 and "Ce sont les premières règles" in get_html(response)
     draft = council.rule_sets.get()
     assert draft.notice_days == 8 and draft.notice_article == ""
     assert [rule.regime for rule in draft.decision_rules.all()] == ["ordinary"]
 
 
-def test_proposed_rules_are_set_by_twelve_questions_and_keep_an_unusual_share(secretary, assembly):
+def test_proposed_rules_are_set_by_twelve_questions_and_keep_an_unusual_share(secretary_client, assembly):
     rules = assembly.rule_sets.get()
     rules.decision_rules.filter(regime="dissolution").update(quorum_numerator=3, quorum_denominator=7)
-    assert secretary.get(at("modifier", rules)).text.count("bo-usual") == 12
-    data = draft_form_data(secretary, rules, **{"ordinary-quorum": "la moitié plus un"})
-    page = shown(secretary.post(at("modifier", rules), data, follow=True))
+    assert secretary_client.get(at("modifier", rules)).text.count("bo-usual") == 12
+    data = draft_form_data(secretary_client, rules, **{"ordinary-quorum": "la moitié plus un"})
+    page = get_html(secretary_client.post(at("modifier", rules), data, follow=True))
     assert "la moitié plus un" in page and "3/7" in page and "Comparez-les" not in page
-    data = secretary.get(at("adopter", rules)).context["form"].initial | {"effective_on": "01/02/2010"}
-    assert "depuis le 1er février 2010" in shown(secretary.post(at("adopter", rules), data, follow=True))
+    data = secretary_client.get(at("adopter", rules)).context["form"].initial | {"effective_on": "01/02/2010"}
+    assert "depuis le 1er février 2010" in get_html(
+        secretary_client.post(at("adopter", rules), data, follow=True)
+    )

@@ -19,14 +19,14 @@ from association.people.models import Affiliation
 from association.records.terms import DEPUTY, HOLDER, Term
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.governance.making import (
+from tests.association.governance.factories import (
     BEGUN,
-    bodies,
-    college,
+    create_bodies,
+    create_college,
     create_draft_meeting,
-    mandate,
-    member,
-    seat,
+    create_mandate,
+    create_member,
+    create_seat,
 )
 from tests.shared_fixtures import shared_fixture
 
@@ -39,13 +39,13 @@ DAYS = [FIRST + timedelta(days=rank) for rank in range(16)]
 
 @shared_fixture
 def board():
-    return bodies()[Body.Kind.BOARD]
+    return create_bodies()[Body.Kind.BOARD]
 
 
 def give_mandate(place, organisation, person=None, **fields):
     """Give a member's seat to a person, by default its representative."""
     person = person or organisation.representatives.get().person
-    return mandate(place, person, organisation=organisation, start_on=ELECTED, **fields)
+    return create_mandate(place, person, organisation=organisation, start_on=ELECTED, **fields)
 
 
 @pytest.mark.parametrize(
@@ -70,14 +70,14 @@ def test_seat_is_orphaned_when_holder_left_organisation():
 
 def test_meeting_representative_is_holder_on_meeting_day(board):
     """The right to represent a seat changes on the exact day that the mandates change."""
-    board_seat = seat(board)
-    before, after, deputy = (factories.person(last_name=name) for name in ("Avant", "Après", "Second"))
+    board_seat = create_seat(board)
+    before, after, deputy = (factories.create_person(last_name=name) for name in ("Avant", "Après", "Second"))
     meetings = {in_days: create_draft_meeting(board, in_days=in_days) for in_days in (19, 20)}
     handover_day = timezone.localdate(meetings[20].starts_at)
-    first_mandate = mandate(board_seat, before)
+    first_mandate = create_mandate(board_seat, before)
     mandates.end(row=first_mandate, on=handover_day, reason=Mandate.EndReason.TERM)
-    mandate(board_seat, after, start_on=handover_day)
-    mandate(board_seat, deputy, kind=Mandate.Kind.DEPUTY, end_on=handover_day)
+    create_mandate(board_seat, after, start_on=handover_day)
+    create_mandate(board_seat, deputy, kind=Mandate.Kind.DEPUTY, end_on=handover_day)
     for in_days, expected in ((19, [before, deputy]), (20, [after])):
         participant = meetings[in_days].participants.create(seat=board_seat, person=expected[0])
         assert get_representatives_by_participant(meetings[in_days])[participant.pk].everybody == expected
@@ -93,14 +93,16 @@ def test_a_mandate_of_three_years_ends_the_same_day_three_years_later():
 
 
 def test_seats_needing_attention_have_reason_and_are_sorted_by_urgency(board):
-    hospitals = college("Hôpitaux")
-    clinic, centre, suspended = (member(hospitals, name) for name in ("Clinique", "Centre", "Parti"))
+    hospitals = create_college("Hôpitaux")
+    clinic, centre, suspended = (create_member(hospitals, name) for name in ("Clinique", "Centre", "Parti"))
     labels = ["Rempli", "Bientôt", "Échu", "Orphelin", "Sans membre", "Vide"]
-    filled, expiring, expired, orphan, without_member, _ = (seat(board, label, hospitals) for label in labels)
+    filled, expiring, expired, orphan, without_member, _ = (
+        create_seat(board, label, hospitals) for label in labels
+    )
     give_mandate(filled, clinic)
     give_mandate(expiring, centre, end_on=DAY + timedelta(days=30))
     give_mandate(expired, clinic, end_on=date(2026, 1, 1))
-    give_mandate(orphan, clinic, factories.person())
+    give_mandate(orphan, clinic, factories.create_person())
     give_mandate(without_member, suspended)
     memberships.suspend(membership=suspended.memberships.get(), on=date(2026, 2, 2), reason="Essai")
     statuses = [(status.seat.label, status.status) for status in seat_status.get_seats_needing_attention(DAY)]
@@ -120,8 +122,8 @@ def test_seats_needing_attention_have_reason_and_are_sorted_by_urgency(board):
 
 
 def test_bulk_seat_creation_continues_numbering(board):
-    hospitals = college("Hôpitaux")
-    patients = college("Usagers", voting_right="advisory")
+    hospitals = create_college("Hôpitaux")
+    patients = create_college("Usagers", voting_right="advisory")
     create_seats(body=board, numbers={hospitals: 50, patients: 6}, start_on=BEGUN)
     assert board.seats.count() == 56
     assert list(board.seats.filter(has_vote=False).values_list("college__name", flat=True)) == ["Usagers"] * 6
@@ -135,22 +137,22 @@ def test_bulk_seat_creation_continues_numbering(board):
 
 
 def test_seat_is_orphaned_only_after_holder_affiliation_ends(board):
-    hospitals = college("Hôpitaux")
-    clinic = member(hospitals, "Clinique")
-    doctor = factories.person()
-    factories.affiliation(doctor, clinic)
-    give_mandate(seat(board, college=hospitals), clinic, doctor)
+    hospitals = create_college("Hôpitaux")
+    clinic = create_member(hospitals, "Clinique")
+    doctor = factories.create_person()
+    factories.create_affiliation(doctor, clinic)
+    give_mandate(create_seat(board, college=hospitals), clinic, doctor)
     assert seat_status.get_seats_needing_attention() == []
     Affiliation.objects.filter(person=doctor).update(end_on=date(2026, 1, 1))
     assert [status.status for status in seat_status.get_seats_needing_attention()] == [SeatStatus.ORPHANED]
 
 
 def test_seat_whose_deputy_left_needs_attention(board):
-    hospitals = college("Hôpitaux")
-    clinic = member(hospitals, "Clinique")
-    board_seat = seat(board, college=hospitals)
+    hospitals = create_college("Hôpitaux")
+    clinic = create_member(hospitals, "Clinique")
+    board_seat = create_seat(board, college=hospitals)
     give_mandate(board_seat, clinic)
-    deputy = give_mandate(board_seat, clinic, factories.person(last_name="Parti"), kind="deputy")
+    deputy = give_mandate(board_seat, clinic, factories.create_person(last_name="Parti"), kind="deputy")
     (status,) = seat_status.get_seats_needing_attention()
     assert (status.status, status.invalid_mandate) == (SeatStatus.ORPHANED, deputy)
     assert status.explanation == "Dominique Parti n’a plus de lien avec Clinique"

@@ -16,26 +16,30 @@ from association.governance.meetings.services import (
 from association.governance.meetings.services.quorum import get_current_quorums
 from association.governance.models import Meeting, Presence
 from cms.core.errors import BusinessRuleError
-from tests.association.governance import many
-from tests.association.governance.making import (
-    assembly,
-    bodies,
-    closed,
+from tests.association.governance import bulk_factories
+from tests.association.governance.backoffice_helpers import (
+    get_action_labels,
+    get_meeting_detail,
+    meeting_action_url,
+)
+from tests.association.governance.factories import (
+    create_assembly,
+    create_bodies,
     create_draft_meeting,
+    end_meeting,
     get_participant,
     mark_present,
-    opened,
     reload_meeting,
+    start_meeting,
 )
-from tests.association.governance.screens import buttons, get_meeting_detail, meeting_action_url
-from tests.cms.documents.reading import read
+from tests.cms.documents.pdf_parser import parse_pdf
 
 pytestmark = pytest.mark.django_db
 
 
 def held(*present):
     """Return an open assembly of eight members (quorum: two) with these members present."""
-    meeting = opened(assembly())
+    meeting = start_meeting(create_assembly())
     mark_present(meeting, *present)
     return meeting
 
@@ -56,7 +60,7 @@ def decided_by(meeting):
     return [item.title for item in meeting.items.deciding()]
 
 
-def test_decisions_made_before_quorum_was_lost_remain_valid(secretary):
+def test_decisions_made_before_quorum_was_lost_remain_valid(secretary_client):
     meeting = held("Hôpitaux 1", "Hôpitaux 2")
     take_up(meeting, "Rapport moral")
     opening_and_closing.save_item_notes(item=meeting.items.get(title="Rapport moral"), notes="Adopté.")
@@ -66,8 +70,8 @@ def test_decisions_made_before_quorum_was_lost_remain_valid(secretary):
         opening_and_closing.close_without_quorum(meeting=meeting)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
     meeting = opening_and_closing.close_without_quorum(meeting=meeting)
-    secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    text = read(secretary.get(meeting_action_url(meeting, "minutes")).getvalue()).words
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
+    text = parse_pdf(secretary_client.get(meeting_action_url(meeting, "minutes")).getvalue()).words
     assert "Adopté." in text and "aucune décision n’a été prise" not in text
 
     carried_over = decided_by(call_again(meeting))
@@ -76,15 +80,15 @@ def test_decisions_made_before_quorum_was_lost_remain_valid(secretary):
     assert "Budget et cotisations" in carried_over, "nobody came to it"
 
 
-def test_item_without_quorum_is_carried_over_even_if_later_item_had_quorum(secretary):
+def test_item_without_quorum_is_carried_over_even_if_later_item_had_quorum(secretary_client):
     meeting = held("Hôpitaux 1")
     take_up(meeting, "Rapport moral")
     mark_present(meeting, "Hôpitaux 2")
     for title in decided_by(meeting):
         if title != "Rapport moral":
             take_up(meeting, title)
-    closed(meeting)
-    assert "Convoquer une seconde fois" in buttons(secretary, meeting)
+    end_meeting(meeting)
+    assert "Convoquer une seconde fois" in get_action_labels(secretary_client, meeting)
     second = call_again(meeting)
     assert decided_by(second) == ["Rapport moral"]
     assert second.items.filter(kind="patients").exists()
@@ -114,11 +118,11 @@ def test_second_call_moved_before_statutory_delay_cannot_be_convened():
 
 
 def test_only_delay_of_carried_over_items_applies():
-    meeting = assembly(convened=False)
+    meeting = create_assembly(convened=False)
     meeting.rule_set.decision_rules.filter(regime="dissolution").update(second_call_days=60)
     agendas.add_item(meeting=meeting, title="Dissolution", kind="decision", regime="dissolution")
     convocation.convene(meeting=meeting)
-    meeting = opening_and_closing.close_without_quorum(meeting=opened(meeting))
+    meeting = opening_and_closing.close_without_quorum(meeting=start_meeting(meeting))
     with pytest.raises(BusinessRuleError, match="au plus tôt"):
         call_again(meeting)
     other = hold_meeting_without_quorum(meeting.body)
@@ -128,30 +132,30 @@ def test_only_delay_of_carried_over_items_applies():
 def hold_meeting_without_quorum(body):
     meeting = create_draft_meeting(body)
     convocation.convene(meeting=meeting)
-    return opening_and_closing.close_without_quorum(meeting=opened(meeting))
+    return opening_and_closing.close_without_quorum(meeting=start_meeting(meeting))
 
 
-def test_cancelled_second_call_can_be_planned_again(secretary):
+def test_cancelled_second_call_can_be_planned_again(secretary_client):
     meeting = without_quorum()
     cancelled = call_again(meeting)
     with pytest.raises(BusinessRuleError, match="déjà préparée"):
         call_again(meeting)
     convocation.cancel(meeting=cancelled, reason="Salle prise")
-    assert "Convoquer une seconde fois" in buttons(secretary, meeting)
+    assert "Convoquer une seconde fois" in get_action_labels(secretary_client, meeting)
     assert reload_meeting(meeting).second_call is None
     other = call_again(meeting)
     assert reload_meeting(meeting).second_call == other
-    assert "Convoquée une seconde fois" in get_meeting_detail(secretary, meeting)
+    assert "Convoquée une seconde fois" in get_meeting_detail(secretary_client, meeting)
 
 
 def test_second_call_fifteen_days_after_missed_quorum_needs_no_quorum():
     """The meeting is convened only to amend the statutes, with no ordinary decision."""
-    many.members(180, "Établissements", "Libéraux", "Usagers")
-    meeting = create_draft_meeting(bodies()["assembly"], title="Modification des statuts")
+    bulk_factories.create_members(180, "Établissements", "Libéraux", "Usagers")
+    meeting = create_draft_meeting(create_bodies()["assembly"], title="Modification des statuts")
     meeting.items.exclude(kind="patients").delete()
     agendas.add_item(meeting=meeting, title="Nouveaux statuts", kind="decision", regime="extraordinary")
     convocation.convene(meeting=meeting)
-    meeting = opened(meeting)
+    meeting = start_meeting(meeting)
     participants = list(meeting.participants.order_by("pk"))
     Presence.objects.bulk_create(
         Presence(participant=participant, arrived_at=timezone.now()) for participant in participants[:43]
@@ -174,7 +178,7 @@ def test_second_call_fifteen_days_after_missed_quorum_needs_no_quorum():
         call_again(meeting, days=14)
     second = call_again(meeting, days=15)
     convocation.convene(meeting=second)
-    second = opened(second)
+    second = start_meeting(second)
     assert not get_current_quorums(second)[0].reached, "nobody is there yet"
     attendance.record_arrival(participant=second.participants.first())
     assert get_current_quorums(second)[0].reached
@@ -189,7 +193,7 @@ def test_later_departure_does_not_change_recorded_quorum_of_item():
     (stamp,) = item.quorum_records.all()
     assert stamp.reached and stamp.present == 2
 
-    closed(meeting)
+    end_meeting(meeting)
     for record in (attendance.record_arrival, attendance.record_departure):
         with pytest.raises(BusinessRuleError, match="Cette séance est levée"):
             record(participant=get_participant(meeting, "Hôpitaux 2"))
@@ -197,7 +201,7 @@ def test_later_departure_does_not_change_recorded_quorum_of_item():
 
 
 def test_meeting_cannot_close_without_quorum_before_its_start_time():
-    meeting = assembly()
+    meeting = create_assembly()
     starts_at = timezone.now() + timedelta(hours=2)
     Meeting.objects.update(starts_at=starts_at, ends_at=starts_at + timedelta(hours=2))
     meeting = opening_and_closing.open_meeting(meeting=meeting)

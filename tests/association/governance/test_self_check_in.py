@@ -9,19 +9,19 @@ from association.governance.meetings.services.link_replacement import replace_li
 from association.governance.models import AgendaItem, ItemKind, Meeting, Presence, Proxy
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.governance.coming_in import create_account_for, get_convocation_link
-from tests.association.governance.making import (
-    assembly,
+from tests.association.governance.console_helpers import console_url, get_page_text
+from tests.association.governance.convocation_helpers import create_account_for, get_convocation_link
+from tests.association.governance.factories import (
+    create_assembly,
     create_deputy,
     get_participant,
     move_start_to_now,
-    opened,
     reload_meeting,
+    start_meeting,
 )
-from tests.association.governance.sitting import console_url, read
-from tests.association.governance.voting import by_hand, hands
-from tests.cms.backoffice.forms import shown
-from tests.cms.mail.reading import mailed
+from tests.association.governance.vote_helpers import build_hand_count, hold_show_of_hands
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.mail.helpers import get_emails_to
 from tests.public_site import make_site
 from tests.shared_fixtures import shared_fixture
 
@@ -32,16 +32,18 @@ pytestmark = pytest.mark.django_db
 def meeting():
     cache.clear()
     make_site()
-    return assembly(colleges=("Hôpitaux",))
+    return create_assembly(colleges=("Hôpitaux",))
 
 
 def arrives(client, path, code, **data):
-    return shown(client.post(path, {"operation": "arrive", "code": code} | data, follow=True))
+    return get_html(client.post(path, {"operation": "arrive", "code": code} | data, follow=True))
 
 
 def warnings_to(person):
     sent = [
-        message for message in mailed(person.preferred_email) if message.kind == "governance.acted_for_you"
+        message
+        for message in get_emails_to(person.preferred_email)
+        if message.kind == "governance.acted_for_you"
     ]
     return [message.subject.partition(" (")[0] for message in sent]
 
@@ -49,15 +51,15 @@ def warnings_to(person):
 def test_room_code_checks_member_in_and_voids_their_proxy(client, meeting):
     path = get_convocation_link(meeting, "Hôpitaux 1")
     code = get_arrival_code(meeting)
-    assert "Je suis dans la salle" not in shown(client.get(path))
+    assert "Je suis dans la salle" not in get_html(client.get(path))
     assert "trois heures avant" in arrives(client, path, code)
     proxies.give_proxy(
         giver=get_participant(meeting, "Hôpitaux 1"),
         holder=get_participant(meeting, "Hôpitaux 2"),
         via="staff",
     )
-    opened(meeting)
-    assert "Je suis dans la salle" in shown(client.get(path))
+    start_meeting(meeting)
+    assert "Je suis dans la salle" in get_html(client.get(path))
     assert "Code incorrect. Saisissez le code" in arrives(client, path, "12345")
     assert not Presence.objects.exists()
     for _ in range(2):
@@ -67,7 +69,7 @@ def test_room_code_checks_member_in_and_voids_their_proxy(client, meeting):
     assert Proxy.objects.get().end_reason == Proxy.EndReason.GIVER_CAME
     assert warnings_to(presence.person) == ["Un pouvoir est donné"], "only the proxy that staff noted"
     attendance.record_departure(participant=presence.participant)
-    assert "Je suis dans la salle" in shown(client.get(path))
+    assert "Je suis dans la salle" in get_html(client.get(path))
 
 
 def test_giving_ending_or_declining_a_proxy_by_link_sends_no_warning(client, meeting):
@@ -84,10 +86,10 @@ def test_only_staff_can_change_proxy_after_change_limit(client, meeting, monkeyp
     monkeypatch.setattr(proxies, "MAX_PROXY_CHANGES", 1)
     path = get_convocation_link(meeting, "Hôpitaux 1")
     second = get_participant(meeting, "Hôpitaux 2")
-    opened(meeting)
+    start_meeting(meeting)
     client.post(path, {"kind": "proxy", "holder": second.pk})
     other = get_participant(meeting, "Hôpitaux 3")
-    assert "trop souvent" in shown(client.post(path, {"kind": "proxy", "holder": other.pk}))
+    assert "trop souvent" in get_html(client.post(path, {"kind": "proxy", "holder": other.pk}))
     assert Proxy.objects.get(ended_at=None).holder == second
     proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 1"), holder=other, via="staff")
 
@@ -112,20 +114,20 @@ def test_present_holder_cannot_answer_absent_and_keeps_proxies(client, meeting):
     holder = get_participant(meeting, "Hôpitaux 1")
     proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 2"), holder=holder, via="link")
     attendance.record_arrival(participant=get_participant(move_start_to_now(meeting), "Hôpitaux 1"))
-    page = shown(client.post(path, {"kind": "absent"}))  # Posted from a page loaded before the arrival.
+    page = get_html(client.post(path, {"kind": "absent"}))  # Posted from a page loaded before the arrival.
     assert "est dans la salle" in page
     assert Proxy.objects.get().ended_at is None
 
 
-def test_blank_proxy_can_be_reassigned_when_its_holder_leaves(secretary, meeting):
+def test_blank_proxy_can_be_reassigned_when_its_holder_leaves(secretary_client, meeting):
     proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 4"), via="link")
-    meeting = opened(meeting)
+    meeting = start_meeting(meeting)
     for name in ("Hôpitaux 1", "Hôpitaux 2"):
         attendance.record_arrival(participant=get_participant(meeting, name))
     proxies.assign_blank_proxies(meeting=meeting)
     assert Proxy.objects.get().holder == get_participant(meeting, "Hôpitaux 1")
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
-    assert "Attribuer 1 pouvoir en blanc" in read(secretary.get(console_url(meeting)))
+    assert "Attribuer 1 pouvoir en blanc" in get_page_text(secretary_client.get(console_url(meeting)))
     proxies.assign_blank_proxies(meeting=meeting)
     assert Proxy.objects.get(ended_at=None).holder == get_participant(meeting, "Hôpitaux 2")
 
@@ -147,12 +149,12 @@ def test_remote_check_in_works_if_rules_allow(client, meeting):
     meeting, path = move_start_to_now(meeting), get_convocation_link(meeting, "Hôpitaux 1")
     assert "se tient sur place" in arrives(client, path, get_arrival_code(meeting), where="remote")
     Meeting.objects.update(mode=Meeting.Mode.MIXED)
-    assert "Je suis à distance" not in shown(client.get(path))
+    assert "Je suis à distance" not in get_html(client.get(path))
     assert "Les statuts n’autorisent pas la participation à distance" in arrives(
         client, path, get_arrival_code(meeting), where="remote"
     )
     type(meeting.rule_set).objects.update(remote_attendance=True)
-    assert "Je suis à distance" in shown(client.get(path))
+    assert "Je suis à distance" in get_html(client.get(path))
     arrives(client, path, get_arrival_code(meeting), where="remote")
     assert Presence.objects.get().remote
 
@@ -161,23 +163,25 @@ def test_deputy_checks_in_from_personal_space(client, meeting):
     deputy = create_deputy(get_participant(meeting, "Hôpitaux 1").organisation)
     client.force_login(create_account_for(deputy))
     move_start_to_now(meeting)
-    assert "Signaler ma présence" in shown(client.get("/espace/"))
+    assert "Signaler ma présence" in get_html(client.get("/espace/"))
     path = f"/espace/instances/{get_participant(meeting, 'Hôpitaux 1').pk}/"
     assert "Votre présence est enregistrée" in arrives(client, path, get_arrival_code(meeting))
     presence = Presence.objects.get()
     assert presence.person == deputy and presence.recorded_by == deputy.user
-    assert "Signaler ma présence" not in shown(client.get("/espace/"))
-    assert "Claude Second siège depuis" in shown(client.get(get_convocation_link(meeting, "Hôpitaux 1")))
+    assert "Signaler ma présence" not in get_html(client.get("/espace/"))
+    assert "Claude Second siège depuis" in get_html(client.get(get_convocation_link(meeting, "Hôpitaux 1")))
 
 
 def test_late_guest_cannot_read_earlier_members_only_votes(client, meeting):
-    person = factories.person(email="invitee@exemple.invalid")
+    person = factories.create_person(email="invitee@exemple.invalid")
     convocation.invite_guest(meeting=meeting, person=person)
     move_start_to_now(meeting)
     for participant in meeting.participants.all():
         attendance.record_arrival(participant=participant)
-    opening_and_closing.start_agenda_item(item=opened(meeting).items.filter(kind=ItemKind.DECISION).first())
-    by_hand(reload_meeting(meeting), hands(for_=4))
+    opening_and_closing.start_agenda_item(
+        item=start_meeting(meeting).items.filter(kind=ItemKind.DECISION).first()
+    )
+    hold_show_of_hands(reload_meeting(meeting), build_hand_count(for_=4))
     client.force_login(create_account_for(person))
     for audience, results in ((AgendaItem.Audience.EVERYONE, 1), (AgendaItem.Audience.BODY, 0)):
         meeting.items.update(audience=audience)

@@ -11,16 +11,16 @@ from association.governance.meetings.services import agendas, attendance, convoc
 from association.governance.models import Ballot, Body, Meeting, Presence, Resolution, RuleSet, Seat
 from association.governance.votes.rules.tallies import AGAINST
 from tests import factories
-from tests.association.governance.making import (
-    bodies,
+from tests.association.governance.console_helpers import console_url, get_page_text
+from tests.association.governance.factories import (
+    create_bodies,
     create_draft_meeting,
-    mandate,
+    create_mandate,
+    create_seat,
     move_start_to_now,
     reload_meeting,
-    seat,
 )
-from tests.association.governance.sitting import console_url, read
-from tests.cms.forms.pages import read_form
+from tests.cms.forms.helpers import read_form
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -29,10 +29,12 @@ pytestmark = pytest.mark.django_db
 @shared_fixture
 def meeting():
     """A convened meeting of an executive board of four, whose only decision is « Budget »."""
-    board = bodies()[Body.Kind.EXECUTIVE_BOARD]
+    board = create_bodies()[Body.Kind.EXECUTIVE_BOARD]
     for number, name in enumerate(["Martin", "Petit", "Roux", "Vidal"]):
         office = "" if number else Seat.Office.PRESIDENT
-        mandate(seat(board, f"Siège {number}", office=office), factories.person(last_name=name))
+        create_mandate(
+            create_seat(board, f"Siège {number}", office=office), factories.create_person(last_name=name)
+        )
     board.usual_items.all().delete()
     draft = create_draft_meeting(board)
     agendas.add_item(meeting=draft, title="Budget", kind="decision")
@@ -41,13 +43,15 @@ def meeting():
 
 
 @pytest.fixture
-def load(secretary, meeting):
+def load(secretary_client, meeting):
     """Return load(), which displays the page and returns press(action, **typed) to submit that page."""
     url = console_url(meeting, "short")
 
     def load_page():
-        data = read_form(secretary.get(url), having="action")
-        return lambda action, **typed: secretary.post(url, data | typed | {"action": action}, follow=True)
+        data = read_form(secretary_client.get(url), having="action")
+        return lambda action, **typed: secretary_client.post(
+            url, data | typed | {"action": action}, follow=True
+        )
 
     return load_page
 
@@ -64,7 +68,7 @@ def vote(press, item, action="adopt", **counts):
     typed = {
         f"{name}_new_{item.pk}": value for name, value in ({"text": "Le budget est voté."} | counts).items()
     }
-    return read(press(f"{action}:text_new_{item.pk}", **typed))
+    return get_page_text(press(f"{action}:text_new_{item.pk}", **typed))
 
 
 def get_tick(meeting, name):
@@ -72,8 +76,8 @@ def get_tick(meeting, name):
 
 
 def test_opening_needs_attendees_and_a_chair_among_them(meeting, load):
-    assert "Cochez d’abord" in read(load()("open"))
-    assert "qui préside" in read(load()("open", **{get_tick(meeting, "Petit"): "on"}))
+    assert "Cochez d’abord" in get_page_text(load()("open"))
+    assert "qui préside" in get_page_text(load()("open", **{get_tick(meeting, "Petit"): "on"}))
     assert not Presence.objects.exists()
     load()("open", **{get_tick(meeting, name): "on" for name in ("Martin", "Petit")})
     assert "Martin" in reload_meeting(meeting).get_signers()[0]
@@ -115,38 +119,40 @@ def test_vote_without_quorum_is_refused(meeting, item, load):
 def test_conflicting_notes_show_both_texts(item, load):
     press = load()
     opening_and_closing.save_item_notes(item=item, notes="Sa version.")
-    page = read(press("save", **{f"notes_{item.pk}": "Ma version."}))
+    page = get_page_text(press("save", **{f"notes_{item.pk}": "Ma version."}))
     assert "Sa version." in page and "Ma version." in page
 
 
-def test_closing_with_a_decision_left_asks_first_then_returns_to_the_page(secretary, meeting, item, load):
+def test_closing_with_a_decision_left_asks_first_then_returns_to_the_page(
+    secretary_client, meeting, item, load
+):
     response = load()("close")
-    assert "n’ont pas été votés" in read(response)
-    response = secretary.post(response.redirect_chain[-1][0], {"lever": "1"}, follow=True)
+    assert "n’ont pas été votés" in get_page_text(response)
+    response = secretary_client.post(response.redirect_chain[-1][0], {"lever": "1"}, follow=True)
     assert response.request["PATH_INFO"] == console_url(meeting, "short")
     assert reload_meeting(meeting).state == "closed"
 
 
-def test_query_count_does_not_grow_with_decisions(secretary, meeting, item, load):
+def test_query_count_does_not_grow_with_decisions(secretary_client, meeting, item, load):
     counts = []
     for text in ("Un.", "Deux."):
         vote(load(), item, text=text)
         with CaptureQueriesContext(connection) as queries:
-            secretary.get(console_url(meeting, "short"))
+            secretary_client.get(console_url(meeting, "short"))
         counts.append(len(queries))
     assert counts[0] == counts[1]
 
 
-def test_amending_text_voted_by_correspondence_is_announced_then_minuted(secretary, meeting, load):
+def test_amending_text_voted_by_correspondence_is_announced_then_minuted(secretary_client, meeting, load):
     RuleSet.objects.update(advance_voting=True)
     text = meeting.items.get().resolutions.create(text="Le budget est voté.")
     absent = meeting.participants.get(person__last_name="Vidal")
     absent.written_votes.create(resolution=text, text=text.text, choice=[AGAINST])
     load()("open", **{get_tick(meeting, name): "on" for name in ("Martin", "Petit")})
-    assert "Un membre a voté ce texte par correspondance" in read(
-        secretary.get(console_url(meeting, "short"))
+    assert "Un membre a voté ce texte par correspondance" in get_page_text(
+        secretary_client.get(console_url(meeting, "short"))
     )
-    assert "ont voté ce texte par correspondance" in read(load()(f"adopt:text_{text.pk}"))
+    assert "ont voté ce texte par correspondance" in get_page_text(load()(f"adopt:text_{text.pk}"))
     assert not Ballot.objects.exists()
     load()(f"adopt:text_{text.pk}", **{f"text_{text.pk}": "Le budget est reporté."})
     load()("close")

@@ -12,7 +12,7 @@ from association.governance.bodies.services.usual_agenda import save_usual_agend
 from association.governance.models import Body, DecisionRule, Meeting, RuleSet
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.models import AuditEntry
-from tests.association.governance.making import bodies, college, create_draft_meeting
+from tests.association.governance.factories import create_bodies, create_college, create_draft_meeting
 from tests.shared_fixtures import shared_fixture
 
 
@@ -113,8 +113,8 @@ def test_two_versions_are_compared_rule_by_rule():
 
 @shared_fixture
 def assembly():
-    college("Hôpitaux")
-    return bodies()[Body.Kind.ASSEMBLY]
+    create_college("Hôpitaux")
+    return create_bodies()[Body.Kind.ASSEMBLY]
 
 
 def build_rule_changes(rule_set, **values):

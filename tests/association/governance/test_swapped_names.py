@@ -17,9 +17,9 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.governance.making import assembly, get_participant, opened
-from tests.association.governance.test_elections import add_candidate, election, hold_round
-from tests.association.governance.voting import sitting
+from tests.association.governance.factories import create_assembly, get_participant, start_meeting
+from tests.association.governance.test_elections import add_candidate, create_election, hold_round
+from tests.association.governance.vote_helpers import create_open_assembly
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def held():
-    return election(sitting(per_college=5, kind=ItemKind.DECISION))
+    return create_election(create_open_assembly(per_college=5, kind=ItemKind.DECISION))
 
 
 def test_ballots_and_results_keep_the_names_of_the_candidacy(held, staff_client):
@@ -46,7 +46,7 @@ def test_candidate_cannot_be_merged_before_election(held):
     with pytest.raises(BusinessRuleError, match="après l’élection"):
         merge(
             model=Person,
-            survivor_id=factories.person().pk,
+            survivor_id=factories.create_person().pk,
             absorbed_id=add_candidate(held, "Hôpitaux 1").person_id,
             user=None,
         )
@@ -54,12 +54,12 @@ def test_candidate_cannot_be_merged_before_election(held):
 
 @pytest.mark.parametrize("name", ["Hôpitaux 1", "Clinique rivale"])
 def test_giver_is_notified_when_proxy_holder_is_renamed(name):
-    meeting = assembly(per_college=2)
+    meeting = create_assembly(per_college=2)
     holder = get_participant(meeting, "Hôpitaux 1")
     giver = get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     Organisation.objects.filter(pk=holder.organisation_id).update(display_name=name)
-    opened(meeting)
+    start_meeting(meeting)
     warnings = Message.objects.filter(
         subject__startswith="Un pouvoir est à vérifier", recipient_id=giver.person_id
     )
@@ -68,7 +68,7 @@ def test_giver_is_notified_when_proxy_holder_is_renamed(name):
 
 def test_candidate_keeps_entered_name_when_deputy_is_erased(held):
     candidate = add_candidate(held, "Hôpitaux 1")
-    deputy = factories.person()
+    deputy = factories.create_person()
     held.candidates.update(deputy=deputy)
     erase_person(person=deputy)
     assert held.candidates.get().entered_name == candidate.entered_name != ""
@@ -76,7 +76,7 @@ def test_candidate_keeps_entered_name_when_deputy_is_erased(held):
 
 def test_name_hash_of_seat_holder_changes_when_person_is_renamed():
     participant = Participant(
-        seat_id=1, person=factories.person(), organisation=factories.OrganisationFactory()
+        seat_id=1, person=factories.create_person(), organisation=factories.OrganisationFactory()
     )
     before = hash_participant_name(participant)
     participant.person.last_name = "Rivale"

@@ -15,9 +15,9 @@ from association.governance.bodies.services import statutes
 from association.governance.models import Body
 from association.membership.models import College
 from association.organisations.models import OrganisationType
-from tests.association.governance.making import bodies, college
-from tests.association.governance.screens import build_post_data
-from tests.cms.backoffice.forms import shown
+from tests.association.governance.backoffice_helpers import build_post_data
+from tests.association.governance.factories import create_bodies, create_college
+from tests.cms.backoffice.helpers import get_html
 
 ASSEMBLY = Body.Kind.ASSEMBLY
 BOARD = Body.Kind.BOARD
@@ -200,9 +200,9 @@ def needed(loaded_statutes, rule, whole):
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("text", TEXTS, ids=lambda text: text.name)
-def test_statutes_entered_in_form_give_expected_thresholds_and_wording(text, secretary):
-    colleges = {item.name: item for item in (college("Hôpitaux"), college("Partenaires"))}
-    draft = statutes.draft_rules(body=bodies()[text.body])
+def test_statutes_entered_in_form_give_expected_thresholds_and_wording(text, secretary_client):
+    colleges = {item.name: item for item in (create_college("Hôpitaux"), create_college("Partenaires"))}
+    draft = statutes.draft_rules(body=create_bodies()[text.body])
     default_voices = {"voices": dict.fromkeys((item.pk for item in colleges.values()), 1)}
     types = {OrganisationType(pk=pk, label=label): None for pk, label in TYPES.items()}
     form_kwargs = default_voices | {"instance": draft, "colleges": College.objects.all(), "types": types}
@@ -222,6 +222,6 @@ def test_statutes_entered_in_form_give_expected_thresholds_and_wording(text, sec
     )
     for phrase in text.read:
         assert phrase in rules_text.replace("\u00a0", " "), phrase
-    page = shown(secretary.get(f"/admin/ruleset/modifier/{draft.pk}/"))
+    page = get_html(secretary_client.get(f"/admin/ruleset/modifier/{draft.pk}/"))
     for phrase in text.unsaid:
         assert phrase in page, phrase

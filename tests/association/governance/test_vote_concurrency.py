@@ -14,9 +14,14 @@ from association.governance.votes.services import ballots, counting, voting
 from cms.core.dated import today
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.association.governance.making import create_draft_meeting, move_start_to_now, reload_meeting
-from tests.association.governance.voting import hands, resolution, sitting, votes
-from tests.racing import run_race, without_locks
+from tests.association.governance.factories import create_draft_meeting, move_start_to_now, reload_meeting
+from tests.association.governance.vote_helpers import (
+    build_hand_count,
+    cast_member_vote,
+    create_open_assembly,
+    create_resolution,
+)
+from tests.concurrency import run_race, without_locks
 
 ROUNDS = 50
 #: Seconds that a thread waits for the other at the barrier. Without locks the other arrives, so the wait can
@@ -30,17 +35,17 @@ ABOUT_TO_KEEP = (SecretVote.objects, "bulk_create")
 
 
 def by_phone(meeting, **options):
-    return ballots.open_ballot(resolution=resolution(meeting), by_phone=True, **options)
+    return ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True, **options)
 
 
 @pytest.mark.postgresql
 class ConcurrentVotingTests(TransactionTestCase):
     @pytest.mark.slow
     def test_concurrent_votes_of_one_member_count_once(self):
-        meeting = sitting(colleges=["Hôpitaux"], per_college=5)
+        meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=5)
 
         def twice(ballot, name, patience):
-            actions = [partial(votes, ballot, meeting, name, choice) for choice in (FOR, AGAINST)]
+            actions = [partial(cast_member_vote, ballot, meeting, name, choice) for choice in (FOR, AGAINST)]
             return run_race(*actions, before=[ABOUT_TO_VOTE], patience=patience)
 
         ballot = by_phone(meeting, secret=True)
@@ -61,7 +66,7 @@ class ConcurrentVotingTests(TransactionTestCase):
 
     @pytest.mark.slow
     def test_vote_concurrent_with_closing_is_counted_or_refused(self):
-        meeting = sitting(colleges=["Hôpitaux"], per_college=3)
+        meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=3)
 
         def closes(ballot):
             time.sleep(ROUNDS / 1000)
@@ -71,7 +76,7 @@ class ConcurrentVotingTests(TransactionTestCase):
 
         def comes(ballot, after):
             time.sleep(after / 1000)
-            votes(ballot, meeting, "Hôpitaux 2", FOR)
+            cast_member_vote(ballot, meeting, "Hôpitaux 2", FOR)
 
         def race(after, patience=SHORT, before=ABOUT_TO_VOTE):
             """Race a vote against the closing and return (votes accepted, votes counted).
@@ -81,7 +86,7 @@ class ConcurrentVotingTests(TransactionTestCase):
             """
             ballot = by_phone(meeting, secret=bool(after % 4))
             for name in ("Hôpitaux 1", "Hôpitaux 3"):
-                votes(ballot, meeting, name, FOR)
+                cast_member_vote(ballot, meeting, name, FOR)
             actions = [partial(closes, ballot), partial(comes, ballot, after)]
             outcomes = run_race(*actions, before=[before, (self, "reads")], patience=patience)
             assert outcomes in (["done", "done"], ["done", "refused"])
@@ -98,11 +103,11 @@ class ConcurrentVotingTests(TransactionTestCase):
         """Do nothing. This is the barrier that marks the moment when the result has been computed."""
 
     def test_concurrent_matching_counts_close_ballot_once(self):
-        meeting = sitting(colleges=["Hôpitaux"], per_college=3)
+        meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=3)
         assessors = [factories.UserFactory(), factories.UserFactory()]
 
         def both(ballot, patience):
-            enter = partial(counting.enter_count, ballot=ballot, tallies=[hands(2, 1)])
+            enter = partial(counting.enter_count, ballot=ballot, tallies=[build_hand_count(2, 1)])
             actions = [partial(enter, user=assessor) for assessor in assessors]
             assert run_race(*actions, before=[(counting, "log_meeting_action")], patience=patience) == [
                 "done",
@@ -114,27 +119,27 @@ class ConcurrentVotingTests(TransactionTestCase):
             ).count()
 
         with without_locks():
-            ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
+            ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
             assert both(ballot, LONG) == ("counting", 0), "neither sees the other: the count never ends"
         ballots.cancel_ballot(ballot=ballot, because="Dépouillement resté en suspens")
-        ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
+        ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
         assert both(ballot, SHORT) == ("closed", 1)
 
     def test_concurrent_openings_create_one_ballot(self):
-        meeting = sitting(colleges=["Hôpitaux"], per_college=3)
+        meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=3)
 
         def twice(motion, patience):
             action = partial(ballots.open_ballot, resolution=motion, by_phone=True)
             return run_race(action, action, before=[(Ballot.objects, "create")], patience=patience)
 
         with without_locks():
-            assert twice(resolution(meeting), LONG) == ["IntegrityError", "done"]
-        motion = resolution(meeting)
+            assert twice(create_resolution(meeting), LONG) == ["IntegrityError", "done"]
+        motion = create_resolution(meeting)
         assert twice(motion, SHORT) == ["done", "refused"]
         assert motion.ballots.get().electors.count() == 3
 
     def test_concurrent_approvals_get_consecutive_register_entries(self):
-        body = sitting(colleges=["Hôpitaux"], per_college=3).body
+        body = create_open_assembly(colleges=["Hôpitaux"], per_college=3).body
 
         def two_approved(patience):
             drafted = [move_start_to_now(create_draft_meeting(body)) for _ in range(2)]

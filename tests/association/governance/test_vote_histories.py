@@ -13,9 +13,14 @@ from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import ballots, corrections, counting, roll_call
 from association.governance.votes.services.roll_call_answers import ROLL_CALL_ANSWERS
 from cms.core.errors import BusinessRuleError
-from tests.association.governance.making import mark_present, reload_meeting
+from tests.association.governance.factories import mark_present, reload_meeting
 from tests.association.governance.recount import recount
-from tests.association.governance.voting import hands, resolution, sitting, votes
+from tests.association.governance.vote_helpers import (
+    build_hand_count,
+    cast_member_vote,
+    create_open_assembly,
+    create_resolution,
+)
 from tests.examples import few_examples
 from tests.factories import UserFactory
 
@@ -36,7 +41,7 @@ class History(RuleBasedStateMachine):
         Resolution.objects.all().delete()
         Presence.objects.all().delete()
         mark_present(self.meeting, *NAMES)
-        self.text = resolution(reload_meeting(self.meeting))
+        self.text = create_resolution(reload_meeting(self.meeting))
 
     def last(self):
         return self.text.ballots.order_by("pk").last()
@@ -62,7 +67,7 @@ class History(RuleBasedStateMachine):
     @rule(name=members, choice=choices)
     def votes_from_a_telephone(self, name, choice):
         if ballot := self.last():
-            self.tries(lambda: votes(ballot, self.meeting, name, *choice))
+            self.tries(lambda: cast_member_vote(ballot, self.meeting, name, *choice))
 
     @rule(answer=st.sampled_from(sorted(ROLL_CALL_ANSWERS)), place=st.integers(0, 4))
     def is_called(self, answer, place):
@@ -87,7 +92,7 @@ class History(RuleBasedStateMachine):
         if ballot := self.last():
             in_favour = max(sum(counting.count_remaining_electors(ballot)) - against - abstained, 0)
             for user in self.assessors:
-                tallies = [hands(in_favour, against, abstained)]
+                tallies = [build_hand_count(in_favour, against, abstained)]
                 self.tries(counting.enter_count, ballot=ballot, tallies=tallies, user=user)
 
     @rule(against=st.integers(0, 5))
@@ -96,7 +101,9 @@ class History(RuleBasedStateMachine):
             arguments = {"ballot": ballot, "because": "Mal saisi"}
             if ballot.by_hand:
                 self.tries(
-                    corrections.correct_show_of_hands, tallies=[hands(5 - against, against)], **arguments
+                    corrections.correct_show_of_hands,
+                    tallies=[build_hand_count(5 - against, against)],
+                    **arguments,
                 )
             else:
                 self.tries(corrections.reopen_count, **arguments)
@@ -133,6 +140,6 @@ class History(RuleBasedStateMachine):
 @pytest.mark.hypothesis
 @pytest.mark.django_db
 def test_any_sequence_counts_each_member_once_and_keeps_last_result():
-    History.meeting = sitting(colleges=["Hôpitaux"], per_college=5)
+    History.meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=5)
     History.assessors = [UserFactory(), UserFactory()]
     run_state_machine_as_test(History, settings=settings(few_examples, stateful_step_count=25))

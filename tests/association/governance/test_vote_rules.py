@@ -31,7 +31,7 @@ from association.governance.votes.rules.tallies import (
     sum_tallies,
     tally_choices,
 )
-from tests.association.governance import oracle, vote_oracle
+from tests.association.governance import quorum_oracle, vote_oracle
 from tests.association.governance.recount import allocate_list_seats
 
 
@@ -136,7 +136,7 @@ def test_absolute_majority_is_smallest_number_above_half(valid):
     assert 2 * needed > valid >= 2 * (needed - 1)
 
 
-@given(oracle.rooms(), oracle.proxy_rules, st.data())
+@given(quorum_oracle.attendance_scenarios(), quorum_oracle.proxy_rules, st.data())
 def test_each_vote_is_cast_once_by_attendee_who_did_not_withdraw(room, rule, data):
     roll, present, proxies = room
     keys = [member.key for member in roll]
@@ -149,7 +149,7 @@ def test_each_vote_is_cast_once_by_attendee_who_did_not_withdraw(room, rule, dat
     entitled = {voter.key for voter in roll if voter.has_vote and voter.key not in withdrawn}
     represented = {
         proxy.giver
-        for proxy in oracle.get_valid_proxies(
+        for proxy in quorum_oracle.get_valid_proxies(
             [voter for voter in roll if voter.key in entitled], present, proxies, rule
         )
     }
@@ -168,7 +168,7 @@ SMALL = [
 )
 def test_published_result_reveals_no_individual_vote(counted_tally):
     """Even for a voter who knows their own ballot, every other voter has several possible choices."""
-    possibilities = list(vote_oracle.worlds(counted_tally))
+    possibilities = list(vote_oracle.iter_possible_ballots(counted_tally))
     for own_choice in {choices[0] for choices in possibilities}:
         others = [choices[1:] for choices in possibilities if choices[0] == own_choice]
         assert all(len({world[index] for world in others}) > 1 for index in range(counted_tally.ballots - 1))
@@ -206,7 +206,7 @@ def get_published_figures(counted_tally):
 def test_vote_weights_reveal_no_individual_vote(counted_tally):
     """The exception is a weight whose voters, or all but one, made the same choice: nothing can hide it."""
     near_unanimous = {weight for weight, counts in counted_tally if max(counts) >= sum(counts) - 1}
-    assert vote_oracle.known_weights(counted_tally, get_published_figures) <= near_unanimous
+    assert vote_oracle.get_deducible_weights(counted_tally, get_published_figures) <= near_unanimous
 
 
 @pytest.mark.parametrize("people", [{1: 6, 2: 1}, {1: 9, 3: 2}, {2: 9, 4: 1, 6: 1}])
@@ -226,7 +226,7 @@ def test_totals_with_rare_weights_are_published_only_if_they_hide_each_vote(peop
     assert all(len(choices) > 1 for known in choices_by_figures.values() for choices in known.values())
 
 
-@given(oracle.rooms(), oracle.proxy_rules, st.booleans())
+@given(quorum_oracle.attendance_scenarios(), quorum_oracle.proxy_rules, st.booleans())
 def test_an_urn_holds_votes_of_one_weight_and_hides_small_colleges(room, rule, secret):
     votes = get_electorate(*room, proxies=rule)
     names = {"Hôpitaux": "Hôpitaux", "Libéraux": "Libéraux", None: "De droit"}

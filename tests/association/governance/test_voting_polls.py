@@ -16,9 +16,9 @@ from association.governance.votes.voting_link_page import VotingLink
 from association.membership.models import Representative
 from association.people.models import Person
 from cms.site.page_cache import versions
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import create_deputy, get_participant
-from tests.association.governance.voting import resolution, sitting
+from tests.association.governance.convocation_helpers import create_account_for
+from tests.association.governance.factories import create_deputy, get_participant
+from tests.association.governance.vote_helpers import create_open_assembly, create_resolution
 
 ACCOUNT_PAGE = "/espace/instances/voter/"
 
@@ -28,7 +28,7 @@ def meeting(transactional_db, tmp_path, settings):
     """Create an assembly in session with real commits, because uncommitted data is never cached."""
     settings.PAGES_DIR = tmp_path / "pages"
     versions.get_store.cache_clear()
-    yield sitting()
+    yield create_open_assembly()
     versions.get_store.cache_clear()
 
 
@@ -84,7 +84,7 @@ def test_sign_in_and_vote_change_no_cached_table(meeting):
     credentials = {"login": account.email, "password": "un mot de passe de test"}
     phone.post("/compte/login/", credentials)  # The first sign-in copies the name and the address.
     phone.logout()
-    ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
+    ballots.open_ballot(resolution=create_resolution(meeting), secret=True, by_phone=True)
     before = dict(versions.get_snapshot())
 
     phone.post("/compte/login/", credentials)
@@ -108,7 +108,7 @@ def test_polls_follow_the_meeting_and_are_cheap_while_others_vote(
     assert "<html" in waiting.text
     assert phone.get(get_poll_url(waiting)).status_code == 204
 
-    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True, by_phone=True)
     form = phone.get(get_poll_url(waiting))
     voted = phone.post(page, get_form(form), follow=True, headers={"HX-Request": "true"})
     assert "Votre vote est enregistré" in voted.text
@@ -126,7 +126,7 @@ def test_polls_follow_the_meeting_and_are_cheap_while_others_vote(
     assert "Votre vote est compté" in phone.get(get_poll_url(closed)).text
 
     deputy = create_deputy(participant.organisation)
-    ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     form = get_form(phone.get(page))
     attendance.record_departure(participant=participant)
     attendance.record_arrival(participant=participant, person=deputy)

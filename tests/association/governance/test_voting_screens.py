@@ -14,12 +14,22 @@ from association.governance.votes.services import ballots, corrections, counting
 from association.people.models import Person
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import appoint_chair, closed, get_participant, reload_meeting
+from tests.association.governance.console_helpers import (
+    HTMX,
+    console_url,
+    get_page_text,
+    submit_show_of_hands,
+)
+from tests.association.governance.convocation_helpers import create_account_for
+from tests.association.governance.factories import appoint_chair, end_meeting, get_participant, reload_meeting
 from tests.association.governance.recount import recount
-from tests.association.governance.sitting import HTMX, console_url, read, submit_show_of_hands
-from tests.association.governance.voting import hands, resolution, sitting, votes
-from tests.cms.documents.reading import read as read_pdf
+from tests.association.governance.vote_helpers import (
+    build_hand_count,
+    cast_member_vote,
+    create_open_assembly,
+    create_resolution,
+)
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -37,87 +47,93 @@ def vote(phone, ballot, choice, **data):
     page = phone.get("/espace/instances/voter/").content.decode()
     elector_ids = re.findall(r'name="pour" value="(\d+)"', page)
     form_data = {"scrutin": ballot.pk, "choix": choice, "pour": elector_ids} | data
-    return read(phone.post("/espace/instances/voter/", form_data, follow=True))
+    return get_page_text(phone.post("/espace/instances/voter/", form_data, follow=True))
 
 
 @shared_fixture
 def meeting():
-    return sitting()
+    return create_open_assembly()
 
 
-def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(meeting, secretary):
-    assert "Aucun texte à voter" in read(secretary.get(console_url(meeting)))
-    page_text = read(
-        secretary.post(console_url(meeting, "text"), {"mots": "Le budget est adopté."}, headers=HTMX)
+def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(meeting, secretary_client):
+    assert "Aucun texte à voter" in get_page_text(secretary_client.get(console_url(meeting)))
+    page_text = get_page_text(
+        secretary_client.post(console_url(meeting, "text"), {"mots": "Le budget est adopté."}, headers=HTMX)
     )
     assert "prêt à être mis aux voix" in page_text
     motion = Resolution.objects.get()
     open_url = f"{console_url(meeting, 'open_vote')}?texte={motion.pk}"
-    assert "À main levée" in read(secretary.get(open_url))
-    assert "8 votants" in read(secretary.post(open_url, {"comment": "mains"}, headers=HTMX))
+    assert "À main levée" in get_page_text(secretary_client.get(open_url))
+    assert "8 votants" in get_page_text(secretary_client.post(open_url, {"comment": "mains"}, headers=HTMX))
     count_url = f"{console_url(meeting, 'count')}?scrutin={Ballot.objects.get().pk}"
-    assert "Votes contre et abstentions" in read(secretary.get(count_url))
+    assert "Votes contre et abstentions" in get_page_text(secretary_client.get(count_url))
     for typed, error in (
         ({"0-against": "9"}, "9 votes pour 8 votants"),
         ({"0-against": "deux"}, "nombres entiers"),
         ({}, "Si personne n’est contre, saisissez 0"),
     ):
-        assert error in read(secretary.post(count_url, typed, headers=HTMX))
-    confirmation_text = read(secretary.post(count_url, {"0-against": "7"}, headers=HTMX))
+        assert error in get_page_text(secretary_client.post(count_url, typed, headers=HTMX))
+    confirmation_text = get_page_text(secretary_client.post(count_url, {"0-against": "7"}, headers=HTMX))
     assert (
         "Relisez, puis enregistrez de nouveau" in confirmation_text
         and "Rejetée : 1 voix pour, 7 contre" in confirmation_text
     )
-    assert "Rejetée" not in read(secretary.get(console_url(meeting, "projector"))), (
+    assert "Rejetée" not in get_page_text(secretary_client.get(console_url(meeting, "projector"))), (
         "the room reads nothing yet"
     )
-    page_text = submit_show_of_hands(secretary, count_url, {"0-against": "1", "0-blancs": "1"})
+    page_text = submit_show_of_hands(secretary_client, count_url, {"0-against": "1", "0-blancs": "1"})
     assert "Adoptée : 6 voix pour, 1 contre, 1 abstention ; il en fallait 4" in page_text
-    assert "Adoptée : 6 voix pour" in read(secretary.get(console_url(meeting, "projector")))
+    assert "Adoptée : 6 voix pour" in get_page_text(secretary_client.get(console_url(meeting, "projector")))
 
 
-def test_projector_shows_last_decided_vote_regardless_of_order(meeting, secretary):
-    first = resolution(meeting, "L’amendement.")
-    second = resolution(meeting, "Le budget.")
+def test_projector_shows_last_decided_vote_regardless_of_order(meeting, secretary_client):
+    first = create_resolution(meeting, "L’amendement.")
+    second = create_resolution(meeting, "Le budget.")
     for motion, against in ((second, 0), (first, 8)):
         ballot = ballots.open_ballot(resolution=motion)
-        counting.enter_count(ballot=ballot, tallies=[hands(8 - against, against)], user=None)
-    assert "Résultat L’amendement. Rejetée" in read(secretary.get(console_url(meeting, "projector")))
+        counting.enter_count(ballot=ballot, tallies=[build_hand_count(8 - against, against)], user=None)
+    assert "Résultat L’amendement. Rejetée" in get_page_text(
+        secretary_client.get(console_url(meeting, "projector"))
+    )
 
 
-def test_unopposed_vote_is_recorded_in_one_click(meeting, secretary):
-    ballot = ballots.open_ballot(resolution=resolution(meeting))
-    text = read(secretary.post(console_url(meeting, "votes"), {"unanimite": ballot.pk}, headers=HTMX))
+def test_unopposed_vote_is_recorded_in_one_click(meeting, secretary_client):
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting))
+    text = get_page_text(
+        secretary_client.post(console_url(meeting, "votes"), {"unanimite": ballot.pk}, headers=HTMX)
+    )
     assert "Adoptée : 8 voix pour, à l’unanimité ; il en fallait 5" in text
 
 
-def test_members_vote_in_secret_from_their_telephones(meeting, secretary):
+def test_members_vote_in_secret_from_their_telephones(meeting, secretary_client):
     first_phone = signed_in(meeting, "Hôpitaux 1")
     second_phone = signed_in(meeting, "Libéraux 1")
-    assert "Aucun vote n’est ouvert" in read(first_phone.get("/espace/instances/voter/"))
-    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
-    assert "Vote en cours" in read(first_phone.get("/espace/"))
+    assert "Aucun vote n’est ouvert" in get_page_text(first_phone.get("/espace/instances/voter/"))
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True, by_phone=True)
+    assert "Vote en cours" in get_page_text(first_phone.get("/espace/"))
     assert "Faites un choix avant de voter" in vote(first_phone, ballot, [])
     assert "pas proposé" in vote(first_phone, ballot, ["peut-être"])
     assert "Votre vote est enregistré" in vote(first_phone, ballot, ["for"])
     elector_id = ballot.electors.get(participant=get_participant(meeting, "Hôpitaux 1")).pk
     assert "vote secret ne peut pas être modifié" in vote(first_phone, ballot, ["against"], pour=elector_id)
-    assert "Votre vote est enregistré" in read(first_phone.get("/espace/instances/voter/"))
+    assert "Votre vote est enregistré" in get_page_text(first_phone.get("/espace/instances/voter/"))
     vote(second_phone, ballot, ["blanc"])
-    assert "Votes reçus : 2 sur 8" in read(secretary.get(console_url(meeting)))
-    close_response = secretary.post(console_url(meeting, "votes"), {"clore": ballot.pk}, headers=HTMX)
-    assert "6 votants restent : comptez-les, ou rouvrez le vote" in read(close_response)
+    assert "Votes reçus : 2 sur 8" in get_page_text(secretary_client.get(console_url(meeting)))
+    close_response = secretary_client.post(console_url(meeting, "votes"), {"clore": ballot.pk}, headers=HTMX)
+    assert "6 votants restent : comptez-les, ou rouvrez le vote" in get_page_text(close_response)
     assert "clos" in vote(second_phone, ballot, ["for"])
-    assert "Le vote par téléphone est rouvert" in read(
-        secretary.post(console_url(meeting, "votes"), {"rouvrir": ballot.pk}, headers=HTMX)
+    assert "Le vote par téléphone est rouvert" in get_page_text(
+        secretary_client.post(console_url(meeting, "votes"), {"rouvrir": ballot.pk}, headers=HTMX)
     )
-    assert "Votez depuis le lien de votre convocation, ou sur testserver/vote" in read(
-        secretary.get(console_url(meeting, "projector"))
+    assert "Votez depuis le lien de votre convocation, ou sur testserver/vote" in get_page_text(
+        secretary_client.get(console_url(meeting, "projector"))
     )
-    secretary.post(console_url(meeting, "votes"), {"clore": ballot.pk}, headers=HTMX)
-    result_response = secretary.post(console_url(meeting, "votes"), {"terminer": ballot.pk}, headers=HTMX)
-    assert "Adoptée : 1 voix pour, 0 contre, 1 blanc" in read(result_response)
-    assert "Adoptée : 1 voix pour" in read(first_phone.get("/espace/instances/voter/"))
+    secretary_client.post(console_url(meeting, "votes"), {"clore": ballot.pk}, headers=HTMX)
+    result_response = secretary_client.post(
+        console_url(meeting, "votes"), {"terminer": ballot.pk}, headers=HTMX
+    )
+    assert "Adoptée : 1 voix pour, 0 contre, 1 blanc" in get_page_text(result_response)
+    assert "Adoptée : 1 voix pour" in get_page_text(first_phone.get("/espace/instances/voter/"))
 
 
 def test_phone_polling_returns_no_content_when_nothing_changed(meeting):
@@ -125,99 +141,111 @@ def test_phone_polling_returns_no_content_when_nothing_changed(meeting):
     page = phone.get("/espace/instances/voter/").content.decode()
     poll_url = re.search(r'hx-get="([^"]+)"', page)[1]
     assert phone.get(poll_url).status_code == 204
-    ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     assert phone.get(poll_url).status_code == 200
 
 
-def test_check_in_code_enables_voting_on_one_phone(meeting, secretary):
-    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+def test_check_in_code_enables_voting_on_one_phone(meeting, secretary_client):
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     member = get_participant(meeting, "Hôpitaux 2")
-    text = read(secretary.post(f"{console_url(meeting, 'code')}?membre={member.pk}", headers=HTMX))
+    text = get_page_text(
+        secretary_client.post(f"{console_url(meeting, 'code')}?membre={member.pk}", headers=HTMX)
+    )
     code = re.search(r"Code de vote des Hôpitaux 2\s: ([A-Z ]{12})", text)[1]
     phone = Client()
     other_phone = Client()
-    error_pages = [read(phone.post("/vote/", {"code": "BBBB BBBB BB"})) for _ in range(3)]
+    error_pages = [get_page_text(phone.post("/vote/", {"code": "BBBB BBBB BB"})) for _ in range(3)]
     assert all("n’est pas valide" in page for page in error_pages)
-    assert "Le budget est adopté" in read(phone.post("/vote/", {"code": code.lower()}, follow=True))
-    assert "déjà été utilisé" in read(other_phone.post("/vote/", {"code": code}))
-    assert "Le budget est adopté" in read(phone.post("/vote/", {"code": code}, follow=True)), "sent again"
+    assert "Le budget est adopté" in get_page_text(phone.post("/vote/", {"code": code.lower()}, follow=True))
+    assert "déjà été utilisé" in get_page_text(other_phone.post("/vote/", {"code": code}))
+    assert "Le budget est adopté" in get_page_text(phone.post("/vote/", {"code": code}, follow=True)), (
+        "sent again"
+    )
     elector = ballot.electors.get(participant=member)
     data = {"scrutin": ballot.pk, "choix": "for", "pour": elector.pk}
-    assert "Votre vote est enregistré" in read(phone.post("/vote/", data, follow=True))
-    assert "Valider" in read(other_phone.post("/vote/", data, follow=True)), "without a code, nothing to vote"
+    assert "Votre vote est enregistré" in get_page_text(phone.post("/vote/", data, follow=True))
+    assert "Valider" in get_page_text(other_phone.post("/vote/", data, follow=True)), (
+        "without a code, nothing to vote"
+    )
     attendance.record_departure(participant=member)
     attendance.record_arrival(participant=member)
-    assert "Valider" in read(phone.get("/vote/")), (
+    assert "Valider" in get_page_text(phone.get("/vote/")), (
         "assessor_kind left votes no more, even if somebody else sits now"
     )
 
 
 def test_only_present_representatives_can_vote():
     """A person cannot vote if they never arrived, have left, or represent another member."""
-    meeting = sitting(colleges=["Hôpitaux"], present=["Hôpitaux 1", "Hôpitaux 2", "Hôpitaux 3"])
+    meeting = create_open_assembly(colleges=["Hôpitaux"], present=["Hôpitaux 1", "Hôpitaux 2", "Hôpitaux 3"])
     absent_phone = signed_in(meeting, "Hôpitaux 4")
-    assert "dès que votre présence" in read(absent_phone.get("/espace/instances/voter/"))
-    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    assert "dès que votre présence" in get_page_text(absent_phone.get("/espace/instances/voter/"))
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
     phone = signed_in(meeting, "Hôpitaux 1")
-    assert "dès que votre présence" in read(phone.get("/espace/instances/voter/"))
+    assert "dès que votre présence" in get_page_text(phone.get("/espace/instances/voter/"))
     elector = ballot.electors.get(participant=get_participant(meeting, "Hôpitaux 1"))
     stranger = signed_in(meeting, "Hôpitaux 2")
     data = {"scrutin": ballot.pk, "choix": "for", "pour": elector.pk}
-    assert "Indiquez au nom de qui" in read(stranger.post("/espace/instances/voter/", data))
+    assert "Indiquez au nom de qui" in get_page_text(stranger.post("/espace/instances/voter/", data))
     assert not ballot.electors.filter(voted=True).exists()
 
 
-def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(meeting, secretary):
+def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(meeting, secretary_client):
     member = get_participant(meeting, "Hôpitaux 1")
     phone = signed_in(meeting, "Hôpitaux 1")
     url = f"/espace/instances/{member.pk}/"
-    assert "Déclarer un lien d’intérêts avec" in read(phone.get(url))
+    assert "Déclarer un lien d’intérêts avec" in get_page_text(phone.get(url))
     data = {"operation": "interest", "item": meeting.current_item_id, "reason": "Je dirige ce laboratoire."}
-    assert "indiquera en séance" in read(phone.post(url, data, follow=True))
-    assert "a déclaré un lien d’intérêts : Je dirige ce laboratoire." in read(
-        secretary.get(console_url(meeting))
+    assert "indiquera en séance" in get_page_text(phone.post(url, data, follow=True))
+    assert "a déclaré un lien d’intérêts : Je dirige ce laboratoire." in get_page_text(
+        secretary_client.get(console_url(meeting))
     )
     interest = meeting.current_item.interests.get()
-    response = secretary.post(console_url(meeting, "votes"), {"retire": interest.pk}, headers=HTMX)
-    assert "se retire de ce point" in read(response)
+    response = secretary_client.post(console_url(meeting, "votes"), {"retire": interest.pk}, headers=HTMX)
+    assert "se retire de ce point" in get_page_text(response)
 
 
-def test_paper_ballots_need_two_matching_counts(meeting, secretary, staff):
-    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
+def test_paper_ballots_need_two_matching_counts(meeting, secretary_client, create_staff_user):
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
     assert [box.elector_count for box in ballot.boxes] == [8], "colleges of four would tell too much"
     other_secretary = Client()
     count_url = f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
-    other_secretary.force_login(staff(Role.GOVERNANCE_SECRETARY))
+    other_secretary.force_login(create_staff_user(Role.GOVERNANCE_SECRETARY))
     for _ in ("once", "again: one person is not two"):
-        text = read(secretary.post(count_url, {"0-for": "5", "0-against": "3"}, headers=HTMX))
+        text = get_page_text(secretary_client.post(count_url, {"0-for": "5", "0-against": "3"}, headers=HTMX))
         assert "Une seconde personne" in text
-    reply = read(other_secretary.post(count_url, {"0-for": "4", "0-against": "3"}, headers=HTMX))
+    reply = get_page_text(other_secretary.post(count_url, {"0-for": "4", "0-against": "3"}, headers=HTMX))
     assert "Les deux comptages diffèrent : Pour. Recomptez" in reply
-    result_text = read(other_secretary.post(count_url, {"0-for": "5", "0-against": "3"}, headers=HTMX))
+    result_text = get_page_text(
+        other_secretary.post(count_url, {"0-for": "5", "0-against": "3"}, headers=HTMX)
+    )
     assert "Adoptée : 5 voix pour, 3 contre" in result_text
     ballot.refresh_from_db()
     assert len(ballot.result_sheet["assessors"]) == 2 and recount(ballot.result_sheet)[1] == []
 
 
-def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(meeting, secretary, staff):
-    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
+def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(
+    meeting, secretary_client, create_staff_user
+):
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True, by_phone=True)
     for name in ("Hôpitaux 1", "Hôpitaux 2"):
-        votes(ballot, meeting, name, FOR)
+        cast_member_vote(ballot, meeting, name, FOR)
     ballots.close_phone_voting(ballot=ballot)
-    assert "Terminer : 6 n’ont pas voté" in read(secretary.get(console_url(meeting)))
+    assert "Terminer : 6 n’ont pas voté" in get_page_text(secretary_client.get(console_url(meeting)))
     count_url = f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
     paper_count = {"0-for": "1", "0-against": "5"}
-    secretary.post(count_url, paper_count, headers=HTMX)
-    assert "Terminer" not in read(secretary.get(console_url(meeting)))
-    ending = secretary.post(console_url(meeting, "votes"), {"terminer": ballot.pk}, headers=HTMX)
-    assert "Des bulletins papier ont déjà été comptés" in read(ending)
+    secretary_client.post(count_url, paper_count, headers=HTMX)
+    assert "Terminer" not in get_page_text(secretary_client.get(console_url(meeting)))
+    ending = secretary_client.post(console_url(meeting, "votes"), {"terminer": ballot.pk}, headers=HTMX)
+    assert "Des bulletins papier ont déjà été comptés" in get_page_text(ending)
     dissenting = Client()
     agreeing = Client()
     for client in (dissenting, agreeing):
-        client.force_login(staff(Role.GOVERNANCE_SECRETARY))
+        client.force_login(create_staff_user(Role.GOVERNANCE_SECRETARY))
     dissenting.post(count_url, {"0-for": "6"}, headers=HTMX)
-    assert "Rejetée : 3 voix pour, 5 contre" in read(agreeing.post(count_url, paper_count, headers=HTMX))
+    assert "Rejetée : 3 voix pour, 5 contre" in get_page_text(
+        agreeing.post(count_url, paper_count, headers=HTMX)
+    )
     ballot.refresh_from_db()
     assert len(ballot.result_sheet["assessors"]) == 2, (
         "assessor_kind found something else counted none of these papers"
@@ -226,43 +254,48 @@ def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(meet
     assert "équipe du réseau, compte n°" in dissenter
     assert "(équipe du réseau) en différait" in describe_ballot_incidents(ballot)
     assert "Un autre comptage différait" in describe_ballot_incidents(ballot, public=True)
-    assert "équipe du réseau" not in read_pdf(extract_pdf(ballot.resolution)).words, "the public reads it"
+    assert "équipe du réseau" not in parse_pdf(extract_pdf(ballot.resolution)).words, "the public reads it"
 
     corrections.repeat_vote(ballot=ballot, because="Une urne oubliée", secret=True)
-    content = secretary.get(f"/admin/resolution/resultat/{ballot.pk}/feuille/").content
-    assert "Ce vote a été refait et n’est plus valable : Une urne oubliée." in read_pdf(content).words
-    assert "en différait" in read_pdf(content).words
+    content = secretary_client.get(f"/admin/resolution/resultat/{ballot.pk}/feuille/").content
+    assert "Ce vote a été refait et n’est plus valable : Une urne oubliée." in parse_pdf(content).words
+    assert "en différait" in parse_pdf(content).words
 
 
-def test_assessor_enters_second_count_from_their_phone(meeting, secretary):
-    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
+def test_assessor_enters_second_count_from_their_phone(meeting, secretary_client):
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
     count_url = f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
     paper_count = {"0-for": "5", "0-against": "3"}
-    assert "Pour le second comptage, nommez un assesseur" in read(secretary.get(count_url))
+    assert "Pour le second comptage, nommez un assesseur" in get_page_text(secretary_client.get(count_url))
     assessor = get_participant(meeting, "Libéraux 1")
     assessor.presences.update(person=assessor.person)
     appoint_chair(meeting, "Hôpitaux 1", assessors=[assessor.presences.get()])
     phone = signed_in(meeting, "Libéraux 1")
     other_phone = signed_in(meeting, "Libéraux 2")
-    assert "saisit depuis un téléphone" in read(secretary.get(count_url))
-    secretary.post(count_url, paper_count, headers=HTMX)
-    assert "Bulletins à dépouiller" in read(phone.get("/espace/"))
+    assert "saisit depuis un téléphone" in get_page_text(secretary_client.get(count_url))
+    secretary_client.post(count_url, paper_count, headers=HTMX)
+    assert "Bulletins à dépouiller" in get_page_text(phone.get("/espace/"))
     assessor_url = "/espace/instances/compter/"
-    assert "Aucun bulletin n’est à compter" in read(other_phone.get(assessor_url))
-    assert "est terminé" in read(other_phone.post(assessor_url, paper_count | {"scrutin": ballot.pk}))
+    assert "Aucun bulletin n’est à compter" in get_page_text(other_phone.get(assessor_url))
+    assert "est terminé" in get_page_text(
+        other_phone.post(assessor_url, paper_count | {"scrutin": ballot.pk})
+    )
     mismatch_response = phone.post(assessor_url, {"0-for": "4", "0-against": "3", "scrutin": ballot.pk})
-    assert "Les deux comptages diffèrent : Pour. Recomptez" in read(mismatch_response)
-    result_text = read(phone.post(assessor_url, paper_count | {"scrutin": ballot.pk}, follow=True))
+    assert "Les deux comptages diffèrent : Pour. Recomptez" in get_page_text(mismatch_response)
+    result_text = get_page_text(phone.post(assessor_url, paper_count | {"scrutin": ballot.pk}, follow=True))
     assert "Adoptée : 5 voix pour, 3 contre" in result_text
     ballot.refresh_from_db()
-    screens = other_phone.get("/espace/instances/voter/"), secretary.get(console_url(meeting, "projector"))
-    for text in (*map(read, screens), describe_ballot_incidents(ballot)):
+    screens = (
+        other_phone.get("/espace/instances/voter/"),
+        secretary_client.get(console_url(meeting, "projector")),
+    )
+    for text in (*map(get_page_text, screens), describe_ballot_incidents(ballot)):
         assert "(Libéraux 1)" in text.partition("8 bulletins papier, comptés par")[2]
 
 
 def test_arrival_of_former_assessor_cannot_be_undone():
-    meeting = sitting(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
-    ballots.open_ballot(resolution=resolution(meeting), secret=True)
+    meeting = create_open_assembly(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
+    ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
     latecomer = get_participant(meeting, "Libéraux 2")
     presence = attendance.record_arrival(participant=latecomer)
     assert latecomer.pk in attendance.get_undoable_arrivals(meeting)
@@ -274,8 +307,8 @@ def test_arrival_of_former_assessor_cannot_be_undone():
 
 
 @pytest.mark.parametrize("assessor_kind", ["unknown", "guest", "without a vote"])
-def test_only_identified_voting_member_can_enter_second_count(meeting, secretary, assessor_kind):
-    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
+def test_only_identified_voting_member_can_enter_second_count(meeting, secretary_client, assessor_kind):
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
     assessor = get_participant(meeting, "Libéraux 1")
     phone = signed_in(meeting, "Libéraux 1")
     if assessor_kind == "guest":
@@ -288,61 +321,69 @@ def test_only_identified_voting_member_can_enter_second_count(meeting, secretary
         Person.objects.filter(pk=assessor.person_id).update(to_confirm="identity")
     appoint_chair(meeting, "Hôpitaux 1", assessors=[attendance.record_arrival(participant=assessor)])
     response = phone.post("/espace/instances/compter/", {"0-for": "8", "scrutin": ballot.pk})
-    assert "est terminé" in read(response)
+    assert "est terminé" in get_page_text(response)
 
 
-def test_decision_has_detail_page_extract_and_follow_up(meeting, secretary):
-    ballot = ballots.open_ballot(resolution=resolution(meeting))
-    counting.enter_count(ballot=ballot, tallies=[hands(7, 1)], user=None)
-    detail = read(secretary.get(ballot.resolution.get_backoffice_url()))
+def test_decision_has_detail_page_extract_and_follow_up(meeting, secretary_client):
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting))
+    counting.enter_count(ballot=ballot, tallies=[build_hand_count(7, 1)], user=None)
+    detail = get_page_text(secretary_client.get(ballot.resolution.get_backoffice_url()))
     assert "7 pour + 1 contre = 8" in detail
-    data = secretary.get(f"/admin/resolution/resultat/{ballot.pk}/donnees/").json()
+    data = secretary_client.get(f"/admin/resolution/resultat/{ballot.pk}/donnees/").json()
     assert data["outcome"] == "adopted"
     for path in (f"resultat/{ballot.pk}/feuille/", f"extrait/{ballot.resolution_id}/"):
-        assert secretary.get(f"/admin/resolution/{path}").content.startswith(b"%PDF")
+        assert secretary_client.get(f"/admin/resolution/{path}").content.startswith(b"%PDF")
     person = get_participant(meeting, "Hôpitaux 1").person
     follow_up_url = f"/admin/resolution/suivi/{ballot.resolution_id}/"
-    read(secretary.post(follow_up_url, {"owner": person.pk, "due_on": "01/06/2020"}, follow=True))
-    assert "En retard" in read(secretary.get("/admin/resolution/?follow=late"))
+    get_page_text(
+        secretary_client.post(follow_up_url, {"owner": person.pk, "due_on": "01/06/2020"}, follow=True)
+    )
+    assert "En retard" in get_page_text(secretary_client.get("/admin/resolution/?follow=late"))
 
 
-def test_resolution_is_editable_until_put_to_the_vote(secretary):
-    motion = resolution(sitting())
+def test_resolution_is_editable_until_put_to_the_vote(secretary_client):
+    motion = create_resolution(create_open_assembly())
     edit_url = f"/admin/resolution/modifier/{motion.pk}/"
-    assert "Modifier le texte" in read(secretary.get(motion.get_backoffice_url()))
-    assert "le texte est modifié" in read(
-        secretary.post(edit_url, {"text": "Le budget est revu."}, follow=True)
+    assert "Modifier le texte" in get_page_text(secretary_client.get(motion.get_backoffice_url()))
+    assert "le texte est modifié" in get_page_text(
+        secretary_client.post(edit_url, {"text": "Le budget est revu."}, follow=True)
     )
     ballots.open_ballot(resolution=motion)
-    assert "Modifier le texte" not in read(secretary.get(motion.get_backoffice_url()))
-    secretary.post(edit_url, {"text": "Le budget est rejeté."})
+    assert "Modifier le texte" not in get_page_text(secretary_client.get(motion.get_backoffice_url()))
+    secretary_client.post(edit_url, {"text": "Le budget est rejeté."})
     motion.refresh_from_db()
     assert motion.text == "Le budget est revu."
 
 
-def test_meeting_detail_page_offers_election_form(meeting, secretary):
+def test_meeting_detail_page_offers_election_form(meeting, secretary_client):
     item = meeting.items.filter(kind=ItemKind.DECISION).last()
     type(item).objects.filter(pk=item.pk).update(kind=ItemKind.ELECTION)
-    assert "Préparer une élection" in read(secretary.get(reload_meeting(meeting).get_backoffice_url()))
-    assert "Sièges à pourvoir" in read(secretary.get(f"/admin/meeting/election/{meeting.pk}/"))
+    assert "Préparer une élection" in get_page_text(
+        secretary_client.get(reload_meeting(meeting).get_backoffice_url())
+    )
+    assert "Sièges à pourvoir" in get_page_text(
+        secretary_client.get(f"/admin/meeting/election/{meeting.pk}/")
+    )
 
 
-def test_proxy_instructions_are_shown_to_holder_then_erased(secretary):
-    meeting = sitting(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
+def test_proxy_instructions_are_shown_to_holder_then_erased(secretary_client):
+    meeting = create_open_assembly(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
     giver = get_participant(meeting, "Hôpitaux 3")
     holder = get_participant(meeting, "Hôpitaux 1")
     data = {"kind": "proxy", "holder": holder.pk, "instruction": "Contre le budget, pour le reste."}
     giver_url = f"/espace/instances/{giver.pk}/"
-    assert "Contre le budget" in read(signed_in(meeting, "Hôpitaux 3").post(giver_url, data, follow=True))
+    assert "Contre le budget" in get_page_text(
+        signed_in(meeting, "Hôpitaux 3").post(giver_url, data, follow=True)
+    )
     paper_proxy_data = {"porteur": holder.pk, "consigne": "S’abstenir."}
     proxy_url = f"{console_url(meeting, 'proxy')}?membre={get_participant(meeting, 'Hôpitaux 4').pk}"
-    secretary.post(proxy_url, paper_proxy_data, headers=HTMX)
+    secretary_client.post(proxy_url, paper_proxy_data, headers=HTMX)
     phone = signed_in(meeting, "Hôpitaux 1")
-    assert "Sa consigne : Contre le budget" in read(phone.get(f"/espace/instances/{holder.pk}/"))
-    ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
-    text = read(phone.get("/espace/instances/voter/"))
+    assert "Sa consigne : Contre le budget" in get_page_text(phone.get(f"/espace/instances/{holder.pk}/"))
+    ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
+    text = get_page_text(phone.get("/espace/instances/voter/"))
     assert "Hôpitaux 3 Sa consigne : Contre le budget, pour le reste." in text
     assert "Hôpitaux 4 Sa consigne : S’abstenir." in text
     ballots.cancel_ballot(ballot=Ballot.objects.get(), because="Fin de l’essai")
-    closed(reload_meeting(meeting))
+    end_meeting(reload_meeting(meeting))
     assert not Proxy.objects.exclude(instruction="").exists()

@@ -17,9 +17,9 @@ from association.governance.votes.rules.tallies import AGAINST, FOR, Tally
 from association.governance.votes.services import ballots, counting, elections, resolutions, written_votes
 from association.membership.models import College
 from tests import factories
-from tests.association.governance import making
-from tests.association.governance.minutes_lines import assert_pdf_lines, get_docx_lines
-from tests.association.governance.voting import hands, votes
+from tests.association.governance import factories as governance_factories
+from tests.association.governance.minutes_helpers import assert_pdf_lines, get_docx_lines
+from tests.association.governance.vote_helpers import build_hand_count, cast_member_vote
 
 pytestmark = pytest.mark.django_db
 BUDGET = "L’assemblée adopte le budget, arrêté à {} €."
@@ -33,7 +33,7 @@ AGENDA = {
 
 def convene():
     """Convene six hospitals with three votes each and six practices with one. Return the texts too."""
-    meeting = making.assembly(per_college=6, convened=False)
+    meeting = governance_factories.create_assembly(per_college=6, convened=False)
     RuleSet.objects.update(advance_voting=True)
     meeting.rule_set.college_weights.create(college=College.objects.get(name="Hôpitaux"), vote_weight=3)
     meeting.rule_set.decision_rules.update(quorum_per_college=True)
@@ -44,11 +44,11 @@ def convene():
         )
         for title, text in AGENDA.items()
     ]
-    seat = making.seat(Body.objects.get(kind=Body.Kind.BOARD))
+    seat = governance_factories.create_seat(Body.objects.get(kind=Body.Kind.BOARD))
     item = agendas.add_item(meeting=meeting, title="Renouvellement du conseil", kind="election")
     election = resolutions.prepare_election(item=item, seats=[seat])
     convocation.convene(meeting=meeting)
-    return making.move_start_to_now(meeting), [*texts, election]
+    return governance_factories.move_start_to_now(meeting), [*texts, election]
 
 
 def put_to_vote(resolution, **options):
@@ -67,9 +67,11 @@ def test_minutes_tell_weights_movements_amendment_and_unvoted_texts():
         attendance.record_arrival(participant=member[name])
     staff = factories.UserFactory(first_name="Odile", last_name="Marty")
     meeting = opening_and_closing.open_meeting(
-        meeting=meeting, chair=making.first_arrived(meeting), user=staff
+        meeting=meeting, chair=governance_factories.get_first_arrived(meeting), user=staff
     )
-    counting.enter_count(ballot=put_to_vote(report), tallies=[hands(4), hands(2, 1, 1)], user=None)
+    counting.enter_count(
+        ballot=put_to_vote(report), tallies=[build_hand_count(4), build_hand_count(2, 1, 1)], user=None
+    )
 
     for name in ("Hôpitaux 4", "Libéraux 5"):
         attendance.record_arrival(participant=member[name])
@@ -77,10 +79,10 @@ def test_minutes_tell_weights_movements_amendment_and_unvoted_texts():
     resolutions.reword(resolution=budget, text=BUDGET.format("2 600 000"))
     ballot = put_to_vote(budget, by_phone=True)
     for name in ("Hôpitaux 1", "Hôpitaux 2", "Hôpitaux 3", "Libéraux 1", "Libéraux 2", "Libéraux 3"):
-        votes(ballot, meeting, name, FOR)
+        cast_member_vote(ballot, meeting, name, FOR)
     for name in ("Hôpitaux 4", "Libéraux 5"):
-        votes(ballot, meeting, name, AGAINST)
-    votes(ballot, meeting, "Hôpitaux 1", FOR, for_=["Hôpitaux 5"])
+        cast_member_vote(ballot, meeting, name, AGAINST)
+    cast_member_vote(ballot, meeting, "Hôpitaux 1", FOR, for_=["Hôpitaux 5"])
     counting.close_without_manual_count(ballot=ballots.close_phone_voting(ballot=ballot))
     resolutions.withdraw(resolution=dues)
 
@@ -93,7 +95,7 @@ def test_minutes_tell_weights_movements_amendment_and_unvoted_texts():
     for teller in (staff, factories.UserFactory(first_name="Karim", last_name="Bousquet")):
         counting.enter_count(ballot=ballot, tallies=tallies, user=teller)
     elections.proclaim(resolution=election)
-    meeting = making.reload_meeting(making.closed(meeting))
+    meeting = governance_factories.reload_meeting(governance_factories.end_meeting(meeting))
 
     lines = get_docx_lines(render_minutes_docx(meeting))
     assert lines == Path(__file__).with_name("weighted_assembly_minutes.txt").read_text().splitlines()

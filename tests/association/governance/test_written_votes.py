@@ -30,9 +30,14 @@ from association.governance.votes.services import (
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.governance import making, voting
-from tests.association.governance.coming_in import create_account_for, get_convocation_link, link
-from tests.association.governance.screens import get_meeting_detail, meeting_action_url
+from tests.association.governance import factories as governance_factories
+from tests.association.governance import vote_helpers
+from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
+from tests.association.governance.convocation_helpers import (
+    create_account_for,
+    get_convocation_link,
+    get_emailed_link,
+)
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -41,11 +46,15 @@ TEXT = "Le bureau autorise la signature du bail."
 
 def create_bureau():
     """Create a bureau of four members, of whom the first presides."""
-    body = making.bodies()[Body.Kind.EXECUTIVE_BOARD]
+    body = governance_factories.create_bodies()[Body.Kind.EXECUTIVE_BOARD]
     for number, name in enumerate(("Aubert", "Blanc", "Castan", "Durand")):
-        person = factories.person(first_name="Alix", last_name=name, email=f"{name.lower()}@bureau.invalid")
+        person = factories.create_person(
+            first_name="Alix", last_name=name, email=f"{name.lower()}@bureau.invalid"
+        )
         office = "" if number else Seat.Office.PRESIDENT
-        making.mandate(making.seat(body, f"Siège {number}", order=number, office=office), person)
+        governance_factories.create_mandate(
+            governance_factories.create_seat(body, f"Siège {number}", order=number, office=office), person
+        )
     return body
 
 
@@ -114,24 +123,26 @@ def test_consultation_cannot_be_cut_short_doubled_or_reworded(consultation):
         resolutions.reword(resolution=consultation.items.get().resolutions.get(), text="Autre chose.")
 
 
-def test_staff_enter_a_vote_but_cannot_replace_the_members_own(consultation, secretary):
+def test_staff_enter_a_vote_but_cannot_replace_the_members_own(consultation, secretary_client):
     participant = consultation.participants.first()
     url = meeting_action_url(consultation, "vote-recu")
-    data = dict.fromkeys(secretary.get(url).context["form"].texts, FOR) | {"participant": participant.pk}
-    secretary.post(url, data)
-    assert "Saisi par le secrétariat" in get_meeting_detail(secretary, consultation)
+    data = dict.fromkeys(secretary_client.get(url).context["form"].texts, FOR) | {
+        "participant": participant.pk
+    }
+    secretary_client.post(url, data)
+    assert "Saisi par le secrétariat" in get_meeting_detail(secretary_client, consultation)
     assert Message.objects.filter(kind="governance.acted_for_you").count() == 1
     vote(participant, AGAINST)
-    assert "lui seul" in secretary.post(url, data).text
+    assert "lui seul" in secretary_client.post(url, data).text
     assert participant.written_votes.get().choice == [AGAINST]
 
 
-def test_cancelled_consultation_takes_no_vote(consultation, secretary, client):
-    url = link("blanc@bureau.invalid")
+def test_cancelled_consultation_takes_no_vote(consultation, secretary_client, client):
+    url = get_emailed_link("blanc@bureau.invalid")
     data = dict.fromkeys(client.get(url).context["written_vote"].fields, FOR) | {
         "operation": "vote_in_writing"
     }
-    secretary.post(meeting_action_url(consultation, "annuler"), {"reason": "Erreur de texte"})
+    secretary_client.post(meeting_action_url(consultation, "annuler"), {"reason": "Erreur de texte"})
     assert "est clos" in client.post(url, data).text
 
 
@@ -197,19 +208,21 @@ def test_extension_keeps_votes_and_links_moves_the_reminder_and_is_minuted(consu
         assert reminders.count() == 5
     with time_machine.travel(former_end + timedelta(days=6)):
         consultations.process_open_consultations()
-    minutes = repr(build_minutes(making.reload_meeting(consultation)))
+    minutes = repr(build_minutes(governance_factories.reload_meeting(consultation)))
     assert "a été reporté du" in minutes and "Congés de fin d’année" in minutes
     assert consultation.items.get().resolutions.get().state == "adopted"
 
 
-def test_changes_of_vote_are_limited_until_the_link_is_replaced(consultation, secretary, monkeypatch):
+def test_changes_of_vote_are_limited_until_the_link_is_replaced(consultation, secretary_client, monkeypatch):
     monkeypatch.setattr(answers, "MAX_ANSWERS", 1)
     participant = consultation.participants.first()
     vote(participant, FOR)
     with pytest.raises(BusinessRuleError, match="trop souvent"):
         vote(participant, AGAINST)
     with time_machine.travel(timezone.now() + timedelta(minutes=1)):
-        secretary.post(meeting_action_url(consultation, "remplacer-un-lien"), {"participant": participant.pk})
+        secretary_client.post(
+            meeting_action_url(consultation, "remplacer-un-lien"), {"participant": participant.pk}
+        )
         vote(participant, AGAINST)
     assert Message.objects.filter(subject__startswith="Votre nouveau lien").count() == 1
 
@@ -229,11 +242,11 @@ def test_short_consultation_needs_a_reason_which_the_minutes_give():
     consultation = consult(body, days=0, short_notice_reason="Offre à saisir")
     move_back(consultation, 2)
     consultations.process_open_consultations()
-    assert "Offre à saisir" in repr(build_minutes(making.reload_meeting(consultation)))
+    assert "Offre à saisir" in repr(build_minutes(governance_factories.reload_meeting(consultation)))
 
 
 def test_consulting_an_assembly_needs_the_statutes():
-    body = making.assembly(convened=False).body
+    body = governance_factories.create_assembly(convened=False).body
     with pytest.raises(BusinessRuleError, match="par correspondance"):
         consult(body, days=15)
     RuleSet.objects.update(advance_voting=True)
@@ -243,20 +256,22 @@ def test_consulting_an_assembly_needs_the_statutes():
 @shared_fixture
 def resolution():
     """A text on the agenda of a convened assembly whose statutes allow voting ahead."""
-    meeting = making.assembly()
+    meeting = governance_factories.create_assembly()
     RuleSet.objects.update(advance_voting=True)
     return resolutions.prepare_resolution(item=meeting.items.filter(kind="decision").first(), text=TEXT)
 
 
 def open_ballot(resolution, **options):
-    making.opened(resolution.item.meeting)
+    governance_factories.start_meeting(resolution.item.meeting)
     opening_and_closing.start_agenda_item(item=resolution.item)
     return ballots.open_ballot(resolution=resolution, **options)
 
 
 def test_votes_cast_ahead_join_those_of_the_room(resolution):
-    meeting = making.move_start_to_now(resolution.item.meeting)
-    came, absent, giver = (making.get_participant(meeting, f"Hôpitaux {number}") for number in (1, 2, 3))
+    meeting = governance_factories.move_start_to_now(resolution.item.meeting)
+    came, absent, giver = (
+        governance_factories.get_participant(meeting, f"Hôpitaux {number}") for number in (1, 2, 3)
+    )
     proxies.give_proxy(giver=giver, holder=came, via="link")
     for participant in (came, absent, giver):
         vote(participant, AGAINST)
@@ -264,14 +279,14 @@ def test_votes_cast_ahead_join_those_of_the_room(resolution):
     ballot = open_ballot(resolution)
     assert "2 ont voté par correspondance" in ballot.quorum
     assert describe_voting_method(ballot) == "à main levée, avec 2 votes par correspondance"
-    counting.enter_count(ballot=ballot, tallies=[voting.hands(for_=1)], user=None)
+    counting.enter_count(ballot=ballot, tallies=[vote_helpers.build_hand_count(for_=1)], user=None)
     assert describe_last_result(resolution).startswith("Rejetée : 1 voix pour, 2 contre")
 
 
 def test_vote_cast_ahead_is_anonymous_in_a_secret_ballot(resolution):
     meeting = resolution.item.meeting
-    vote(making.get_participant(meeting, "Hôpitaux 1"), AGAINST)
-    making.mark_present(meeting, "Hôpitaux 2")
+    vote(governance_factories.get_participant(meeting, "Hôpitaux 1"), AGAINST)
+    governance_factories.mark_present(meeting, "Hôpitaux 2")
     ballot = open_ballot(resolution, secret=True)
     assert ballot.secret_votes.get().choice == [AGAINST]
     assert ballot.electors.get(voted=True).choice is None
@@ -286,33 +301,33 @@ def test_vote_cast_ahead_counts_only_for_the_wording_that_was_read(resolution, c
     assert "J’ai voté par correspondance" in client.post(url, data, follow=True).text
     resolutions.reword(resolution=resolution, text="Autre chose.")
     assert "vient d’être modifié" in client.post(url, data).text
-    making.mark_present(meeting, "Hôpitaux 2", "Hôpitaux 3")
+    governance_factories.mark_present(meeting, "Hôpitaux 2", "Hôpitaux 3")
     assert open_ballot(resolution).electors.count() == 2
 
 
 def vote_ahead(meeting, *names):
     for name in names:
-        vote(making.get_participant(meeting, name), AGAINST)
+        vote(governance_factories.get_participant(meeting, name), AGAINST)
 
 
 def test_vote_cast_ahead_makes_the_quorum_only_of_its_text(resolution):
     meeting = resolution.item.meeting
     vote_ahead(meeting, "Hôpitaux 1", "Hôpitaux 2", "Hôpitaux 3", "Hôpitaux 4")
     added = resolutions.prepare_resolution(item=resolution.item, text="Quitus est donné.")
-    making.mark_present(meeting, "Libéraux 1")
+    governance_factories.mark_present(meeting, "Libéraux 1")
     with pytest.raises(BusinessRuleError, match="quorum n’est pas atteint"):
         open_ballot(added)
-    making.mark_present(meeting, "Libéraux 2", "Libéraux 3", "Libéraux 4")
+    governance_factories.mark_present(meeting, "Libéraux 2", "Libéraux 3", "Libéraux 4")
     assert "correspondance" not in ballots.open_ballot(resolution=added).quorum
     assert meeting.quorum_records.latest("pk").represented == 0
 
 
 def test_secret_ballot_with_votes_cast_ahead_is_repeated_not_recounted(resolution):
     vote_ahead(resolution.item.meeting, "Hôpitaux 1", "Hôpitaux 2")
-    making.mark_present(resolution.item.meeting, "Libéraux 1")
+    governance_factories.mark_present(resolution.item.meeting, "Libéraux 1")
     ballot = open_ballot(resolution, secret=True)
     for teller in factories.UserFactory.create_batch(2):
-        counting.enter_count(ballot=ballot, tallies=[voting.hands(for_=1)], user=teller)
+        counting.enter_count(ballot=ballot, tallies=[vote_helpers.build_hand_count(for_=1)], user=teller)
     with pytest.raises(BusinessRuleError, match="refaire ce vote"):
         corrections.reopen_count(ballot=ballot, because="Erreur")
     assert corrections.repeat_vote(ballot=ballot, because="Erreur", secret=True).secret_votes.count() == 2
@@ -324,7 +339,7 @@ def test_choices_cast_ahead_are_erased_when_the_meeting_ends(resolution, is_held
     vote_ahead(meeting, "Hôpitaux 1")
     if is_held:
         meeting.items.update(notes="Rien à signaler.")
-        opening_and_closing.close_meeting(meeting=making.opened(meeting))
+        opening_and_closing.close_meeting(meeting=governance_factories.start_meeting(meeting))
     else:
         convocation.cancel(meeting=meeting, reason="Grève")
     assert WrittenVote.objects.get().choice == []
@@ -333,16 +348,16 @@ def test_choices_cast_ahead_are_erased_when_the_meeting_ends(resolution, is_held
 def test_votes_cast_ahead_do_not_hide_the_only_vote_by_phone(resolution):
     meeting = resolution.item.meeting
     vote_ahead(meeting, "Hôpitaux 1", "Hôpitaux 2", "Libéraux 1")
-    making.mark_present(meeting, "Libéraux 1", "Libéraux 2")
+    governance_factories.mark_present(meeting, "Libéraux 1", "Libéraux 2")
     ballot = open_ballot(resolution, secret=True, by_phone=True)
-    voting.votes(ballot, meeting, "Libéraux 1", FOR)
+    vote_helpers.cast_member_vote(ballot, meeting, "Libéraux 1", FOR)
     with pytest.raises(BusinessRuleError, match="Une seule personne"):
         ballots.close_phone_voting(ballot=ballot)
 
 
 def test_chair_is_warned_that_a_lone_vote_cast_ahead_is_not_secret(resolution):
     vote_ahead(resolution.item.meeting, "Hôpitaux 1")
-    preview = ballots.preview_ballot(making.reload_meeting(resolution.item.meeting), resolution)
+    preview = ballots.preview_ballot(governance_factories.reload_meeting(resolution.item.meeting), resolution)
     assert preview.secrecy_warning.startswith("Un seul membre a voté par correspondance")
 
 
@@ -350,9 +365,9 @@ def test_vote_cast_ahead_does_not_allow_paper_ballots_in_a_meeting_by_video(reso
     meeting = resolution.item.meeting
     RuleSet.objects.update(remote_attendance=True)
     vote_ahead(meeting, "Hôpitaux 1")
-    making.mark_present(meeting, "Libéraux 1", "Libéraux 2")
+    governance_factories.mark_present(meeting, "Libéraux 1", "Libéraux 2")
     Presence.objects.update(remote=True)
-    assert ballots.preview_ballot(making.reload_meeting(meeting), resolution).is_all_remote
+    assert ballots.preview_ballot(governance_factories.reload_meeting(meeting), resolution).is_all_remote
     with pytest.raises(BusinessRuleError, match="à distance"):
         open_ballot(resolution, secret=True)
 
@@ -360,4 +375,4 @@ def test_vote_cast_ahead_does_not_allow_paper_ballots_in_a_meeting_by_video(reso
 def test_voting_ahead_needs_the_statutes(resolution):
     RuleSet.objects.update(advance_voting=False)
     with pytest.raises(BusinessRuleError, match="est clos"):
-        vote(making.get_participant(resolution.item.meeting, "Hôpitaux 1"), FOR)
+        vote(governance_factories.get_participant(resolution.item.meeting, "Hôpitaux 1"), FOR)

@@ -37,7 +37,7 @@ def is_adopted(rule, cast):
     return obtained > required if rule.share.strict else obtained >= required
 
 
-def worlds(tally):
+def iter_possible_ballots(tally):
     """Yield every way the ballots of a small urn could have been cast, given its published Tally."""
     for choices in product([*CHOICES, "void"], repeat=tally.ballots):
         votes = {option: choices.count((option,)) for option in (FOR, AGAINST)}
@@ -58,7 +58,7 @@ weighted = st.lists(
 )
 
 
-def known_weights(tally, observed):
+def get_deducible_weights(tally, observed):
     """Return the weights whose voters' choice can be deduced by a voter who knows their own ballot.
 
     Every distribution of ballots for which `observed` returns the same published figures is tried.

@@ -13,7 +13,7 @@ from association.groups.models import GroupMeeting
 from association.groups.services import meetings
 from association.groups.services.meeting_emails import MeetingAnswerLink
 from cms.mail.models import Message
-from tests.association.groups.doing import convened
+from tests.association.groups.helpers import create_convened_meeting
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def meeting():
-    return convened("Durand", "Petit")
+    return create_convened_meeting("Durand", "Petit")
 
 
 @shared_fixture

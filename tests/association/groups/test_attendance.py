@@ -7,7 +7,7 @@ from association.groups.services import meetings
 from association.groups.services.attendance import take_attendance
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.groups.doing import convened, moved_back
+from tests.association.groups.helpers import create_convened_meeting, move_to_past
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def meeting():
-    return convened("Durand", "Petit", "Roux")
+    return create_convened_meeting("Durand", "Petit", "Roux")
 
 
 def rows(meeting):
@@ -23,7 +23,7 @@ def rows(meeting):
 
 
 def test_taking_attendance_marks_meeting_as_held(meeting):
-    moved_back(meeting)
+    move_to_past(meeting)
     invitees = rows(meeting)
     take_attendance(
         meeting=meeting,
@@ -44,7 +44,7 @@ def test_taking_attendance_marks_meeting_as_held(meeting):
 def test_declined_invitee_is_excused_and_silent_invitee_is_absent(meeting):
     invitees = rows(meeting)
     meetings.answer(invitee=invitees["Petit"], answer="no")
-    moved_back(meeting)
+    move_to_past(meeting)
     take_attendance(meeting=meeting, presences={invitees["Durand"].pk: "on_site", invitees["Roux"].pk: ""})
     assert {name: row.presence for name, row in rows(meeting).items()} == {
         "Durand": "on_site",
@@ -54,10 +54,10 @@ def test_declined_invitee_is_excused_and_silent_invitee_is_absent(meeting):
 
 
 def test_uninvited_attendee_is_added(meeting):
-    moved_back(meeting)
-    member = factories.person(last_name="Nouveau")
-    passer_by = factories.person(last_name="Passant")
-    factories.group_role(meeting.group, member, "expert")
+    move_to_past(meeting)
+    member = factories.create_person(last_name="Nouveau")
+    passer_by = factories.create_person(last_name="Passant")
+    factories.create_group_role(meeting.group, member, "expert")
     take_attendance(meeting=meeting, presences={}, added=[(member, "on_site"), (passer_by, "remote")])
     invitees = rows(meeting)
     assert (invitees["Nouveau"].role, invitees["Passant"].role) == ("expert", "guest")
@@ -66,14 +66,14 @@ def test_uninvited_attendee_is_added(meeting):
 
 
 def test_existing_invitee_is_not_added_twice(meeting):
-    moved_back(meeting)
+    move_to_past(meeting)
     person = rows(meeting)["Durand"].person
     take_attendance(meeting=meeting, presences={}, added=[(person, "on_site"), (person, "remote")])
     assert meeting.invitees.filter(person=person).get().presence == "remote"
 
 
 def test_later_attendance_entry_keeps_earlier_presences(meeting):
-    moved_back(meeting)
+    move_to_past(meeting)
     invitees = rows(meeting)
     take_attendance(meeting=meeting, presences={invitees["Durand"].pk: "on_site"})
     take_attendance(meeting=meeting, presences={invitees["Roux"].pk: "remote"})
@@ -87,7 +87,7 @@ def test_attendance_is_refused_before_meeting_starts(meeting):
 
 
 def test_attendance_with_nobody_present_is_refused(meeting):
-    moved_back(meeting)
+    move_to_past(meeting)
     with pytest.raises(BusinessRuleError, match="annulez-la"):
         take_attendance(meeting=meeting, presences={rows(meeting)["Durand"].pk: "excused"})
     meeting.refresh_from_db()
@@ -96,8 +96,8 @@ def test_attendance_with_nobody_present_is_refused(meeting):
 
 
 def test_foreign_invitees_and_unknown_presence_values_are_refused(meeting):
-    moved_back(meeting)
-    other = rows(convened("Ailleurs"))["Ailleurs"]
+    move_to_past(meeting)
+    other = rows(create_convened_meeting("Ailleurs"))["Ailleurs"]
     with pytest.raises(BusinessRuleError, match="rechargez"):
         take_attendance(meeting=meeting, presences={other.pk: "on_site"})
     with pytest.raises(BusinessRuleError, match="présences proposées"):
@@ -105,7 +105,7 @@ def test_foreign_invitees_and_unknown_presence_values_are_refused(meeting):
 
 
 def test_attendance_query_count_is_bounded(django_assert_max_num_queries):
-    meeting = moved_back(convened(*[f"Nom{number}" for number in range(20)]))
+    meeting = move_to_past(create_convened_meeting(*[f"Nom{number}" for number in range(20)]))
     presences = {row.pk: "on_site" for row in meeting.invitees.all()}
     with django_assert_max_num_queries(14):
         take_attendance(meeting=meeting, presences=presences)

@@ -18,7 +18,13 @@ from association.groups.rules.composition import (
     get_specialty_family,
 )
 from tests import factories
-from tests.association.groups.making import Role, group, organisation, professional, role
+from tests.association.groups.factories import (
+    Role,
+    create_group,
+    create_organisation,
+    create_professional,
+    create_role,
+)
 from tests.examples import few_examples
 
 names = st.sampled_from(["", "Gers", "Lot", "Tarn"])
@@ -94,14 +100,14 @@ def counts(composition, key):
 
 @pytest.mark.django_db
 def test_person_with_several_groups_and_roles_counts_once():
-    thorax = group()
-    support = group("Soins de support", kind="transversal")
-    surgeon = professional(profession="10", specialty="SM11", gender="f")
+    thorax = create_group()
+    support = create_group("Soins de support", kind="transversal")
+    surgeon = create_professional(profession="10", specialty="SM11", gender="f")
     for working_group, role_kind in ((thorax, Role.LEAD), (thorax, Role.EXPERT), (support, Role.MEMBER)):
-        role(working_group, surgeon, role_kind)
-    nurse = professional(profession="60", palliative_care=True)
-    role(support, nurse)
-    role(support, role=Role.GUEST)
+        create_role(working_group, surgeon, role_kind)
+    nurse = create_professional(profession="60", palliative_care=True)
+    create_role(support, nurse)
+    create_role(support, role=Role.GUEST)
     composition = get_composition()
     assert composition.total == 2
     assert counts(composition, "family") == {"Spécialités chirurgicales": 1, "Soins palliatifs": 1}
@@ -117,19 +123,19 @@ def test_person_with_several_groups_and_roles_counts_once():
 
 @pytest.mark.django_db
 def test_workplace_is_role_organisation_or_main_post_on_date():
-    thorax = group()
-    chu = organisation("chu")
-    clinic = organisation("clinique")
+    thorax = create_group()
+    chu = create_organisation("chu")
+    clinic = create_organisation("clinique")
     site = factories.OrganisationFactory(kind="site", parent=chu)
-    moved = factories.person()
-    with_role_organisation = factories.person()
-    unaffiliated = factories.person()
-    factories.affiliation(moved, chu, main=True, end_on=date(2024, 1, 1))
-    factories.affiliation(moved, clinic, start_on=date(2024, 1, 1), main=True)
-    factories.affiliation(with_role_organisation, clinic, main=True)
-    role(thorax, moved)
-    role(thorax, with_role_organisation, organisation=site)
-    role(thorax, unaffiliated)
+    moved = factories.create_person()
+    with_role_organisation = factories.create_person()
+    unaffiliated = factories.create_person()
+    factories.create_affiliation(moved, chu, main=True, end_on=date(2024, 1, 1))
+    factories.create_affiliation(moved, clinic, start_on=date(2024, 1, 1), main=True)
+    factories.create_affiliation(with_role_organisation, clinic, main=True)
+    create_role(thorax, moved)
+    create_role(thorax, with_role_organisation, organisation=site)
+    create_role(thorax, unaffiliated)
     assert counts(get_composition(on=date(2023, 12, 31)), "facility") == {
         "CHU": 2,
         "Sans organisation connue": 1,
@@ -143,8 +149,8 @@ def test_workplace_is_role_organisation_or_main_post_on_date():
 
 @pytest.mark.django_db
 def test_group_has_no_members_from_its_closing_day():
-    closed = group(until=date(2024, 6, 1))
-    role(closed)
+    closed = create_group(until=date(2024, 6, 1))
+    create_role(closed)
     assert get_composition(on=date(2024, 5, 31)).total == 1
     assert get_composition(on=date(2024, 6, 1)).total == 0
 
@@ -162,8 +168,8 @@ def test_past_composition_matches_event_replay(stays, asked):
     """Replaying the start and end of every role up to a day gives the composition on that day."""
     GroupRole.objects.all().delete()
     WorkingGroup.objects.all().delete()
-    groups = [group(f"Groupe {rank}") for rank in range(3)]
-    people = [factories.person() for _ in range(4)]
+    groups = [create_group(f"Groupe {rank}") for rank in range(3)]
+    people = [factories.create_person() for _ in range(4)]
     events = []
     periods_by_role = {}
     for rank, index, role_kind, start, length in stays:
@@ -173,7 +179,7 @@ def test_past_composition_matches_event_replay(stays, asked):
         if any(start < (until or date.max) and since < (end or date.max) for since, until in periods):
             continue  # The services refuse overlapping periods of the same role.
         periods.append((start, end))
-        role(groups[rank], people[index], role_kind, start_on=start, end_on=end)
+        create_role(groups[rank], people[index], role_kind, start_on=start, end_on=end)
         events.append((start, 1, role_key))
         if end:
             events.append((end, 0, role_key))

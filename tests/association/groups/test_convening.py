@@ -15,7 +15,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
-from tests.racing import run_race
+from tests.concurrency import run_race
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -23,13 +23,13 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def breast():
-    return factories.working_group(name="Sein")
+    return factories.create_working_group(name="Sein")
 
 
 def member(group, last_name, role="member", email=True, **fields):
     address = f"{last_name.lower()}@chu.invalid" if email else None
-    person = factories.person(last_name=last_name, email=address)
-    factories.group_role(group, person, role, **fields)
+    person = factories.create_person(last_name=last_name, email=address)
+    factories.create_group_role(group, person, role, **fields)
     return person
 
 
@@ -37,7 +37,7 @@ def member(group, last_name, role="member", email=True, **fields):
 def meeting(breast):
     """A convened meeting whose only invitee is Durand."""
     member(breast, "Durand")
-    group_meeting = factories.group_meeting(breast)
+    group_meeting = factories.create_group_meeting(breast)
     meetings.convene(meeting=group_meeting)
     return group_meeting
 
@@ -53,7 +53,7 @@ def event(message):
 def test_convening_sends_one_email_to_each_member(breast):
     for name in ("Durand", "Petit", "Roux"):
         member(breast, name)
-    meeting = factories.group_meeting(breast)
+    meeting = factories.create_group_meeting(breast)
     result = meetings.convene(meeting=meeting)
     assert result.queued_count == 3
     assert set(written()) == {"durand@chu.invalid", "petit@chu.invalid", "roux@chu.invalid"}
@@ -64,7 +64,7 @@ def test_convening_sends_one_email_to_each_member(breast):
 
 def test_draft_sends_no_email(breast):
     member(breast, "Durand")
-    draft = factories.group_meeting(breast)
+    draft = factories.create_group_meeting(breast)
     meetings.change(meeting=draft, title="Un autre objet")
     meetings.cancel(meeting=draft, reason="Reportée")
     assert not Message.objects.exists()
@@ -80,8 +80,8 @@ def test_repeated_call_without_change_sends_no_second_email(meeting):
 
 def test_person_with_two_roles_is_invited_once_in_highest_role(breast):
     lead = member(breast, "Durand", "expert")
-    factories.group_role(breast, lead, "lead")
-    meeting = factories.group_meeting(breast)
+    factories.create_group_role(breast, lead, "lead")
+    meeting = factories.create_group_meeting(breast)
     assert meetings.convene(meeting=meeting).queued_count == 1
     assert meeting.invitees.get().role == "lead"
 
@@ -93,7 +93,7 @@ def test_former_members_and_group_guests_are_not_invited(breast):
     member(breast, "Bientot", start_on=on)
     member(breast, "Trop-tard", start_on=on + timedelta(days=1))
     member(breast, "Passant", "guest")
-    meeting = factories.group_meeting(breast)
+    meeting = factories.create_group_meeting(breast)
     meetings.convene(meeting=meeting)
     assert set(written()) == {"durand@chu.invalid", "bientot@chu.invalid"}
 
@@ -101,7 +101,7 @@ def test_former_members_and_group_guests_are_not_invited(breast):
 def test_member_without_email_is_invited_and_reported(breast):
     member(breast, "Durand")
     member(breast, "Sans-adresse", email=False)
-    meeting = factories.group_meeting(breast)
+    meeting = factories.create_group_meeting(breast)
     result = meetings.convene(meeting=meeting)
     assert [person.last_name for person in result.without_email] == ["Sans-adresse"]
     assert "à prévenir autrement : Dominique Sans-adresse" in str(result)
@@ -113,10 +113,10 @@ def test_invitee_organisation_comes_from_role_or_else_main_affiliation(breast):
     clinic = factories.OrganisationFactory()
     by_post = member(breast, "Durand")
     by_role = member(breast, "Petit", organisation=clinic)
-    factories.affiliation(by_post, clinic, start_on=date(2023, 1, 1))
-    factories.affiliation(by_post, hospital, start_on=date(2021, 1, 1), main=True)
-    factories.affiliation(by_role, hospital, main=True)
-    meeting = factories.group_meeting(breast)
+    factories.create_affiliation(by_post, clinic, start_on=date(2023, 1, 1))
+    factories.create_affiliation(by_post, hospital, start_on=date(2021, 1, 1), main=True)
+    factories.create_affiliation(by_role, hospital, main=True)
+    meeting = factories.create_group_meeting(breast)
     meetings.convene(meeting=meeting)
     organisations = {row.person: row.organisation for row in meeting.invitees.all()}
     assert organisations == {by_post: hospital, by_role: clinic}
@@ -127,7 +127,7 @@ def test_convocation_email_has_date_place_agenda_and_answer_links(breast, settin
     settings.SITE_URL = "https://reseau.invalid"
     member(breast, "Durand")
     starts_at = timezone.make_aware(timezone.datetime(2027, 3, 11, 18, 30))
-    meeting = factories.group_meeting(breast, starts_at=starts_at)
+    meeting = factories.create_group_meeting(breast, starts_at=starts_at)
     meetings.convene(meeting=meeting)
     message = Message.objects.get()
     assert message.subject == "Sein : réunion du 11 mars 2027"
@@ -195,9 +195,9 @@ def test_only_non_respondents_are_reminded_once_a_day(breast, meeting):
 
 def test_a_guest_is_invited_before_or_after_the_convocation(breast):
     member(breast, "Durand")
-    early = factories.person(email="tot@chu.invalid")
-    late = factories.person(email="tard@chu.invalid")
-    meeting = factories.group_meeting(breast)
+    early = factories.create_person(email="tot@chu.invalid")
+    late = factories.create_person(email="tard@chu.invalid")
+    meeting = factories.create_group_meeting(breast)
     assert meetings.invite(meeting=meeting, person=early).queued_count == 0
     assert not Message.objects.exists(), "a draft writes to nobody"
     assert meetings.convene(meeting=meeting).queued_count == 2
@@ -224,24 +224,24 @@ def test_new_member_is_invited_to_convened_meeting(breast, meeting):
 )
 def test_incomplete_meeting_cannot_be_convened(breast, values, reason):
     member(breast, "Durand")
-    meeting = factories.group_meeting(breast, **values)
+    meeting = factories.create_group_meeting(breast, **values)
     with pytest.raises(BusinessRuleError, match=reason):
         meetings.convene(meeting=meeting)
     assert not Message.objects.exists()
 
 
 def test_meeting_of_suspended_group_cannot_be_convened():
-    group = factories.working_group()
+    group = factories.create_working_group()
     group.periods.update(status="suspended")
     member(group, "Durand")
     with pytest.raises(BusinessRuleError, match="suspendu ou clos"):
-        meetings.convene(meeting=factories.group_meeting(group))
+        meetings.convene(meeting=factories.create_group_meeting(group))
 
 
 @pytest.mark.parametrize("stop_group", [partial(groups.suspend, cancel_meetings=True), groups.close])
 def test_stopping_group_cancels_later_meetings(breast, stop_group):
     member(breast, "Durand")
-    first, second, draft = (factories.group_meeting(breast, in_days=days) for days in (2, 20, 30))
+    first, second, draft = (factories.create_group_meeting(breast, in_days=days) for days in (2, 20, 30))
     for meeting in (first, second):
         meetings.convene(meeting=meeting)
     member(breast, "Sans-Adresse", email=False)
@@ -261,20 +261,22 @@ def test_suspension_keeps_convened_meetings_by_default(breast, meeting):
 
 def test_meeting_of_empty_group_cannot_be_convened(breast):
     with pytest.raises(BusinessRuleError, match="personne à convoquer"):
-        meetings.convene(meeting=factories.group_meeting(breast))
+        meetings.convene(meeting=factories.create_group_meeting(breast))
 
 
 def test_members_sharing_email_address_each_get_a_message(breast):
     for name in ("Durand", "Petit"):
-        factories.group_role(breast, factories.person(last_name=name, email="secretariat@chu.invalid"))
-    assert meetings.convene(meeting=factories.group_meeting(breast)).queued_count == 2
+        factories.create_group_role(
+            breast, factories.create_person(last_name=name, email="secretariat@chu.invalid")
+        )
+    assert meetings.convene(meeting=factories.create_group_meeting(breast)).queued_count == 2
     assert Message.objects.filter(address="secretariat@chu.invalid").count() == 2
 
 
 def test_convening_query_count_per_person_is_bounded(breast, django_assert_max_num_queries):
     for number in range(20):
         member(breast, f"Nom{number}")
-    meeting = factories.group_meeting(breast)
+    meeting = factories.create_group_meeting(breast)
     # Each message costs three statements (existence check, row, attachment) plus its savepoint. The rest is
     # constant.
     with django_assert_max_num_queries(40 + 20 * 9):
@@ -283,10 +285,10 @@ def test_convening_query_count_per_person_is_bounded(breast, django_assert_max_n
 
 @pytest.mark.django_db(transaction=True)
 def test_a_double_click_convenes_once():
-    group = factories.working_group()
+    group = factories.create_working_group()
     for name in ("Durand", "Petit"):
         member(group, name)
-    meeting = factories.group_meeting(group)
+    meeting = factories.create_group_meeting(group)
     clicks = [partial(meetings.convene, meeting=meeting)] * 3
     assert run_race(*clicks, before=[(recipients, "get_invitees_to_convene")]) == [
         "done",

@@ -17,10 +17,10 @@ from cms.backoffice.uploaded_documents import MAX_DOCUMENT_BYTES, clean_uploaded
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.association.groups.doing import planned
-from tests.cms.backoffice.forms import shown
-from tests.files import DOCX, ODT, archive
-from tests.images import png
+from tests.association.groups.helpers import create_planned_meeting
+from tests.cms.backoffice.helpers import get_html
+from tests.files import DOCX, ODT, make_zip
+from tests.images import make_png
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -45,26 +45,28 @@ def upload(client, content, name="note.pdf", **fields):
 
 
 @shared_fixture
-def document(room):
-    return documents.add_document(group=room.group, title="Ma note", upload=SimpleUploadedFile("x.pdf", PDF))
+def document(workspace):
+    return documents.add_document(
+        group=workspace.group, title="Ma note", upload=SimpleUploadedFile("x.pdf", PDF)
+    )
 
 
 def address(document):
     return f"/espace/groupes/documents/{document.pk}/"
 
 
-def test_lead_uploads_document_stored_under_opaque_name(lead, room):
-    assert "Le document est ajouté" in shown(upload(lead, PDF, "Mme Durand.exe"))
+def test_lead_uploads_document_stored_under_opaque_name(lead_client, workspace):
+    assert "Le document est ajouté" in get_html(upload(lead_client, PDF, "Mme Durand.exe"))
     document = GroupDocument.objects.get()
     assert "Durand" not in document.file.name
-    response = lead.get(address(document))
+    response = lead_client.get(address(document))
     assert response["Content-Disposition"] == 'attachment; filename="ma-note.pdf"'
     assert response["X-Content-Type-Options"] == "nosniff"
     assert response.getvalue() == PDF
 
 
 def test_document_gets_the_extension_of_its_content():
-    for content, extension in ((PDF, ".pdf"), (png(), ".png"), (DOCX, ".docx"), (ODT, ".odt")):
+    for content, extension in ((PDF, ".pdf"), (make_png(), ".png"), (DOCX, ".docx"), (ODT, ".odt")):
         assert clean_uploaded_document(SimpleUploadedFile("note.exe", content)).name.endswith(extension)
 
 
@@ -75,12 +77,12 @@ def test_document_gets_the_extension_of_its_content():
         b"MZ\x90\x00",
         b"",
         b"PK\x03\x04 damaged",
-        archive("[Content_Types].xml", "word/document.xml", "word/vbaProject.bin"),
-        archive("[Content_Types].xml", "xl/workbook.xml", "xl/macrosheets/sheet1.xml"),
-        archive("Object 1/Basic/Standard/Module1.xml", mimetype="application/vnd.oasis.opendocument.text"),
-        archive("Basic/Standard/Module1.xml", mimetype="application/vnd.oasis.opendocument.text"),
-        archive("mimetype.txt", "index.html"),
-        archive("x", mimetype="text/html"),
+        make_zip("[Content_Types].xml", "word/document.xml", "word/vbaProject.bin"),
+        make_zip("[Content_Types].xml", "xl/workbook.xml", "xl/macrosheets/sheet1.xml"),
+        make_zip("Object 1/Basic/Standard/Module1.xml", mimetype="application/vnd.oasis.opendocument.text"),
+        make_zip("Basic/Standard/Module1.xml", mimetype="application/vnd.oasis.opendocument.text"),
+        make_zip("mimetype.txt", "index.html"),
+        make_zip("x", mimetype="text/html"),
         damaged(zipfile.ZIP_STORED, 40, 255),
         damaged(zipfile.ZIP_STORED, 29, 255),  # Its first entry would start past the end of the file.
         damaged(zipfile.ZIP_DEFLATED, 38, 255),
@@ -92,28 +94,28 @@ def test_invalid_content_is_refused_whatever_the_file_name(content):
         clean_uploaded_document(SimpleUploadedFile("note.pdf", content))
 
 
-def test_oversized_document_is_refused(lead, room):
-    assert "dépasse 20 Mo" in shown(upload(lead, PDF + bytes(MAX_DOCUMENT_BYTES)))
+def test_oversized_document_is_refused(lead_client, workspace):
+    assert "dépasse 20 Mo" in get_html(upload(lead_client, PDF + bytes(MAX_DOCUMENT_BYTES)))
     assert not GroupDocument.objects.exists()
 
 
-def test_document_cannot_be_attached_to_meeting_of_another_group(lead, room):
-    own_meeting = planned(room.group)
-    other_meeting = planned(room.other)
-    upload(lead, PDF, meeting=other_meeting.pk)
+def test_document_cannot_be_attached_to_meeting_of_another_group(lead_client, workspace):
+    own_meeting = create_planned_meeting(workspace.group)
+    other_meeting = create_planned_meeting(workspace.other)
+    upload(lead_client, PDF, meeting=other_meeting.pk)
     assert not GroupDocument.objects.exists()
-    upload(lead, PDF, meeting=own_meeting.pk)
+    upload(lead_client, PDF, meeting=own_meeting.pk)
     assert GroupDocument.objects.get().meeting == own_meeting
     with pytest.raises(BusinessRuleError, match="appartient à un autre groupe"):
         documents.add_document(
-            group=room.group, title="x", upload=SimpleUploadedFile("x.pdf", PDF), meeting=other_meeting
+            group=workspace.group, title="x", upload=SimpleUploadedFile("x.pdf", PDF), meeting=other_meeting
         )
 
 
-def test_only_members_download_a_document(client, room, document):
-    client.force_login(room.marc.user)
+def test_only_members_download_a_document(client, workspace, document):
+    client.force_login(workspace.marc.user)
     assert client.get(address(document)).getvalue() == PDF
-    client.force_login(room.lea.user)
+    client.force_login(workspace.lea.user)
     assert client.get(address(document)).status_code == 404
 
 
@@ -121,33 +123,33 @@ def test_document_has_no_public_url(client, document):
     assert client.get(f"/media/{document.file.name}").status_code == 404
 
 
-def test_removed_document_is_inaccessible_and_can_be_restored(lead, room, document):
-    page = lead.post(f"{SCREEN}documents/{document.pk}/retirer/", follow=True)
-    assert "Le document est retiré" in shown(page) and "Ma note, retiré" in shown(page)
-    assert lead.get(address(document)).status_code == 404
-    lead.post(f"{SCREEN}documents/{document.pk}/remettre/")
-    assert lead.get(address(document)).getvalue() == PDF
+def test_removed_document_is_inaccessible_and_can_be_restored(lead_client, workspace, document):
+    page = lead_client.post(f"{SCREEN}documents/{document.pk}/retirer/", follow=True)
+    assert "Le document est retiré" in get_html(page) and "Ma note, retiré" in get_html(page)
+    assert lead_client.get(address(document)).status_code == 404
+    lead_client.post(f"{SCREEN}documents/{document.pk}/remettre/")
+    assert lead_client.get(address(document)).getvalue() == PDF
     actions = AuditEntry.objects.filter(action__endswith="_document").values_list("action", flat=True)
     assert sorted(actions) == ["groups.add_document"] * 2 + ["groups.remove_document"]
 
 
-def test_documents_of_suspended_group_are_read_only(lead, room, document):
-    groups.suspend(group=room.group, on=timezone.localdate())
-    assert lead.get(address(document)).getvalue() == PDF
+def test_documents_of_suspended_group_are_read_only(lead_client, workspace, document):
+    groups.suspend(group=workspace.group, on=timezone.localdate())
+    assert lead_client.get(address(document)).getvalue() == PDF
     with pytest.raises(BusinessRuleError, match="suspendu"):
         documents.remove_document(document=document)
 
 
-def test_file_missing_on_disk_returns_404(lead, document):
+def test_file_missing_on_disk_returns_404(lead_client, document):
     document.file.storage.delete(document.file.name)
-    assert lead.get(address(document)).status_code == 404
+    assert lead_client.get(address(document)).status_code == 404
 
 
 def test_staff_need_second_factor_and_current_role_to_read_group_files(
-    client, room, document, staff, settings
+    client, workspace, document, create_staff_user, settings
 ):
     """Otherwise a password alone, or a role that ended yesterday, would give access."""
-    user = staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    user = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     client.force_login(user)
     assert client.get(address(document)).getvalue() == PDF
     settings.SECOND_FACTOR_REQUIRED = True
@@ -158,12 +160,12 @@ def test_staff_need_second_factor_and_current_role_to_read_group_files(
     assert client.get(address(document)).status_code == 404
 
 
-def test_lead_uploads_are_limited_per_day(lead, room, set_rate_limit):
+def test_lead_uploads_are_limited_per_day(lead_client, workspace, set_rate_limit):
     set_rate_limit("group_document", "1/d/user")
-    assert [upload(lead, PDF).status_code for _ in range(2)] == [200, 429]
+    assert [upload(lead_client, PDF).status_code for _ in range(2)] == [200, 429]
 
 
 def test_erasure_removes_name_from_title_of_removed_document(document):
     GroupDocument.objects.update(title="Note de Xaviera Canari", removed_at=timezone.now())
-    erase_person(person=factories.person(first_name="Xaviera", last_name="Canari"))
+    erase_person(person=factories.create_person(first_name="Xaviera", last_name="Canari"))
     assert GroupDocument.with_removed.get().title == "Note de [effacé]"

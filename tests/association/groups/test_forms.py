@@ -13,9 +13,15 @@ from association.groups.services import decisions, meetings
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.groups.doing import convened, held, in_days, messages_to, moved_back
-from tests.cms.backoffice.forms import shown
-from tests.cms.forms.pages import answer_conflicts, read_form
+from tests.association.groups.helpers import (
+    create_convened_meeting,
+    create_held_meeting,
+    get_group_emails,
+    in_days,
+    move_to_past,
+)
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.forms.helpers import answer_conflicts, read_form
 
 pytestmark = pytest.mark.django_db
 
@@ -33,10 +39,10 @@ def notes_data(*texts):
 
 
 def test_attendance_is_prefilled_from_answers_and_offers_members_who_were_not_invited():
-    meeting = convened("Durand")
+    meeting = create_convened_meeting("Durand")
     invitee = meetings.answer(invitee=meeting.invitees.get(), answer="remote")
-    newcomer = factories.group_role(meeting.group).person
-    factories.group_role(meeting.group)
+    newcomer = factories.create_group_role(meeting.group).person
+    factories.create_group_role(meeting.group)
     form = StaffAttendanceForm(
         {f"p{invitee.person_id}": "absent", f"p{newcomer.pk}": "on_site"}, meeting=meeting
     )
@@ -46,7 +52,7 @@ def test_attendance_is_prefilled_from_answers_and_offers_members_who_were_not_in
 
 
 def test_decision_is_limited_in_lines_and_a_meeting_gains_none_beyond_the_maximum(monkeypatch):
-    meeting = held("Durand")
+    meeting = create_held_meeting("Durand")
     assert "plus de 50 lignes" in NotesForm(notes_data("a\n" * 60), meeting=meeting).errors["text_0"][0]
     decisions.record_decisions(meeting=meeting, decisions=[("Une", "noted")] * 3)
     monkeypatch.setattr(decisions, "MAX_DECISIONS", 2)
@@ -56,20 +62,20 @@ def test_decision_is_limited_in_lines_and_a_meeting_gains_none_beyond_the_maximu
 
 
 @pytest.mark.parametrize("is_lead", [False, True], ids=["back office", "Mon espace"])
-def test_same_inputs_give_same_results_in_both_interfaces(client, staff, room, is_lead):
-    client.force_login(room.anne.user if is_lead else staff(Role.MEMBERSHIP_ADMINISTRATOR))
-    paul = room.paul.preferred_email if is_lead else room.paul.pk
+def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_user, workspace, is_lead):
+    client.force_login(workspace.anne.user if is_lead else create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
+    paul = workspace.paul.preferred_email if is_lead else workspace.paul.pk
 
     def post(staff_name, lead_name, *args, **data):
         url = reverse(lead_name, args=["sein", *args]) if is_lead else reverse(staff_name, args=args)
-        return client.post(url, {"group": room.group.pk} | data, follow=True)
+        return client.post(url, {"group": workspace.group.pk} | data, follow=True)
 
     def open_form(staff_name, tab, field):
         lead_url = reverse("espace_group_lead", args=["sein"], query={"onglet": tab})
         return read_form(client.get(lead_url if is_lead else reverse(staff_name, args=[meeting.pk])), field)
 
     refusal = post("groupmeeting:add", "lead_plan", **meeting_data(begins="14:00", ends="12:00"))
-    assert "ne peut pas finir à 12" in shown(refusal)
+    assert "ne peut pas finir à 12" in get_html(refusal)
     post("groupmeeting:add", "lead_plan", **meeting_data())
     meeting = GroupMeeting.objects.get()
     assert meeting.ends_at - meeting.starts_at == timedelta(hours=4, minutes=30)
@@ -83,9 +89,9 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, staff, room, i
         "Budget",
     )
 
-    moved_back(meeting)
+    move_to_past(meeting)
     post("groupmeeting:emarger", "lead_attendance", meeting.pk, person=paul, presence="remote")
-    assert list(meeting.invitees.values_list("person", "presence")) == [(room.paul.pk, "remote")]
+    assert list(meeting.invitees.values_list("person", "presence")) == [(workspace.paul.pk, "remote")]
 
     notes = open_form("groupmeeting:noter", "derniere", "summary") | notes_data(
         "Ma décision", "", "Une autre"
@@ -93,7 +99,7 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, staff, room, i
     decisions.record_decisions(meeting=meeting, decisions=[("La leur", "majority")])
     conflict = post("groupmeeting:noter", "lead_record", meeting.pk, **notes)
     for expected in ("entre-temps", "Mon texte", "Une autre", "La leur (à la majorité)"):
-        assert expected in shown(conflict), expected
+        assert expected in get_html(conflict), expected
     notes = answer_conflicts(conflict, "both")
     post("groupmeeting:noter", "lead_record", meeting.pk, **notes)
     saved = list(meeting.decisions.values_list("text", "method"))
@@ -110,8 +116,8 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, staff, room, i
     assert GroupMeeting.objects.get().minutes_version == 2
 
     post("grouprole:add", "lead_member", person=paul, role="expert", start_on=in_days(0))
-    assert len(messages_to(room.paul, "added")) == 1
-    post("grouprole:terminer", "lead_member_end", room.paul.group_roles.get().pk, on=in_days(-1))
-    assert not room.paul.group_roles.exists(), "somebody added by mistake is removed the same day"
-    post("grouprole:terminer", "lead_member_end", room.member.pk, on=in_days(5))
-    assert room.marc.group_roles.get().last_day == in_days(5)
+    assert len(get_group_emails(workspace.paul, "added")) == 1
+    post("grouprole:terminer", "lead_member_end", workspace.paul.group_roles.get().pk, on=in_days(-1))
+    assert not workspace.paul.group_roles.exists(), "somebody added by mistake is removed the same day"
+    post("grouprole:terminer", "lead_member_end", workspace.member.pk, on=in_days(5))
+    assert workspace.marc.group_roles.get().last_day == in_days(5)

@@ -9,77 +9,82 @@ from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE
 from association.groups.models import GroupRole
 from association.groups.services.roles import roles
 from tests import factories
-from tests.cms.backoffice.forms import shown
-from tests.cms.mail.reading import mailed
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.mail.helpers import get_emails_to
 
 pytestmark = pytest.mark.django_db
 
 SCREEN = "/espace/groupes/sein/animer/"
 
 
-def test_lead_adds_member_by_exact_email_or_rpps(lead, room):
+def test_lead_adds_member_by_exact_email_or_rpps(lead_client, workspace):
     for query in ("paul@essais.invalid", " PAUL@essais.invalid ", "1000 1234 565"):
-        page = lead.post(f"{SCREEN}membres/", {"person": query, "role": "expert"}, follow=True)
-        assert "Paul Blanc fait partie du groupe" in shown(page), query
-        row = GroupRole.objects.get(person=room.paul)
-        assert (row.role, row.start_on, row.group) == ("expert", timezone.localdate(), room.group)
+        page = lead_client.post(f"{SCREEN}membres/", {"person": query, "role": "expert"}, follow=True)
+        assert "Paul Blanc fait partie du groupe" in get_html(page), query
+        row = GroupRole.objects.get(person=workspace.paul)
+        assert (row.role, row.start_on, row.group) == ("expert", timezone.localdate(), workspace.group)
         row.delete()
-    assert [mail.kind for mail in mailed("paul@essais.invalid")] == ["groups.added"]
+    assert [mail.kind for mail in get_emails_to("paul@essais.invalid")] == ["groups.added"]
 
 
-def test_lookup_gives_same_error_for_ineligible_and_unknown_people(lead, room):
-    factories.affiliation(factories.person(first_name="Hors", email="hors@ailleurs.invalid"))
+def test_lookup_gives_same_error_for_ineligible_and_unknown_people(lead_client, workspace):
+    factories.create_affiliation(factories.create_person(first_name="Hors", email="hors@ailleurs.invalid"))
     for query in ("hors@ailleurs.invalid", "inconnu@essais.invalid"):
-        page = lead.post(f"{SCREEN}membres/", {"person": query, "role": "member"})
+        page = lead_client.post(f"{SCREEN}membres/", {"person": query, "role": "member"})
         assert page.context["forms"]["member"].errors["person"] == [PERSON_NOT_FOUND_MESSAGE]
         assert "Hors" not in page.text
     assert GroupRole.objects.count() == 3
 
 
-def test_lead_cannot_add_lead_or_duplicate_member(lead, room):
+def test_lead_cannot_add_lead_or_duplicate_member(lead_client, workspace):
     data = {"person": "paul@essais.invalid", "role": "lead"}
-    assert "Le formulaire n’a pas été enregistré" in shown(lead.post(f"{SCREEN}membres/", data))
-    page = lead.post(f"{SCREEN}membres/", {"person": "marc@essais.invalid", "role": "member"})
-    assert "a déjà ce rôle" in shown(page)
+    assert "Le formulaire n’a pas été enregistré" in get_html(lead_client.post(f"{SCREEN}membres/", data))
+    page = lead_client.post(f"{SCREEN}membres/", {"person": "marc@essais.invalid", "role": "member"})
+    assert "a déjà ce rôle" in get_html(page)
     assert GroupRole.objects.count() == 3
 
 
-def test_ending_role_asks_for_confirmation(lead, room):
-    assert "Marc Petit, membre, ne recevra plus" in shown(lead.get(f"{SCREEN}membres/{room.member.pk}/fin/"))
-    room.member.refresh_from_db()
-    assert room.member.end_on is None
+def test_ending_role_asks_for_confirmation(lead_client, workspace):
+    assert "Marc Petit, membre, ne recevra plus" in get_html(
+        lead_client.get(f"{SCREEN}membres/{workspace.member.pk}/fin/")
+    )
+    workspace.member.refresh_from_db()
+    assert workspace.member.end_on is None
 
 
-def test_lead_cannot_end_role_in_the_past(lead, room):
-    url = f"{SCREEN}membres/{room.member.pk}/fin/"
-    page = lead.post(url, {"on": timezone.localdate() - timedelta(days=2)}, follow=True)
-    assert "Cette date est passée" in shown(page)
-    room.member.refresh_from_db()
-    assert room.member.end_on is None
+def test_lead_cannot_end_role_in_the_past(lead_client, workspace):
+    url = f"{SCREEN}membres/{workspace.member.pk}/fin/"
+    page = lead_client.post(url, {"on": timezone.localdate() - timedelta(days=2)}, follow=True)
+    assert "Cette date est passée" in get_html(page)
+    workspace.member.refresh_from_db()
+    assert workspace.member.end_on is None
     roles.end(
-        row=room.member, on=timezone.localdate() - timedelta(days=1)
+        row=workspace.member, on=timezone.localdate() - timedelta(days=1)
     )  # Staff can end a role in the past.
 
 
-def test_lead_cannot_end_lead_role(lead, room):
-    colleague = factories.group_role(room.group, room.paul, "lead")
-    for row in (room.lead, colleague):
-        assert lead.post(f"{SCREEN}membres/{row.pk}/fin/", {"on": timezone.localdate()}).status_code == 404
+def test_lead_cannot_end_lead_role(lead_client, workspace):
+    colleague = factories.create_group_role(workspace.group, workspace.paul, "lead")
+    for row in (workspace.lead, colleague):
+        assert (
+            lead_client.post(f"{SCREEN}membres/{row.pk}/fin/", {"on": timezone.localdate()}).status_code
+            == 404
+        )
     assert not GroupRole.objects.exclude(end_on=None).exists()
 
 
-def test_lead_cannot_give_themselves_another_role(lead, room):
-    page = lead.post(
-        f"{SCREEN}membres/", {"person": room.anne.preferred_email, "role": "expert"}, follow=True
+def test_lead_cannot_give_themselves_another_role(lead_client, workspace):
+    page = lead_client.post(
+        f"{SCREEN}membres/", {"person": workspace.anne.preferred_email, "role": "expert"}, follow=True
     )
-    assert "écrivez à la coordination" in shown(page)
-    assert not GroupRole.objects.filter(person=room.anne, role="expert").exists()
+    assert "écrivez à la coordination" in get_html(page)
+    assert not GroupRole.objects.filter(person=workspace.anne, role="expert").exists()
 
 
-def test_lead_member_additions_are_limited_per_day(lead, room, set_rate_limit):
+def test_lead_member_additions_are_limited_per_day(lead_client, workspace, set_rate_limit):
     set_rate_limit("group_add_member", "1/d/user")
     for expected in ("fait partie du groupe", "Réessayez demain"):
-        page = lead.post(
+        page = lead_client.post(
             f"{SCREEN}membres/", {"person": "paul@essais.invalid", "role": "expert"}, follow=True
         )
-        assert expected in shown(page)
+        assert expected in get_html(page)

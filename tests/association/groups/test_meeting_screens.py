@@ -13,8 +13,13 @@ from association.groups.services.minutes import publish_minutes
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
-from tests.association.groups.doing import attended, convened, held, moved_back
-from tests.cms.backoffice.forms import get_actions, shown
+from tests.association.groups.helpers import (
+    create_convened_meeting,
+    create_held_meeting,
+    mark_all_attended,
+    move_to_past,
+)
+from tests.cms.backoffice.helpers import get_actions, get_html
 
 pytestmark = pytest.mark.django_db
 
@@ -24,7 +29,7 @@ def action_url(meeting, slug):
 
 
 def detail_page(client, meeting):
-    return shown(client.get(reverse("groupmeeting:inspect", args=[meeting.pk])))
+    return get_html(client.get(reverse("groupmeeting:inspect", args=[meeting.pk])))
 
 
 def labels(client, meeting):
@@ -45,50 +50,54 @@ def form_data(day, **changes):
     } | changes
 
 
-def test_meeting_is_drafted_from_group_page_without_notification(staffer):
-    group = factories.working_group(name="Sein")
-    factories.group_role(group, factories.person(email="durand@chu.invalid"))
-    page = staffer.get(reverse("group:inspect", args=[group.pk]))
+def test_meeting_is_drafted_from_group_page_without_notification(backoffice_client):
+    group = factories.create_working_group(name="Sein")
+    factories.create_group_role(group, factories.create_person(email="durand@chu.invalid"))
+    page = backoffice_client.get(reverse("group:inspect", args=[group.pk]))
     url = next(item["url"] for item in get_actions(page) if item["label"] == "Préparer une réunion")
-    assert "Aucun e-mail n’est envoyé" in shown(staffer.get(url))
+    assert "Aucun e-mail n’est envoyé" in get_html(backoffice_client.get(url))
     day = timezone.localdate() + timedelta(days=20)
-    response = staffer.post(url, form_data(day, group=group.pk), follow=True)
-    assert "la réunion est préparée" in shown(response)
+    response = backoffice_client.post(url, form_data(day, group=group.pk), follow=True)
+    assert "la réunion est préparée" in get_html(response)
     meeting = GroupMeeting.objects.get()
     assert timezone.localtime(meeting.starts_at).hour == 18
     assert not Message.objects.exists()
-    assert "Réunion de printemps" in shown(staffer.get(reverse("group:inspect", args=[group.pk])))
+    assert "Réunion de printemps" in get_html(
+        backoffice_client.get(reverse("group:inspect", args=[group.pk]))
+    )
 
 
-def test_convene_page_previews_recipients_and_sends_only_once(staffer):
-    group = factories.working_group(name="Sein")
-    factories.group_role(group, factories.person(last_name="Durand", email="durand@chu.invalid"))
-    factories.group_role(group, factories.person(last_name="Petit", phone="05 61 00 00 00"))
-    meeting = factories.group_meeting(group)
-    page = shown(staffer.get(action_url(meeting, "convoquer")))
+def test_convene_page_previews_recipients_and_sends_only_once(backoffice_client):
+    group = factories.create_working_group(name="Sein")
+    factories.create_group_role(
+        group, factories.create_person(last_name="Durand", email="durand@chu.invalid")
+    )
+    factories.create_group_role(group, factories.create_person(last_name="Petit", phone="05 61 00 00 00"))
+    meeting = factories.create_group_meeting(group)
+    page = get_html(backoffice_client.get(action_url(meeting, "convoquer")))
     assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in page
     assert "durand@chu.invalid" in page
     assert "Sans adresse e-mail, à prévenir autrement (1)" in page
     assert "Une personne n’a pas d’adresse e-mail : prévenez-la par un autre moyen" in page
     assert "05 61 00 00 00" in page
     assert not Message.objects.exists()
-    first_result = shown(staffer.post(action_url(meeting, "convoquer"), follow=True))
+    first_result = get_html(backoffice_client.post(action_url(meeting, "convoquer"), follow=True))
     assert "la réunion est convoquée" in first_result
     assert "à prévenir autrement : Dominique Petit" in first_result
     assert Message.objects.count() == 1
-    second_result = shown(staffer.post(action_url(meeting, "convoquer"), follow=True))
+    second_result = get_html(backoffice_client.post(action_url(meeting, "convoquer"), follow=True))
     assert "Cette réunion est convoquée" in second_result
     assert Message.objects.count() == 1
 
 
-def test_detail_page_shows_answers_and_available_actions(staffer):
-    meeting = convened("Durand", "Petit", "Roux")
+def test_detail_page_shows_answers_and_available_actions(backoffice_client):
+    meeting = create_convened_meeting("Durand", "Petit", "Roux")
     meetings.answer(invitee=meeting.invitees.get(person__last_name="Durand"), answer="on_site")
     meetings.answer(invitee=meeting.invitees.get(person__last_name="Petit"), answer="no")
-    page = detail_page(staffer, meeting)
+    page = detail_page(backoffice_client, meeting)
     for expected in ("Dominique Durand", "Je viens", "Je ne peux pas", "Sans réponse", "Convoquée"):
         assert expected in page
-    assert labels(staffer, meeting) == [
+    assert labels(backoffice_client, meeting) == [
         "Décisions et compte rendu",
         "Modifier la réunion",
         "Inviter une personne",
@@ -97,52 +106,52 @@ def test_detail_page_shows_answers_and_available_actions(staffer):
     ]
 
 
-def test_moving_convened_meeting_notifies_invitees(staffer):
-    meeting = convened("Durand")
-    page = staffer.get(action_url(meeting, "modifier"))
-    assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in shown(page)
+def test_moving_convened_meeting_notifies_invitees(backoffice_client):
+    meeting = create_convened_meeting("Durand")
+    page = backoffice_client.get(action_url(meeting, "modifier"))
+    assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in get_html(page)
     initial = page.context["form"].initial
     day = initial["on"] + timedelta(days=1)
     data = form_data(day, title=initial["title"], mode="mixed", link="https://visio.exemple.invalid/salle")
-    assert "la réunion est modifiée" in shown(
-        staffer.post(action_url(meeting, "modifier"), data, follow=True)
+    assert "la réunion est modifiée" in get_html(
+        backoffice_client.post(action_url(meeting, "modifier"), data, follow=True)
     )
     assert Message.objects.filter(kind="groups.meeting_changed").count() == 1
 
 
-def test_saving_unchanged_meeting_sends_no_email(staffer):
-    meeting = convened("Durand")
+def test_saving_unchanged_meeting_sends_no_email(backoffice_client):
+    meeting = create_convened_meeting("Durand")
     GroupMeeting.objects.update(
         starts_at=meeting.starts_at.replace(second=0, microsecond=0),
         ends_at=meeting.ends_at.replace(second=0, microsecond=0),
     )
-    initial = staffer.get(action_url(meeting, "modifier")).context["form"].initial
+    initial = backoffice_client.get(action_url(meeting, "modifier")).context["form"].initial
     data = initial | {
         "on": f"{initial['on']:%d/%m/%Y}",
         "begins": f"{initial['begins']:%H:%M}",
         "ends": f"{initial['ends']:%H:%M}",
     }
-    assert "Rien ne change" in shown(staffer.post(action_url(meeting, "modifier"), data))
+    assert "Rien ne change" in get_html(backoffice_client.post(action_url(meeting, "modifier"), data))
     assert Message.objects.count() == 1
 
 
-def test_staff_invite_guest_send_reminder_and_cancel_meeting(staffer):
-    meeting = convened("Durand")
-    guest = factories.person(last_name="Passant", email="passant@chu.invalid")
-    staffer.post(action_url(meeting, "inviter"), {"person": guest.pk})
+def test_staff_invite_guest_send_reminder_and_cancel_meeting(backoffice_client):
+    meeting = create_convened_meeting("Durand")
+    guest = factories.create_person(last_name="Passant", email="passant@chu.invalid")
+    backoffice_client.post(action_url(meeting, "inviter"), {"person": guest.pk})
     assert Message.objects.filter(address="passant@chu.invalid").count() == 1
-    page = shown(staffer.get(action_url(meeting, "relancer")))
+    page = get_html(backoffice_client.get(action_url(meeting, "relancer")))
     assert "2 e-mails non envoyés (l’envoi d’e-mails est désactivé)" in page
     assert "passant@chu.invalid" in page
-    staffer.post(action_url(meeting, "relancer"))
+    backoffice_client.post(action_url(meeting, "relancer"))
     assert Message.objects.filter(kind="groups.meeting_reminder").count() == 2
-    page = shown(staffer.get(action_url(meeting, "relancer")))
+    page = get_html(backoffice_client.get(action_url(meeting, "relancer")))
     assert (
         "Vous pourrez en envoyer une autre demain" in page and 'type="submit"' not in page.split("<main")[1]
     )
-    assert "Champ requis" in shown(staffer.post(action_url(meeting, "annuler"), {"reason": ""}))
-    staffer.post(action_url(meeting, "annuler"), {"reason": "Grève des trains"})
-    assert "Annulée : Grève des trains" in detail_page(staffer, meeting)
+    assert "Champ requis" in get_html(backoffice_client.post(action_url(meeting, "annuler"), {"reason": ""}))
+    backoffice_client.post(action_url(meeting, "annuler"), {"reason": "Grève des trains"})
+    assert "Annulée : Grève des trains" in detail_page(backoffice_client, meeting)
     assert Message.objects.filter(kind="groups.meeting_cancelled").count() == 2
 
 
@@ -154,7 +163,7 @@ def test_staff_invite_guest_send_reminder_and_cancel_meeting(staffer):
     ],
 )
 def test_meeting_content_is_hidden_from_training_and_newsletter_staff(staff_client, role, reads):
-    meeting = held("Durand")
+    meeting = create_held_meeting("Durand")
     decisions.save_summary(meeting=meeting, summary="Long débat")
     decisions.record_decisions(meeting=meeting, decisions=[("Adopter le référentiel", "consensus")])
     publish_minutes(meeting=meeting)
@@ -172,15 +181,15 @@ def test_meeting_content_is_hidden_from_training_and_newsletter_staff(staff_clie
         assert content not in export
 
 
-def test_list_filters_by_group_state_date_and_pending_task(staffer):
-    soon = convened("Durand")
-    late = convened("Petit")
-    done = held("Roux")
-    moved_back(late)
+def test_list_filters_by_group_state_date_and_pending_task(backoffice_client):
+    soon = create_convened_meeting("Durand")
+    late = create_convened_meeting("Petit")
+    done = create_held_meeting("Roux")
+    move_to_past(late)
     url = reverse("groupmeeting:index")
 
     def listed_ids(**query):
-        return {meeting.pk for meeting in staffer.get(url, query).context["object_list"]}
+        return {meeting.pk for meeting in backoffice_client.get(url, query).context["object_list"]}
 
     assert listed_ids() == {soon.pk, late.pk, done.pk}
     assert listed_ids(when="ahead") == {soon.pk}
@@ -193,28 +202,28 @@ def test_list_filters_by_group_state_date_and_pending_task(staffer):
     assert listed_ids(q=soon.group.name) == {soon.pk}
 
 
-def test_the_list_is_exported_with_its_figures(staffer):
-    held("Durand", "Petit", title="Réunion d’automne")
-    response = staffer.get(reverse("groupmeeting:index"), {"export": "csv"})
+def test_the_list_is_exported_with_its_figures(backoffice_client):
+    create_held_meeting("Durand", "Petit", title="Réunion d’automne")
+    response = backoffice_client.get(reverse("groupmeeting:index"), {"export": "csv"})
     lines = response.getvalue().decode("utf-8-sig").splitlines()
     assert lines[0].startswith("Groupe;Objet;Début")
     assert "Réunion d’automne" in lines[1]
     assert ";Tenue;2;0;2;2;0;" in lines[1]
 
 
-def test_dashboard_shows_pending_meeting_tasks(staffer):
-    late = convened("Petit")
-    moved_back(late)
-    held("Roux")
-    page = shown(staffer.get(reverse("wagtailadmin_home")))
+def test_dashboard_shows_pending_meeting_tasks(backoffice_client):
+    late = create_convened_meeting("Petit")
+    move_to_past(late)
+    create_held_meeting("Roux")
+    page = get_html(backoffice_client.get(reverse("wagtailadmin_home")))
     assert "Réunions à émarger" in page
     assert "Comptes rendus à publier" in page
 
 
-def test_meeting_page_query_counts_are_bounded(staffer, django_assert_max_num_queries):
-    meeting = convened(*[f"Nom{number}" for number in range(20)])
+def test_meeting_page_query_counts_are_bounded(backoffice_client, django_assert_max_num_queries):
+    meeting = create_convened_meeting(*[f"Nom{number}" for number in range(20)])
     for _ in range(20):
-        factories.group_meeting(meeting.group)
+        factories.create_group_meeting(meeting.group)
     urls = {
         reverse("groupmeeting:index"): 30,
         reverse("groupmeeting:inspect", args=[meeting.pk]): 30,
@@ -223,20 +232,20 @@ def test_meeting_page_query_counts_are_bounded(staffer, django_assert_max_num_qu
     }
     for url, max_queries in urls.items():
         with django_assert_max_num_queries(max_queries):
-            assert staffer.get(url).status_code == 200
-    moved_back(meeting)
+            assert backoffice_client.get(url).status_code == 200
+    move_to_past(meeting)
     with django_assert_max_num_queries(30):
-        assert staffer.get(action_url(meeting, "emarger")).status_code == 200
+        assert backoffice_client.get(action_url(meeting, "emarger")).status_code == 200
     draft = GroupMeeting.objects.filter(state="draft").first()
     with django_assert_max_num_queries(30):
-        assert staffer.get(action_url(draft, "convoquer")).status_code == 200
+        assert backoffice_client.get(action_url(draft, "convoquer")).status_code == 200
 
 
-def test_convening_a_meeting_without_a_place_opens_its_form(staffer):
-    meeting = factories.group_meeting(place="")
-    response = staffer.get(action_url(meeting, "convoquer"), follow=True)
+def test_convening_a_meeting_without_a_place_opens_its_form(backoffice_client):
+    meeting = factories.create_group_meeting(place="")
+    response = backoffice_client.get(action_url(meeting, "convoquer"), follow=True)
     assert response.redirect_chain == [(action_url(meeting, "modifier"), 302)]
-    assert "Indiquez le lieu de la réunion." in shown(response)
+    assert "Indiquez le lieu de la réunion." in get_html(response)
 
 
 def test_main_button_follows_the_meeting_from_draft_to_minutes():
@@ -248,10 +257,10 @@ def test_main_button_follows_the_meeting_from_draft_to_minutes():
             if view.is_possible(meeting) and view.is_next_step(meeting)
         ]
 
-    assert get_next_steps(factories.group_meeting()) == ["convoquer"]
-    meeting = convened("Durand")
+    assert get_next_steps(factories.create_group_meeting()) == ["convoquer"]
+    meeting = create_convened_meeting("Durand")
     assert get_next_steps(meeting) == []
-    assert get_next_steps(moved_back(meeting)) == ["emarger"]
-    assert get_next_steps(attended(meeting))[0] == "noter"
+    assert get_next_steps(move_to_past(meeting)) == ["emarger"]
+    assert get_next_steps(mark_all_attended(meeting))[0] == "noter"
     assert get_next_steps(decisions.save_summary(meeting=meeting, summary="Débat")) == ["publier"]
     assert get_next_steps(publish_minutes(meeting=meeting)) == []

@@ -21,7 +21,7 @@ from association.groups.rules.meetings import (
 from association.groups.services import groups, meetings
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.groups.doing import convened
+from tests.association.groups.helpers import create_convened_meeting
 
 NOW = timezone.make_aware(timezone.datetime(2026, 3, 12, 18, 0))
 STATES = st.sampled_from(GroupMeeting.State.values)
@@ -97,27 +97,27 @@ class TestPlanning:
     def test_meeting_must_end_after_it_starts(self):
         starts_at = timezone.now() + timedelta(days=3)
         with pytest.raises(BusinessRuleError, match="doit être postérieure à son début"):
-            factories.group_meeting(starts_at=starts_at, ends_at=starts_at)
+            factories.create_group_meeting(starts_at=starts_at, ends_at=starts_at)
 
     def test_meeting_requires_title(self):
         with pytest.raises(BusinessRuleError, match="objet"):
-            factories.group_meeting(title="  ")
+            factories.create_group_meeting(title="  ")
 
     def test_closed_group_cannot_plan_meeting(self):
-        group = factories.working_group()
+        group = factories.create_working_group()
         group.periods.update(end_on=timezone.localdate())
         with pytest.raises(BusinessRuleError, match="n’existe pas à cette date"):
-            factories.group_meeting(group)
+            factories.create_group_meeting(group)
 
     def test_a_draft_is_not_moved_to_a_day_when_the_group_is_closed(self):
-        meeting = factories.group_meeting()
+        meeting = factories.create_group_meeting()
         groups.close(group=meeting.group, on=timezone.localdate() + timedelta(days=30))
         with pytest.raises(BusinessRuleError, match="n’existe pas à cette date"):
             moved(meeting, 40)
         moved(meeting, 10)
 
     def test_a_convened_meeting_is_not_moved_to_a_day_when_the_group_is_suspended(self):
-        meeting = convened("Durand")
+        meeting = create_convened_meeting("Durand")
         groups.suspend(group=meeting.group, on=timezone.localdate() + timedelta(days=30))
         with pytest.raises(BusinessRuleError, match="suspendu ou clos"):
             moved(meeting, 40)
@@ -125,12 +125,12 @@ class TestPlanning:
 
     def test_change_rejects_non_editable_field(self):
         with pytest.raises(TypeError):
-            meetings.change(meeting=factories.group_meeting(), state="held")
+            meetings.change(meeting=factories.create_group_meeting(), state="held")
 
     def test_a_convened_meeting_is_not_moved_into_the_past(self):
-        group = factories.working_group()
-        factories.group_role(group)
-        meeting = factories.group_meeting(group)
+        group = factories.create_working_group()
+        factories.create_group_role(group)
+        meeting = factories.create_group_meeting(group)
         meetings.convene(meeting=meeting)
         with pytest.raises(BusinessRuleError, match="déjà passé"):
             meetings.change(meeting=meeting, starts_at=timezone.now() - timedelta(days=1))

@@ -19,7 +19,7 @@ MAY = date(2024, 5, 1)
 
 @shared_fixture
 def twice():
-    return factories.person(last_name="Martin"), factories.person(last_name="Martin")
+    return factories.create_person(last_name="Martin"), factories.create_person(last_name="Martin")
 
 
 def absorb(survivor, absorbed):
@@ -39,9 +39,9 @@ def roles():
 
 def test_merge_combines_overlapping_roles_and_undo_restores_them(thorax, twice):
     survivor, absorbed = twice
-    factories.group_role(thorax, survivor, start_on=MAY)
-    factories.group_role(thorax, absorbed, start_on=JANUARY, end_on=date(2024, 9, 1), decision="Élue")
-    factories.group_role(thorax, absorbed, "expert", start_on=JANUARY)
+    factories.create_group_role(thorax, survivor, start_on=MAY)
+    factories.create_group_role(thorax, absorbed, start_on=JANUARY, end_on=date(2024, 9, 1), decision="Élue")
+    factories.create_group_role(thorax, absorbed, "expert", start_on=JANUARY)
     before = roles()
     merge_record = absorb(survivor, absorbed)
     member = GroupRole.objects.get(role="member")
@@ -59,8 +59,8 @@ def test_merge_combines_overlapping_roles_and_undo_restores_them(thorax, twice):
 
 def test_merge_keeps_consecutive_roles_separate(thorax, twice):
     survivor, absorbed = twice
-    factories.group_role(thorax, survivor, start_on=MAY)
-    factories.group_role(thorax, absorbed, start_on=JANUARY, end_on=MAY)
+    factories.create_group_role(thorax, survivor, start_on=MAY)
+    factories.create_group_role(thorax, absorbed, start_on=JANUARY, end_on=MAY)
     absorb(survivor, absorbed)
     assert GroupRole.objects.filter(person=survivor).count() == 2
 
@@ -83,18 +83,18 @@ def test_merge_keeps_one_invitation_and_preserves_attendance(thorax, twice):
 def test_organisation_merge_moves_its_group_roles(thorax):
     survivor = factories.OrganisationFactory()
     absorbed = factories.OrganisationFactory()
-    row = factories.group_role(thorax, organisation=absorbed)
+    row = factories.create_group_role(thorax, organisation=absorbed)
     absorb(survivor, absorbed)
     row.refresh_from_db()
     assert row.organisation == survivor
 
 
 def test_erasure_ends_roles_and_keeps_past_attendance(thorax):
-    person = factories.person(last_name="Martin")
-    current_role = factories.group_role(
+    person = factories.create_person(last_name="Martin")
+    current_role = factories.create_group_role(
         thorax, person, "lead", start_on=JANUARY, decision="Élection de Martin"
     )
-    factories.group_role(thorax, person, start_on=date(2090, 1, 1))
+    factories.create_group_role(thorax, person, start_on=date(2090, 1, 1))
     held = meeting(thorax, state="held")
     planned = meeting(thorax, state="convened")
     for group_meeting in (held, planned):

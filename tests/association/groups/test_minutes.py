@@ -15,8 +15,8 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.association.groups.doing import attended, convened, held
-from tests.cms.documents.reading import read
+from tests.association.groups.helpers import create_convened_meeting, create_held_meeting, mark_all_attended
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -25,11 +25,11 @@ pytestmark = pytest.mark.django_db
 def words(meeting):
     meeting.refresh_from_db()
     with meeting.minutes.open() as file:
-        return read(file.read())
+        return parse_pdf(file.read())
 
 
 def test_minutes_contain_attendance_summary_decisions_and_actions():
-    meeting = held("Durand", "Petit", title="Réunion de printemps")
+    meeting = create_held_meeting("Durand", "Petit", title="Réunion de printemps")
     take_attendance(
         meeting=meeting, presences={meeting.invitees.get(person__last_name="Petit").pk: "excused"}
     )
@@ -57,7 +57,7 @@ def test_minutes_contain_attendance_summary_decisions_and_actions():
 
 
 def test_a_cancelled_meeting_has_no_minutes():
-    meeting = convened("Durand")
+    meeting = create_convened_meeting("Durand")
     meetings.cancel(meeting=meeting, reason="Grève")
     with pytest.raises(BusinessRuleError, match="annulée"):
         publish_minutes(meeting=meeting)
@@ -65,7 +65,7 @@ def test_a_cancelled_meeting_has_no_minutes():
 
 @shared_fixture
 def meeting():
-    return held("Durand")
+    return create_held_meeting("Durand")
 
 
 def test_correction_requires_description_and_replaces_previous_file(
@@ -151,7 +151,7 @@ def test_audit_log_stores_changed_lines_up_to_5000_characters(meeting):
 
 
 def test_draft_meeting_rejects_decisions_and_summary():
-    meeting = factories.group_meeting()
+    meeting = factories.create_group_meeting()
     with pytest.raises(BusinessRuleError, match="pas encore convoquée"):
         record_decisions(meeting=meeting, decisions=[("Une", "noted")])
     with pytest.raises(BusinessRuleError, match="pas encore convoquée"):
@@ -166,7 +166,7 @@ def test_minutes_are_in_private_storage(meeting, settings):
 
 
 def test_pdf_renders_outside_transaction_and_detects_concurrent_edit(monkeypatch):
-    meeting = attended(held("Durand"))
+    meeting = mark_all_attended(create_held_meeting("Durand"))
     transactions = len(connection.atomic_blocks)
 
     def typeset(*what):
@@ -181,9 +181,9 @@ def test_pdf_renders_outside_transaction_and_detects_concurrent_edit(monkeypatch
 
 
 def test_erasure_warns_that_published_minutes_keep_name():
-    meeting = held("Durand", "Petit")
+    meeting = create_held_meeting("Durand", "Petit")
     publish_minutes(meeting=meeting)
-    held("Abel")
+    create_held_meeting("Abel")
     durand = meeting.invitees.get(person__last_name="Durand").person
     assert erase_person(person=durand)["groups.GroupMeeting"] == ["keep", 1]
     publish_minutes(meeting=meeting, correction="Un nom est effacé")

@@ -14,7 +14,13 @@ from association.groups.figures.participation import (
 )
 from association.groups.models import GroupMeeting, Invitee, WorkingGroup
 from tests import factories
-from tests.association.groups.making import group, invitee, meeting, organisation, role
+from tests.association.groups.factories import (
+    create_group,
+    create_invitee,
+    create_meeting,
+    create_organisation,
+    create_role,
+)
 from tests.examples import few_examples
 
 pytestmark = pytest.mark.django_db
@@ -33,16 +39,16 @@ def only(rows):
 
 
 def test_detail_row_totals_one_person_over_a_year():
-    thorax = group()
-    surgeon = factories.person(last_name="Roux", first_name="Hélène")
-    chu = organisation("chu")
+    thorax = create_group()
+    surgeon = factories.create_person(last_name="Roux", first_name="Hélène")
+    chu = create_organisation("chu")
     for day, presence, answer in (
         (date(2024, 1, 10), Presence.ON_SITE, Answer.ON_SITE),
         (date(2024, 4, 10), Presence.REMOTE, ""),
         (date(2024, 9, 10), Presence.EXCUSED, Answer.NO),
         (date(2024, 12, 10), Presence.ABSENT, ""),
     ):
-        invitee(meeting(thorax, day), surgeon, presence, answer, organisation=chu)
+        create_invitee(create_meeting(thorax, day), surgeon, presence, answer, organisation=chu)
     row = only(report())
     assert row["person_name"] == "Roux Hélène"
     assert (row["group_name"], row["year"]) == ("Thorax", 2024)
@@ -53,26 +59,26 @@ def test_detail_row_totals_one_person_over_a_year():
 
 
 def test_former_member_counts_in_past_with_organisation_at_that_date():
-    thorax = group()
-    surgeon = factories.person()
-    before = organisation("chu")
-    after = organisation("clinique")
-    role(thorax, surgeon, end_on=date(2024, 6, 1))
-    invitee(meeting(thorax, date(2024, 5, 1)), surgeon, Presence.ON_SITE, organisation=before)
-    factories.affiliation(surgeon, after, main=True)
+    thorax = create_group()
+    surgeon = factories.create_person()
+    before = create_organisation("chu")
+    after = create_organisation("clinique")
+    create_role(thorax, surgeon, end_on=date(2024, 6, 1))
+    create_invitee(create_meeting(thorax, date(2024, 5, 1)), surgeon, Presence.ON_SITE, organisation=before)
+    factories.create_affiliation(surgeon, after, main=True)
     row = only(report())
     assert row["organisation_name"] == before.display_name
 
 
 def test_only_meetings_held_up_to_report_date_count():
-    thorax = group()
-    surgeon = factories.person()
+    thorax = create_group()
+    surgeon = factories.create_person()
     for day, state in (
         (date(2024, 5, 1), "held"),
         (date(2024, 6, 1), "held"),
         (date(2024, 4, 1), "cancelled"),
     ):
-        invitee(meeting(thorax, day, state), surgeon, Presence.ON_SITE)
+        create_invitee(create_meeting(thorax, day, state), surgeon, Presence.ON_SITE)
     assert only(report())["invited"] == 2
     assert only(report(on=date(2024, 5, 1)))["invited"] == 1
     assert report(on=date(2024, 4, 30)) == []
@@ -80,34 +86,34 @@ def test_only_meetings_held_up_to_report_date_count():
 
 
 def test_uninvited_attendee_counts_and_unrecorded_attendance_has_no_rate():
-    thorax = group()
-    guest = factories.person()
-    silent = factories.person()
-    held = meeting(thorax, date(2024, 5, 1))
-    invitee(held, guest, Presence.ON_SITE, invited=False)
-    invitee(held, silent)
+    thorax = create_group()
+    guest = factories.create_person()
+    silent = factories.create_person()
+    held = create_meeting(thorax, date(2024, 5, 1))
+    create_invitee(held, guest, Presence.ON_SITE, invited=False)
+    create_invitee(held, silent)
     rows = {row["person_pk"]: row for row in report("person")}
     assert (rows[guest.pk]["invited"], rows[guest.pk]["rate"]) == (0, 1)
     assert (rows[silent.pk]["invited"], rows[silent.pk]["rate"]) == (1, None)
 
 
 def test_organisation_totals_include_its_sites():
-    thorax = group()
-    chu = organisation("chu")
+    thorax = create_group()
+    chu = create_organisation("chu")
     site = factories.OrganisationFactory(kind="site", parent=chu)
-    held = meeting(thorax, date(2024, 5, 1))
-    invitee(held, factories.person(), Presence.ON_SITE, organisation=site)
-    invitee(held, factories.person(), Presence.ON_SITE, organisation=organisation("ch"))
+    held = create_meeting(thorax, date(2024, 5, 1))
+    create_invitee(held, factories.create_person(), Presence.ON_SITE, organisation=site)
+    create_invitee(held, factories.create_person(), Presence.ON_SITE, organisation=create_organisation("ch"))
     assert len(report(organisation=chu)) == 1
 
 
 def test_late_new_years_eve_meeting_counts_in_its_start_year():
-    thorax = group()
-    held = meeting(thorax, date(2024, 12, 31))
+    thorax = create_group()
+    held = create_meeting(thorax, date(2024, 12, 31))
     held.starts_at = held.starts_at.replace(hour=23, minute=30)
     held.ends_at = held.starts_at + timedelta(hours=1)
     held.save()
-    invitee(held, factories.person(), Presence.REMOTE)
+    create_invitee(held, factories.create_person(), Presence.REMOTE)
     assert only(report(year=2024))["year"] == 2024
     assert report(year=2025) == []
 
@@ -125,12 +131,12 @@ noted = st.tuples(
 def test_report_matches_naive_count(lines):
     GroupMeeting.objects.all().delete()
     WorkingGroup.objects.all().delete()
-    thorax = group()
-    people = [factories.person() for _ in range(4)]
-    meetings = [meeting(thorax, date(2022 + rank, 3, 1)) for rank in range(3)]
+    thorax = create_group()
+    people = [factories.create_person() for _ in range(4)]
+    meetings = [create_meeting(thorax, date(2022 + rank, 3, 1)) for rank in range(3)]
     counted = defaultdict(lambda: defaultdict(int))
     for index, meeting_index, presence, answer in lines:
-        invitee(meetings[meeting_index], people[index], presence, answer)
+        create_invitee(meetings[meeting_index], people[index], presence, answer)
         for key in ((people[index].pk, 2022 + meeting_index), (people[index].pk, None)):
             counted[key]["invited"] += 1
             counted[key]["answered"] += bool(answer)

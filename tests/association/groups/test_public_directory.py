@@ -6,21 +6,21 @@ from association.groups import public_directory
 from association.groups.models import GroupsPage
 from association.groups.public_pages import get_pages_showing_group
 from association.groups.search import get_search_entries
-from tests.association.groups.making import Role, group, role
-from tests.association.scoping import day, for_each_period, profile
-from tests.public_site import add
+from tests.association.groups.factories import Role, create_group, create_role
+from tests.association.row_factories import create_profile, days_from_today, for_each_period
+from tests.public_site import add_page
 
 pytestmark = pytest.mark.django_db
 
 
 def test_only_published_groups_that_are_not_closed_are_listed_linked_and_searched(site):
-    thorax = group("Thorax", until=day(1))
-    project = group("Projet", kind="project")
+    thorax = create_group("Thorax", until=days_from_today(1))
+    project = create_group("Projet", kind="project")
     project.periods.update(status="suspended")
-    hidden = [group("Interne", is_published=False), group("Clos", until=day(0))]
+    hidden = [create_group("Interne", is_published=False), create_group("Clos", until=days_from_today(0))]
     ids = [row.pk for row in (thorax, *hidden)]
     assert not list(get_search_entries(ids))
-    page = add(site.home, GroupsPage(title="Groupes", slug="groupes"))
+    page = add_page(site.home, GroupsPage(title="Groupes", slug="groupes"))
     assert public_directory.get_public_groups_by_kind() == [
         ("Groupes de spécialité", [thorax]),
         ("Groupes projets", [project]),
@@ -33,29 +33,31 @@ def test_only_published_groups_that_are_not_closed_are_listed_linked_and_searche
 
 
 def test_person_is_publicly_in_the_published_open_groups_of_which_they_are_a_member_today():
-    anne = profile().person
-    current = for_each_period(lambda **dates: role(person=anne, **dates).group)
-    role(group("Interne", is_published=False), anne)
-    role(group("Clos", until=day(0)), anne)
-    role(person=anne, role=Role.GUEST)
-    role()
+    anne = create_profile().person
+    current = for_each_period(lambda **dates: create_role(person=anne, **dates).group)
+    create_role(create_group("Interne", is_published=False), anne)
+    create_role(create_group("Clos", until=days_from_today(0)), anne)
+    create_role(person=anne, role=Role.GUEST)
+    create_role()
     assert set(public_directory.get_public_groups_for_person(anne)) == current
 
 
 def test_group_names_the_current_members_who_agreed_and_only_counts_the_others():
     def join(name=Role.MEMBER, published=True, show_groups=True, **fields):
-        return role(thorax, profile(published, show_groups=show_groups).person, name, **fields).person
+        return create_role(
+            thorax, create_profile(published, show_groups=show_groups).person, name, **fields
+        ).person
 
-    thorax = group()
+    thorax = create_group()
     lead = join(Role.LEAD)
-    colleague = join(end_on=day(1))
-    role(thorax, lead)
+    colleague = join(end_on=days_from_today(1))
+    create_role(thorax, lead)
     join(published=False)
     join(show_groups=False)
-    role(thorax)
-    join(end_on=day(0))
+    create_role(thorax)
+    join(end_on=days_from_today(0))
     join(Role.GUEST)
-    role(person=profile(show_groups=True).person)
+    create_role(person=create_profile(show_groups=True).person)
     people = public_directory.get_public_members(thorax)
     assert [row.profile.person for row in people.leads] == [lead]
     assert [row.profile.person for row in people.members] == [colleague]
@@ -63,9 +65,9 @@ def test_group_names_the_current_members_who_agreed_and_only_counts_the_others()
 
 
 def test_group_shows_only_its_own_public_deliverables():
-    thorax = group()
-    delivered = thorax.deliverables.create(title="Fiche", is_public=True, delivered_on=day(-1))
+    thorax = create_group()
+    delivered = thorax.deliverables.create(title="Fiche", is_public=True, delivered_on=days_from_today(-1))
     pending = thorax.deliverables.create(title="Arbre", is_public=True)
     thorax.deliverables.create(title="Note interne")
-    group("Sein").deliverables.create(title="Guide", is_public=True)
+    create_group("Sein").deliverables.create(title="Guide", is_public=True)
     assert public_directory.get_public_deliverables(thorax) == ([pending], [delivered])

@@ -4,81 +4,87 @@ import pytest
 
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from tests import factories
-from tests.association.groups.making import Role, invitee, meeting, role
-from tests.association.scoping import account, annotated, day, for_each_period, period
+from tests.association.groups.factories import Role, create_invitee, create_meeting, create_role
+from tests.association.row_factories import (
+    build_period,
+    create_person_with_account,
+    days_from_today,
+    for_each_period,
+    get_annotations,
+)
 
 pytestmark = pytest.mark.django_db
 
 
 def test_every_role_but_guest_opens_a_group_and_only_a_lead_leads_it():
-    anne = account()
-    groups = {name: role(person=anne, role=name).group for name in Role}
-    role(groups[Role.MEMBER], account(), Role.LEAD)
-    role(groups[Role.GUEST], account())
+    anne = create_person_with_account()
+    groups = {name: create_role(person=anne, role=name).group for name in Role}
+    create_role(groups[Role.MEMBER], create_person_with_account(), Role.LEAD)
+    create_role(groups[Role.GUEST], create_person_with_account())
     assert set(WorkingGroup.objects.visible_to(anne.user)) == set(groups.values()) - {groups[Role.GUEST]}
     assert set(WorkingGroup.objects.led_by(anne.user)) == {groups[Role.LEAD]}
 
 
 def test_role_opens_a_group_from_its_first_to_its_last_day():
-    anne = account()
-    current = for_each_period(lambda **dates: role(person=anne, role=Role.LEAD, **dates).group)
+    anne = create_person_with_account()
+    current = for_each_period(lambda **dates: create_role(person=anne, role=Role.LEAD, **dates).group)
     assert set(WorkingGroup.objects.visible_to(anne.user)) == current
     assert set(WorkingGroup.objects.led_by(anne.user)) == current
-    assert not WorkingGroup.objects.visible_to(anne.user, day(-91))
+    assert not WorkingGroup.objects.visible_to(anne.user, days_from_today(-91))
 
 
 def test_user_sees_the_meetings_of_own_groups_and_those_of_own_invitations():
-    anne = account()
-    own = meeting(role(person=anne).group, day(5))
-    other_group = role(person=anne, role=Role.GUEST).group
-    invited, not_sent, for_another = (meeting(other_group, day(5)) for _ in range(3))
-    invitee(invited, anne, role=Role.GUEST)
-    invitee(not_sent, anne, role=Role.GUEST, invited=False)
-    invitee(for_another, account(), role=Role.GUEST)
+    anne = create_person_with_account()
+    own = create_meeting(create_role(person=anne).group, days_from_today(5))
+    other_group = create_role(person=anne, role=Role.GUEST).group
+    invited, not_sent, for_another = (create_meeting(other_group, days_from_today(5)) for _ in range(3))
+    create_invitee(invited, anne, role=Role.GUEST)
+    create_invitee(not_sent, anne, role=Role.GUEST, invited=False)
+    create_invitee(for_another, create_person_with_account(), role=Role.GUEST)
     assert set(GroupMeeting.objects.visible_to(anne.user)) == {own, invited}
 
 
 def test_members_invitation_needs_a_role_on_the_day_of_the_meeting_that_has_not_ended():
-    group = factories.working_group()
-    past = meeting(group, day(-5))
-    upcoming = meeting(group, day(5))
+    group = factories.create_working_group()
+    past = create_meeting(group, days_from_today(-5))
+    upcoming = create_meeting(group, days_from_today(5))
 
     def invite(to, start=-90, end=None, group=group, **fields):
-        return invitee(to, role(group, **period(start, end), **fields).person)
+        return create_invitee(to, create_role(group, **build_period(start, end), **fields).person)
 
     valid = {invite(upcoming, start=5), invite(upcoming, end=6), invite(past, end=1)}
     invite(upcoming, start=6)
     invite(upcoming, end=5)
     invite(upcoming, role=Role.GUEST)
-    invite(upcoming, group=factories.working_group())
+    invite(upcoming, group=factories.create_working_group())
     left_today = invite(past, end=0)
     assert set(Invitee.objects.still_valid()) == valid
-    assert set(Invitee.objects.still_valid(day(-1))) == valid | {left_today}
+    assert set(Invitee.objects.still_valid(days_from_today(-1))) == valid | {left_today}
 
 
 def test_status_of_a_group_is_that_of_its_period_on_the_day():
     suspended, closed, future = (factories.WorkingGroupFactory() for _ in range(3))
-    suspended.periods.create(**period(end=0))
-    suspended.periods.create(status="suspended", **period(0))
-    closed.periods.create(**period(end=0))
-    future.periods.create(**period(1))
+    suspended.periods.create(**build_period(end=0))
+    suspended.periods.create(status="suspended", **build_period(0))
+    closed.periods.create(**build_period(end=0))
+    future.periods.create(**build_period(1))
     groups = WorkingGroup.objects
-    assert annotated(groups.with_status().with_last_status(), "status", "last_status") == {
+    assert get_annotations(groups.with_status().with_last_status(), "status", "last_status") == {
         suspended: ("suspended", "suspended"),
         closed: (None, None),
         future: (None, "active"),
     }
     assert set(groups.running()) == {suspended}
-    assert set(groups.running(day(-1))) == set(groups.started()) == {suspended, closed}
-    assert set(groups.started(day(1))) == {suspended, closed, future}
+    assert set(groups.running(days_from_today(-1))) == set(groups.started()) == {suspended, closed}
+    assert set(groups.started(days_from_today(1))) == {suspended, closed, future}
 
 
 def test_group_counts_each_current_member_once_and_names_its_current_leads():
-    group = factories.working_group()
-    other = role().group
-    leads = for_each_period(lambda **dates: role(group, role=Role.LEAD, **dates))
-    role(group, role(group).person, Role.EXPERT)
-    role(group, role=Role.GUEST)
+    group = factories.create_working_group()
+    other = create_role().group
+    leads = for_each_period(lambda **dates: create_role(group, role=Role.LEAD, **dates))
+    create_role(group, create_role(group).person, Role.EXPERT)
+    create_role(group, role=Role.GUEST)
     groups = WorkingGroup.objects.with_member_count().with_leads()
     assert {row: (row.member_count, set(row.leads)) for row in groups} == {
         group: (3, leads),
@@ -88,15 +94,15 @@ def test_group_counts_each_current_member_once_and_names_its_current_leads():
 
 def test_role_is_held_for_its_own_organisation_or_else_the_main_current_workplace():
     association = factories.OrganisationFactory()
-    anne = factories.person()
-    factories.affiliation(anne, main=True, **period(-5, 0))
-    hospital = factories.affiliation(anne).organisation
+    anne = factories.create_person()
+    factories.create_affiliation(anne, main=True, **build_period(-5, 0))
+    hospital = factories.create_affiliation(anne).organisation
     expected = {
-        role(person=anne, organisation=association): association.pk,
-        role(person=anne): hospital.pk,
-        role(): None,
+        create_role(person=anne, organisation=association): association.pk,
+        create_role(person=anne): hospital.pk,
+        create_role(): None,
     }
     assert (
-        annotated(GroupRole.objects.with_represented_organisation(), "represented_organisation_id")
+        get_annotations(GroupRole.objects.with_represented_organisation(), "represented_organisation_id")
         == expected
     )

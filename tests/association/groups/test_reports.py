@@ -9,7 +9,15 @@ from openpyxl import load_workbook
 
 from association.groups.models import Invitee
 from tests import factories
-from tests.association.groups.making import Role, group, invitee, meeting, organisation, professional, role
+from tests.association.groups.factories import (
+    Role,
+    create_group,
+    create_invitee,
+    create_meeting,
+    create_organisation,
+    create_professional,
+    create_role,
+)
 from tests.queries import count_page_queries
 from tests.shared_fixtures import shared_fixture
 
@@ -22,22 +30,22 @@ PARTICIPATION = "/admin/groupes/participation/"
 @shared_fixture
 def thorax():
     """Return a group of two people, one of whom joined in 2025, with a meeting in 2024 and one in 2025."""
-    working_group = group()
-    surgeon = professional(profession="10", specialty="SM11", last_name="Roux", first_name="Hélène")
-    nurse = professional(profession="60", last_name="Blanc", first_name="Paul")
-    chu = organisation("chu")
-    role(working_group, surgeon, Role.LEAD, organisation=chu)
-    role(working_group, nurse, start_on=date(2025, 1, 1))
-    invitee(
-        meeting(working_group, date(2024, 3, 1)),
+    working_group = create_group()
+    surgeon = create_professional(profession="10", specialty="SM11", last_name="Roux", first_name="Hélène")
+    nurse = create_professional(profession="60", last_name="Blanc", first_name="Paul")
+    chu = create_organisation("chu")
+    create_role(working_group, surgeon, Role.LEAD, organisation=chu)
+    create_role(working_group, nurse, start_on=date(2025, 1, 1))
+    create_invitee(
+        create_meeting(working_group, date(2024, 3, 1)),
         surgeon,
         Invitee.Presence.ON_SITE,
         "on_site",
         organisation=chu,
     )
-    held = meeting(working_group, date(2025, 3, 1))
-    invitee(held, surgeon, Invitee.Presence.ABSENT, organisation=chu)
-    invitee(held, nurse, Invitee.Presence.REMOTE, organisation=chu)
+    held = create_meeting(working_group, date(2025, 3, 1))
+    create_invitee(held, surgeon, Invitee.Presence.ABSENT, organisation=chu)
+    create_invitee(held, nurse, Invitee.Presence.REMOTE, organisation=chu)
     return working_group
 
 
@@ -47,55 +55,55 @@ def read_csv(response):
     return list(csv.reader(io.StringIO(text), delimiter=";"))
 
 
-def test_composition_report_for_today_and_past_date(staffer, thorax):
-    page = staffer.get(COMPOSITION).text
+def test_composition_report_for_today_and_past_date(backoffice_client, thorax):
+    page = backoffice_client.get(COMPOSITION).text
     assert "<strong>2</strong> personnes distinctes" in page
     assert "Spécialités chirurgicales" in page
     assert "<svg" in page and "<desc" in page
-    past = staffer.get(COMPOSITION, {"le": "2024-06-01"}).text
+    past = backoffice_client.get(COMPOSITION, {"le": "2024-06-01"}).text
     assert "<strong>1</strong> personne distincte au 1er juin 2024" in past
 
 
-def test_composition_report_filters_by_group_or_kind(staffer, thorax):
-    support = group("Soins de support", kind="transversal")
-    role(support)
-    assert "<strong>3</strong>" in staffer.get(COMPOSITION).text
-    assert "<strong>1</strong>" in staffer.get(COMPOSITION, {"nature": "transversal"}).text
-    assert "<strong>2</strong>" in staffer.get(COMPOSITION, {"groupe": thorax.pk}).text
+def test_composition_report_filters_by_group_or_kind(backoffice_client, thorax):
+    support = create_group("Soins de support", kind="transversal")
+    create_role(support)
+    assert "<strong>3</strong>" in backoffice_client.get(COMPOSITION).text
+    assert "<strong>1</strong>" in backoffice_client.get(COMPOSITION, {"nature": "transversal"}).text
+    assert "<strong>2</strong>" in backoffice_client.get(COMPOSITION, {"groupe": thorax.pk}).text
 
 
-def test_composition_is_exported_for_same_date_in_two_formats(staffer, thorax):
+def test_composition_is_exported_for_same_date_in_two_formats(backoffice_client, thorax):
     params = {"le": "2024-06-01"}
-    rows = read_csv(staffer.get(COMPOSITION, params | {"export": "csv"}))
+    rows = read_csv(backoffice_client.get(COMPOSITION, params | {"export": "csv"}))
     assert ["01/06/2024", "Tous les groupes", "Personnes distinctes", "Total", "1", "100"] in rows
-    response = staffer.get(COMPOSITION, params | {"export": "xlsx"})
+    response = backoffice_client.get(COMPOSITION, params | {"export": "xlsx"})
     assert "2024-06-01.xlsx" in response["Content-Disposition"]
     xlsx_rows = list(load_workbook(io.BytesIO(response.content)).active.values)
     assert [row[3] for row in xlsx_rows] == [row[3] for row in rows]
     assert xlsx_rows[1][0].date() == date(2024, 6, 1)
 
 
-def test_invalid_date_shows_error_instead_of_figures(staffer, thorax):
+def test_invalid_date_shows_error_instead_of_figures(backoffice_client, thorax):
     for url in (COMPOSITION, PARTICIPATION):
-        page = staffer.get(url, {"le": "2024-02-31"}).text
+        page = backoffice_client.get(url, {"le": "2024-02-31"}).text
         assert "bo-report-total" not in page
         assert "corrigez-le" in page
-        assert staffer.get(url, {"le": "2024-02-31", "export": "csv"}).status_code == 400
+        assert backoffice_client.get(url, {"le": "2024-02-31", "export": "csv"}).status_code == 400
 
 
-def test_participation_screen_matches_export(staffer, thorax):
-    rows = read_csv(staffer.get(PARTICIPATION, {"export": "csv"}))
+def test_participation_screen_matches_export(backoffice_client, thorax):
+    rows = read_csv(backoffice_client.get(PARTICIPATION, {"export": "csv"}))
     assert rows[0][:4] == ["Personne", "Organisation", "Groupe", "Année"]
     assert [row[0] for row in rows[1:]] == ["Blanc Paul", "Roux Hélène", "Roux Hélène"]
-    page = staffer.get(PARTICIPATION).text
+    page = backoffice_client.get(PARTICIPATION).text
     assert "<strong>3</strong> lignes" in page
     for row in rows[1:]:
         assert row[0] in page
-    past = read_csv(staffer.get(PARTICIPATION, {"export": "csv", "le": "2024-12-31"}))
+    past = read_csv(backoffice_client.get(PARTICIPATION, {"export": "csv", "le": "2024-12-31"}))
     assert [row[0] for row in past[1:]] == ["Roux Hélène"]
 
 
-def test_the_participation_is_filtered_and_grouped(staffer, thorax):
+def test_the_participation_is_filtered_and_grouped(backoffice_client, thorax):
     cases = [
         ({"annee": "2025"}, 2),
         ({"par": "person"}, 2),
@@ -104,32 +112,36 @@ def test_the_participation_is_filtered_and_grouped(staffer, thorax):
         ({"par": "organisation"}, 1),
     ]
     for asked, lines in cases:
-        assert len(read_csv(staffer.get(PARTICIPATION, asked | {"export": "csv"}))) == lines + 1, asked
-        assert f"<strong>{lines}</strong> ligne" in staffer.get(PARTICIPATION, asked).text, asked
+        assert len(read_csv(backoffice_client.get(PARTICIPATION, asked | {"export": "csv"}))) == lines + 1, (
+            asked
+        )
+        assert f"<strong>{lines}</strong> ligne" in backoffice_client.get(PARTICIPATION, asked).text, asked
 
 
-def test_missing_organisation_is_labelled_on_screen_and_in_export(staffer, thorax):
-    alone = factories.person(last_name="Sol", first_name="Iris")
-    invitee(meeting(thorax, date(2024, 5, 1)), alone, Invitee.Presence.ON_SITE, organisation=None)
-    rows = read_csv(staffer.get(PARTICIPATION, {"export": "csv"}))
+def test_missing_organisation_is_labelled_on_screen_and_in_export(backoffice_client, thorax):
+    alone = factories.create_person(last_name="Sol", first_name="Iris")
+    create_invitee(
+        create_meeting(thorax, date(2024, 5, 1)), alone, Invitee.Presence.ON_SITE, organisation=None
+    )
+    rows = read_csv(backoffice_client.get(PARTICIPATION, {"export": "csv"}))
     assert ["Sol Iris", "Sans organisation"] in [row[:2] for row in rows]
-    assert "Sans organisation" in staffer.get(PARTICIPATION).text
-    by_organisation = read_csv(staffer.get(PARTICIPATION, {"export": "csv", "par": "organisation"}))
+    assert "Sans organisation" in backoffice_client.get(PARTICIPATION).text
+    by_organisation = read_csv(backoffice_client.get(PARTICIPATION, {"export": "csv", "par": "organisation"}))
     assert "Sans organisation" in [row[0] for row in by_organisation]
 
 
 @pytest.mark.parametrize("address", [COMPOSITION, PARTICIPATION])
-def test_query_count_is_constant(staffer, thorax, address):
+def test_query_count_is_constant(backoffice_client, thorax, address):
     query_counts = []
-    chu = organisation("ch")
+    chu = create_organisation("ch")
     for number in (2, 20):
         for rank in range(number):
-            role(group(f"Groupe {number} {rank}"), role=Role.LEAD)
-        held = meeting(thorax, date(2025, 4, number))
+            create_role(create_group(f"Groupe {number} {rank}"), role=Role.LEAD)
+        held = create_meeting(thorax, date(2025, 4, number))
         for _ in range(number):
-            person = professional(profession="10", specialty="SM11")
-            factories.affiliation(person, chu, main=True)
-            role(thorax, person)
-            invitee(held, person, Invitee.Presence.ON_SITE, organisation=chu)
-        query_counts.append(count_page_queries(staffer, address))
+            person = create_professional(profession="10", specialty="SM11")
+            factories.create_affiliation(person, chu, main=True)
+            create_role(thorax, person)
+            create_invitee(held, person, Invitee.Presence.ON_SITE, organisation=chu)
+        query_counts.append(count_page_queries(backoffice_client, address))
     assert query_counts[0] == query_counts[1] <= 32

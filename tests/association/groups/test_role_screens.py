@@ -9,7 +9,7 @@ from association.groups.models import GroupRole
 from association.groups.services.roles import roles
 from cms.core.french import elide
 from tests import factories
-from tests.cms.backoffice.forms import get_actions, shown
+from tests.cms.backoffice.helpers import get_actions, get_html
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -22,96 +22,104 @@ def hospital():
 
 def known(hospital, first_name="Anne", last_name="Martin"):
     email = f"{first_name}.{last_name}@clinique.invalid".lower()
-    person = factories.person(first_name=first_name, last_name=last_name, email=email)
-    factories.affiliation(person, hospital, main=True)
+    person = factories.create_person(first_name=first_name, last_name=last_name, email=email)
+    factories.create_affiliation(person, hospital, main=True)
     return person
 
 
 def detail_page(client, record):
-    return shown(client.get(record.get_backoffice_url()))
+    return get_html(client.get(record.get_backoffice_url()))
 
 
-def test_person_is_added_from_group_detail_page(staffer, thorax, hospital):
+def test_person_is_added_from_group_detail_page(backoffice_client, thorax, hospital):
     person = known(hospital)
-    page = staffer.get(thorax.get_backoffice_url())
+    page = backoffice_client.get(thorax.get_backoffice_url())
     action = next(action for action in get_actions(page) if action["label"] == "Ajouter une personne")
-    form = staffer.get(action["url"])
+    form = backoffice_client.get(action["url"])
     assert form.context["form"].initial["group"] == str(thorax.pk)
     data = {"group": thorax.pk, "person": person.pk, "role": "lead", "start_on": "01/04/2024", "end_on": "",
             "organisation": "", "decision": "Élue par le groupe"}  # fmt: skip
-    response = staffer.post(action["url"], data, follow=True)
-    assert "la personne est ajoutée au groupe" in shown(response)
+    response = backoffice_client.post(action["url"], data, follow=True)
+    assert "la personne est ajoutée au groupe" in get_html(response)
     for record in (thorax, person, hospital):
-        text = detail_page(staffer, record)
+        text = detail_page(backoffice_client, record)
         assert "Animateur" in text and "1er avril 2024" in text, record
-    assert "Clinique des Essais" in detail_page(staffer, thorax)
-    assert "Thorax" in detail_page(staffer, hospital)
+    assert "Clinique des Essais" in detail_page(backoffice_client, thorax)
+    assert "Thorax" in detail_page(backoffice_client, hospital)
 
 
-def test_unusual_role_shows_warning_and_needs_confirmation(staffer, thorax):
+def test_unusual_role_shows_warning_and_needs_confirmation(backoffice_client, thorax):
     person = factories.PersonFactory(first_name="Hugo", last_name="Petit")
     url = reverse("grouprole:add")
     data = {"group": thorax.pk, "person": person.pk, "role": "member", "start_on": "01/01/2024"}
-    page = shown(staffer.post(url, data))
+    page = get_html(backoffice_client.post(url, data))
     for expected in ("pas de poste en cours", "pas d’adresse e-mail", "Ajouter quand même"):
         assert expected in page, expected
     assert not GroupRole.objects.exists()
-    assert staffer.post(url, data | {"anyway": "on"}).status_code == 302
-    refused = staffer.post(url, data | {"anyway": "on", "start_on": "01/06/2024"})
-    assert "a déjà ce rôle" in shown(refused)
+    assert backoffice_client.post(url, data | {"anyway": "on"}).status_code == 302
+    refused = backoffice_client.post(url, data | {"anyway": "on", "start_on": "01/06/2024"})
+    assert "a déjà ce rôle" in get_html(refused)
     assert GroupRole.objects.count() == 1
 
 
-def test_role_can_be_ended_once_and_is_then_listed_as_ended(staffer, thorax, hospital):
-    row = factories.group_role(thorax, known(hospital))
-    assert f"Terminer le rôle {elide('de', row.person)}" in detail_page(staffer, thorax)
+def test_role_can_be_ended_once_and_is_then_listed_as_ended(backoffice_client, thorax, hospital):
+    row = factories.create_group_role(thorax, known(hospital))
+    assert f"Terminer le rôle {elide('de', row.person)}" in detail_page(backoffice_client, thorax)
     url = reverse("grouprole:terminer", args=[row.pk])
-    assert "jusqu’à cette date incluse" in shown(staffer.get(url))
-    staffer.post(url, {"on": "30/04/2025"})
-    second_response = staffer.post(url, {"on": "30/04/2025"}, follow=True)
-    assert "n’est pas possible" in shown(second_response)
-    text = detail_page(staffer, thorax)
+    assert "jusqu’à cette date incluse" in get_html(backoffice_client.get(url))
+    backoffice_client.post(url, {"on": "30/04/2025"})
+    second_response = backoffice_client.post(url, {"on": "30/04/2025"}, follow=True)
+    assert "n’est pas possible" in get_html(second_response)
+    text = detail_page(backoffice_client, thorax)
     assert "Un rôle terminé" in text and "Terminer le rôle" not in text
     assert "30 avril 2025" in text, "people read the last day, included"
-    assert "Ce rôle est terminé depuis le 1er mai 2025" in detail_page(staffer, row)
+    assert "Ce rôle est terminé depuis le 1er mai 2025" in detail_page(backoffice_client, row)
 
 
-def test_role_screens_show_and_ask_for_last_day_included(staffer, thorax, hospital):
-    row = factories.group_role(thorax, known(hospital), end_on=date(2025, 5, 1))
-    assert "jusqu’au 30 avril 2025" in detail_page(staffer, row)
-    assert "30 avril 2025" in detail_page(staffer, row.person)
+def test_role_screens_show_and_ask_for_last_day_included(backoffice_client, thorax, hospital):
+    row = factories.create_group_role(thorax, known(hospital), end_on=date(2025, 5, 1))
+    assert "jusqu’au 30 avril 2025" in detail_page(backoffice_client, row)
+    assert "30 avril 2025" in detail_page(backoffice_client, row.person)
     url = reverse("grouprole:corriger", args=[row.pk])
-    assert staffer.get(url).context["form"]["end_on"].value() == date(2025, 4, 30)
-    staffer.post(url, {"role": row.role, "start_on": "01/05/2024", "end_on": "31/05/2025"})
+    assert backoffice_client.get(url).context["form"]["end_on"].value() == date(2025, 4, 30)
+    backoffice_client.post(url, {"role": row.role, "start_on": "01/05/2024", "end_on": "31/05/2025"})
     row.refresh_from_db()
     assert row.end_on == date(2025, 6, 1)
 
 
-def test_a_mistyped_role_is_corrected(staffer, thorax, hospital):
-    row = factories.group_role(thorax, known(hospital))
+def test_a_mistyped_role_is_corrected(backoffice_client, thorax, hospital):
+    row = factories.create_group_role(thorax, known(hospital))
     url = reverse("grouprole:corriger", args=[row.pk])
-    assert "erreur de saisie" in shown(staffer.get(url))
-    staffer.post(url, {"role": "patient", "start_on": "01/05/2024", "end_on": "", "organisation": hospital.pk,
-                       "decision": ""})  # fmt: skip
+    assert "erreur de saisie" in get_html(backoffice_client.get(url))
+    backoffice_client.post(
+        url,
+        {
+            "role": "patient",
+            "start_on": "01/05/2024",
+            "end_on": "",
+            "organisation": hospital.pk,
+            "decision": "",
+        },
+    )
     row.refresh_from_db()
     assert (row.role, row.start_on, row.organisation) == ("patient", date(2024, 5, 1), hospital)
-    history = shown(staffer.get(reverse("grouprole:history", args=[row.pk])))
+    history = get_html(backoffice_client.get(reverse("grouprole:history", args=[row.pk])))
     assert "Correction d’un rôle dans un groupe" in history
 
 
 @shared_fixture
 def four(thorax, hospital):
     """Create a lead, a former member, a future member, and another group's expert from an association."""
-    other = factories.working_group(name="Oncogénétique")
+    other = factories.create_working_group(name="Oncogénétique")
     association = factories.OrganisationFactory(display_name="Association des Essais")
-    factories.group_role(thorax, known(hospital), "lead")
-    factories.group_role(thorax, known(hospital, "Zoé", "Ancienne"), end_on=date(2024, 1, 1))
-    factories.group_role(thorax, known(hospital, "Paul", "Future"), start_on=date(2090, 1, 1))
-    factories.group_role(other, known(hospital, "Éva", "Experte"), "expert", organisation=association)
+    factories.create_group_role(thorax, known(hospital), "lead")
+    factories.create_group_role(thorax, known(hospital, "Zoé", "Ancienne"), end_on=date(2024, 1, 1))
+    factories.create_group_role(thorax, known(hospital, "Paul", "Future"), start_on=date(2090, 1, 1))
+    factories.create_group_role(other, known(hospital, "Éva", "Experte"), "expert", organisation=association)
     return {"thorax": thorax.pk}
 
 
-def test_list_supports_search_filters_and_past_date(staffer, four):
+def test_list_supports_search_filters_and_past_date(backoffice_client, four):
     cases = [
         ({}, {"Martin", "Ancienne", "Future", "Experte"}),
         ({"when": "running"}, {"Martin", "Experte"}),
@@ -126,14 +134,14 @@ def test_list_supports_search_filters_and_past_date(staffer, four):
         ({"q": "thorax zoe"}, {"Ancienne"}),
     ]
     for query, names in cases:
-        page = staffer.get(
+        page = backoffice_client.get(
             reverse("grouprole:index"), {key: four.get(value, value) for key, value in query.items()}
         )
         assert {row.person.last_name for row in page.context["object_list"]} == names, query
 
 
-def test_export_uses_selected_date(staffer, four):
-    response = staffer.get(reverse("grouprole:index"), {"export": "csv", "on": "31/12/2023"})
+def test_export_uses_selected_date(backoffice_client, four):
+    response = backoffice_client.get(reverse("grouprole:index"), {"export": "csv", "on": "31/12/2023"})
     text = response.getvalue().decode("utf-8-sig")
     assert len(text.splitlines()) == 4
     for expected in (
@@ -143,19 +151,21 @@ def test_export_uses_selected_date(staffer, four):
         "Association des Essais",
     ):
         assert expected in text, expected
-    assert staffer.get(reverse("grouprole:index"), {"export": "xlsx"}).status_code == 200
+    assert backoffice_client.get(reverse("grouprole:index"), {"export": "xlsx"}).status_code == 200
 
 
-def test_organisation_detail_query_count_is_bounded(staffer, hospital, django_assert_max_num_queries):
+def test_organisation_detail_query_count_is_bounded(
+    backoffice_client, hospital, django_assert_max_num_queries
+):
     for rank in range(20):
-        factories.group_role(person=known(hospital, f"Prénom{rank}"))
-    staffer.get(hospital.get_backoffice_url())
+        factories.create_group_role(person=known(hospital, f"Prénom{rank}"))
+    backoffice_client.get(hospital.get_backoffice_url())
     with django_assert_max_num_queries(38):
-        staffer.get(hospital.get_backoffice_url())
+        backoffice_client.get(hospital.get_backoffice_url())
 
 
-def test_future_role_is_labelled(staffer, thorax):
+def test_future_role_is_labelled(backoffice_client, thorax):
     row = roles.designate(
         group=thorax, person=factories.PersonFactory(), role="member", start_on=date(2090, 1, 1)
     )
-    assert "Ce rôle commence le 1er janvier 2090" in detail_page(staffer, row)
+    assert "Ce rôle commence le 1er janvier 2090" in detail_page(backoffice_client, row)

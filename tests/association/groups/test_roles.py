@@ -17,9 +17,9 @@ from association.people.models import Person
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.association.groups.doing import in_days, messages_to
+from tests.association.groups.helpers import get_group_emails, in_days
+from tests.concurrency import run_concurrently
 from tests.examples import few_examples
-from tests.racing import run_concurrently
 from tests.shared_fixtures import shared_fixture
 
 JANUARY = date(2025, 1, 1)
@@ -30,15 +30,15 @@ DAYS = [JANUARY + timedelta(days=number) for number in range(6)]
 
 @shared_fixture
 def anne():
-    return factories.person(first_name="Anne", last_name="Martin", email="anne@chu.invalid")
+    return factories.create_person(first_name="Anne", last_name="Martin", email="anne@chu.invalid")
 
 
-def enter(group, person, role="member", start_on=JANUARY, **fields):
+def add_role(group, person, role="member", start_on=JANUARY, **fields):
     return roles.designate(group=group, person=person, role=role, start_on=start_on, **fields)
 
 
 def test_adding_role_is_logged(thorax, anne):
-    row = enter(thorax, anne, "lead", decision="Élu le 12 décembre")
+    row = add_role(thorax, anne, "lead", decision="Élu le 12 décembre")
     assert (row.person, row.role, row.end_on, row.decision) == (anne, "lead", None, "Élu le 12 décembre")
     entry = AuditEntry.objects.for_instance(row).get()
     assert entry.data["person"] == anne.pk and entry.data["group"] == thorax.pk
@@ -46,14 +46,14 @@ def test_adding_role_is_logged(thorax, anne):
 
 
 def test_overlapping_role_is_rejected_with_existing_dates(thorax, anne):
-    enter(thorax, anne, end_on=MAY)
+    add_role(thorax, anne, end_on=MAY)
     with pytest.raises(
         BusinessRuleError, match="Anne Martin a déjà ce rôle.*depuis le 01/01/2025 jusqu’au 30/04/2025"
     ):
-        enter(thorax, anne, start_on=date(2025, 4, 30))
-    enter(thorax, anne, start_on=MAY)
-    enter(thorax, anne, "expert")
-    enter(factories.working_group(), anne)
+        add_role(thorax, anne, start_on=date(2025, 4, 30))
+    add_role(thorax, anne, start_on=MAY)
+    add_role(thorax, anne, "expert")
+    add_role(factories.create_working_group(), anne)
     assert GroupRole.objects.count() == 4
 
 
@@ -61,25 +61,25 @@ def test_role_outside_group_lifetime_is_rejected(thorax, anne):
     groups.close(group=thorax, on=MAY)
     for start, end in ((MAY, None), (JANUARY, None), (JANUARY, JULY), (date(2019, 1, 1), MAY)):
         with pytest.raises(BusinessRuleError, match="n’existe pas"):
-            enter(thorax, anne, start_on=start, end_on=end)
-    enter(thorax, anne, end_on=MAY)
+            add_role(thorax, anne, start_on=start, end_on=end)
+    add_role(thorax, anne, end_on=MAY)
 
 
 def test_role_can_be_added_to_suspended_group(thorax, anne):
     groups.suspend(group=thorax, on=MAY)
-    enter(thorax, anne, start_on=JULY)
+    add_role(thorax, anne, start_on=JULY)
 
 
 def test_role_must_end_after_it_starts(thorax, anne):
     with pytest.raises(BusinessRuleError, match="postérieure à la date de début"):
-        enter(thorax, anne, end_on=JANUARY)
-    row = enter(thorax, anne)
+        add_role(thorax, anne, end_on=JANUARY)
+    row = add_role(thorax, anne)
     with pytest.raises(BusinessRuleError, match="il ne peut pas se terminer avant"):
         roles.end(row=row, on=JANUARY)
 
 
 def test_role_end_date_can_be_brought_forward_but_not_postponed(thorax, anne):
-    row = enter(thorax, anne)
+    row = add_role(thorax, anne)
     roles.end(row=row, on=MAY)
     with pytest.raises(BusinessRuleError, match="déjà enregistrée, avec effet le 01/05/2025"):
         roles.end(row=row, on=JULY)
@@ -98,22 +98,22 @@ def test_role_end_date_can_be_brought_forward_but_not_postponed(thorax, anne):
     ],
 )
 def test_new_member_is_emailed_but_not_a_guest_or_for_an_old_role(thorax, anne, role, start, end, emails):
-    enter(thorax, anne, role, in_days(start), end_on=None if end is None else in_days(end))
-    assert len(messages_to(anne, "added")) == emails
+    add_role(thorax, anne, role, in_days(start), end_on=None if end is None else in_days(end))
+    assert len(get_group_emails(anne, "added")) == emails
 
 
 def test_role_that_would_not_last_a_day_is_deleted_unless_it_is_past(thorax, anne):
     for start in (0, 9):
-        roles.end(row=enter(thorax, anne, start_on=in_days(start)), on=in_days(0))
+        roles.end(row=add_role(thorax, anne, start_on=in_days(start)), on=in_days(0))
         assert not thorax.roles.exists()
     with pytest.raises(BusinessRuleError, match="ne peut pas se terminer avant"):
-        roles.end(row=enter(thorax, anne, start_on=in_days(-1)), on=in_days(-1))
-    assert roles.end(row=enter(thorax, anne, "lead", in_days(0)), on=in_days(1)).last_day == in_days(0)
+        roles.end(row=add_role(thorax, anne, start_on=in_days(-1)), on=in_days(-1))
+    assert roles.end(row=add_role(thorax, anne, "lead", in_days(0)), on=in_days(1)).last_day == in_days(0)
 
 
 def test_a_role_is_corrected_under_the_same_rules(thorax, anne):
-    row = enter(thorax, anne, end_on=MAY)
-    enter(thorax, anne, start_on=MAY)
+    row = add_role(thorax, anne, end_on=MAY)
+    add_role(thorax, anne, start_on=MAY)
     values = {"role": "member", "start_on": JANUARY, "end_on": MAY, "organisation": None, "decision": ""}
     with pytest.raises(BusinessRuleError, match="Rien ne change"):
         roles.correct(row=row, **values)
@@ -129,9 +129,9 @@ def test_a_role_is_corrected_under_the_same_rules(thorax, anne):
 def test_role_organisation_defaults_to_main_post(thorax, anne):
     hospital = factories.OrganisationFactory()
     clinic = factories.OrganisationFactory()
-    factories.affiliation(anne, hospital, main=True)
-    enter(thorax, anne)
-    enter(thorax, anne, "expert", organisation=clinic)
+    factories.create_affiliation(anne, hospital, main=True)
+    add_role(thorax, anne)
+    add_role(thorax, anne, "expert", organisation=clinic)
     organisation_by_role = dict(
         GroupRole.objects.with_represented_organisation().values_list("role", "represented_organisation_id")
     )
@@ -148,7 +148,7 @@ def test_role_organisation_defaults_to_main_post(thorax, anne):
 
 @pytest.mark.postgresql
 def test_the_database_itself_refuses_an_overlap(thorax, anne):
-    enter(thorax, anne, end_on=JULY)
+    add_role(thorax, anne, end_on=JULY)
     with pytest.raises(IntegrityError), transaction.atomic():
         GroupRole.objects.create(group=thorax, person=anne, role="member", start_on=MAY, end_on=JULY)
     with pytest.raises(IntegrityError), transaction.atomic():
@@ -184,7 +184,7 @@ class TestServiceMatchesConstraints(TestCase):
         )
     )
     def test_same_role_never_overlaps_after_any_action_sequence(self, actions):
-        group = factories.working_group()
+        group = factories.create_working_group()
         people = [factories.PersonFactory() for _ in range(2)]
         for action, *args in actions:
             rows = list(group.roles.order_by("pk"))
@@ -196,7 +196,7 @@ class TestServiceMatchesConstraints(TestCase):
     def ask(group, people, rows, action_name, arguments):
         if action_name == "add":
             person_index, role, start, end = arguments
-            enter(group, people[person_index], role, start, end_on=end)
+            add_role(group, people[person_index], role, start, end_on=end)
         elif action_name == "close":
             groups.close(group=group, on=arguments[0])
         elif rows:
@@ -216,8 +216,8 @@ class TestServiceMatchesConstraints(TestCase):
 
 class TestConcurrentRoleChanges(TransactionTestCase):
     def test_only_one_concurrent_addition_succeeds(self):
-        group = factories.working_group()
+        group = factories.create_working_group()
         person = factories.PersonFactory()
-        calls = [lambda: enter(group, Person.objects.get(pk=person.pk))] * 3
+        calls = [lambda: add_role(group, Person.objects.get(pk=person.pk))] * 3
         assert run_concurrently(*calls) == ["done", "refused", "refused"]
         assert GroupRole.objects.count() == 1

@@ -17,8 +17,8 @@ from association.meetings.tasks import delete_expired_polls
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
-from tests.association.groups.doing import in_days
-from tests.cms.backoffice.forms import shown
+from tests.association.groups.helpers import in_days
+from tests.cms.backoffice.helpers import get_html
 from tests.public_site import make_site
 
 pytestmark = pytest.mark.django_db
@@ -30,7 +30,7 @@ def post(staff_client):
     make_site()
     board = create_default_bodies(on=in_days(-30))[Body.Kind.BOARD]
     for name in ("Anne", "Marc"):
-        person = factories.person(first_name=name, email=f"{name.lower()}@essais.invalid")
+        person = factories.create_person(first_name=name, email=f"{name.lower()}@essais.invalid")
         seat = Seat.objects.create(body=board, label=name, start_on=in_days(-30))
         Mandate.objects.create(seat=seat, person=person, start_on=in_days(-30))
     client = staff_client(Role.GOVERNANCE_SECRETARY)
@@ -53,13 +53,13 @@ def test_poll_is_sent_once_answered_and_turned_into_one_meeting(post, client):
     assert emails.count() == 2
     link = DatePollLink(DatePollInvitee.objects.get(person__first_name="Anne")).path
     first, second = get_keys()
-    assert "Choisissez parmi" in shown(client.post(link, {first: "7"}))
+    assert "Choisissez parmi" in get_html(client.post(link, {first: "7"}))
     client.post(link, {first: "no", second: "if_needed"})
     post("remind")
     page = post("remind")
     assert [emails.filter(address__startswith=name).count() for name in ("anne", "marc")] == [1, 2]
     assert page.context["form"]["slot"].initial == second
-    assert "0 oui, 1 si besoin" in " ".join(shown(page).split())
+    assert "0 oui, 1 si besoin" in " ".join(get_html(page).split())
     for _ in range(2):
         post("choose", slot=second, link="https://visio.invalid/")
     meeting = Meeting.objects.get()
@@ -68,17 +68,17 @@ def test_poll_is_sent_once_answered_and_turned_into_one_meeting(post, client):
 
 
 def test_invalid_dates_open_no_poll(post):
-    assert "déjà passée" in shown(post("open", day_2=in_days(-1)))
-    assert "deux dates différentes" in shown(post("open", day_2=in_days(40)))
-    assert "ne peut pas finir à 17" in shown(post("open", ends_1="17:00"))
-    assert "et une heure de fin" in shown(post("open", begins_2="17:00"))
-    assert "Indiquez la date" in shown(post("open", begins_3="10:00"))
+    assert "déjà passée" in get_html(post("open", day_2=in_days(-1)))
+    assert "deux dates différentes" in get_html(post("open", day_2=in_days(40)))
+    assert "ne peut pas finir à 17" in get_html(post("open", ends_1="17:00"))
+    assert "et une heure de fin" in get_html(post("open", begins_2="17:00"))
+    assert "Indiquez la date" in get_html(post("open", begins_3="10:00"))
     assert not DatePoll.objects.exists()
 
 
 def test_poll_is_deleted_on_request_or_after_its_last_date(post):
     post("open")
-    assert "supprimé" in shown(post("close"))
+    assert "supprimé" in get_html(post("close"))
     post("open")
     for days, remaining in ((41, 1), (43, 0)):
         with time_machine.travel(in_days(days)):
@@ -93,9 +93,9 @@ def test_poll_gains_and_loses_dates_and_keeps_its_answers(post):
     date_polls.record_answer(invitee=anne, answers={first: "no", second: "yes"})
     emails = Message.objects.filter(address="anne@essais.invalid")
 
-    assert "déjà passée" in shown(post("open", "?ajouter", day_1=in_days(-1)))
+    assert "déjà passée" in get_html(post("open", "?ajouter", day_1=in_days(-1)))
     post("open", "?ajouter", day_1=in_days(30), day_2=in_days(50))
-    assert "déjà proposées" in shown(post("open", "?ajouter", day_1=in_days(30), day_2=""))
+    assert "déjà proposées" in get_html(post("open", "?ajouter", day_1=in_days(30), day_2=""))
     assert ["nouvelles dates" in email.subject for email in emails.order_by("pk")] == [False, True]
     results = post("", withdraw=first).context["results"]
     assert [day.available for day in results.dates] == [[], [anne.person], []]
@@ -106,7 +106,7 @@ def test_poll_gains_and_loses_dates_and_keeps_its_answers(post):
     assert (len(results.dates), emails.count()) == (4, 2), "She had already answered for the restored date."
     for key in get_keys():
         page = post("", withdraw=key)
-    assert "entre 1 et 20 dates" in shown(page)
+    assert "entre 1 et 20 dates" in get_html(page)
 
 
 def test_answers_of_version_1_0_are_named_by_their_date():

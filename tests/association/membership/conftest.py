@@ -10,19 +10,19 @@ from tests.shared_fixtures import shared_fixture
 
 
 @pytest.fixture
-def staffer(staff_client):
+def backoffice_client(staff_client):
     """Return a client signed in as a membership administrator."""
     return staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
 
 
 @pytest.fixture
-def visitor():
+def anonymous_client():
     """Return an anonymous client."""
     return Client()
 
 
 @shared_fixture
-def joining():
+def application_setup():
     """Create the founding texts that applicants accept, and clear the rate-limit cache."""
     cache.clear()
-    return factories.founding_texts()
+    return factories.create_founding_texts()

@@ -7,10 +7,15 @@ from association.membership.joining.services.similar_organisations import find_s
 from association.membership.models import Membership
 from association.organisations.models import Organisation
 from tests import factories
-from tests.association.membership.joining import accepting, confirmed, read, typed
-from tests.cms.backoffice.forms import shown
+from tests.association.membership.application_helpers import (
+    build_application_data,
+    create_confirmed_application,
+    get_acceptance_data,
+    get_acceptance_url,
+)
+from tests.cms.backoffice.helpers import get_html
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("joining")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("application_setup")]
 
 
 @pytest.fixture
@@ -22,61 +27,71 @@ def known():
     )  # fmt: skip
 
 
-def test_page_compares_application_with_organisation_record(visitor, staffer, known):
-    application, _ = confirmed(visitor, organisation=known.pk, street="9 quai Neuf", message="Un mot")
-    page = shown(staffer.get(accepting(application)))
+def test_page_compares_application_with_organisation_record(anonymous_client, backoffice_client, known):
+    application, _ = create_confirmed_application(
+        anonymous_client, organisation=known.pk, street="9 quai Neuf", message="Un mot"
+    )
+    page = get_html(backoffice_client.get(get_acceptance_url(application)))
     for expected in ("9 quai Neuf", "3 rue de l’Exemple", "310781406", "Un mot", "paul@essais.invalid"):
         assert expected in page, expected
 
 
-def test_concurrent_correction_must_be_reviewed_first(visitor, staffer):
-    application, link = confirmed(visitor)
-    stale_data = read(staffer, application)
+def test_concurrent_correction_must_be_reviewed_first(anonymous_client, backoffice_client):
+    application, link = create_confirmed_application(anonymous_client)
+    stale_data = get_acceptance_data(backoffice_client, application)
     applications.ask_correction(application=application, answer="Qui est le titulaire ?", user=None)
-    visitor.post(f"{link}corriger/", typed(holder_last_name="Autre"))
-    page = shown(staffer.post(accepting(application), stale_data))
+    anonymous_client.post(f"{link}corriger/", build_application_data(holder_last_name="Autre"))
+    page = get_html(backoffice_client.post(get_acceptance_url(application), stale_data))
     assert "entre-temps" in page
     assert "Autre" in page
     assert not Membership.objects.exists()
     assert not Organisation.objects.exists()
-    staffer.post(accepting(application), read(staffer, application))
+    backoffice_client.post(
+        get_acceptance_url(application), get_acceptance_data(backoffice_client, application)
+    )
     assert str(Membership.objects.get().organisation.representatives.get().person) == "Paul Autre"
 
 
-def test_organisation_edited_during_review_must_be_reviewed_again(visitor, staffer, known):
-    application, _ = confirmed(visitor, organisation=known.pk)
-    data = read(staffer, application)
+def test_organisation_edited_during_review_must_be_reviewed_again(anonymous_client, backoffice_client, known):
+    application, _ = create_confirmed_application(anonymous_client, organisation=known.pk)
+    data = get_acceptance_data(backoffice_client, application)
     known.street = "1 rue Nouvelle"
     known.save()
-    response = staffer.post(accepting(application), data)
-    assert "entre-temps" in shown(response)
-    assert "1 rue Nouvelle" in shown(response)
+    response = backoffice_client.post(get_acceptance_url(application), data)
+    assert "entre-temps" in get_html(response)
+    assert "1 rue Nouvelle" in get_html(response)
     assert not Membership.objects.exists()
-    staffer.post(accepting(application), data | {"seen": response.context["form"]["seen"].value()})
+    backoffice_client.post(
+        get_acceptance_url(application), data | {"seen": response.context["form"]["seen"].value()}
+    )
     assert Membership.objects.get().organisation == known
 
 
-def test_choosing_another_organisation_requires_new_comparison(visitor, staffer, known):
+def test_choosing_another_organisation_requires_new_comparison(anonymous_client, backoffice_client, known):
     other = factories.OrganisationFactory(display_name="Clinique du Lac", street="7 rue du Lac")
-    application, _ = confirmed(visitor, organisation=known.pk)
-    data = read(staffer, application) | {"organisation": other.pk}
-    response = staffer.post(accepting(application), data)
-    assert "comparez sa fiche" in shown(response)
-    assert "7 rue du Lac" in shown(response)
+    application, _ = create_confirmed_application(anonymous_client, organisation=known.pk)
+    data = get_acceptance_data(backoffice_client, application) | {"organisation": other.pk}
+    response = backoffice_client.post(get_acceptance_url(application), data)
+    assert "comparez sa fiche" in get_html(response)
+    assert "7 rue du Lac" in get_html(response)
     assert not Membership.objects.exists()
-    staffer.post(accepting(application), data | {"seen": response.context["form"]["seen"].value()})
+    backoffice_client.post(
+        get_acceptance_url(application), data | {"seen": response.context["form"]["seen"].value()}
+    )
     assert Membership.objects.get().organisation == other
 
 
-def test_creating_new_organisation_instead_requires_review(visitor, staffer, known):
-    application, _ = confirmed(visitor, organisation=known.pk)
-    data = read(staffer, application) | {"organisation": ""}
-    assert "Une nouvelle fiche sera créée" in shown(staffer.post(accepting(application), data))
+def test_creating_new_organisation_instead_requires_review(anonymous_client, backoffice_client, known):
+    application, _ = create_confirmed_application(anonymous_client, organisation=known.pk)
+    data = get_acceptance_data(backoffice_client, application) | {"organisation": ""}
+    assert "Une nouvelle fiche sera créée" in get_html(
+        backoffice_client.post(get_acceptance_url(application), data)
+    )
     assert not Membership.objects.exists()
 
 
-def test_change_to_any_application_or_organisation_value_is_detected(visitor, known):
-    application, _ = confirmed(visitor)
+def test_change_to_any_application_or_organisation_value_is_detected(anonymous_client, known):
+    application, _ = create_confirmed_application(anonymous_client)
     application_fields = [name for name in applications.SUBMITTED_FIELDS if name not in ("type", "college")]
     organisation_fields = ["display_name", *(name for name in applications.COMPARED_FIELDS if name != "type")]
     for record, names in ((application, application_fields), (known, organisation_fields)):
@@ -86,35 +101,44 @@ def test_change_to_any_application_or_organisation_value_is_detected(visitor, kn
             assert applications.get_review_snapshot(application, known) != before, name
 
 
-def test_similar_organisation_named_in_form_is_preselected(visitor, staffer, known):
-    application, _ = confirmed(visitor, organisation=known.pk)
-    assert staffer.get(accepting(application)).context["form"].initial["organisation"] == known
+def test_similar_organisation_named_in_form_is_preselected(anonymous_client, backoffice_client, known):
+    application, _ = create_confirmed_application(anonymous_client, organisation=known.pk)
+    assert (
+        backoffice_client.get(get_acceptance_url(application)).context["form"].initial["organisation"]
+        == known
+    )
 
 
-def test_unrelated_organisation_named_in_form_is_not_preselected(visitor, staffer):
+def test_unrelated_organisation_named_in_form_is_not_preselected(anonymous_client, backoffice_client):
     hospital = factories.OrganisationFactory(
         name="CENTRE HOSPITALIER DU LAC", display_name="Centre hospitalier du Lac", city="Albi",
         postcode="81000", finess="810000331",
     )  # fmt: skip
-    application, _ = confirmed(visitor, organisation=hospital.pk)
+    application, _ = create_confirmed_application(anonymous_client, organisation=hospital.pk)
     assert application.organisation == hospital
-    assert staffer.get(accepting(application)).context["form"].initial["organisation"] is None
-    assert "choisie dans le formulaire" in shown(staffer.get(application.get_backoffice_url()))
+    assert (
+        backoffice_client.get(get_acceptance_url(application)).context["form"].initial["organisation"] is None
+    )
+    assert "choisie dans le formulaire" in get_html(backoffice_client.get(application.get_backoffice_url()))
 
 
-def test_unnamed_similar_organisation_is_listed_but_not_preselected(visitor, staffer, known):
-    application, _ = confirmed(visitor)
-    assert staffer.get(accepting(application)).context["form"].initial["organisation"] is None
-    assert "Association des Essais" in shown(staffer.get(application.get_backoffice_url()))
+def test_unnamed_similar_organisation_is_listed_but_not_preselected(
+    anonymous_client, backoffice_client, known
+):
+    application, _ = create_confirmed_application(anonymous_client)
+    assert (
+        backoffice_client.get(get_acceptance_url(application)).context["form"].initial["organisation"] is None
+    )
+    assert "Association des Essais" in get_html(backoffice_client.get(application.get_backoffice_url()))
 
 
-def test_organisation_chosen_by_staff_is_listed_first(visitor):
+def test_organisation_chosen_by_staff_is_listed_first(anonymous_client):
     chosen = factories.OrganisationFactory(display_name="Les Mimosas", city="Albi", postcode="81000")
     for _ in range(10):
         factories.OrganisationFactory(
             display_name="Association des Essais", city="Toulouse", postcode="31000"
         )
-    application, _ = confirmed(visitor)
+    application, _ = create_confirmed_application(anonymous_client)
     snapshot = applications.get_review_snapshot(application, chosen)
     accepted_application = applications.accept(
         application=application, organisation=chosen, seen=snapshot, user=None

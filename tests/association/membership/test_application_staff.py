@@ -18,31 +18,41 @@ from association.people.services.account_linking import link_by_verified_address
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.joining import accepted, accepting, applied, confirmed, link_in, read, typed
-from tests.cms.backoffice.forms import shown
-from tests.cms.mail.reading import mailed
+from tests.association.membership.application_helpers import (
+    build_application_data,
+    create_confirmed_application,
+    get_acceptance_data,
+    get_acceptance_url,
+    get_emailed_link,
+    post_application,
+    review_and_accept,
+)
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.mail.helpers import get_emails_to
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("joining")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("application_setup")]
 
 
 def action_url(name, application):
     return reverse(f"application:{name}", args=[application.pk])
 
 
-def test_staff_see_similar_organisations_and_link_one(visitor, staffer):
+def test_staff_see_similar_organisations_and_link_one(anonymous_client, backoffice_client):
     organisation = factories.OrganisationFactory(
         name="ASSOCIATION DES ESSAIS", display_name="Association des Essais", street="3 rue de l’Exemple"
     )
-    application, _ = confirmed(visitor)
-    detail = shown(staffer.get(application.get_backoffice_url()))
+    application, _ = create_confirmed_application(anonymous_client)
+    detail = get_html(backoffice_client.get(application.get_backoffice_url()))
     assert "même nom" in detail
     assert organisation.finess is None
-    assert "attend la décision" in shown(staffer.get(accepting(application)))
+    assert "attend la décision" in get_html(backoffice_client.get(get_acceptance_url(application)))
     chosen = {
         "organisation": organisation.pk,
         "seen": applications.get_review_snapshot(application, organisation),
     }
-    staffer.post(accepting(application), read(staffer, application) | chosen)
+    backoffice_client.post(
+        get_acceptance_url(application), get_acceptance_data(backoffice_client, application) | chosen
+    )
     application.refresh_from_db()
     assert application.state == "accepted"
     assert application.membership.organisation == organisation
@@ -53,93 +63,95 @@ def test_staff_see_similar_organisations_and_link_one(visitor, staffer):
     assert holder.person.affiliations.get().function == "Président"
 
 
-def test_unknown_organisation_is_created_from_application(visitor):
-    application, _ = confirmed(
-        visitor, deputy_first_name="Léa", deputy_last_name="Relais", deputy_function="Adjointe",
+def test_unknown_organisation_is_created_from_application(anonymous_client):
+    application, _ = create_confirmed_application(
+        anonymous_client, deputy_first_name="Léa", deputy_last_name="Relais", deputy_function="Adjointe",
         deputy_email="lea@essais.invalid", joining="network", network="Réseau du Gers",
     )  # fmt: skip
-    accepted_application = accepted(application)
+    accepted_application = review_and_accept(application)
     assert accepted_application.membership.territorial_network == "Réseau du Gers"
     organisation = accepted_application.organisation
     assert (organisation.name, organisation.postcode) == ("Association des Essais", "31000")
     assert organisation.representatives.count() == 2
 
 
-def test_known_person_is_not_duplicated(visitor):
-    paul = factories.person(first_name="Paul", last_name="Titulaire", email="paul@essais.invalid")
-    application, _ = confirmed(visitor)
-    accepted_application = accepted(application, holder=paul)
+def test_known_person_is_not_duplicated(anonymous_client):
+    paul = factories.create_person(first_name="Paul", last_name="Titulaire", email="paul@essais.invalid")
+    application, _ = create_confirmed_application(anonymous_client)
+    accepted_application = review_and_accept(application, holder=paul)
     assert accepted_application.organisation.representatives.get().person == paul
     assert Person.objects.filter(last_name="Titulaire").count() == 1
     assert not paul.affiliations.exists(), "an applicant may name anybody"
-    assert mailed("paul@essais.invalid")[-1].subject.startswith("Une demande d’adhésion vous désigne")
+    assert get_emails_to("paul@essais.invalid")[-1].subject.startswith("Une demande d’adhésion vous désigne")
 
 
-def test_acceptance_fails_when_another_organisation_has_the_finess(visitor):
+def test_acceptance_fails_when_another_organisation_has_the_finess(anonymous_client):
     factories.OrganisationFactory(finess="310781406", display_name="Clinique du Lac")
-    application, _ = confirmed(visitor, finess="31 078 14 06")
+    application, _ = create_confirmed_application(anonymous_client, finess="31 078 14 06")
     with pytest.raises(BusinessRuleError, match="Clinique du Lac"):
-        accepted(application)
+        review_and_accept(application)
     assert not Person.objects.filter(last_name="Titulaire").exists(), "nothing is half done"
 
 
-def test_accepting_twice_makes_one_candidate(visitor, staffer):
-    application, _ = confirmed(visitor)
-    data = read(staffer, application)
-    staffer.post(accepting(application), data)
-    second = staffer.post(accepting(application), data, follow=True)
-    assert "transmise pour décision" in shown(second)
+def test_accepting_twice_makes_one_candidate(anonymous_client, backoffice_client):
+    application, _ = create_confirmed_application(anonymous_client)
+    data = get_acceptance_data(backoffice_client, application)
+    backoffice_client.post(get_acceptance_url(application), data)
+    second = backoffice_client.post(get_acceptance_url(application), data, follow=True)
+    assert "transmise pour décision" in get_html(second)
     assert Membership.objects.count() == 1
     assert Organisation.objects.count() == 1
 
 
-def test_correction_request_round_trip(visitor, staffer):
-    application, link = confirmed(visitor)
-    staffer.post(action_url("corriger", application), {"answer": "Quel est votre SIRET ?"})
+def test_correction_request_round_trip(anonymous_client, backoffice_client):
+    application, link = create_confirmed_application(anonymous_client)
+    backoffice_client.post(action_url("corriger", application), {"answer": "Quel est votre SIRET ?"})
     message = Message.objects.get(kind="membership.application_correction")
     assert "Quel est votre SIRET ?" in message.text
-    assert "Quel est votre SIRET ?" in shown(visitor.get(link))
-    page = visitor.get(f"{link}corriger/")
-    assert "Association des Essais" in shown(page)
+    assert "Quel est votre SIRET ?" in get_html(anonymous_client.get(link))
+    page = anonymous_client.get(f"{link}corriger/")
+    assert "Association des Essais" in get_html(page)
     assert "contact_email" not in page.context["form"].fields, "the address proven stays"
-    data = typed(siret="73282932000074", contact_email="autre@ailleurs.invalid")
-    visitor.post(f"{link}corriger/", data)
+    data = build_application_data(siret="73282932000074", contact_email="autre@ailleurs.invalid")
+    anonymous_client.post(f"{link}corriger/", data)
     application.refresh_from_db()
     assert (application.state, application.siret) == ("received", "73282932000074")
     assert application.contact_email == "anne@essais.invalid"
-    assert visitor.post(f"{link}corriger/", data).status_code == 200, "a second time, it is told so"
+    assert anonymous_client.post(f"{link}corriger/", data).status_code == 200, "a second time, it is told so"
 
 
-def test_rejection_is_notified_with_reason(visitor, staffer):
-    application, link = confirmed(visitor)
-    staffer.post(action_url("refuser", application), {"answer": "Votre siège est hors de la région."})
+def test_rejection_is_notified_with_reason(anonymous_client, backoffice_client):
+    application, link = create_confirmed_application(anonymous_client)
+    backoffice_client.post(
+        action_url("refuser", application), {"answer": "Votre siège est hors de la région."}
+    )
     assert "hors de la région" in Message.objects.get(kind="membership.application_refused").text
-    page = shown(visitor.get(link))
+    page = get_html(anonymous_client.get(link))
     assert "La demande n’a pas été retenue" in page
     assert "hors de la région" in page
     assert "Retirer la demande" not in page
 
 
-def test_applicant_can_withdraw(visitor):
-    application, link = confirmed(visitor)
-    assert "Vous avez retiré" in shown(visitor.post(f"{link}retirer/", follow=True))
+def test_applicant_can_withdraw(anonymous_client):
+    application, link = create_confirmed_application(anonymous_client)
+    assert "Vous avez retiré" in get_html(anonymous_client.post(f"{link}retirer/", follow=True))
     with pytest.raises(BusinessRuleError, match="maintenant « retirée »"):
-        accepted(application)
+        review_and_accept(application)
 
 
-def test_admitted_applicant_signs_by_link_and_becomes_member(visitor, staffer):
-    application, link = confirmed(visitor)
-    membership = accepted(application).membership
-    page = shown(staffer.get(reverse("membership:admit", args=[membership.pk])))
+def test_admitted_applicant_signs_by_link_and_becomes_member(anonymous_client, backoffice_client):
+    application, link = create_confirmed_application(anonymous_client)
+    membership = review_and_accept(application).membership
+    page = get_html(backoffice_client.get(reverse("membership:admit", args=[membership.pk])))
     assert "Le lien de signature en ligne sera envoyé à Paul Titulaire" in page
     decided = {"on": f"{timezone.localdate():%d/%m/%Y}", "decision": "CA du jour"}
-    staffer.post(reverse("membership:admit", args=[membership.pk]), decided)
-    assert "Votre organisation est admise" in shown(visitor.get(link))
-    signing_url = link_in("membership.signing_link", "paul@essais.invalid")
-    form = visitor.get(signing_url).context["form"]
+    backoffice_client.post(reverse("membership:admit", args=[membership.pk]), decided)
+    assert "Votre organisation est admise" in get_html(anonymous_client.get(link))
+    signing_url = get_emailed_link("membership.signing_link", "paul@essais.invalid")
+    form = anonymous_client.get(signing_url).context["form"]
     data = {"texts": form.initial["texts"], "signatory": "Paul Titulaire", "capacity": "Président"}
-    assert "Cochez cette case pour signer." in shown(visitor.post(signing_url, data))
-    signed_page = shown(visitor.post(signing_url, data | {"agreed": "on"}, follow=True))
+    assert "Cochez cette case pour signer." in get_html(anonymous_client.post(signing_url, data))
+    signed_page = get_html(anonymous_client.post(signing_url, data | {"agreed": "on"}, follow=True))
     for expected in (
         "Signature enregistrée",
         "Paul Titulaire, Président",
@@ -149,32 +161,32 @@ def test_admitted_applicant_signs_by_link_and_becomes_member(visitor, staffer):
         assert expected in signed_page, expected
     membership.refresh_from_db()
     assert membership.status == "active"
-    assert "membre du réseau" in shown(visitor.get(link))
-    second_response = visitor.post(signing_url, data | {"agreed": "on"})
-    assert "Signature enregistrée" in shown(second_response)
+    assert "membre du réseau" in get_html(anonymous_client.get(link))
+    second_response = anonymous_client.post(signing_url, data | {"agreed": "on"})
+    assert "Signature enregistrée" in get_html(second_response)
     assert membership.signatures.count() == 2
-    detail = shown(staffer.get(membership.get_backoffice_url()))
+    detail = get_html(backoffice_client.get(membership.get_backoffice_url()))
     for expected in ("Candidature en ligne", "Liens de signature", "en ligne"):
         assert expected in detail, expected
 
 
 def admitted(visitor):
-    application, _ = confirmed(visitor)
-    membership = accepted(application).membership
+    application, _ = create_confirmed_application(visitor)
+    membership = review_and_accept(application).membership
     membership = memberships.admit(membership=membership, on=timezone.localdate(), decision="CA")
     return membership, signing.send_signing_link(membership=membership)
 
 
-def test_new_link_invalidates_previous_link(visitor):
-    membership, first = admitted(visitor)
+def test_new_link_invalidates_previous_link(anonymous_client):
+    membership, first = admitted(anonymous_client)
     second = signing.send_signing_link(membership=membership)
-    assert visitor.get(SignatureLink(first).path).status_code == 404
-    assert visitor.get(SignatureLink(second).path).status_code == 200
+    assert anonymous_client.get(SignatureLink(first).path).status_code == 404
+    assert anonymous_client.get(SignatureLink(second).path).status_code == 200
     assert Message.objects.filter(kind="membership.signing_link").count() == 2
 
 
-def test_expired_link_cannot_be_used_to_sign(visitor):
-    membership, link = admitted(visitor)
+def test_expired_link_cannot_be_used_to_sign(anonymous_client):
+    membership, link = admitted(anonymous_client)
     SigningLink.objects.update(expires_on=timezone.localdate() - timezone.timedelta(days=1))
     with pytest.raises(BusinessRuleError, match="plus valable"):
         signing.sign_online(
@@ -182,8 +194,8 @@ def test_expired_link_cannot_be_used_to_sign(visitor):
         )
 
 
-def test_signature_requires_text_to_have_been_shown(visitor):
-    membership, link = admitted(visitor)
+def test_signature_requires_text_to_have_been_shown(anonymous_client):
+    membership, link = admitted(anonymous_client)
     displayed_texts = signing.get_texts_to_sign(link)
     factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=timezone.localdate())
     with pytest.raises(BusinessRuleError, match="Un texte a été modifié entre-temps"):
@@ -191,42 +203,44 @@ def test_signature_requires_text_to_have_been_shown(visitor):
     assert not membership.signatures.exists()
 
 
-def test_board_refusal_is_notified_to_applicant(visitor, staffer):
-    application, link = confirmed(visitor)
-    membership = accepted(application).membership
+def test_board_refusal_is_notified_to_applicant(anonymous_client, backoffice_client):
+    application, link = create_confirmed_application(anonymous_client)
+    membership = review_and_accept(application).membership
     decided = {
         "on": f"{timezone.localdate():%d/%m/%Y}",
         "reason": "Activité hors cancérologie",
         "decision": "",
     }
-    staffer.post(reverse("membership:refuse", args=[membership.pk]), decided)
+    backoffice_client.post(reverse("membership:refuse", args=[membership.pk]), decided)
     assert "Activité hors cancérologie" in Message.objects.get(kind="membership.application_refused").text
-    assert "n’a pas été retenue" in shown(visitor.get(link))
+    assert "n’a pas été retenue" in get_html(anonymous_client.get(link))
 
 
-def test_applicant_cannot_read_hospital_data_and_loses_role_on_rejection(visitor):
+def test_applicant_cannot_read_hospital_data_and_loses_role_on_rejection(anonymous_client):
     """Anyone can apply on behalf of a hospital in the public register and name themselves as its holder."""
     hospital = factories.OrganisationFactory()
-    application, _ = confirmed(visitor, organisation=hospital.pk, holder_email="moi@boite.invalid")
-    membership = accepted(application, hospital).membership
+    application, _ = create_confirmed_application(
+        anonymous_client, organisation=hospital.pk, holder_email="moi@boite.invalid"
+    )
+    membership = review_and_accept(application, hospital).membership
     stranger = factories.UserFactory(email="moi@boite.invalid", first_name="Paul", last_name="Titulaire")
     assert link_by_verified_address(user=stranger) == hospital.representatives.get().person
-    visitor.force_login(stranger)
+    anonymous_client.force_login(stranger)
     people = reverse("espace_organisation_people", args=[hospital.pk])
-    assert visitor.get(people).status_code == 404
-    assert visitor.get(reverse("espace_organisation")).status_code == 404
+    assert anonymous_client.get(people).status_code == 404
+    assert anonymous_client.get(reverse("espace_organisation")).status_code == 404
     today = timezone.localdate()
     admissions.refuse(membership=membership, on=today, reason="Il n’y travaille pas.")
-    real = factories.candidate(hospital, on=today)
+    real = factories.create_candidate(hospital, on=today)
     admissions.admit(membership=real, on=today, decision="CA")
-    assert visitor.get(people).status_code == 404
+    assert anonymous_client.get(people).status_code == 404
     assert not Message.objects.filter(kind="membership.signing_link", address=stranger.email).exists()
 
 
-def test_merge_does_not_make_applicant_a_representative(visitor):
-    member = factories.member().organisation
-    holder = factories.representative(organisation=member)
-    applying = accepted(confirmed(visitor)[0]).organisation
+def test_merge_does_not_make_applicant_a_representative(anonymous_client):
+    member = factories.create_member().organisation
+    holder = factories.create_representative(organisation=member)
+    applying = review_and_accept(create_confirmed_application(anonymous_client)[0]).organisation
     for survivor, absorbed in ((member, applying), (applying, member)):
         plan = plan_merge(registry.get_mergeable(Organisation), survivor, absorbed)
         assert "vient d’une candidature" in " ".join(plan.collisions)
@@ -234,24 +248,30 @@ def test_merge_does_not_make_applicant_a_representative(visitor):
     assert list(member.representatives.all()) == [holder]
 
 
-def test_dashboard_counts_applications_to_review(visitor, staffer):
-    applied(visitor)
-    assert "Candidatures en ligne à étudier" not in shown(staffer.get(reverse("wagtailadmin_home")))
-    confirmed(visitor, name="Association confirmée", contact_email="b@essais.invalid")
-    home = shown(staffer.get(reverse("wagtailadmin_home")))
+def test_dashboard_counts_applications_to_review(anonymous_client, backoffice_client):
+    post_application(anonymous_client)
+    assert "Candidatures en ligne à étudier" not in get_html(
+        backoffice_client.get(reverse("wagtailadmin_home"))
+    )
+    create_confirmed_application(
+        anonymous_client, name="Association confirmée", contact_email="b@essais.invalid"
+    )
+    home = get_html(backoffice_client.get(reverse("wagtailadmin_home")))
     assert "Candidatures en ligne à étudier" in home
     assert "Association confirmée" in home
 
 
-def test_holder_impersonator_is_not_suggested(visitor, staffer):
+def test_holder_impersonator_is_not_suggested(anonymous_client, backoffice_client):
     """Anyone can register under another name and declare that e-mail address, to vote as the holder."""
     account = factories.UserFactory(email="moi@exemple.invalid")
-    intruder = factories.person(first_name="Paul", last_name="Titulaire", email=account.email, user=account)
+    intruder = factories.create_person(
+        first_name="Paul", last_name="Titulaire", email=account.email, user=account
+    )
     emails.add_email(person=intruder, address="paul@essais.invalid", source=PersonEmail.FROM_SPACE)
-    application, _ = confirmed(visitor)
-    holder = staffer.get(accepting(application)).context["form"]["holder"]
+    application, _ = create_confirmed_application(anonymous_client)
+    holder = backoffice_client.get(get_acceptance_url(application)).context["form"]["holder"]
     assert holder.initial == "new"
     assert "moi@exemple.invalid" in str(holder), "staff see who it is"
-    real_holder = factories.person(email="paul@essais.invalid")
-    holder = staffer.get(accepting(application)).context["form"]["holder"]
+    real_holder = factories.create_person(email="paul@essais.invalid")
+    holder = backoffice_client.get(get_acceptance_url(application)).context["form"]["holder"]
     assert holder.initial == str(real_holder.pk)

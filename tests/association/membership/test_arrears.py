@@ -9,9 +9,9 @@ from association.membership.dues.services.arrears import get_voting_right, get_v
 from association.membership.dues.services.dues import exempt_due
 from association.membership.models import DuesSettings
 from tests.association.finance.factories import pay
-from tests.association.membership.dues import called, owing
+from tests.association.membership.dues_factories import create_called_due, create_prepared_due
 from tests.association.membership.test_proposals_services import make_representative
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("statutes")]
@@ -29,7 +29,7 @@ def statutes():
 
 @shared_fixture
 def late():
-    return called(due_on=LAST_DAY)
+    return create_called_due(due_on=LAST_DAY)
 
 
 def test_vote_is_suspended_after_grace_period_and_status_is_unchanged(late):
@@ -61,7 +61,7 @@ def test_explanation_shows_balance_after_partial_payment(late):
 
 
 def test_uncalled_or_exempted_due_does_not_suspend_vote(late):
-    uncalled_due = owing()
+    uncalled_due = create_prepared_due()
     assert get_voting_right(organisation=uncalled_due.membership.organisation, on=LATER).may_vote
     exempt_due(due=late, reason="Décision du bureau")
     assert get_voting_right(organisation=late.membership.organisation, on=LATER).may_vote
@@ -88,4 +88,4 @@ def test_voting_rights_of_many_members_take_two_queries(django_assert_num_querie
 
 def test_representative_reads_why_the_vote_is_suspended(client, late):
     client.force_login(make_representative(late.membership.organisation))
-    assert "Vote suspendu depuis le 31/05/2026" in shown(client.get("/espace/"))
+    assert "Vote suspendu depuis le 31/05/2026" in get_html(client.get("/espace/"))

@@ -13,14 +13,14 @@ from association.membership.models import Signature
 from association.membership.rules.lifecycle import Status
 from association.membership.services import memberships
 from cms.backoffice.roles import Role
-from tests.cms.backoffice.forms import get_actions, shown
+from tests.cms.backoffice.helpers import get_actions, get_html
 from tests.factories import (
     CollegeFactory,
     FoundingTextFactory,
     OrganisationFactory,
-    candidate,
-    member,
-    sign_both,
+    create_candidate,
+    create_member,
+    sign_founding_texts,
 )
 
 pytestmark = pytest.mark.django_db
@@ -33,7 +33,7 @@ def address(slug, membership):
 
 
 def detail_page(client, membership):
-    return shown(client.get(membership.get_backoffice_url()))
+    return get_html(client.get(membership.get_backoffice_url()))
 
 
 def action_labels(client, membership):
@@ -75,8 +75,8 @@ EXCLUSION = "Enregistrer une radiation"
         ("refused", set()),
     ],
 )
-def test_only_applicable_actions_are_offered(staffer, status, expected):
-    membership = candidate() if status in ("candidate", "refused") else member()
+def test_only_applicable_actions_are_offered(backoffice_client, status, expected):
+    membership = create_candidate() if status in ("candidate", "refused") else create_member()
     if status == "suspended":
         memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation")
     if status == "refused":
@@ -84,8 +84,8 @@ def test_only_applicable_actions_are_offered(staffer, status, expected):
     endings = {"Enregistrer une démission", "Enregistrer une dissolution", "Enregistrer une fusion"}
     common_actions = endings | {"Changer de direction"}
     expected = expected | common_actions if expected else {"Enregistrer une candidature"}
-    assert set(action_labels(staffer, membership)) == expected
-    page = detail_page(staffer, membership)
+    assert set(action_labels(backoffice_client, membership)) == expected
+    page = detail_page(backoffice_client, membership)
     for slug in ("sign", "change-college", "reseau"):
         assert (address(slug, membership) in page) == (status != "refused"), slug
 
@@ -102,81 +102,81 @@ ACTIONS = [
 
 
 @pytest.mark.parametrize(("slug", "data", "status"), ACTIONS)
-def test_each_action_shows_confirmation_then_applies(staffer, slug, data, status):
-    membership = member()
-    page = staffer.get(address(slug, membership))
+def test_each_action_shows_confirmation_then_applies(backoffice_client, slug, data, status):
+    membership = create_member()
+    page = backoffice_client.get(address(slug, membership))
     assert page.context["consequences"]
-    assert "Conséquences" in shown(page)
-    response = staffer.post(address(slug, membership), {"on": "03/05/2024"} | data)
+    assert "Conséquences" in get_html(page)
+    response = backoffice_client.post(address(slug, membership), {"on": "03/05/2024"} | data)
     assert response.status_code == 302
     membership.refresh_from_db()
     assert membership.status == status
 
 
-def test_list_shows_missing_requirements_only_when_a_row_has_some(staffer):
-    member()
+def test_list_shows_missing_requirements_only_when_a_row_has_some(backoffice_client):
+    create_member()
     url = reverse("membership:index")
-    assert "lacking" not in staffer.get(url).context["table"].columns
-    candidate()
-    assert "lacking" in staffer.get(url).context["table"].columns
+    assert "lacking" not in backoffice_client.get(url).context["table"].columns
+    create_candidate()
+    assert "lacking" in backoffice_client.get(url).context["table"].columns
 
 
-def test_a_suspension_is_lifted(staffer):
-    membership = member()
+def test_a_suspension_is_lifted(backoffice_client):
+    membership = create_member()
     memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation")
-    staffer.post(address("reinstate", membership), {"on": "01/06/2024"})
+    backoffice_client.post(address("reinstate", membership), {"on": "01/06/2024"})
     membership.refresh_from_db()
     assert membership.status == Status.ACTIVE
 
 
-def test_detail_page_shows_other_organisation_after_merger(staffer):
-    membership = member()
+def test_detail_page_shows_other_organisation_after_merger(backoffice_client):
+    membership = create_member()
     other = OrganisationFactory(display_name="Groupe hospitalier")
-    staffer.post(address("merge", membership), {"on": "03/05/2024", "into": other.pk})
-    assert "Groupe hospitalier" in detail_page(staffer, membership)
+    backoffice_client.post(address("merge", membership), {"on": "03/05/2024", "into": other.pk})
+    assert "Groupe hospitalier" in detail_page(backoffice_client, membership)
 
 
-def test_a_change_of_college_keeps_both_periods(staffer):
+def test_a_change_of_college_keeps_both_periods(backoffice_client):
     first = CollegeFactory(name="Premier")
     second = CollegeFactory(name="Second")
-    membership = member(college=first)
+    membership = create_member(college=first)
     data = {"on": "03/05/2024", "college": second.pk, "decision": "AG du 3 mai"}
-    staffer.post(address("change-college", membership), data)
-    page = detail_page(staffer, membership)
+    backoffice_client.post(address("change-college", membership), data)
+    page = detail_page(backoffice_client, membership)
     assert "Premier → Second" in page
     assert membership.college_periods.count() == 2
 
 
-def test_business_rule_error_is_shown_and_nothing_changes(staffer):
-    membership = member()
+def test_business_rule_error_is_shown_and_nothing_changes(backoffice_client):
+    membership = create_member()
     tomorrow = timezone.localdate() + timedelta(days=1)
     data = {"on": f"{tomorrow:%d/%m/%Y}", "reason": "Cotisation"}
-    response = staffer.post(address("suspend", membership), data)
-    assert "Cette date ne peut pas être dans le futur." in shown(response)
+    response = backoffice_client.post(address("suspend", membership), data)
+    assert "Cette date ne peut pas être dans le futur." in get_html(response)
     membership.refresh_from_db()
     assert membership.status == Status.ACTIVE
 
 
-def test_double_submit_applies_action_once_with_message(staffer):
-    membership = sign_both(candidate())
+def test_double_submit_applies_action_once_with_message(backoffice_client):
+    membership = sign_founding_texts(create_candidate())
     data = {"on": "15/03/2024", "decision": "CA du 15 mars 2024"}
-    staffer.post(address("admit", membership), data)
-    second = staffer.post(address("admit", membership), data, follow=True)
-    assert "Admission impossible" in shown(second)
+    backoffice_client.post(address("admit", membership), data)
+    second = backoffice_client.post(address("admit", membership), data, follow=True)
+    assert "Admission impossible" in get_html(second)
     assert membership.events.filter(kind="admission").count() == 1
 
 
-def test_history_is_shown_newest_first(staffer):
-    membership = member()
+def test_history_is_shown_newest_first(backoffice_client):
+    membership = create_member()
     memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation non réglée")
-    page = detail_page(staffer, membership).split("bo-timeline")[1]
+    page = detail_page(backoffice_client, membership).split("bo-timeline")[1]
     order = [page.index(word) for word in ("Cotisation non réglée", "CA du 15 mars 2024", "Candidature")]
     assert order == sorted(order)
     assert "1er mai 2024" in page
 
 
 def test_suspension_reason_is_visible_to_decision_makers_only(staff_client):
-    membership = member()
+    membership = create_member()
     memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation non réglée")
     page = detail_page(staff_client(Role.TRAINING_MANAGER), membership)
     assert "Suspension" in page
@@ -191,13 +191,13 @@ def test_suspension_reason_is_visible_to_decision_makers_only(staff_client):
         ("menteur.pdf", image(), "png"),
     ],
 )
-def test_scan_is_stored_under_opaque_name(staffer, name, content, extension):
-    membership = candidate()
-    assert sign(staffer, membership, name, content).status_code == 302
+def test_scan_is_stored_under_opaque_name(backoffice_client, name, content, extension):
+    membership = create_candidate()
+    assert sign(backoffice_client, membership, name, content).status_code == 302
     signature = Signature.objects.get()
     assert signature.scan.name.endswith(f".{extension}")
     assert "Petit" not in signature.scan.name
-    response = staffer.get(reverse("membership:scan", args=[signature.pk]))
+    response = backoffice_client.get(reverse("membership:scan", args=[signature.pk]))
     assert b"".join(response.streaming_content) == content
     assert response["Content-Disposition"].startswith("attachment")
     assert response["Content-Security-Policy"] == "default-src 'none'; sandbox"
@@ -213,27 +213,27 @@ def test_scan_is_stored_under_opaque_name(staffer, name, content, extension):
         ("scan.pdf", PDF + b"0" * (10 * 1024 * 1024), "dépasse 10 Mo"),
     ],
 )
-def test_invalid_scan_is_refused_by_content(staffer, name, content, message):
-    response = sign(staffer, candidate(), name, content)
-    assert message in shown(response)
+def test_invalid_scan_is_refused_by_content(backoffice_client, name, content, message):
+    response = sign(backoffice_client, create_candidate(), name, content)
+    assert message in get_html(response)
     assert not Signature.objects.exists()
 
 
-def test_scan_download_returns_404_without_scan(staffer):
-    sign_both(candidate())
+def test_scan_download_returns_404_without_scan(backoffice_client):
+    sign_founding_texts(create_candidate())
     url = reverse("membership:scan", args=[Signature.objects.first().pk])
-    assert staffer.get(url).status_code == 404
+    assert backoffice_client.get(url).status_code == 404
 
 
-def test_the_list_is_filtered_by_status_college_and_what_is_missing(staffer):
+def test_the_list_is_filtered_by_status_college_and_what_is_missing(backoffice_client):
     college = CollegeFactory()
-    member(OrganisationFactory(display_name="Membre"), college)
-    candidate(OrganisationFactory(display_name="Candidat"))
-    admitted = candidate(OrganisationFactory(display_name="Admis"))
+    create_member(OrganisationFactory(display_name="Membre"), college)
+    create_candidate(OrganisationFactory(display_name="Candidat"))
+    admitted = create_candidate(OrganisationFactory(display_name="Admis"))
     memberships.admit(membership=admitted, on=date(2024, 3, 1), decision="CA")
 
     def names(query):
-        page = staffer.get(reverse("membership:index") + query)
+        page = backoffice_client.get(reverse("membership:index") + query)
         return [str(membership) for membership in page.context["object_list"]]
 
     assert names("?status=active") == ["Membre"]

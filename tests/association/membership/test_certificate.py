@@ -13,20 +13,20 @@ from association.membership.models import Due
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.factories import pay
-from tests.association.membership import dues
-from tests.cms.documents.reading import read as read_pdf
+from tests.association.membership import dues_factories
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.factories import today
 
 pytestmark = pytest.mark.django_db
 
 
 def read_certificate(organisation):
-    return " ".join(read_pdf(render_certificate(organisation)).words.split())
+    return " ".join(parse_pdf(render_certificate(organisation)).words.split())
 
 
 def test_certificate_mentions_the_dues_only_once_they_are_paid_in_full():
     college = factories.CollegeFactory(name="Usagers")
-    due = dues.called(amount="120", college=college, year=today().year, on=today())
+    due = dues_factories.create_called_due(amount="120", college=college, year=today().year, on=today())
     organisation = due.membership.organisation
     pay(due.invoice, amount="100")
     text = read_certificate(organisation)
@@ -38,7 +38,7 @@ def test_certificate_mentions_the_dues_only_once_they_are_paid_in_full():
 
 
 def test_certificate_states_the_latest_year_paid_in_full():
-    due = dues.called(amount="120", year=2025, on=date(2025, 1, 6))
+    due = dues_factories.create_called_due(amount="120", year=2025, on=date(2025, 1, 6))
     pay(due.invoice, amount="120")
     for year, amount in ((2024, 120), (2026, 100)):
         other = Due.objects.create(membership=due.membership, college=due.college, year=year, amount=120)
@@ -47,8 +47,8 @@ def test_certificate_states_the_latest_year_paid_in_full():
 
 
 def test_certificate_has_a_space_for_the_signature_of_the_president(monkeypatch):
-    member = factories.member().organisation
-    president = factories.person(last_name="Kermarec")
+    member = factories.create_member().organisation
+    president = factories.create_person(last_name="Kermarec")
     assert "cachet et signature" in read_certificate(member)
     signatories = {president.pk: Signatory(president, next(iter(Seat.Office)))}
     monkeypatch.setattr("association.governance.wagtail_hooks.get_signatories", lambda: signatories)
@@ -57,28 +57,28 @@ def test_certificate_has_a_space_for_the_signature_of_the_president(monkeypatch)
 
 def test_candidate_has_no_certificate():
     with pytest.raises(BusinessRuleError, match="pas d’adhésion active"):
-        render_certificate(factories.candidate().organisation)
+        render_certificate(factories.create_candidate().organisation)
 
 
-def test_staff_download_it_from_the_page_of_a_member_or_after_a_search(staffer):
-    member = factories.member().organisation
+def test_staff_download_it_from_the_page_of_a_member_or_after_a_search(backoffice_client):
+    member = factories.create_member().organisation
     url = reverse("membership:certificate")
-    assert f"{url}?organisation={member.pk}" in staffer.get(member.get_backoffice_url()).text
-    assert url in staffer.get(reverse("global_search"), {"q": "attestation"}).text
-    for send in (staffer.get, staffer.post):
+    assert f"{url}?organisation={member.pk}" in backoffice_client.get(member.get_backoffice_url()).text
+    assert url in backoffice_client.get(reverse("global_search"), {"q": "attestation"}).text
+    for send in (backoffice_client.get, backoffice_client.post):
         assert send(url, {"organisation": member.pk}).content.startswith(b"%PDF")
-    candidate = factories.candidate().organisation
-    assert "pas d’adhésion active" in staffer.get(url, {"organisation": candidate.pk}).text
+    candidate = factories.create_candidate().organisation
+    assert "pas d’adhésion active" in backoffice_client.get(url, {"organisation": candidate.pk}).text
 
 
 def test_representative_downloads_only_that_of_their_member(client):
-    mine = factories.member().organisation
-    other = factories.member().organisation
-    candidate = factories.candidate().organisation
+    mine = factories.create_member().organisation
+    other = factories.create_member().organisation
+    candidate = factories.create_candidate().organisation
     user = factories.UserFactory()
-    person = factories.person(user=user)
-    factories.representative(person, mine)
-    factories.representative(person, candidate)
+    person = factories.create_person(user=user)
+    factories.create_representative(person, mine)
+    factories.create_representative(person, candidate)
     client.force_login(user)
     urls = [reverse("espace_membership_certificate", args=[row.pk]) for row in (mine, other, candidate)]
     assert urls[0] in client.get(reverse("espace_organisation_detail", args=[mine.pk])).text

@@ -12,7 +12,7 @@ from association.membership.confirmations.services.confirmations import Confirma
 from association.membership.models import Confirmation
 from tests import factories
 from tests.association.membership.test_proposals_services import make_representative
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -23,7 +23,7 @@ def clinic():
     organisation = factories.OrganisationFactory(
         display_name="Clinique des Essais", phone="05 36 49 00 01", email="contact@clinique.invalid"
     )
-    factories.member(organisation=organisation)
+    factories.create_member(organisation=organisation)
     make_representative(organisation, first_name="Anne", last_name="Martin")
     confirmations.open_campaign(year=2026, deadline=timezone.localdate() + timedelta(days=30))
     return organisation
@@ -50,7 +50,7 @@ def typed(client, address, **changes):
 
 def test_page_shows_current_data_and_is_not_indexed(client, address):
     response = client.get(address)
-    page = shown(response)
+    page = get_html(response)
     for expected in ("Clinique des Essais", "05 36 49 00 01", "Martin", "Tout est exact", "noindex"):
         assert expected in page, expected
     assert response["X-Robots-Tag"] == "noindex, noarchive"
@@ -65,15 +65,15 @@ def test_get_request_records_no_answer(client, address):
 
 
 def test_one_click_confirms_and_second_answer_is_refused(client, address):
-    page = shown(client.post(address, {"exact": "oui"}, follow=True))
+    page = get_html(client.post(address, {"exact": "oui"}, follow=True))
     assert "c’est confirmé" in page
     assert "Tout est exact</button>" not in page
-    assert "déjà répondu" in shown(client.post(address, {"exact": "oui"}))
+    assert "déjà répondu" in get_html(client.post(address, {"exact": "oui"}))
 
 
 def test_correction_and_remarks_are_saved_for_review(client, address, clinic):
     data = typed(client, address, phone="05 36 49 00 09", remarks="Anne Martin part en juin.")
-    page = shown(client.post(address, data, follow=True))
+    page = get_html(client.post(address, data, follow=True))
     assert "vos corrections sont transmises" in page
     confirmation = Confirmation.objects.get()
     assert list(confirmation.proposal.values) == ["phone"]
@@ -83,27 +83,27 @@ def test_correction_and_remarks_are_saved_for_review(client, address, clinic):
 
 
 def test_invalid_correction_preserves_input_and_records_no_answer(client, address):
-    page = shown(client.post(address, typed(client, address, postcode="abc", city="Albi")))
+    page = get_html(client.post(address, typed(client, address, postcode="abc", city="Albi")))
     assert 'value="abc"' in page
     assert 'value="Albi"' in page
     assert Confirmation.objects.unanswered().exists()
 
 
 def test_unchanged_correction_suggests_one_click_confirmation(client, address):
-    page = shown(client.post(address, typed(client, address)))
+    page = get_html(client.post(address, typed(client, address)))
     assert "choisissez « Tout est exact »" in page
 
 
 def test_pending_proposal_is_reported_and_input_is_preserved(client, address, clinic):
     user = clinic.representatives.get().person.user
     proposals.propose(organisation=clinic, values={"city": "Albi"}, user=user)
-    assert "déjà proposé une modification" in shown(client.get(f"{address}?corriger"))
+    assert "déjà proposé une modification" in get_html(client.get(f"{address}?corriger"))
     assert client.get(f"{address}?corriger").context["form"].initial["city"] == clinic.city
-    page = shown(client.post(address, typed(client, address, phone="05 36 49 00 09")))
+    page = get_html(client.post(address, typed(client, address, phone="05 36 49 00 09")))
     assert page.count("déjà proposé une modification") == 1
     assert 'value="05 36 49 00 09"' in page
     data = typed(client, address, remarks="Anne Martin part en juin.")
-    assert "vos corrections sont transmises" in shown(client.post(address, data, follow=True))
+    assert "vos corrections sont transmises" in get_html(client.post(address, data, follow=True))
     assert list(clinic.proposals.get().values) == ["city"]
 
 
@@ -111,7 +111,7 @@ def test_add_button_shows_contact_form_without_recording_answer(client, address)
     data = typed(client, address)
     data.pop("correct")
     page = client.post(address, data | {"add": ""})
-    assert "Service à contacter" in shown(page)
+    assert "Service à contacter" in get_html(page)
     assert Confirmation.objects.unanswered().exists()
 
 
@@ -120,20 +120,20 @@ def test_closed_or_invalid_link_reveals_no_data(client, address, clinic):
     for url in (address, reverse("confirm_organisation", args=["jeton"])):
         for response in (client.get(url), client.post(url, {"exact": "oui"})):
             assert response.status_code == 410
-            assert "Clinique" not in shown(response)
+            assert "Clinique" not in get_html(response)
     assert Confirmation.objects.unanswered().exists()
 
 
 def test_link_works_for_new_holder_but_not_former_holder(client, address, clinic):
     today = timezone.localdate()
     clinic.representatives.update(end_on=today)
-    newcomer = factories.person(email="suivante@clinique.invalid")
-    factories.representative(newcomer, clinic, start_on=today)
+    newcomer = factories.create_person(email="suivante@clinique.invalid")
+    factories.create_representative(newcomer, clinic, start_on=today)
     for response in (client.get(address), client.post(address, {"exact": "oui"})):
         assert response.status_code == 410
-        assert "Clinique" not in shown(response)
+        assert "Clinique" not in get_html(response)
     assert Confirmation.objects.unanswered().exists()
-    assert "c’est confirmé" in shown(client.post(get_link(newcomer), {"exact": "oui"}, follow=True))
+    assert "c’est confirmé" in get_html(client.post(get_link(newcomer), {"exact": "oui"}, follow=True))
 
 
 def test_link_stays_valid_after_representative_email_is_removed(client, address, clinic):
@@ -143,7 +143,7 @@ def test_link_stays_valid_after_representative_email_is_removed(client, address,
 
 def test_contact_point_link_is_revoked_once_representative_exists(client):
     organisation = factories.OrganisationFactory(email="contact@hopital.invalid")
-    factories.member(organisation=organisation)
+    factories.create_member(organisation=organisation)
     confirmations.open_campaign(year=2026, deadline=timezone.localdate() + timedelta(days=30))
     token = ConfirmationLink(Confirmation.objects.get(), "contact@hopital.invalid").token
     contact_url = reverse("confirm_organisation", args=[token])
@@ -154,9 +154,9 @@ def test_contact_point_link_is_revoked_once_representative_exists(client):
 
 def test_mon_espace_shows_link_until_representative_confirms(client, address, clinic):
     client.force_login(clinic.representatives.get().person.user)
-    page = shown(client.get(reverse("espace_home")))
+    page = get_html(client.get(reverse("espace_home")))
     assert "Confirmez les informations" in page
     client.post(re.search(r'href="(/confirmation/[^"]+)"', page)[1], {"exact": "oui"})
-    assert "/confirmation/" not in shown(client.get(reverse("espace_home")))
-    detail = shown(client.get(reverse("espace_organisation_detail", args=[clinic.pk])))
+    assert "/confirmation/" not in get_html(client.get(reverse("espace_home")))
+    detail = get_html(client.get(reverse("espace_organisation_detail", args=[clinic.pk])))
     assert "Confirmée le" in detail

@@ -12,14 +12,14 @@ from association.membership.confirmations.services import confirmations
 from association.membership.models import Confirmation, ConfirmationCampaign
 from cms.mail.models import Message
 from tests import factories
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
 
 
 def a_member(college=None, **fields):
     organisation = factories.OrganisationFactory(**fields)
-    factories.member(organisation=organisation, college=college)
+    factories.create_member(organisation=organisation, college=college)
     return organisation
 
 
@@ -34,81 +34,85 @@ def answer(organisation, **corrections):
     return confirmations.confirm(confirmation=confirmation)
 
 
-def test_campaign_opens_after_recipient_preview(staffer):
+def test_campaign_opens_after_recipient_preview(backoffice_client):
     a_member(display_name="Clinique A", email="a@essai.invalid")
     a_member(display_name="Clinique B")
     add_url = reverse("confirmationcampaign:add")
-    preview = shown(staffer.get(add_url))
+    preview = get_html(backoffice_client.get(add_url))
     for expected in ("2 adhérents", "1 e-mail à envoyer", "Clinique A", "a@essai.invalid", "sans adresse"):
         assert expected in preview, expected
     assert not ConfirmationCampaign.objects.exists()
     deadline = timezone.localdate() + timedelta(days=30)
-    response = staffer.post(add_url, {"year": 2026, "deadline": deadline.isoformat()}, follow=True)
-    assert "la confirmation est ouverte, 1 adhérent interrogé" in shown(response)
+    response = backoffice_client.post(add_url, {"year": 2026, "deadline": deadline.isoformat()}, follow=True)
+    assert "la confirmation est ouverte, 1 adhérent interrogé" in get_html(response)
     assert Message.objects.count() == 1
-    second_response = staffer.post(add_url, {"year": 2026, "deadline": deadline.isoformat()})
-    assert "déjà ouverte" in shown(second_response)
+    second_response = backoffice_client.post(add_url, {"year": 2026, "deadline": deadline.isoformat()})
+    assert "déjà ouverte" in get_html(second_response)
 
 
-def test_progress_is_shown_per_college(staffer):
+def test_progress_is_shown_per_college(backoffice_client):
     college = factories.CollegeFactory(name="Collège A")
     exact, corrected, _silent = (a_member(college=college) for _ in range(3))
     campaign = opened()
     answer(exact)
     answer(corrected, values={}, remarks="Mme Blanc arrive.")
-    page = staffer.get(campaign.get_backoffice_url())
+    page = backoffice_client.get(campaign.get_backoffice_url())
     rows = page.context["sections"][0].rows
     assert rows[0][1:] == [3, 1, 1, 1, 0, "66 %".replace(" ", "\u00a0")]
     assert "Collège A" in rows[0][0]
     assert "Total" in rows[-1][0]
 
 
-def test_confirmation_detail_page_links_to_its_proposal(staffer):
+def test_confirmation_detail_page_links_to_its_proposal(backoffice_client):
     organisation = a_member(phone="05 36 49 00 01")
     opened()
     confirmation = answer(organisation, values={"phone": "0536490002"})
-    detail = shown(staffer.get(confirmation.get_backoffice_url()))
+    detail = get_html(backoffice_client.get(confirmation.get_backoffice_url()))
     assert confirmation.proposal.get_backoffice_url() in detail
     assert "Corrections à examiner" in detail
 
 
-def test_staff_mark_remarks_about_people_as_handled(staffer):
+def test_staff_mark_remarks_about_people_as_handled(backoffice_client):
     organisation = a_member(display_name="Clinique A")
     opened()
     confirmation = answer(organisation, values={}, remarks="Mme Blanc remplace M. Petit.")
-    assert "Changements de personnes demandés" in shown(staffer.get(reverse("wagtailadmin_home")))
+    assert "Changements de personnes demandés" in get_html(
+        backoffice_client.get(reverse("wagtailadmin_home"))
+    )
     settle_url = reverse("confirmation:traiter", args=[confirmation.pk])
-    assert "Mme Blanc remplace M. Petit." in shown(staffer.get(settle_url))
-    result_page = shown(staffer.post(settle_url, {"settlement": "Titulaire remplacée."}, follow=True))
+    assert "Mme Blanc remplace M. Petit." in get_html(backoffice_client.get(settle_url))
+    result_page = get_html(
+        backoffice_client.post(settle_url, {"settlement": "Titulaire remplacée."}, follow=True)
+    )
     assert "Corrections examinées" in result_page
-    detail = shown(staffer.get(organisation.get_backoffice_url()))
+    detail = get_html(backoffice_client.get(organisation.get_backoffice_url()))
     assert "Confirmée le" in detail
 
 
-def test_non_respondents_are_reminded_and_campaign_is_closed(staffer):
+def test_non_respondents_are_reminded_and_campaign_is_closed(backoffice_client):
     a_member(email="a@essai.invalid")
     campaign = opened()
     remind_url = reverse("confirmationcampaign:relancer", args=[campaign.pk])
-    assert "Aucun adhérent à relancer" in shown(staffer.post(remind_url))
+    assert "Aucun adhérent à relancer" in get_html(backoffice_client.post(remind_url))
     Confirmation.objects.update(asked_on=timezone.localdate() - timedelta(days=20))
-    assert "a@essai.invalid" in shown(staffer.get(remind_url))
+    assert "a@essai.invalid" in get_html(backoffice_client.get(remind_url))
     Message.objects.all().delete()
-    assert "les rappels sont enregistrés" in shown(staffer.post(remind_url, follow=True))
+    assert "les rappels sont enregistrés" in get_html(backoffice_client.post(remind_url, follow=True))
     assert Message.objects.count() == 1
     close_url = reverse("confirmationcampaign:clore", args=[campaign.pk])
-    assert "la confirmation est close" in shown(staffer.post(close_url, follow=True))
+    assert "la confirmation est close" in get_html(backoffice_client.post(close_url, follow=True))
     assert not ConfirmationCampaign.objects.running().exists()
 
 
-def test_the_answers_are_filtered_and_exported(staffer):
+def test_the_answers_are_filtered_and_exported(backoffice_client):
     exact = a_member(display_name="Clinique A")
     non_respondent = a_member(display_name="Clinique B")
     opened()
     answer(exact)
     url = reverse("confirmation:index")
-    page = shown(staffer.get(url, {"progress": "silent"}))
+    page = get_html(backoffice_client.get(url, {"progress": "silent"}))
     assert str(non_respondent) in page
-    export = staffer.get(url, {"export": "csv", "progress": "exact"}).getvalue().decode("utf-8-sig")
+    export = backoffice_client.get(url, {"export": "csv", "progress": "exact"}).getvalue().decode("utf-8-sig")
     assert "Clinique A" in export
     assert "Clinique B" not in export
 
@@ -125,8 +129,8 @@ def test_response_rate_is_100_only_when_all_answered():
         (2, "2 adhérents sans adresse e-mail : rien ne leur a été envoyé"),
     ],
 )
-def test_unreachable_member_count_is_shown(staffer, number, message):
+def test_unreachable_member_count_is_shown(backoffice_client, number, message):
     for _ in range(number):
         a_member()
-    page = shown(staffer.get(opened().get_backoffice_url()))
+    page = get_html(backoffice_client.get(opened().get_backoffice_url()))
     assert message in page.replace("\u00a0", " ")

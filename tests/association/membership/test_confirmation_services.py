@@ -40,7 +40,7 @@ def clinic():
     organisation = factories.OrganisationFactory(
         display_name="Clinique des Essais", phone="05 36 49 00 01", email="contact@clinique.invalid"
     )
-    factories.member(organisation=organisation)
+    factories.create_member(organisation=organisation)
     return organisation
 
 
@@ -55,11 +55,11 @@ def of(organisation):
 
 def test_link_is_emailed_to_holder_or_else_to_contact_point(clinic):
     represented = factories.OrganisationFactory(email="contact@hopital.invalid")
-    factories.member(organisation=represented)
+    factories.create_member(organisation=represented)
     user = make_representative(represented, first_name="Anne", last_name="Martin")
     unreachable = factories.OrganisationFactory()
-    factories.member(organisation=unreachable)
-    factories.candidate()
+    factories.create_member(organisation=unreachable)
+    factories.create_candidate()
     campaign = opened()
     assert campaign.confirmations.count() == 3
     assert sorted(Message.objects.values_list("address", flat=True)) == sorted(
@@ -189,7 +189,7 @@ def test_people_only_correction_is_accepted_and_empty_one_refused(clinic):
 
 def test_only_non_respondents_are_reminded_once_per_fortnight(clinic):
     answered = factories.OrganisationFactory(email="ok@essai.invalid")
-    factories.member(organisation=answered)
+    factories.create_member(organisation=answered)
     campaign = opened()
     confirmations.confirm(confirmation=of(answered))
     with pytest.raises(BusinessRuleError, match="Aucun adhérent à relancer"):
@@ -205,7 +205,7 @@ def test_only_non_respondents_are_reminded_once_per_fortnight(clinic):
 
 def test_newly_added_email_address_is_contacted_immediately():
     organisation = factories.OrganisationFactory()
-    factories.member(organisation=organisation)
+    factories.create_member(organisation=organisation)
     campaign = opened()
     make_representative(organisation)
     assert confirmations.send_confirmation_reminders(campaign=campaign) == 1
@@ -217,7 +217,7 @@ def test_people_parts_list_representatives_and_experts_without_emails(clinic):
     make_representative(clinic, kind="deputy", first_name="Luc", last_name="Roux")
     add_email(person=holder, address="anne@perso.invalid", source="staff", user=None)
     group = WorkingGroup.objects.create(name="Sein", slug="sein")
-    expert = factories.person(first_name="Zoé", last_name="Noir")
+    expert = factories.create_person(first_name="Zoé", last_name="Noir")
     GroupRole.objects.create(group=group, person=expert, role="expert", organisation=clinic)
     parts = dict(get_people_parts(clinic))
     assert "Martin" in parts["Représentant titulaire"][0]

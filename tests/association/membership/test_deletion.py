@@ -15,33 +15,33 @@ from cms.backoffice.trash.services import restore
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.association.governance.making import assembly
-from tests.cms.backoffice.forms import shown
+from tests.association.governance.factories import create_assembly
+from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
 
 
 def test_only_unused_membership_can_be_deleted(staff_client):
-    staffer = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    mistake = factories.candidate()
-    signed = factories.member()
-    convened = factories.candidate()
-    Participant.objects.create(meeting=assembly(convened=False), organisation=convened.organisation)
+    backoffice_client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    mistake = factories.create_candidate()
+    signed = factories.create_member()
+    convened = factories.create_candidate()
+    Participant.objects.create(meeting=create_assembly(convened=False), organisation=convened.organisation)
 
     def button(membership):
         return reverse("membership:supprimer", args=[membership.pk])
 
     def detail_page(membership):
-        return shown(staffer.get(membership.get_backoffice_url()))
+        return get_html(backoffice_client.get(membership.get_backoffice_url()))
 
     assert button(mistake) in detail_page(mistake)
-    assert "Candidature le 10/01/2024" in shown(staffer.get(button(mistake)))
+    assert "Candidature le 10/01/2024" in get_html(backoffice_client.get(button(mistake)))
     for used, reason in ((signed, "signature"), (convened, "convocation à une assemblée")):
         assert button(used) not in detail_page(used)
-        text = shown(staffer.post(button(used), follow=True))
+        text = get_html(backoffice_client.post(button(used), follow=True))
         assert f"Cette adhésion est utilisée ({reason})" in text and "Mettez-y plutôt fin" in text
-    response = staffer.post(button(mistake), follow=True)
-    assert "l’adhésion saisie par erreur est supprimée" in shown(response)
+    response = backoffice_client.post(button(mistake), follow=True)
+    assert "l’adhésion saisie par erreur est supprimée" in get_html(response)
     assert response.redirect_chain[-1][0] == mistake.organisation.get_backoffice_url()
     assert {signed, convened} <= set(Membership.objects.all()) and mistake not in Membership.objects.all()
     assert AuditEntry.objects.get(action="wagtail.delete").label == str(mistake.organisation)
@@ -51,7 +51,7 @@ def test_only_unused_membership_can_be_deleted(staff_client):
 
 @pytest.mark.parametrize(("ended_on", "comes_back"), [(date(2024, 1, 10), True), (date(2024, 1, 11), False)])
 def test_restoring_from_trash_cannot_overlap_memberships(ended_on, comes_back):
-    mistake = factories.candidate()  # The application is dated 10 January 2024.
+    mistake = factories.create_candidate()  # The application is dated 10 January 2024.
     delete_unused_membership(membership=mistake, user=None)
     former = Membership.objects.create(organisation=mistake.organisation, ended_on=ended_on)
     former.events.create(kind="application", on=date(2020, 1, 1))

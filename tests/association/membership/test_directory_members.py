@@ -8,7 +8,13 @@ from association.membership.search import get_search_entries
 from association.organisations.models import OrganisationType, Partnership
 from cms.core.query_filters import UnknownChoiceError
 from tests import factories
-from tests.association.scoping import day, for_each_period, member, membership, site_of
+from tests.association.row_factories import (
+    create_member,
+    create_membership,
+    create_site,
+    days_from_today,
+    for_each_period,
+)
 from tests.public_site import make_territory
 
 pytestmark = pytest.mark.django_db
@@ -19,12 +25,12 @@ def search(**query):
 
 
 def test_only_active_members_are_listed_counted_and_searched_while_the_page_is_public(site):
-    first_day = membership(start=0)
-    last_day = membership(end=1)
-    membership(start=1)
-    membership(end=0)
-    membership(start=None, status="candidate")
-    membership(status="suspended").events.create(kind="suspension", on=day(0))
+    first_day = create_membership(start=0)
+    last_day = create_membership(end=1)
+    create_membership(start=1)
+    create_membership(end=0)
+    create_membership(start=None, status="candidate")
+    create_membership(status="suspended").events.create(kind="suspension", on=days_from_today(0))
     assert set(members.get_public_memberships()) == {first_day, last_day}
     assert members.MemberSearch({}).known_count == 2
     ids = Membership.objects.exclude(pk=last_day.pk).values("pk")
@@ -35,18 +41,19 @@ def test_only_active_members_are_listed_counted_and_searched_while_the_page_is_p
 
 def test_members_are_sorted_by_college_then_by_name_without_case_or_accents():
     second, first = (factories.CollegeFactory(order=order) for order in (2, 1))
-    league = member(second, display_name="Association")
+    league = create_member(second, display_name="Association")
     zola, chival, etoile, albi = (
-        member(first, display_name=name) for name in ("Hôpital Zola", "CHIVAL", "Étoile", "Centre Albi")
+        create_member(first, display_name=name)
+        for name in ("Hôpital Zola", "CHIVAL", "Étoile", "Centre Albi")
     )
     assert search() == [albi, chival, etoile, zola, league]
 
 
 def test_closed_site_is_neither_listed_mapped_nor_searched(site):
-    hospital = member(factories.CollegeFactory(name="Hôpitaux"), latitude=43, longitude=1)
-    open_site = site_of(hospital, display_name="Site ouvert", latitude=44, longitude=2)
-    site_of(hospital, display_name="Site fermé", closed_on=day(0), latitude=45, longitude=3)
-    site_of(factories.OrganisationFactory(latitude=46, longitude=4), latitude=47, longitude=5)
+    hospital = create_member(factories.CollegeFactory(name="Hôpitaux"), latitude=43, longitude=1)
+    open_site = create_site(hospital, display_name="Site ouvert", latitude=44, longitude=2)
+    create_site(hospital, display_name="Site fermé", closed_on=days_from_today(0), latitude=45, longitude=3)
+    create_site(factories.OrganisationFactory(latitude=46, longitude=4), latitude=47, longitude=5)
     assert list(members.get_open_sites(hospital)) == [open_site]
     assert sorted(maps.get_member_positions(members.get_public_memberships())) == [(1, 43), (2, 44)]
     (entry,) = get_search_entries(Membership.objects.values("pk"))
@@ -57,14 +64,14 @@ def test_filters_match_a_member_or_one_of_its_open_sites_and_refuse_unknown_valu
     haute_garonne, gard = make_territory()
     public = factories.CollegeFactory(order=1)
     users = factories.CollegeFactory(order=2)
-    alpha = member(public, display_name="Alpha", department=haute_garonne)
-    bravo = member(
+    alpha = create_member(public, display_name="Alpha", department=haute_garonne)
+    bravo = create_member(
         public, display_name="Bravo", department=gard, type=OrganisationType.objects.get(code="chu")
     )
-    charlie = member(users, display_name="Charlie", department=haute_garonne)
-    site_of(charlie, display_name="Site de l’Étang", department=gard)
-    site_of(alpha, display_name="Ancien site de l’Étang", department=gard, closed_on=day(0))
-    site_of(alpha, department=haute_garonne)
+    charlie = create_member(users, display_name="Charlie", department=haute_garonne)
+    create_site(charlie, display_name="Site de l’Étang", department=gard)
+    create_site(alpha, display_name="Ancien site de l’Étang", department=gard, closed_on=days_from_today(0))
+    create_site(alpha, department=haute_garonne)
     assert search(q="bravo") == search(type="chu") == [bravo]
     assert search(q="etang") == [charlie]
     assert search(college=public.slug) == [alpha, bravo]

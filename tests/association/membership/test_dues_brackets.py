@@ -16,8 +16,8 @@ from association.membership.models import Due, DuesRate
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.factories import set_finance_settings
-from tests.association.membership.dues import AG, YEAR
-from tests.cms.backoffice.forms import shown
+from tests.association.membership.dues_factories import AG, YEAR
+from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
 
@@ -67,7 +67,7 @@ def rate():
 
 def add_member(rate, beds, **fields):
     values = {rate.bracket_field.key: beds} if beds else {}
-    return factories.member(
+    return factories.create_member(
         organisation=factories.OrganisationFactory(custom_values=values, **fields), college=rate.college
     )
 
@@ -89,9 +89,9 @@ def test_previews_name_the_member_whose_number_is_unknown(rate, admin_client):
     link = f'<a href="{url}">« Clinique muette »</a>'
     dues.prepare_dues(year=YEAR)
     for name in ("due:prepare", "due:call_all"):
-        page = shown(admin_client.get(reverse(name, args=[YEAR])))
+        page = get_html(admin_client.get(reverse(name, args=[YEAR])))
         assert f"ni d’appel, faute de « Lits » : {link}" in page
-    assert f"Sans cotisation pour {YEAR}&nbsp;: {link}." in shown(
+    assert f"Sans cotisation pour {YEAR}&nbsp;: {link}." in get_html(
         admin_client.get(reverse("due:year", args=[YEAR]))
     )
 

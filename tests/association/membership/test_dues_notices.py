@@ -12,54 +12,56 @@ from association.membership.models import Due
 from cms.core.dated import today
 from cms.site.pages.models import NetworkSettings
 from tests import factories
-from tests.association.membership.dues import called, owing, rate
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import staged
+from tests.association.membership.dues_factories import create_called_due, create_prepared_due, create_rate
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import stage_rows
 
 pytestmark = pytest.mark.django_db
 
 
 def test_closing_and_board_name_the_dues_that_were_never_called(admin_client):
     year = today().year - 1
-    due = owing(year=year)
+    due = create_prepared_due(year=year)
     for other in (year - 1, year + 1):
         Due.objects.create(membership=due.membership, college=due.college, year=other, amount=30)
     url = reverse("due:index", query={"state": "to_call", "year": [year - 1, year]})
     for name in ("finance_closing", "finance_close_year"):
-        page = shown(admin_client.get(reverse(name))).replace("&amp;", "&")
+        page = get_html(admin_client.get(reverse(name))).replace("&amp;", "&")
         assert f'<a href="{url}">2 cotisations à appeler pour {year - 1}, {year} : 150,00 €' in page
     assert len(admin_client.get(url).context_data["object_list"]) == 2
-    board = shown(admin_client.get(reverse("due:year", args=[year])))
+    board = get_html(admin_client.get(reverse("due:year", args=[year])))
     assert f"1 cotisation à appeler pour {year} : 120,00 €" in board
     close_year(year=year)
-    page = shown(admin_client.get(reverse("finance_closing")))
+    page = get_html(admin_client.get(reverse("finance_closing")))
     assert "Reste à faire" not in page and "compte dans l’exercice ouvert" in page
 
 
 def test_previews_name_the_members_that_paid_less_last_year(admin_client):
     college = factories.CollegeFactory()
-    exempt = owing(college=college, organisation=factories.OrganisationFactory(display_name="A & <b>"))
-    reduced = called(college=college)
-    _ = called(college=college)
+    exempt = create_prepared_due(
+        college=college, organisation=factories.OrganisationFactory(display_name="A & <b>")
+    )
+    reduced = create_called_due(college=college)
+    _ = create_called_due(college=college)
     dues.exempt_due(due=exempt, reason="Usagers")
     dues.reduce_due(due=reduced, amount=Decimal(50), reason="Travaux")
-    rate(college, year=2027)
-    page = shown(admin_client.get(reverse("due:prepare", args=[2027])))
+    create_rate(college, year=2027)
+    page = get_html(admin_client.get(reverse("due:prepare", args=[2027])))
     assert "« A &amp; &lt;b&gt; » (0,00 €)</a>" in page and "(50,00 €)</a>" in page
     assert "(120,00 €)</a>" not in page
     dues.prepare_dues(year=2027)
     dues.exempt_due(due=exempt.membership.dues.get(year=2027), reason="Usagers")
-    page = shown(admin_client.get(reverse("due:call_all", args=[2027])))
+    page = get_html(admin_client.get(reverse("due:call_all", args=[2027])))
     assert reduced.membership.dues.get(year=2027).get_backoffice_url() in page
     assert "(0,00 €)</a>" not in page
 
 
 def test_siret_gives_the_siren_and_a_refusal_links_to_what_is_missing(admin_client):
-    due = owing()
+    due = create_prepared_due()
     address = NetworkSettings.current().address
     NetworkSettings.objects.update(siren="", address="")
     FinanceSettings.objects.update(siret="73282932000074")
-    page = shown(admin_client.get(reverse("due:call_all", args=[due.year])))
+    page = get_html(admin_client.get(reverse("due:call_all", args=[due.year])))
     url = reverse("wagtailsettings:edit", args=["pages", "networksettings"])
     assert f'<a href="{url}">Pour établir un devis ou une facture, il manque l’adresse du réseau' in page
     NetworkSettings.objects.update(address=address)
@@ -69,7 +71,7 @@ def test_siret_gives_the_siren_and_a_refusal_links_to_what_is_missing(admin_clie
 
 def test_import_without_colleges_links_to_them_before_any_question(admin_client):
     cells = {"Organisation": "Le Placis", "Commune": "Rennes", "Collège": "Privés"}
-    batch = staged("memberships", cells | {"Admission le": "2019"})
+    batch = stage_rows("memberships", cells | {"Admission le": "2019"})
     page = admin_client.get(reverse("imports:batch", args=[batch.pk])).text
     link = f'<a href="{reverse("college:index")}">Créez d’abord vos collèges'
     assert page.index(link) < page.index("Enregistrer les réponses")

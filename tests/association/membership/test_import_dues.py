@@ -29,10 +29,15 @@ from cms.imports.uploads import save_column_mapping
 from cms.mail.models import Attachment, Message
 from tests import factories
 from tests.association.finance.factories import IBAN, pay, set_finance_settings
-from tests.association.membership.dues import called, owing, rate, read
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read as read_pdf
-from tests.cms.imports.files import imported, join_row_messages, staged, states, upload
+from tests.association.membership.dues_factories import (
+    create_called_due,
+    create_prepared_due,
+    create_rate,
+    reload_due,
+)
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.imports.helpers import count_states, join_row_messages, run_import, stage_rows, upload
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -43,9 +48,9 @@ YEAR = 2026
 def clinic():
     """Return a member organisation whose college's rate is 120 euros."""
     college = factories.CollegeFactory()
-    rate(college)
+    create_rate(college)
     organisation = factories.OrganisationFactory(display_name="Clinique A", email="a@essai.invalid")
-    return factories.member(organisation=organisation, college=college).organisation
+    return factories.create_member(organisation=organisation, college=college).organisation
 
 
 def line(organisation, **cells):
@@ -59,8 +64,8 @@ def test_postal_call_and_payment_are_imported_without_email(clinic):
         "Payé": "oui",
         "Payé le": "12/02/2026",
     }
-    batch = imported("memberships", line(clinic, **cells))
-    due = read(Due.objects.get())
+    batch = run_import("memberships", line(clinic, **cells))
+    due = reload_due(Due.objects.get())
     assert (due.state, due.paid, due.called_on) == ("paid", Decimal("120.00"), date(2026, 1, 15))
     assert Payment.objects.get().received_on == date(2026, 2, 12)
     assert not Message.objects.exists()
@@ -72,14 +77,16 @@ def test_postal_call_and_payment_are_imported_without_email(clinic):
 
 
 def test_payment_dates_the_call_of_a_prepared_due_until_the_import_is_undone():
-    due = owing()
-    batch = imported("memberships", line(due.membership.organisation, Reçu="20", **{"Reçu le": "12/02/2026"}))
-    assert (read(due).called_on, read(due).outstanding) == (date(2026, 2, 12), 100)
+    due = create_prepared_due()
+    batch = run_import(
+        "memberships", line(due.membership.organisation, Reçu="20", **{"Reçu le": "12/02/2026"})
+    )
+    assert (reload_due(due).called_on, reload_due(due).outstanding) == (date(2026, 2, 12), 100)
     undo(batch=batch, user=None)
-    assert (read(due).state, read(due).outstanding) == ("to_call", 120)
+    assert (reload_due(due).state, reload_due(due).outstanding) == ("to_call", 120)
 
 
-def test_missing_year_column_is_asked_again_for_each_file(staffer, clinic):
+def test_missing_year_column_is_asked_again_for_each_file(backoffice_client, clinic):
     cells = {
         "Référence organisation": clinic.reference,
         "Montant": "90",
@@ -87,8 +94,8 @@ def test_missing_year_column_is_asked_again_for_each_file(staffer, clinic):
         "Date règlement": "12/02/2025",
     }
     for _ in range(2):
-        batch = staged("memberships", cells)
-        page = shown(staffer.get(reverse("imports:batch", args=[batch.pk]), follow=True))
+        batch = stage_rows("memberships", cells)
+        page = get_html(backoffice_client.get(reverse("imports:batch", args=[batch.pk]), follow=True))
         assert "Il manque la colonne « Année de cotisation »" in page
         assert 'value="2025"' not in page
         batch = save_column_mapping(batch=batch, columns={}, filled={"Année de cotisation": "2025"})
@@ -130,9 +137,9 @@ def test_year_comes_from_the_sheet_name_and_not_from_admission_columns(clinic):
     ) == "2026"
 
 
-def test_preview_shows_the_year_on_the_button_and_warns_of_undated_payments(staffer, clinic):
-    batch = staged("memberships", line(clinic, Payé="oui"))
-    page = shown(staffer.get(reverse("imports:batch", args=[batch.pk])))
+def test_preview_shows_the_year_on_the_button_and_warns_of_undated_payments(backoffice_client, clinic):
+    batch = stage_rows("memberships", line(clinic, Payé="oui"))
+    page = get_html(backoffice_client.get(reverse("imports:batch", args=[batch.pk])))
     assert "avec 1 cotisation pour 2026" in page
     assert "La date d’aujourd’hui sera enregistrée pour 1 paiement" in page
 
@@ -144,20 +151,20 @@ def test_preview_questions_a_payment_dated_years_before_its_dues():
 
 
 def test_undone_import_leaves_nothing_owed_in_the_journal(clinic):
-    batch = imported("memberships", line(clinic, **{"Appelée le": "15/01/2026", "Reçu": "10"}))
+    batch = run_import("memberships", line(clinic, **{"Appelée le": "15/01/2026", "Reçu": "10"}))
     assert get_open_items(today())
     undo(batch=batch, user=None)
     assert get_open_items(today()) == []
 
 
-def test_unpaid_dues_without_call_date_are_reported_as_uncalled(staffer, clinic):
+def test_unpaid_dues_without_call_date_are_reported_as_uncalled(backoffice_client, clinic):
     for cells, warned in (
         ({"Appelée le": ""}, True),
         ({"Payé": "oui"}, False),
         ({"Appelée le": "15/01/2026"}, False),
     ):
-        batch = staged("memberships", line(clinic, Moyen="mandat", **cells))
-        page = shown(staffer.get(reverse("imports:batch", args=[batch.pk])))
+        batch = stage_rows("memberships", line(clinic, Moyen="mandat", **cells))
+        page = get_html(backoffice_client.get(reverse("imports:batch", args=[batch.pk])))
         assert ("1 cotisation reste à appeler" in page) == warned
 
 
@@ -173,15 +180,17 @@ def test_unpaid_dues_without_call_date_are_reported_as_uncalled(staffer, clinic)
 )
 def test_unpaid_dues_of_a_year_already_begun_count_as_called(clinic, offset, cells, is_called):
     year = today().year + offset
-    batch = imported("memberships", line(clinic, Montant="90", **cells, **{"Année de cotisation": str(year)}))
-    assert read(Due.objects.get()).called_on == (date(year, 1, 1) if is_called else None)
+    batch = run_import(
+        "memberships", line(clinic, Montant="90", **cells, **{"Année de cotisation": str(year)})
+    )
+    assert reload_due(Due.objects.get()).called_on == (date(year, 1, 1) if is_called else None)
     sentences = describe_imported_dues(batch.rows.get().values["dues"])
     assert ("réputé envoyé" in "".join(sentences)) == is_called
 
 
 def test_imported_call_is_never_handed_out_as_an_invoice(clinic):
     set_finance_settings()
-    imported("memberships", line(clinic, **{"Appelée le": "15/01/2026", "À payer avant le": "31/03/2026"}))
+    run_import("memberships", line(clinic, **{"Appelée le": "15/01/2026", "À payer avant le": "31/03/2026"}))
     invoice = Invoice.objects.get()
     send_reminder(invoice=invoice)
     resend_invoice(invoice=invoice)
@@ -191,22 +200,22 @@ def test_imported_call_is_never_handed_out_as_an_invoice(clinic):
         assert all(words in text for words in ("Cotisation 2026", "120,00 €", "31 mars 2026", IBAN))
         assert "joint" not in text
     statement = get_invoice_pdf(invoice)
-    assert "pas une facture" in read_pdf(statement).words and b"factur-x.xml" not in statement
+    assert "pas une facture" in parse_pdf(statement).words and b"factur-x.xml" not in statement
 
 
 def test_due_overdue_since_postal_call_can_be_reminded(clinic):
-    imported("memberships", line(clinic, **{"Appelée le": "15/01/2026", "À payer avant le": "31/03/2026"}))
+    run_import("memberships", line(clinic, **{"Appelée le": "15/01/2026", "À payer avant le": "31/03/2026"}))
     assert get_invoices_to_remind() == [Due.objects.get().invoice]
     assert not dues.get_dues_to_call(YEAR).exists()
 
 
 def test_row_adds_data_and_never_overwrites(clinic):
-    due = called(organisation=factories.OrganisationFactory(), college=factories.CollegeFactory())
+    due = create_called_due(organisation=factories.OrganisationFactory(), college=factories.CollegeFactory())
     pay(due.invoice, amount=20)
     organisation = due.membership.organisation
-    batch = imported("memberships", line(organisation, Reçu="50 €"))
-    assert read(due).paid == Decimal("50.00")
-    assert states(staged("memberships", line(organisation, Reçu="50"))) == {"unchanged": 1}
+    batch = run_import("memberships", line(organisation, Reçu="50 €"))
+    assert reload_due(due).paid == Decimal("50.00")
+    assert count_states(stage_rows("memberships", line(organisation, Reçu="50"))) == {"unchanged": 1}
     for cells, expected in (
         ({"Reçu": "30"}, "50,00 € ont déjà été reçus"),
         ({"Reçu": "500"}, "Le paiement dépasse les 120,00 € dus"),
@@ -214,7 +223,9 @@ def test_row_adds_data_and_never_overwrites(clinic):
         ({"À payer avant le": "31/03/2026"}, "L’échéance est enregistrée au 01/01/2100"),
         ({"Année de cotisation": "2019", "Reçu": "50"}, "n’était pas membre en 2019"),
     ):
-        assert expected in join_row_messages(staged("memberships", line(organisation, **cells)).rows.get())
+        assert expected in join_row_messages(
+            stage_rows("memberships", line(organisation, **cells)).rows.get()
+        )
     cancel_payment(payment=Payment.objects.latest("pk"), reason="Chèque sans provision")
     with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis"):
         undo(batch=batch, user=None)
@@ -222,8 +233,8 @@ def test_row_adds_data_and_never_overwrites(clinic):
 
 def test_reimporting_a_file_changes_nothing(clinic):
     cells = line(clinic, Montant="99,50", Reçu="20", Moyen="Chèque", **{"Appelée le": "15/01/2026"})
-    imported("memberships", cells)
-    assert states(staged("memberships", cells)) == {"unchanged": 1}
+    run_import("memberships", cells)
+    assert count_states(stage_rows("memberships", cells)) == {"unchanged": 1}
 
 
 euros = st.decimals(0, 500, places=2)

@@ -9,9 +9,9 @@ from association.people.services.emails import add_email
 from cms.imports.confirmation import confirm
 from cms.imports.undo import undo
 from cms.mail.models import Message
-from demo.people import rpps
+from demo.association.people.identities import make_rpps
 from tests import factories
-from tests.cms.imports.files import states, texts, upload
+from tests.cms.imports.helpers import count_states, get_row_messages, upload
 from tests.shared_fixtures import shared_fixture
 
 POST = {"Organisation : FINESS": "310781406", "Fonction": "Praticienne", "Depuis le": "01/09/2020"}
@@ -26,42 +26,42 @@ def staged(**cells):
 
 
 def get_error(batch):
-    assert states(batch) == {"refused": 1}
-    return " ".join(texts(batch.rows.get()))
+    assert count_states(batch) == {"refused": 1}
+    return " ".join(get_row_messages(batch.rows.get()))
 
 
 def test_self_declared_identifier_gains_nothing_from_import():
     account = factories.UserFactory()
-    intruder = factories.person(user=account)
-    own_profile.edit_own_profile(person=intruder, user=account, rpps=rpps(1))
-    assert "sans vérification" in get_error(staged(**{"N° RPPS": rpps(1)}))
+    intruder = factories.create_person(user=account)
+    own_profile.edit_own_profile(person=intruder, user=account, rpps=make_rpps(1))
+    assert "sans vérification" in get_error(staged(**{"N° RPPS": make_rpps(1)}))
 
 
 def test_account_with_same_name_gains_nothing_from_import():
     hospital = factories.OrganisationFactory(finess="310781406")
-    intruder = factories.person(first_name="Éva", last_name="Durand", user=factories.UserFactory())
-    factories.affiliation(intruder, hospital)
+    intruder = factories.create_person(first_name="Éva", last_name="Durand", user=factories.UserFactory())
+    factories.create_affiliation(intruder, hospital)
     assert "aucune de ces adresses" in get_error(staged(**POST))
-    assert states(staged(**POST, Référence=intruder.reference)) == {"changed": 1}
+    assert count_states(staged(**POST, Référence=intruder.reference)) == {"changed": 1}
 
 
 @shared_fixture
 def made_up():
     """Return an unconfirmed record of Éva Durand, created by a third party with their own e-mail address."""
-    person = factories.person(
+    person = factories.create_person(
         first_name="Éva", last_name="Durand", to_confirm=Person.ToConfirm.IDENTITY, user=None
     )
-    factories.affiliation(person, factories.OrganisationFactory(finess="310781406"))
+    factories.create_affiliation(person, factories.OrganisationFactory(finess="310781406"))
     add_email(person=person, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
     return person
 
 
 def test_record_created_by_third_party_gains_nothing_from_import(made_up):
     """A row without any e-mail address could still add an RPPS number or a phone number to the record."""
-    batch = staged(**POST, **{"N° RPPS": rpps(1), "Adresses e-mail": ""})
+    batch = staged(**POST, **{"N° RPPS": make_rpps(1), "Adresses e-mail": ""})
     assert "pas encore été vérifiée" in get_error(batch)
     hospital = made_up.affiliations.get().organisation
-    factories.member(hospital)
+    factories.create_member(hospital)
     row = [hospital.reference, "Durand", "Éva", "eva@chu.invalid"]
     headings = ["Référence", "Représentant", "Prénom", "Mail représentant"]
     assert "pas encore été vérifiée" in get_error(upload("memberships", [headings, row]))
@@ -70,7 +70,7 @@ def test_record_created_by_third_party_gains_nothing_from_import(made_up):
 def test_previous_email_address_is_notified(made_up):
     """The previous address may really have belonged to the person."""
     batch = staged(Référence=made_up.reference)
-    assert "ne lui écrira plus à moi@exemple.invalid" in " ".join(texts(batch.rows.get()))
+    assert "ne lui écrira plus à moi@exemple.invalid" in " ".join(get_row_messages(batch.rows.get()))
     confirm(batch=batch, user=None)
     undo(batch=batch, user=None)
     notices = Message.objects.filter(kind="people.address_changed").order_by("pk")

@@ -19,9 +19,9 @@ from cms.imports.formats import get_format
 from cms.imports.reading import FileLine
 from cms.imports.undo import ImportUndoBlockedError, undo
 from tests import factories
-from tests.cms.imports.files import states, texts, upload
+from tests.cms.imports.helpers import count_states, get_row_messages, upload
 from tests.examples import few_examples
-from tests.factories import CollegeFactory, OrganisationFactory, UserFactory, candidate, member
+from tests.factories import CollegeFactory, OrganisationFactory, UserFactory, create_candidate, create_member
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -42,13 +42,13 @@ ADMITTED = {"Admission le": "15/03/2024", "Décision d’admission": "CA n° 3"}
 @shared_fixture
 def network():
     """Create two colleges and the founding texts, and return an organisation."""
-    factories.founding_texts()
+    factories.create_founding_texts()
     CollegeFactory(name="Établissements", short_name="Établ.")
     CollegeFactory(name="Usagers", short_name="Usagers")
     return OrganisationFactory(finess="310781406")
 
 
-def line(organisation, **cells):
+def build_membership_row(organisation, **cells):
     return {
         "Référence": organisation.reference,
         "Collège": "Établissements",
@@ -61,7 +61,7 @@ def staged(*lines):
     return upload("memberships", [headings, *([row.get(h, "") for h in headings] for row in lines)])
 
 
-def imported(*lines, user=None):
+def import_memberships(*lines, user=None):
     batch = staged(*lines)
     confirm(batch=batch, user=user)
     return batch
@@ -69,9 +69,9 @@ def imported(*lines, user=None):
 
 def get_error(**cells):
     organisation = cells.pop("organisation", None) or Organisation.objects.first()
-    row = staged(line(organisation, **cells)).rows.get()
+    row = staged(build_membership_row(organisation, **cells)).rows.get()
     assert row.state == "refused"
-    return " ".join(texts(row))
+    return " ".join(get_row_messages(row))
 
 
 def everything():
@@ -81,8 +81,8 @@ def everything():
 
 def test_one_row_imports_full_membership_history(network):
     user = UserFactory()
-    imported(
-        line(
+    import_memberships(
+        build_membership_row(
             network,
             **ADMITTED,
             **SIGNED,
@@ -122,11 +122,11 @@ def test_one_row_imports_full_membership_history(network):
 
 def test_import_gives_same_result_as_screens(network):
     other = OrganisationFactory()
-    imported(line(network, **ADMITTED, **SIGNED))
+    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
     by_hand = memberships.apply_for_membership(
         organisation=other, college=CollegePeriod.objects.get().college, on=date(2024, 1, 10)
     )
-    for text in factories.founding_texts():
+    for text in factories.create_founding_texts():
         memberships.sign_text(
             membership=by_hand,
             text=text,
@@ -143,19 +143,19 @@ def test_import_gives_same_result_as_screens(network):
 
 
 def test_reimport_adds_only_new_events_and_signatures(network):
-    imported(line(network))
-    batch = imported(line(network, **ADMITTED))
-    assert states(batch) == {"changed": 1}
+    import_memberships(build_membership_row(network))
+    batch = import_memberships(build_membership_row(network, **ADMITTED))
+    assert count_states(batch) == {"changed": 1}
     assert Membership.objects.get().status == "admitted"
-    imported(line(network, **ADMITTED, **SIGNED))
+    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
     assert Membership.objects.get().status == "active"
     assert MembershipEvent.objects.count() == 2
 
 
 def test_a_change_of_college_closes_one_period_and_opens_the_next(network):
-    imported(line(network, **ADMITTED, **SIGNED))
-    batch = imported(
-        line(
+    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
+    batch = import_memberships(
+        build_membership_row(
             network,
             **{"Collège": "usagers", "Collège depuis le": "01/06/2025", "Décision sur le collège": "AG 2025"},
         )
@@ -169,10 +169,10 @@ def test_a_change_of_college_closes_one_period_and_opens_the_next(network):
 
 
 def test_imported_membership_end_ends_representations(network):
-    imported(line(network, **ADMITTED, **SIGNED))
-    factories.representative(organisation=network)
+    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
+    factories.create_representative(organisation=network)
     resignation = {"Fin : nature": "Démission", "Fin le": "31/12/2024"}
-    batch = imported(line(network, **ADMITTED, **SIGNED, **resignation))
+    batch = import_memberships(build_membership_row(network, **ADMITTED, **SIGNED, **resignation))
     assert network.representatives.get().last_day == date(2024, 12, 31)
     undo(batch=batch, user=None)
     assert network.representatives.get().end_on is None
@@ -206,12 +206,12 @@ def test_only_end_date_may_be_in_future(network):
     assert "dans le futur" in get_error(**{"Candidature le": tomorrow})
     assert "dans le futur" in get_error(**{"Admission le": tomorrow})
     row = ADMITTED | SIGNED | {"Fin : nature": "Démission", "Fin le": tomorrow}
-    imported(line(network, **row))
+    import_memberships(build_membership_row(network, **row))
     assert Membership.objects.get().status == "active"
 
 
 def test_row_contradicting_existing_membership_is_refused(network):
-    imported(line(network, **ADMITTED, **SIGNED))
+    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
     assert "une adhésion en cours, dont la candidature est du 10/01/2024" in get_error(
         **{"Candidature le": "11/01/2024"}
     )
@@ -240,20 +240,25 @@ def test_attached_site_closed_organisation_and_partner_are_refused(network):
 
 
 def test_former_member_can_reapply_only_after_membership_ends(network):
-    ended = line(network, **ADMITTED, **SIGNED, **{"Fin : nature": "Démission", "Fin le": "31/12/2024"})
-    imported(ended)
+    ended = build_membership_row(
+        network, **ADMITTED, **SIGNED, **{"Fin : nature": "Démission", "Fin le": "31/12/2024"}
+    )
+    import_memberships(ended)
     assert "court jusqu’au 31/12/2024" in get_error(**{"Candidature le": "01/06/2024"})
-    imported(ended, line(network, **{"Candidature le": "01/02/2025"}))
+    import_memberships(ended, build_membership_row(network, **{"Candidature le": "01/02/2025"}))
     assert Membership.objects.count() == 2
 
 
 def test_duplicate_row_in_file_adds_nothing(network):
-    assert states(staged(line(network), line(network))) == {"new": 1, "unchanged": 1}
+    assert count_states(staged(build_membership_row(network), build_membership_row(network))) == {
+        "new": 1,
+        "unchanged": 1,
+    }
 
 
 def test_change_since_preview_blocks_confirmation(network):
-    batch = staged(line(network))
-    candidate(network, on=date(2024, 5, 1))
+    batch = staged(build_membership_row(network))
+    create_candidate(network, on=date(2024, 5, 1))
     with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=None)
     assert Membership.objects.count() == 1
@@ -275,7 +280,7 @@ def scanned(membership):
 
 @pytest.mark.parametrize("touch", [acted, moved, scanned])
 def test_undo_is_refused_after_later_membership_changes(network, touch):
-    batch = imported(line(network, **ADMITTED, **SIGNED))
+    batch = import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
     touch(Membership.objects.get())
     before = everything()
     with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
@@ -318,10 +323,10 @@ def test_colleges_never_overlap_and_undo_restores_state(network, text):
     for row_data in text:
         before = everything()
         batch = staged(build_row(network, row_data))
-        if states(batch).keys() & {"new", "changed"}:
+        if count_states(batch).keys() & {"new", "changed"}:
             confirm(batch=batch, user=None)
             confirmed_batches.append((batch, before))
-            assert states(staged(build_row(network, row_data))) == {"unchanged": 1}
+            assert count_states(staged(build_row(network, row_data))) == {"unchanged": 1}
             for membership in Membership.objects.all():
                 stored = (membership.status, membership.active_from, membership.ended_on)
                 compute_statuses([membership])
@@ -335,24 +340,24 @@ def test_colleges_never_overlap_and_undo_restores_state(network, text):
         assert everything() == before
 
 
-def test_reimporting_export_changes_nothing(network, staffer):
-    member(network)
+def test_reimporting_export_changes_nothing(network, backoffice_client):
+    create_member(network)
     memberships.suspend(membership=Membership.objects.get(), on=date(2024, 6, 1), reason="Cotisation")
-    candidate()
-    resigned = member()
+    create_candidate()
+    resigned = create_member()
     memberships.resign(membership=resigned, on=date(2025, 1, 1), reason="=1+1")
-    merged = member()
+    merged = create_member()
     memberships.merge(membership=merged, into=network, on=date(2025, 1, 1))
-    moved(member())
+    moved(create_member())
     for extension in ("csv", "xlsx"):
-        content = staffer.get(reverse("imports:export", args=["memberships", extension])).content
+        content = backoffice_client.get(reverse("imports:export", args=["memberships", extension])).content
         batch = upload("memberships", content, name=f"f.{extension}")
-        assert [texts(row) for row in batch.rows.all()] == [[]] * 5
-        assert states(batch) == {"unchanged": 5}
+        assert [get_row_messages(row) for row in batch.rows.all()] == [[]] * 5
+        assert count_states(batch) == {"unchanged": 5}
 
 
 def test_analysis_query_count_is_bounded(network, django_assert_max_num_queries):
-    cells = [line(OrganisationFactory(), **ADMITTED, **SIGNED) for _ in range(20)]
+    cells = [build_membership_row(OrganisationFactory(), **ADMITTED, **SIGNED) for _ in range(20)]
     reader = get_format("memberships").get_reader(list(cells[0]))
     with django_assert_max_num_queries(15):
         line_results = reader.read([FileLine(n, row) for n, row in enumerate(cells, start=2)])
@@ -360,10 +365,10 @@ def test_analysis_query_count_is_bounded(network, django_assert_max_num_queries)
 
 
 def test_signature_of_new_text_version_is_added_to_existing_ones(network):
-    imported(line(network, **ADMITTED, **SIGNED))
+    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
     factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=date(2025, 1, 1))
     second = {"Charte : version": "2", "Charte : signée le": "01/02/2025"}
-    imported(line(network, **SIGNED | second))
+    import_memberships(build_membership_row(network, **SIGNED | second))
     assert Signature.objects.count() == 3
 
 
@@ -389,4 +394,4 @@ def test_admission_date_alone_is_enough(network):
     confirm(batch=staged(row), user=None)
     events = MembershipEvent.objects.values_list("kind", "on")
     assert set(events) == {("application", date(2024, 3, 15)), ("admission", date(2024, 3, 15))}
-    assert states(staged(row)) == {"unchanged": 1}
+    assert count_states(staged(row)) == {"unchanged": 1}

@@ -31,8 +31,8 @@ from cms.imports.undo import ImportUndoBlockedError, undo
 from cms.imports.uploads import analyse_again, save_column_mapping, set_included
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.dues import rate
-from tests.cms.imports.files import imported, join_row_messages, staged, states
+from tests.association.membership.dues_factories import create_rate
+from tests.cms.imports.helpers import count_states, join_row_messages, run_import, stage_rows
 
 MODELS = (Organisation, Membership, Person, Affiliation, Representative, Due)
 HOSPITAL = {"Organisation": "Centre hospitalier de Dax", "Commune": "Dax"}
@@ -57,8 +57,8 @@ def count_records():
 
 def test_one_line_is_previewed_imported_reimported_and_undone():
     before = count_records()
-    batch = staged("memberships", FULL)
-    assert states(batch) == {"new": 1}, (batch.error, join_row_messages(batch.rows.get()))
+    batch = stage_rows("memberships", FULL)
+    assert count_states(batch) == {"new": 1}, (batch.error, join_row_messages(batch.rows.get()))
     assert count_records() == before
     confirm(batch=batch, user=None)
     assert [after - count for after, count in zip(count_records(), before, strict=True)] == [1, 1, 2, 2, 2, 1]
@@ -66,19 +66,19 @@ def test_one_line_is_previewed_imported_reimported_and_undone():
     assert (holder.person.last_name, holder.person.preferred_email) == ("Durand", "eva@dax.invalid")
     assert Due.objects.get().membership.organisation == holder.organisation
     assert not Message.objects.exists()
-    assert states(staged("memberships", FULL)) == {"unchanged": 1}
+    assert count_states(stage_rows("memberships", FULL)) == {"unchanged": 1}
     undo(batch=batch, user=None)
     assert count_records() == before
 
 
 def test_repeated_member_and_shared_director_are_created_once():
-    imported("memberships", FULL, FULL | {"Année de cotisation": "2023"}, MEMBER | CLINIC | HOLDER)
+    run_import("memberships", FULL, FULL | {"Année de cotisation": "2023"}, MEMBER | CLINIC | HOLDER)
     assert (Membership.objects.count(), Person.objects.count(), Due.objects.count()) == (2, 2, 2)
     assert Person.objects.get(last_name="Durand").affiliations.count() == 2
 
 
 def test_error_in_last_part_rejects_whole_line():
-    batch = imported("memberships", FULL | {"Payé": "900"}, MEMBER | CLINIC)
+    batch = run_import("memberships", FULL | {"Payé": "900"}, MEMBER | CLINIC)
     assert "Le paiement dépasse" in join_row_messages(batch.rows.first())
     assert Membership.objects.get().organisation.city == "Albi"
     assert not Person.objects.exists() and not Organisation.objects.filter(city="Dax").exists()
@@ -89,15 +89,15 @@ def test_error_in_last_part_rejects_whole_line():
     [{"Montant": "à voir"}, {"Payé": "en cours"}, {"Payé le": "au printemps"}, {"À payer avant le": "vite"}],
 )
 def test_unreadable_dues_cell_imports_the_member_and_guesses_no_due(cell):
-    rate(College.objects.get(), year=2024)
-    row = imported("memberships", FULL | cell).rows.get()
+    create_rate(College.objects.get(), year=2024)
+    row = run_import("memberships", FULL | cell).rows.get()
     assert row.has_warning and "Cette cotisation n’est pas importée" in join_row_messages(row)
     assert (Membership.objects.count(), Due.objects.count()) == (1, 0)
 
 
 def test_imported_member_needs_no_signature_even_after_the_rules_change():
     change_rules(required_texts=["network_charter"])
-    imported("memberships", FULL)
+    run_import("memberships", FULL)
     change_rules(required_texts=["network_charter", "statutes"])
     membership = Membership.objects.get()
     assert (membership.status, membership.active_from) == ("active", date(2019, 3, 15))
@@ -107,19 +107,19 @@ def test_imported_member_needs_no_signature_even_after_the_rules_change():
 def test_candidate_admitted_by_an_import_must_sign_until_the_rule_is_changed_and_analysed_again():
     change_rules(required_texts=["network_charter"])
     candidate = HOSPITAL | {"Collège": "Établissements", "Candidature le": "15/03/2019"}
-    imported("memberships", candidate)
-    batch = staged("memberships", candidate | FULL)
+    run_import("memberships", candidate)
+    batch = stage_rows("memberships", candidate | FULL)
     assert "Règles d’adhésion" in join_row_messages(batch.rows.get())
     change_rules(required_texts=[])
     analyse_again(batch=batch)
-    assert states(batch) == {"changed": 1}
+    assert count_states(batch) == {"changed": 1}
 
 
 def test_two_years_side_by_side_are_recognised_announced_and_undone():
     years = {"Cotisation 2022": "1", "Cotisation 2023": "400 €", "Payé le (2023)": "01/03/2023"}
     years |= {"Cotisation 2024": "500", "Payé le (2024)": "01/03/2024"}
     nothing = dict.fromkeys(years, "-") | {"Cotisation 2024": "Exonérée"}
-    batch = staged("memberships", MEMBER | years, MEMBER | CLINIC | nothing)
+    batch = stage_rows("memberships", MEMBER | years, MEMBER | CLINIC | nothing)
     form = ColumnMappingForm(get_format("memberships"), batch)
     form = ColumnMappingForm(
         get_format("memberships"), batch, {field.name: field.initial or "" for field in form}
@@ -141,17 +141,17 @@ def test_two_years_side_by_side_are_recognised_announced_and_undone():
 
 
 def test_imported_exemption_replaces_a_prepared_due_and_is_not_prepared_again():
-    imported("memberships", MEMBER)
-    rate(College.objects.get(), year=2024)
+    run_import("memberships", MEMBER)
+    create_rate(College.objects.get(), year=2024)
     prepare_dues(year=2024)
-    imported("memberships", HOSPITAL | {"Année de cotisation": "2024", "Montant": "exonéré"})
+    run_import("memberships", HOSPITAL | {"Année de cotisation": "2024", "Montant": "exonéré"})
     assert Due.objects.with_balance().get().state == DueState.EXEMPT
     assert not plan_dues_preparation(year=2024).changed
 
 
 def test_each_question_is_asked_once_for_the_whole_file():
     names = ("Les Tilleuls", "Korrigan", "Ti Mor")
-    batch = staged("memberships", *({**MEMBER, "Organisation": name, "Collège": "Ets"} for name in names))
+    batch = stage_rows("memberships", *({**MEMBER, "Organisation": name, "Collège": "Ets"} for name in names))
     questions = Preview(batch).questions
     assert [(question.message["column"], len(question.targets)) for question in questions] == [
         ("Personnalité juridique", 3),
@@ -161,7 +161,7 @@ def test_each_question_is_asked_once_for_the_whole_file():
 
 def test_billing_columns_are_recognised():
     cells = {"Public / privé": "EPS", "Code service": "FIN", "Mail compta": "compta@dax.invalid"}
-    imported("memberships", MEMBER | cells)
+    run_import("memberships", MEMBER | cells)
     saved = Membership.objects.get().organisation
     assert (saved.sector, saved.service_code, saved.billing_email) == ("public", "FIN", "compta@dax.invalid")
 
@@ -173,7 +173,7 @@ def test_column_of_quantities_becomes_a_number_field_and_a_column_of_codes_does_
         for town, cell in beds.items()
     ]
     columns = dict.fromkeys(("Lits", "UF"), NEW_COLUMN_MARKER)
-    batch = save_column_mapping(batch=staged("memberships", *lines), columns=columns, filled={})
+    batch = save_column_mapping(batch=stage_rows("memberships", *lines), columns=columns, filled={})
     assert dict(CustomField.objects.values_list("label", "kind")) == {"Lits": "number", "UF": "text"}
     (question,) = Preview(batch).questions
     ((row, index),) = question.targets
@@ -183,34 +183,34 @@ def test_column_of_quantities_becomes_a_number_field_and_a_column_of_codes_does_
 
 
 def test_line_cannot_rely_on_excluded_line():
-    batch = staged("memberships", MEMBER, HOSPITAL | DUES)
-    assert states(batch) == {"new": 1, "changed": 1}
+    batch = stage_rows("memberships", MEMBER, HOSPITAL | DUES)
+    assert count_states(batch) == {"new": 1, "changed": 1}
     set_included(batch=batch, line=2, included=False)
     assert batch.rows.get(line=3).state == "refused"
 
 
 def test_uncertain_name_can_be_answered_with_new_organisation():
     factories.OrganisationFactory(name="HOPITAL THERMAL", display_name="Hôpital thermal", city="Dax")
-    batch = staged("memberships", FULL | {"Organisation": "Clinique thermale"})
-    assert states(batch) == {"asked": 1}
+    batch = stage_rows("memberships", FULL | {"Organisation": "Clinique thermale"})
+    assert count_states(batch) == {"asked": 1}
     answer_row_questions(batch=batch, answers={(2, 0): "nouvelle"})
     confirm(batch=batch, user=None)
     assert str(Membership.objects.get().organisation) == "Clinique thermale"
 
 
 def test_names_that_differ_by_case_or_lookalike_letters_change_nothing():
-    imported("memberships", MEMBER | {"Représentant": "Martin", "Prénom": "Paul"})
+    run_import("memberships", MEMBER | {"Représentant": "Martin", "Prénom": "Paul"})
     disguised = {
         "Organisation": "CENTRE H\u041eSPITALIER DE DAX",
         "Représentant": "M\u0410RTIN",
         "Prénom": "PAUL",
     }
-    assert states(staged("memberships", MEMBER | disguised)) == {"unchanged": 1}
+    assert count_states(stage_rows("memberships", MEMBER | disguised)) == {"unchanged": 1}
 
 
 def test_value_entered_since_preview_is_not_overwritten():
-    imported("memberships", MEMBER)
-    batch = staged("memberships", MEMBER | {"Sigle": "CHD"})
+    run_import("memberships", MEMBER)
+    batch = stage_rows("memberships", MEMBER | {"Sigle": "CHD"})
     Organisation.objects.filter(city="Dax").update(short_name="CH Dax")
     with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=None)
@@ -219,7 +219,7 @@ def test_value_entered_since_preview_is_not_overwritten():
 
 
 def test_later_change_blocks_undo_of_every_part():
-    batch = imported("memberships", FULL)
+    batch = run_import("memberships", FULL)
     Organisation.objects.get(city="Dax").save()
     before = count_records()
     with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis"):
@@ -228,7 +228,7 @@ def test_later_change_blocks_undo_of_every_part():
 
 
 def test_unknown_column_becomes_custom_field():
-    batch = staged("memberships", MEMBER | {"GHT": "Landes"})
+    batch = stage_rows("memberships", MEMBER | {"GHT": "Landes"})
     confirm(batch=save_column_mapping(batch=batch, columns={"GHT": NEW_COLUMN_MARKER}, filled={}), user=None)
     assert Membership.objects.get().organisation.custom_values == {
         CustomField.objects.get(label="GHT").key: "Landes"
@@ -244,10 +244,10 @@ def read_members():
 @pytest.mark.parametrize("identifier", [{"N° FINESS": "310781406"}, {"Organisation": "CH Dax"}])
 @pytest.mark.parametrize(("cells", "model"), [(DUES, Due), (HOLDER, Representative)])
 def test_file_of_dues_or_representatives_leaves_the_rest_of_the_member(identifier, cells, model):
-    imported("memberships", MEMBER | {"N° FINESS": "310781406"})
+    run_import("memberships", MEMBER | {"N° FINESS": "310781406"})
     before = read_members()
-    batch = imported("memberships", identifier | cells)
-    assert (states(batch), model.objects.count()) == ({"changed": 1}, 1)
+    batch = run_import("memberships", identifier | cells)
+    assert (count_states(batch), model.objects.count()) == ({"changed": 1}, 1)
     assert read_members() == before
     undo(batch=batch, user=None)
     assert not model.objects.exists()
@@ -255,24 +255,24 @@ def test_file_of_dues_or_representatives_leaves_the_rest_of_the_member(identifie
 
 @pytest.mark.parametrize("cells", [DUES, HOLDER])
 def test_file_of_dues_or_representatives_creates_no_member(cells):
-    imported("memberships", MEMBER)
+    run_import("memberships", MEMBER)
     partner = factories.OrganisationFactory()
     before = read_members()
     strangers = [CLINIC, {"N° FINESS": "310781406"}, {"Référence": partner.reference}]
-    batch = imported("memberships", *(identifier | cells for identifier in [HOSPITAL, *strangers]))
-    assert states(batch) == {"changed": 1, "refused": 3}
+    batch = run_import("memberships", *(identifier | cells for identifier in [HOSPITAL, *strangers]))
+    assert count_states(batch) == {"changed": 1, "refused": 3}
     for row in batch.rows.filter(state="refused"):
         assert "Cet adhérent n’est pas enregistré" in join_row_messages(row)
     assert read_members() == before
 
 
 def test_first_file_without_college_is_asked_for_one():
-    batch = staged("memberships", HOSPITAL | HOLDER)
+    batch = stage_rows("memberships", HOSPITAL | HOLDER)
     assert batch.status == "pairing" and "Collège" in batch.error
 
 
 def test_new_holder_ends_the_term_and_the_signing_link_of_the_current_one():
-    imported("memberships", MEMBER | HOLDER | {"Représentant : désigné le": "01/04/2024"})
+    run_import("memberships", MEMBER | HOLDER | {"Représentant : désigné le": "01/04/2024"})
     before = list(Representative.objects.values())
     link = SigningLink.objects.create(
         membership=Membership.objects.get(),
@@ -282,9 +282,9 @@ def test_new_holder_ends_the_term_and_the_signing_link_of_the_current_one():
         expires_on=date.max,
     )
     successor = HOSPITAL | {"Représentant": "Luc PETIT"}
-    backdated = staged("memberships", successor | {"Représentant : désigné le": "01/01/2024"})
+    backdated = stage_rows("memberships", successor | {"Représentant : désigné le": "01/01/2024"})
     assert "déjà un représentant" in join_row_messages(backdated.rows.get())
-    batch = imported("memberships", successor | {"Représentant : désigné le": "01/05/2025"})
+    batch = run_import("memberships", successor | {"Représentant : désigné le": "01/05/2025"})
     terms = Representative.objects.order_by("start_on").values_list("person__last_name", "end_on")
     assert list(terms) == [("Durand", date(2025, 5, 1)), ("Petit", None)]
     link.refresh_from_db()
@@ -295,5 +295,5 @@ def test_new_holder_ends_the_term_and_the_signing_link_of_the_current_one():
 
 @pytest.mark.parametrize("cell", [{"Fin\u00a0: nature": "parti"}, {"Fin le": "fin 2023"}])
 def test_former_member_with_an_unreadable_end_is_not_imported_as_active(cell):
-    imported("memberships", FULL | cell, MEMBER | CLINIC)
+    run_import("memberships", FULL | cell, MEMBER | CLINIC)
     assert Membership.objects.get().organisation.city == "Albi"

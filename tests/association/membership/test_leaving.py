@@ -13,7 +13,7 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
 from tests.association.membership.test_resignature import make_represented_member
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.factories import today
 from tests.shared_fixtures import shared_fixture
 
@@ -25,22 +25,26 @@ def member():
     return make_represented_member("Association Alpha", address="alpha@essais.invalid")
 
 
-def test_exclusion_needs_a_decision_and_keeps_its_reason_from_readers(staffer, staff_client, member):
+def test_exclusion_needs_a_decision_and_keeps_its_reason_from_readers(
+    backoffice_client, staff_client, member
+):
     url = reverse("membership:exclude", args=[member.pk])
     data = {"on": f"{today() - timedelta(days=1):%d/%m/%Y}", "reason": "Manquement répété"}
-    assert list(staffer.post(url, data).context["form"].errors) == ["decision"]
-    page = shown(staffer.post(url, data | {"decision": "CA du 3 mai"}, follow=True))
+    assert list(backoffice_client.post(url, data).context["form"].errors) == ["decision"]
+    page = get_html(backoffice_client.post(url, data | {"decision": "CA du 3 mai"}, follow=True))
     member.refresh_from_db()
     assert (member.status, member.ended_on) == ("excluded", today())
     assert "Manquement répété" in page
     reader = staff_client(Role.GOVERNANCE_SECRETARY)
-    assert "Manquement répété" not in shown(reader.get(member.get_backoffice_url()))
+    assert "Manquement répété" not in get_html(reader.get(member.get_backoffice_url()))
     assert not Message.objects.filter(text__contains="Manquement").exists()
 
 
 def test_candidate_cannot_be_excluded():
     with pytest.raises(BusinessRuleError, match="Radiation impossible"):
-        memberships.exclude(membership=factories.candidate(), on=today(), reason="Motif", decision="CA")
+        memberships.exclude(
+            membership=factories.create_candidate(), on=today(), reason="Motif", decision="CA"
+        )
 
 
 def resignation_data(**changes):
@@ -53,19 +57,21 @@ def resignation_data(**changes):
     return days | {"signatory": "Anne Petit", "capacity": "Directrice", "reason": ""}
 
 
-def test_resignation_stores_uploaded_letter(staffer, member):
+def test_resignation_stores_uploaded_letter(backoffice_client, member):
     data = resignation_data() | {"letter": SimpleUploadedFile("lettre.pdf", b"%PDF-1.4 lettre")}
-    response = staffer.post(reverse("membership:resign", args=[member.pk]), data)
+    response = backoffice_client.post(reverse("membership:resign", args=[member.pk]), data)
     assert response.status_code == 302, response.context["form"].errors
     member.refresh_from_db()
     assert member.status == "resigned"
-    detail = shown(staffer.get(member.get_backoffice_url()))
+    detail = get_html(backoffice_client.get(member.get_backoffice_url()))
     assert "Anne Petit, Directrice" in detail
-    scan = staffer.get(reverse("membership:resignation_letter", args=[Resignation.objects.get().pk]))
+    scan = backoffice_client.get(
+        reverse("membership:resignation_letter", args=[Resignation.objects.get().pk])
+    )
     assert b"".join(scan.streaming_content).startswith(b"%PDF")
 
 
-def test_resignation_with_dates_out_of_order_is_rejected(staffer, member):
+def test_resignation_with_dates_out_of_order_is_rejected(backoffice_client, member):
     cases = [
         ("letter_date", 1, "date de réception ne peut pas précéder"),
         ("received_on", 1, "dans le futur"),
@@ -73,14 +79,16 @@ def test_resignation_with_dates_out_of_order_is_rejected(staffer, member):
     ]
     for field, in_days, error in cases:
         changes = {field: today() + timedelta(days=in_days)}
-        page = staffer.post(reverse("membership:resign", args=[member.pk]), resignation_data(**changes))
-        assert error in shown(page), field
+        page = backoffice_client.post(
+            reverse("membership:resign", args=[member.pk]), resignation_data(**changes)
+        )
+        assert error in get_html(page), field
         member.refresh_from_db()
         assert member.status == "active", field
 
 
-def test_future_resignation_keeps_member_active(staffer, member):
+def test_future_resignation_keeps_member_active(backoffice_client, member):
     end = today() + timedelta(days=37)
-    staffer.post(reverse("membership:resign", args=[member.pk]), resignation_data(on=end))
+    backoffice_client.post(reverse("membership:resign", args=[member.pk]), resignation_data(on=end))
     member.refresh_from_db()
     assert (member.status, member.last_day) == ("active", end)

@@ -17,8 +17,8 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
 from tests.association.finance.factories import pay
-from tests.association.membership import dues
-from tests.cms.backoffice.forms import shown
+from tests.association.membership import dues_factories
+from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -28,28 +28,28 @@ DAY = date(2025, 7, 1)
 
 @shared_fixture
 def member():
-    return factories.member(factories.OrganisationFactory(email="Anne@ch.invalid"))
+    return factories.create_member(factories.OrganisationFactory(email="Anne@ch.invalid"))
 
 
 @shared_fixture
 def director(member):
-    person = factories.person(email="anne@ch.invalid")
-    factories.affiliation(person, member.organisation, function="Directrice générale", main=True)
-    factories.representative(person, member.organisation)
+    person = factories.create_person(email="anne@ch.invalid")
+    factories.create_affiliation(person, member.organisation, function="Directrice générale", main=True)
+    factories.create_representative(person, member.organisation)
     return person
 
 
-def test_new_director_takes_over_post_term_and_email_in_one_form(staffer, member, director):
+def test_new_director_takes_over_post_term_and_email_in_one_form(backoffice_client, member, director):
     hospital = member.organisation
-    successor = factories.person(email="luc@ch.invalid")
-    factories.affiliation(successor, hospital)
-    factories.affiliation(organisation=hospital, function="Directeur des soins")
+    successor = factories.create_person(email="luc@ch.invalid")
+    factories.create_affiliation(successor, hospital)
+    factories.create_affiliation(organisation=hospital, function="Directeur des soins")
     OrganisationContact.objects.create(organisation=hospital, label="Direction", email="anne@ch.invalid")
     url = reverse("membership:direction", args=[member.pk])
-    defaults = {field.name: field.value() for field in staffer.get(url).context["form"]}
+    defaults = {field.name: field.value() for field in backoffice_client.get(url).context["form"]}
     data = defaults | {"person": successor.pk, "on": "01/07/2025"}
-    assert staffer.post(url, data).status_code == 302
-    assert staffer.post(url, data).status_code == 200, "a second click is rejected"
+    assert backoffice_client.post(url, data).status_code == 302
+    assert backoffice_client.post(url, data).status_code == 200, "a second click is rejected"
     hospital.refresh_from_db()
     assert director.affiliations.get().end_on == director.representations.get().end_on == DAY
     assert successor.affiliations.open().get().function == "Direction"
@@ -59,13 +59,15 @@ def test_new_director_takes_over_post_term_and_email_in_one_form(staffer, member
 
 
 def test_new_director_leaves_another_holder_in_place(member):
-    holder = factories.representative(organisation=member.organisation).person
-    life_events.change_director(membership=member, person=factories.person(), function="Directeur", on=DAY)
+    holder = factories.create_representative(organisation=member.organisation).person
+    life_events.change_director(
+        membership=member, person=factories.create_person(), function="Directeur", on=DAY
+    )
     assert life_events.get_holder(member.organisation) == holder
 
 
 def test_change_of_director_before_the_predecessor_arrived_changes_nothing(member, director):
-    successor = factories.person()
+    successor = factories.create_person()
     with pytest.raises(BusinessRuleError, match="Ce poste commence le 03/01/2022"):
         life_events.change_director(
             membership=member,
@@ -77,16 +79,18 @@ def test_change_of_director_before_the_predecessor_arrived_changes_nothing(membe
     assert not successor.affiliations.exists()
 
 
-def test_merger_moves_people_and_sites(staffer, member, director):
+def test_merger_moves_people_and_sites(backoffice_client, member, director):
     absorbed = member.organisation
     into = factories.OrganisationFactory()
     site = factories.OrganisationFactory(kind="site", parent=absorbed)
-    at_both = factories.affiliation(organisation=absorbed, main=True).person
-    factories.affiliation(at_both, into)
-    newcomer = factories.affiliation(organisation=absorbed, start_on=date(2025, 9, 1)).person
+    at_both = factories.create_affiliation(organisation=absorbed, main=True).person
+    factories.create_affiliation(at_both, into)
+    newcomer = factories.create_affiliation(organisation=absorbed, start_on=date(2025, 9, 1)).person
     url = reverse("membership:merge", args=[member.pk])
-    assert "3 postes transférés" in shown(staffer.get(url))
-    assert staffer.post(url, {"into": into.pk, "on": "30/06/2025", "close": "on"}).status_code == 302
+    assert "3 postes transférés" in get_html(backoffice_client.get(url))
+    assert (
+        backoffice_client.post(url, {"into": into.pk, "on": "30/06/2025", "close": "on"}).status_code == 302
+    )
     absorbed.refresh_from_db()
     assert set(Person.objects.working_at(into)) == {director, at_both, newcomer}
     assert not Person.objects.working_at(absorbed).exists()
@@ -97,7 +101,7 @@ def test_merger_moves_people_and_sites(staffer, member, director):
 @pytest.mark.parametrize("heads_both", [False, True])
 def test_merger_leaves_one_director(member, director, heads_both):
     into = factories.OrganisationFactory()
-    head = factories.affiliation(director if heads_both else None, into, function="Directeur").person
+    head = factories.create_affiliation(director if heads_both else None, into, function="Directeur").person
     life_events.record_merger(membership=member, into=into, on=DAY)
     former = {} if heads_both else {director: f"Ancienne direction – {member.organisation}"}
     posts = [(post.person, post.function) for post in into.affiliations.order_by("pk")]
@@ -105,7 +109,9 @@ def test_merger_leaves_one_director(member, director, heads_both):
 
 
 def test_of_two_directors_the_representative_is_the_one_to_replace(member, director):
-    factories.affiliation(organisation=member.organisation, function="Directeur", start_on=date(2019, 1, 1))
+    factories.create_affiliation(
+        organisation=member.organisation, function="Directeur", start_on=date(2019, 1, 1)
+    )
     form = DirectorForm(organisation=member.organisation)
     assert (form["predecessor"].value(), form["becomes_holder"].value()) == (director.pk, True)
 
@@ -126,41 +132,46 @@ def leave(client, slug, due, **data):
 
 @pytest.mark.parametrize("is_called", [True, False])
 @pytest.mark.parametrize(("outcome", "outstanding"), [("keep", 365), ("pro_rata", 181), ("write_off", 0)])
-def test_resignation_settles_unpaid_dues(staffer, is_called, outcome, outstanding):
+def test_resignation_settles_unpaid_dues(backoffice_client, is_called, outcome, outstanding):
     due = (
-        dues.called(amount="365", year=2025, on=date(2025, 1, 6))
+        dues_factories.create_called_due(amount="365", year=2025, on=date(2025, 1, 6))
         if is_called
-        else dues.owing("365", year=2025)
+        else dues_factories.create_prepared_due("365", year=2025)
     )
-    assert "pour 2025" in shown(leave(staffer, "resign", due)), "the question must be answered"
-    assert leave(staffer, "resign", due, unpaid_dues=outcome).status_code == 302
-    due = dues.read(due)
+    assert "pour 2025" in get_html(leave(backoffice_client, "resign", due)), "the question must be answered"
+    assert leave(backoffice_client, "resign", due, unpaid_dues=outcome).status_code == 302
+    due = dues_factories.reload_due(due)
     assert (due.outstanding, due.membership.ended_on) == (outstanding, DAY)
 
 
-def test_record_and_export_show_the_last_day_that_was_typed(staffer, member):
-    staffer.post(reverse("membership:dissolve", args=[member.pk]), {"on": "30/06/2025"})
-    page = shown(staffer.get(member.get_backoffice_url()))
+def test_record_and_export_show_the_last_day_that_was_typed(backoffice_client, member):
+    backoffice_client.post(reverse("membership:dissolve", args=[member.pk]), {"on": "30/06/2025"})
+    page = get_html(backoffice_client.get(member.get_backoffice_url()))
     assert "30 juin 2025" in page and "juillet 2025" not in page
-    assert "30/06/2025" in staffer.get(reverse("membership:index"), {"export": "csv"}).getvalue().decode()
+    assert (
+        "30/06/2025"
+        in backoffice_client.get(reverse("membership:index"), {"export": "csv"}).getvalue().decode()
+    )
 
 
-def test_rejected_resignation_leaves_dues_unchanged(staffer):
-    due = dues.called(year=2025)
-    assert leave(staffer, "resign", due, unpaid_dues="write_off", on="01/01/2020").status_code == 200
-    assert dues.read(due).outstanding == 120
+def test_rejected_resignation_leaves_dues_unchanged(backoffice_client):
+    due = dues_factories.create_called_due(year=2025)
+    assert (
+        leave(backoffice_client, "resign", due, unpaid_dues="write_off", on="01/01/2020").status_code == 200
+    )
+    assert dues_factories.reload_due(due).outstanding == 120
 
 
-def test_merger_invoices_the_balance_to_the_absorbing_organisation(staffer):
-    due = dues.called(year=2025, on=date(2025, 1, 6))
+def test_merger_invoices_the_balance_to_the_absorbing_organisation(backoffice_client):
+    due = dues_factories.create_called_due(year=2025, on=date(2025, 1, 6))
     into = factories.OrganisationFactory()
     pay(due.invoice, amount=20)
-    assert leave(staffer, "merge", due, unpaid_dues="transfer", into=into.pk).status_code == 302
+    assert leave(backoffice_client, "merge", due, unpaid_dues="transfer", into=into.pk).status_code == 302
     unpaid = Invoice.objects.unpaid().get()
     assert (unpaid.organisation, unpaid.outstanding) == (into, 100)
     assert Due.objects.owed().get().net_amount == 100
     assert get_voting_right(organisation=into, on=unpaid.due_on + timedelta(days=1)).overdue
-    assert unpaid.number in shown(staffer.get(due.get_backoffice_url()))
+    assert unpaid.number in get_html(backoffice_client.get(due.get_backoffice_url()))
     exempt_due(due=due, reason="Geste")
     with pytest.raises(BusinessRuleError, match="après la fusion"):
         lift_exemption(due=due)

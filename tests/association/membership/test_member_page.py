@@ -18,9 +18,9 @@ from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
 from tests.association.finance.factories import make_invoice
-from tests.association.governance import making
-from tests.association.membership.dues import called
-from tests.cms.backoffice.forms import shown
+from tests.association.governance import factories as governance_factories
+from tests.association.membership.dues_factories import create_called_due
+from tests.cms.backoffice.helpers import get_html
 from tests.factories import OrganisationFactory, today
 from tests.queries import count_page_queries
 
@@ -33,10 +33,10 @@ TABS = ["Résumé", "Représentants", "Adhésion", "Cotisations et factures", "O
 
 
 def make_member(name, email=None, **fields):
-    membership = factories.member(OrganisationFactory(display_name=name, **fields))
+    membership = factories.create_member(OrganisationFactory(display_name=name, **fields))
     if email:
-        factories.representative(
-            factories.person(email=email, phone="05 61 00 00 01"), membership.organisation
+        factories.create_representative(
+            factories.create_person(email=email, phone="05 61 00 00 01"), membership.organisation
         )
     return membership
 
@@ -45,43 +45,49 @@ def list_names(client, **query):
     return [str(row) for row in client.get(reverse("membership:index"), query).context["object_list"]]
 
 
-def test_membership_url_leads_to_one_page_with_its_people_and_former_memberships(staffer):
+def test_membership_url_leads_to_one_page_with_its_people_and_former_memberships(backoffice_client):
     former = make_member("Clinique")
     organisation = former.organisation
     memberships.dissolve(membership=former, on=date(2024, 6, 1))
-    factories.member(organisation, on=date(2025, 1, 6))
-    holder = factories.person(email="anne@clinique.invalid", phone="05 61 00 00 01")
-    factories.representative(holder, organisation, start_on=date(2025, 2, 1))
+    factories.create_member(organisation, on=date(2025, 1, 6))
+    holder = factories.create_person(email="anne@clinique.invalid", phone="05 61 00 00 01")
+    factories.create_representative(holder, organisation, start_on=date(2025, 2, 1))
     site = OrganisationFactory(kind="site", parent=organisation)
-    nurse = factories.affiliation(organisation=site, function="Infirmière").person
-    factories.affiliation(organisation=site, function="Ancien cadre", end_on=date(2023, 1, 1))
+    nurse = factories.create_affiliation(organisation=site, function="Infirmière").person
+    factories.create_affiliation(organisation=site, function="Ancien cadre", end_on=date(2023, 1, 1))
 
-    response = staffer.get(reverse("membership:inspect", args=[former.pk]), follow=True)
+    response = backoffice_client.get(reverse("membership:inspect", args=[former.pk]), follow=True)
     assert response.request["PATH_INFO"] == organisation.get_backoffice_url()
     assert response.context["primary_action"]["label"] == "Modifier"
-    page = shown(response)
+    page = get_html(response)
     for text in ("anne@clinique.invalid", "05 61 00 00 01", "Infirmière", "Dissolution", "Suspendre"):
         assert text in page
     assert "Ancien cadre" not in page
-    people = staffer.get(reverse("person:index"), {"organisation": organisation.pk}).context["object_list"]
+    people = backoffice_client.get(reverse("person:index"), {"organisation": organisation.pk}).context[
+        "object_list"
+    ]
     assert list(people) == [nurse]
 
 
 def test_page_and_list_hide_what_the_role_may_not_view(staff_client):
-    membership = called().membership
-    factories.representative(factories.person(email="anne@clinique.invalid"), membership.organisation)
+    membership = create_called_due().membership
+    factories.create_representative(
+        factories.create_person(email="anne@clinique.invalid"), membership.organisation
+    )
     add_note(organisation=membership.organisation, on=today(), text="Appel délicat", user=None)
-    page = shown(staff_client(Role.DIRECTORY_MANAGER).get(membership.get_backoffice_url()))
+    page = get_html(staff_client(Role.DIRECTORY_MANAGER).get(membership.get_backoffice_url()))
     assert "Actif" in page
     assert not [text for text in ("anne@", "délicat", "Signatures", "Reste dû") if text in page]
-    page = shown(staff_client(Role.TRAINING_MANAGER).get(reverse("membership:index")))
+    page = get_html(staff_client(Role.TRAINING_MANAGER).get(reverse("membership:index")))
     assert "anne@" in page
     assert not [text for text in ("Reste dû", "Impayés", "Dernière note", "Écrire à") if text in page]
 
 
 @pytest.mark.parametrize("status", ["candidate", "admitted", "active", "suspended"])
 def test_page_has_at_most_six_tabs_and_eight_actions_in_its_menu(client, status):
-    membership = factories.member() if status in ("active", "suspended") else factories.candidate()
+    membership = (
+        factories.create_member() if status in ("active", "suspended") else factories.create_candidate()
+    )
     if status == "admitted":
         memberships.admit(membership=membership, on=today(), decision="CA")
     if status == "suspended":
@@ -110,9 +116,11 @@ def test_sections_of_other_apps_are_in_the_six_tabs():
 
 
 def test_summary_shows_the_sum_owed_and_how_to_reach_the_representative(staff_client):
-    organisation = called(amount="500.00").membership.organisation
+    organisation = create_called_due(amount="500.00").membership.organisation
     make_invoice(100, organisation=organisation)
-    factories.representative(factories.person(email="anne@a.invalid", phone="05 61 00 00 01"), organisation)
+    factories.create_representative(
+        factories.create_person(email="anne@a.invalid", phone="05 61 00 00 01"), organisation
+    )
     for role, owed in (
         (Role.MEMBERSHIP_ADMINISTRATOR, "600,00"),
         (Role.GOVERNANCE_SECRETARY, "500,00"),
@@ -130,85 +138,102 @@ def test_summary_shows_the_sum_owed_and_how_to_reach_the_representative(staff_cl
             assert "500,00" in client.get(unescape(url)).text
 
 
-def test_note_is_added_once_and_deleted_only_from_its_organisation(staffer):
+def test_note_is_added_once_and_deleted_only_from_its_organisation(backoffice_client):
     organisation, other = OrganisationFactory.create_batch(2)
     for _ in range(2):
         data = {"on": "03/05/2024", "text": "Visite <annuelle>"}
-        response = staffer.post(reverse("organisation:note", args=[organisation.pk]), data, follow=True)
-    assert "Visite &lt;annuelle&gt;" in shown(response)
+        response = backoffice_client.post(
+            reverse("organisation:note", args=[organisation.pk]), data, follow=True
+        )
+    assert "Visite &lt;annuelle&gt;" in get_html(response)
     note = organisation.dated_notes.get()
     for owner, remaining in ((other, 1), (organisation, 0), (organisation, 0)):
-        assert staffer.post(reverse("organisation:delete_note", args=[owner.pk, note.pk])).status_code == 302
+        assert (
+            backoffice_client.post(reverse("organisation:delete_note", args=[owner.pk, note.pk])).status_code
+            == 302
+        )
         assert organisation.dated_notes.count() == remaining
 
 
-def test_list_filters_unpaid_dues_missing_holders_and_old_notes(staffer):
-    debtor = called().membership
+def test_list_filters_unpaid_dues_missing_holders_and_old_notes(backoffice_client):
+    debtor = create_called_due().membership
     visited = make_member("Visitée", "anne@clinique.invalid")
     add_note(organisation=visited.organisation, on=today(), text="Visite", user=None)
     add_note(organisation=debtor.organisation, on=today() - timedelta(days=400), text="Appel", user=None)
     for query in ({"unpaid": "yes"}, {"no_holder": "yes"}, {"inactive": "note"}):
-        assert list_names(staffer, **query) == [str(debtor)]
+        assert list_names(backoffice_client, **query) == [str(debtor)]
 
 
-def test_attendance_at_meetings_is_on_the_page_and_filters_the_list(staffer):
-    meeting = making.opened(making.assembly(colleges=("Hôpitaux",), per_college=2))
+def test_attendance_at_meetings_is_on_the_page_and_filters_the_list(backoffice_client):
+    meeting = governance_factories.start_meeting(
+        governance_factories.create_assembly(colleges=("Hôpitaux",), per_college=2)
+    )
     present, absent = meeting.participants.all()
-    making.mark_present(meeting, str(present))
+    governance_factories.mark_present(meeting, str(present))
     type(meeting).objects.update(state="closed")
-    assert "<td>Présence</td>" in shown(staffer.get(present.organisation.get_backoffice_url()))
-    assert "<td>Absence</td>" in shown(staffer.get(absent.organisation.get_backoffice_url()))
-    assert list_names(staffer, inactive="meeting") == [str(absent)]
+    assert "<td>Présence</td>" in get_html(backoffice_client.get(present.organisation.get_backoffice_url()))
+    assert "<td>Absence</td>" in get_html(backoffice_client.get(absent.organisation.get_backoffice_url()))
+    assert list_names(backoffice_client, inactive="meeting") == [str(absent)]
 
 
-def test_list_with_every_column_and_20_custom_fields_has_a_constant_number_of_queries(staffer):
+def test_list_with_every_column_and_20_custom_fields_has_a_constant_number_of_queries(backoffice_client):
     for rank in range(20):
         CustomField.objects.create(label=f"Champ {rank}")
     url = reverse("membership:index")
     counts = []
-    columns = [column.name for column in staffer.get(url).context["view"].available_columns]
+    columns = [column.name for column in backoffice_client.get(url).context["view"].available_columns]
     assert {"champ-19", "derniere-formation", "dernier-e-mail", "personnes-en-poste"} <= set(columns)
     for size in (1, 6):
         for rank in range(size):
-            organisation = called().membership.organisation
-            factories.representative(factories.person(email=f"m{size}{rank}@a.invalid"), organisation)
-        counts.append(count_page_queries(staffer, reverse("membership:index", query={"columns": columns})))
+            organisation = create_called_due().membership.organisation
+            factories.create_representative(
+                factories.create_person(email=f"m{size}{rank}@a.invalid"), organisation
+            )
+        counts.append(
+            count_page_queries(backoffice_client, reverse("membership:index", query={"columns": columns}))
+        )
     assert counts[0] == counts[1]
 
 
-def test_message_goes_once_to_every_page_of_the_filtered_list_or_to_the_selection(staffer):
+def test_message_goes_once_to_every_page_of_the_filtered_list_or_to_the_selection(backoffice_client):
     first = make_member("Clinique A", "anne@clinique.invalid")
-    factories.member(OrganisationFactory(display_name="Clinique B", email="accueil@b.invalid"))
+    factories.create_member(OrganisationFactory(display_name="Clinique B", email="accueil@b.invalid"))
     make_member("Clinique C")
     make_member("Hôpital", "paul@hopital.invalid")
     url = reverse("membership:write", query={"q": "clinique"})
-    assert "à prévenir autrement : 1 organisation" in shown(staffer.get(url))
+    assert "à prévenir autrement : 1 organisation" in get_html(backoffice_client.get(url))
     for _ in range(2):
-        assert staffer.post(url, MESSAGE).url == reverse("membership:index", query={"q": "clinique"})
+        assert backoffice_client.post(url, MESSAGE).url == reverse(
+            "membership:index", query={"q": "clinique"}
+        )
     sent = Message.objects.filter(kind="membership.message")
     assert sorted(message.address for message in sent) == ["accueil@b.invalid", "anne@clinique.invalid"]
     assert sent[0].subject == MESSAGE["subject"] and sent[0].reply_to and "&lt;nombreux&gt;" in sent[0].html
-    assert "Journée d’été" in shown(staffer.get(first.get_backoffice_url()))
-    selection = staffer.get(reverse("membership:write"), {"selected": first.pk})
+    assert "Journée d’été" in get_html(backoffice_client.get(first.get_backoffice_url()))
+    selection = backoffice_client.get(reverse("membership:write"), {"selected": first.pk})
     assert selection.context["view"].memberships == [first]
 
 
-def test_message_is_refused_when_nobody_has_an_address(staffer):
+def test_message_is_refused_when_nobody_has_an_address(backoffice_client):
     make_member("Clinique")
-    assert "Aucun de ces adhérents" in shown(staffer.post(reverse("membership:write"), MESSAGE))
+    assert "Aucun de ces adhérents" in get_html(backoffice_client.post(reverse("membership:write"), MESSAGE))
 
 
-def test_history_omits_emails_sent_to_a_representative_outside_their_term(staff):
+def test_history_omits_emails_sent_to_a_representative_outside_their_term(create_staff_user):
     organisation = make_member("Clinique", "anne@clinique.invalid").organisation
-    write_to_members(organisation_ids=[organisation.pk], user=staff(Role.MEMBERSHIP_ADMINISTRATOR), **MESSAGE)
+    write_to_members(
+        organisation_ids=[organisation.pk], user=create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR), **MESSAGE
+    )
     assert get_sent_messages(organisation.pk).count() == 1
     organisation.representatives.update(end_on=today() - timedelta(days=1))
     assert not get_sent_messages(organisation.pk).exists()
 
 
-def test_greeting_spells_out_the_title(staff):
+def test_greeting_spells_out_the_title(create_staff_user):
     organisation = make_member("Clinique").organisation
-    holder = factories.person(title="mme", first_name="Maëlle", last_name="Roux", email="m@a.invalid")
-    factories.representative(holder, organisation)
-    write_to_members(organisation_ids=[organisation.pk], user=staff(Role.MEMBERSHIP_ADMINISTRATOR), **MESSAGE)
+    holder = factories.create_person(title="mme", first_name="Maëlle", last_name="Roux", email="m@a.invalid")
+    factories.create_representative(holder, organisation)
+    write_to_members(
+        organisation_ids=[organisation.pk], user=create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR), **MESSAGE
+    )
     assert "Bonjour Madame Maëlle Roux," in Message.objects.get(kind="membership.message").text

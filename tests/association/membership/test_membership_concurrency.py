@@ -19,21 +19,21 @@ from association.membership.models import (
 from association.membership.services import memberships
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.dues import YEAR, owing, read
-from tests.racing import run_race, without_locks
+from tests.association.membership.dues_factories import YEAR, create_prepared_due, reload_due
+from tests.concurrency import run_race, without_locks
 
 
 @pytest.mark.postgresql
 class ConcurrentMembershipTests(TransactionTestCase):
     def test_a_candidate_is_admitted_once(self):
         for locked, outcomes in ((False, ["done", "done"]), (True, ["done", "refused"])):
-            membership = factories.sign_both(factories.candidate())
+            membership = factories.sign_founding_texts(factories.create_candidate())
             admit = partial(memberships.admit, membership=membership, on=date(2024, 3, 15), decision="CA")
             with nullcontext() if locked else without_locks():
                 assert run_race(admit, admit, before=[(MembershipEvent.objects, "create")]) == outcomes
 
     def test_two_yearly_confirmations_never_run_together(self):
-        factories.member(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
+        factories.create_member(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
         deadline = factories.today() + timedelta(days=30)
 
         def opened(*years):
@@ -53,9 +53,9 @@ class ConcurrentMembershipTests(TransactionTestCase):
 
     def test_call_matches_due_during_rate_change(self):
         for locked in (False, True):
-            due = owing()
+            due = create_prepared_due()
             DuesRate.objects.update(amount=Decimal("80.00"))
             calls = partial(dues.prepare_dues, year=YEAR), partial(dues.call_due, due=due, send=False)
             with nullcontext() if locked else without_locks():
                 run_race(*calls, before=[(Due, "save")])
-            assert (read(due).amount == read(due).invoice.total) == locked
+            assert (reload_due(due).amount == reload_due(due).invoice.total) == locked

@@ -13,7 +13,7 @@ from association.membership.models import Application, Confirmation, Due, Signat
 from association.membership.services.memberships import sign_text
 from tests import factories
 from tests.association.finance.factories import set_finance_settings
-from tests.association.membership.dues import YEAR, rate
+from tests.association.membership.dues_factories import YEAR, create_rate
 from tests.association.membership.test_resignature import make_represented_member
 from tests.factories import today
 from tests.queries import count_page_queries
@@ -32,7 +32,7 @@ MAX_MEMBER_PAGE_QUERIES = 70
 def members():
     """Return several members of one college; the first has several rows in each list of its detail page."""
     college = factories.CollegeFactory()
-    rate(college)
+    create_rate(college)
     memberships = [
         make_represented_member(f"Membre {rank}", college, f"m{rank}@essais.invalid") for rank in SEVERAL
     ]
@@ -41,7 +41,7 @@ def members():
         factories.OrganisationFactory(
             display_name="Site des Essais", kind="site", parent=first, cancer_status="authorised"
         )
-        factories.representative(organisation=first, kind="deputy")
+        factories.create_representative(organisation=first, kind="deputy")
         first.contacts.model.objects.create(organisation=first, label=f"Service {rank}", phone="15")
         text = factories.FoundingTextFactory(version=f"1.{rank}")
         sign_text(
@@ -50,7 +50,7 @@ def members():
     return memberships
 
 
-def test_membership_pages_stay_within_query_budget(staffer, members):
+def test_membership_pages_stay_within_query_budget(backoffice_client, members):
     deadline = today() + timedelta(days=30)
     application = Application.objects.create(
         name="Site des Essais", city="Toulouse", college=factories.CollegeFactory()
@@ -58,9 +58,9 @@ def test_membership_pages_stay_within_query_budget(staffer, members):
 
     def opens(*addresses):
         for url in addresses:
-            assert count_page_queries(staffer, url) <= MAX_QUERIES, url
+            assert count_page_queries(backoffice_client, url) <= MAX_QUERIES, url
 
-    assert count_page_queries(staffer, members[0].get_backoffice_url()) <= MAX_MEMBER_PAGE_QUERIES
+    assert count_page_queries(backoffice_client, members[0].get_backoffice_url()) <= MAX_MEMBER_PAGE_QUERIES
     opens(
         application.get_backoffice_url(),
         *(f"/admin/{name}/?on=01/01/2026" for name in ("membership", "organisation")),

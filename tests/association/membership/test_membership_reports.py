@@ -20,8 +20,8 @@ from association.organisations.models import (
     TreatmentLicence,
 )
 from cms.backoffice.roles import Role
-from tests.cms.backoffice.forms import shown
-from tests.factories import CollegeFactory, OrganisationFactory, member
+from tests.cms.backoffice.helpers import get_html
+from tests.factories import CollegeFactory, OrganisationFactory, create_member
 
 pytestmark = pytest.mark.django_db
 TERRITORY = "members_by_territory"
@@ -41,7 +41,7 @@ def occitanie(db):
 
 
 def page(client, name, **query):
-    return shown(client.get(reverse(name), query))
+    return get_html(client.get(reverse(name), query))
 
 
 def csv_rows(client, name, **query):
@@ -63,10 +63,10 @@ def year(db):
     """Create two long-standing members, one that joined in 2025 and one that left in 2025."""
     public = CollegeFactory(name="Établissements publics")
     private = CollegeFactory(name="Cliniques")
-    stayed = member(at("CH de l’Exemple"), public, date(2020, 3, 1))
-    moved = member(at("Clinique qui change", "81"), private, date(2020, 3, 1))
-    left = member(at("Clinique partie", "81"), private, date(2020, 3, 1))
-    came = member(at("CH nouveau"), public, date(2025, 9, 1))
+    stayed = create_member(at("CH de l’Exemple"), public, date(2020, 3, 1))
+    moved = create_member(at("Clinique qui change", "81"), private, date(2020, 3, 1))
+    left = create_member(at("Clinique partie", "81"), private, date(2020, 3, 1))
+    came = create_member(at("CH nouveau"), public, date(2025, 9, 1))
     memberships.resign(membership=left, on=date(2025, 10, 1))
     return {
         "stayed": stayed,
@@ -138,7 +138,7 @@ def test_invalid_date_shows_error(secretary, year):
 
 
 def test_a_member_without_college_or_department_is_counted(secretary):
-    membership = member(OrganisationFactory(department=None), on=date(2020, 3, 1))
+    membership = create_member(OrganisationFactory(department=None), on=date(2020, 3, 1))
     membership.college_periods.all().delete()
     assert counted(secretary) == {("Sans collège", ""): (1, 1)}
     assert "Sans département" in page(secretary, TERRITORY)
@@ -188,7 +188,7 @@ def test_report_lists_authorised_or_associated_non_members_in_region(secretary):
     facility("CH inconnu", Status.UNKNOWN)
     facility("Clinique d’ailleurs", department="75")
     facility("Clinique fermée", closed_on=date(2020, 1, 1))
-    member(facility("Clinique adhérente"), on=date(2020, 3, 1))
+    create_member(facility("Clinique adhérente"), on=date(2020, 3, 1))
     assert listed(secretary) == {"Clinique autorisée": "Non adhérent", "CH associé": "Non adhérent"}
     text = page(secretary, UNCOVERED)
     assert "Non adhérents au" in text
@@ -201,7 +201,7 @@ def test_a_site_whose_legal_entity_is_a_member_is_covered(secretary):
     entity = OrganisationFactory(display_name="CHU", department_id="31")
     facility("Site du CHU", kind="site", parent=entity)
     assert listed(secretary) == {"Site du CHU": "Non adhérent"}
-    membership = member(entity, on=date(2024, 3, 15))
+    membership = create_member(entity, on=date(2024, 3, 15))
     assert listed(secretary) == {"Site du CHU": "Couvert par son entité juridique"}
     assert listed(secretary, le="2024-03-14") == {"Site du CHU": "Non adhérent"}
     assert "Couverts par l’adhésion de leur entité juridique (1)" in page(secretary, UNCOVERED)
@@ -211,7 +211,7 @@ def test_a_site_whose_legal_entity_is_a_member_is_covered(secretary):
 
 def test_past_date_uses_memberships_licences_and_closures_of_that_date(secretary):
     joined = facility("Clinique venue ensuite")
-    member(joined, on=date(2025, 6, 1))
+    create_member(joined, on=date(2025, 6, 1))
     facility("Clinique fermée depuis", closed_on=date(2025, 6, 1))
     licensed = facility("Clinique autorisée en 2024")
     TreatmentLicence.objects.create(

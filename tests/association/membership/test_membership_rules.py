@@ -7,8 +7,8 @@ from association.membership.models import Membership, MembershipRules
 from association.organisations.models import Organisation
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import imported, staged
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import run_import, stage_rows
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -35,19 +35,19 @@ def names():
     return [str(member) for member in Organisation.objects.members().order_by("search_text")]
 
 
-def test_unsigned_admission_of_candidates_warns_then_activates_if_no_text_required(staffer, rules):
+def test_unsigned_admission_of_candidates_warns_then_activates_if_no_text_required(backoffice_client, rules):
     factories.CollegeFactory(name="Établissements")
     lines = [line(f"Clinique {letter}") for letter in "ABC"]
-    imported("memberships", *(cells | {"Admission le": ""} for cells in lines))
-    batch = staged("memberships", *lines[:2])
-    preview = shown(staffer.get(reverse("imports:batch", args=[batch.pk])))
+    run_import("memberships", *(cells | {"Admission le": ""} for cells in lines))
+    batch = stage_rows("memberships", *lines[:2])
+    preview = get_html(backoffice_client.get(reverse("imports:batch", args=[batch.pk])))
     expected = "la convention constitutive signée et la charte du réseau signée"
     assert f"2 organisations ne seront pas membres, parce qu’il manque {expected}." in preview
     assert reverse("wagtailsettings:edit", args=["membership", "membershiprules"]) in preview
-    staffer.post(reverse("imports:confirm", args=[batch.pk]))
+    backoffice_client.post(reverse("imports:confirm", args=[batch.pk]))
     assert names() == []
 
-    impact_preview = shown(staffer.post(rules, {"seen": ""}))
+    impact_preview = get_html(backoffice_client.post(rules, {"seen": ""}))
     for fragment in (
         "2 organisations en plus parmi les membres",
         "Clinique A",
@@ -55,53 +55,53 @@ def test_unsigned_admission_of_candidates_warns_then_activates_if_no_text_requir
     ):
         assert fragment in impact_preview, fragment
     assert names() == []
-    staffer.post(rules, {"seen": "none"})
+    backoffice_client.post(rules, {"seen": "none"})
     assert names() == ["Clinique A", "Clinique B"]
     assert Membership.objects.first().active_from.isoformat() == "2020-03-15"
     assert AuditEntry.objects.filter(action="membership.follow_rules").count() == 2
     # When no text is required, the import preview shows no warning.
-    batch = staged("memberships", lines[2])
+    batch = stage_rows("memberships", lines[2])
     preview_url = reverse("imports:batch", args=[batch.pk])
-    assert "parce qu’il manque" not in shown(staffer.get(preview_url))
+    assert "parce qu’il manque" not in get_html(backoffice_client.get(preview_url))
     # The preview reflects the current rules, and the import is confirmed in one click.
-    staffer.post(rules, {"required_texts": [CHARTER], "seen": CHARTER})
-    assert "parce qu’il manque la charte du réseau signée" in shown(staffer.get(preview_url))
-    staffer.post(reverse("imports:confirm", args=[batch.pk]))
+    backoffice_client.post(rules, {"required_texts": [CHARTER], "seen": CHARTER})
+    assert "parce qu’il manque la charte du réseau signée" in get_html(backoffice_client.get(preview_url))
+    backoffice_client.post(reverse("imports:confirm", args=[batch.pk]))
     assert Membership.objects.count() == 3
 
 
-def test_requiring_another_text_previews_affected_members(staffer, rules):
-    factories.member(factories.OrganisationFactory(display_name="Clinique A"))
+def test_requiring_another_text_previews_affected_members(backoffice_client, rules):
+    factories.create_member(factories.OrganisationFactory(display_name="Clinique A"))
     texts = [*MembershipRules.current().required_texts, "statutes"]
-    impact_preview = shown(staffer.post(rules, {"required_texts": texts, "seen": ""}))
+    impact_preview = get_html(backoffice_client.post(rules, {"required_texts": texts, "seen": ""}))
     assert "1 organisation en moins" in impact_preview
     assert "tant que leur dossier n’a pas les statuts signés" in impact_preview
     # A selection that changed since the preview is previewed again.
     other = {"required_texts": ["statutes"], "seen": " ".join(texts)}
-    assert "1 organisation en moins" in shown(staffer.post(rules, other))
+    assert "1 organisation en moins" in get_html(backoffice_client.post(rules, other))
     assert names() == ["Clinique A"]
-    staffer.post(rules, {"required_texts": texts, "seen": " ".join(texts)})
+    backoffice_client.post(rules, {"required_texts": texts, "seen": " ".join(texts)})
     assert names() == []
-    page = shown(staffer.get("/admin/membership/", {"missing": "statutes"}))
+    page = get_html(backoffice_client.get("/admin/membership/", {"missing": "statutes"}))
     assert "les statuts signés" in page
 
 
-def test_change_affecting_no_member_is_saved_without_preview(staffer, rules):
-    factories.member()
-    saved = staffer.post(rules, {"required_texts": [CHARTER], "seen": ""}, follow=True)
-    assert "Les règles d’adhésion sont enregistrées" in shown(saved)
+def test_change_affecting_no_member_is_saved_without_preview(backoffice_client, rules):
+    factories.create_member()
+    saved = backoffice_client.post(rules, {"required_texts": [CHARTER], "seen": ""}, follow=True)
+    assert "Les règles d’adhésion sont enregistrées" in get_html(saved)
     assert MembershipRules.current().required_texts == [CHARTER]
 
 
-def test_legacy_signature_can_have_unknown_signatory(staffer):
+def test_legacy_signature_can_have_unknown_signatory(backoffice_client):
     factories.CollegeFactory(name="Établissements")
-    agreement, charter = factories.founding_texts()
+    agreement, charter = factories.create_founding_texts()
     # The row omits the version, which is allowed because only one exists.
-    imported("memberships", line("Clinique A", **{"Convention : signée le": "01/02/2020"}))
+    run_import("memberships", line("Clinique A", **{"Convention : signée le": "01/02/2020"}))
     membership = Membership.objects.get()
     sign_url = reverse("membership:sign", args=[membership.pk])
     data = {"text": charter.pk, "signed_on": "2020-02-01"}
-    assert "Signataire inconnu" in shown(staffer.post(sign_url, data))
-    page = shown(staffer.post(sign_url, data | {"nobody_knows": "on"}, follow=True))
+    assert "Signataire inconnu" in get_html(backoffice_client.post(sign_url, data))
+    page = get_html(backoffice_client.post(sign_url, data | {"nobody_knows": "on"}, follow=True))
     assert page.count("signataire inconnu") >= 2
     assert names() == ["Clinique A"]

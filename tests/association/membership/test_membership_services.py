@@ -17,38 +17,40 @@ from association.membership.tasks import refresh_ended_membership_statuses
 from association.organisations.models import Organisation, Partnership
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
+from tests.concurrency import run_concurrently
 from tests.examples import few_examples
 from tests.factories import (
     CollegeFactory,
     OrganisationFactory,
     UserFactory,
-    candidate,
-    founding_texts,
-    member,
-    sign_both,
+    create_candidate,
+    create_founding_texts,
+    create_member,
+    sign_founding_texts,
     today,
 )
-from tests.racing import run_concurrently
 
 pytestmark = pytest.mark.django_db
 
 
 def test_a_member_is_active_after_both_signatures_then_the_decision():
-    membership = sign_both(candidate())
+    membership = sign_founding_texts(create_candidate())
     assert membership.status == Status.CANDIDATE
     membership = memberships.admit(membership=membership, on=date(2024, 3, 15), decision="CA n° 2024-03")
     assert (membership.status, membership.active_from) == (Status.ACTIVE, date(2024, 3, 15))
 
 
 def test_a_member_is_active_after_the_decision_then_both_signatures():
-    membership = memberships.admit(membership=candidate(), on=date(2024, 1, 20), decision="CA n° 2024-01")
+    membership = memberships.admit(
+        membership=create_candidate(), on=date(2024, 1, 20), decision="CA n° 2024-01"
+    )
     assert membership.status == Status.ADMITTED
-    assert sign_both(membership, on=date(2024, 2, 1)).status == Status.ACTIVE
+    assert sign_founding_texts(membership, on=date(2024, 2, 1)).status == Status.ACTIVE
 
 
 def test_member_stays_admitted_until_last_text_is_signed():
-    membership = candidate()
-    agreement, charter = founding_texts()
+    membership = create_candidate()
+    agreement, charter = create_founding_texts()
     memberships.admit(membership=membership, on=date(2024, 1, 20), decision="CA n° 2024-01")
     signing = {"signed_on": date(2024, 2, 1), "signatory": "Dominique Petit", "capacity": "directrice"}
     membership = memberships.sign_text(membership=membership, text=agreement, **signing)
@@ -59,9 +61,9 @@ def test_member_stays_admitted_until_last_text_is_signed():
 
 
 def test_a_text_is_signed_once_by_a_member():
-    membership = sign_both(candidate())
+    membership = sign_founding_texts(create_candidate())
     with pytest.raises(BusinessRuleError, match="a déjà signé"):
-        sign_both(membership)
+        sign_founding_texts(membership)
 
 
 def test_ineligible_applicant_is_refused_with_reason():
@@ -71,28 +73,28 @@ def test_ineligible_applicant_is_refused_with_reason():
     for organisation, expected in (
         (site, "c’est son entité juridique, « CHU d’essai », qui adhère"),
         (partner, "partenaire"),
-        (candidate().organisation, "a déjà une adhésion en cours"),
+        (create_candidate().organisation, "a déjà une adhésion en cours"),
     ):
         with pytest.raises(BusinessRuleError, match=expected):
-            candidate(organisation=organisation)
+            create_candidate(organisation=organisation)
 
 
 def test_site_without_legal_entity_can_apply():
     site = OrganisationFactory(kind=Organisation.Kind.SITE)
-    assert candidate(organisation=site).status == Status.CANDIDATE
+    assert create_candidate(organisation=site).status == Status.CANDIDATE
     assert site.is_site_without_parent
 
 
 def test_resigned_member_can_rejoin_with_new_membership():
-    first = memberships.resign(membership=member(), on=date(2025, 1, 1))
-    second = candidate(organisation=first.organisation, on=date(2025, 6, 1))
+    first = memberships.resign(membership=create_member(), on=date(2025, 1, 1))
+    second = create_candidate(organisation=first.organisation, on=date(2025, 6, 1))
     assert second.pk != first.pk
     assert first.status == Status.RESIGNED
 
 
 def test_future_resignation_takes_effect_on_its_date():
     end = today() + timedelta(days=30)
-    membership = memberships.resign(membership=member(), on=end)
+    membership = memberships.resign(membership=create_member(), on=end)
     assert membership.status == Status.ACTIVE
     assert membership in Membership.objects.active(end - timedelta(days=1))
     assert membership not in Membership.objects.active(end)
@@ -102,7 +104,7 @@ def test_future_resignation_takes_effect_on_its_date():
 
 def test_nightly_task_updates_status_after_end_date(time_machine):
     end = today() + timedelta(days=30)
-    membership = memberships.resign(membership=member(), on=end)
+    membership = memberships.resign(membership=create_member(), on=end)
     time_machine.move_to(end + timedelta(days=1))
     refresh_ended_membership_statuses()
     membership.refresh_from_db()
@@ -110,7 +112,9 @@ def test_nightly_task_updates_status_after_end_date(time_machine):
 
 
 def test_a_suspended_member_is_not_active_until_reinstated():
-    membership = memberships.suspend(membership=member(), on=date(2025, 1, 1), reason="dossier incomplet")
+    membership = memberships.suspend(
+        membership=create_member(), on=date(2025, 1, 1), reason="dossier incomplet"
+    )
     assert membership.status == Status.SUSPENDED
     assert membership not in Membership.objects.active(date(2025, 1, 1))
     assert membership in Membership.objects.active(date(2024, 12, 31))
@@ -122,7 +126,7 @@ def test_a_suspended_member_is_not_active_until_reinstated():
 def test_college_change_creates_new_period():
     old = CollegeFactory()
     new = CollegeFactory()
-    membership = member(college=old)
+    membership = create_member(college=old)
     memberships.change_college(membership=membership, college=new, on=date(2025, 1, 1), decision="AG 2024")
     assert Membership.objects.with_college(date(2024, 12, 31)).get().college_name == old.name
     assert Membership.objects.with_college(date(2025, 1, 1)).get().college_name == new.name
@@ -131,8 +135,8 @@ def test_college_change_creates_new_period():
 
 def test_action_at_invalid_time_is_refused():
     with pytest.raises(BusinessRuleError, match="Suspension impossible"):
-        memberships.suspend(membership=candidate(), on=date(2024, 6, 1), reason="essai")
-    membership = member(on=date(2024, 3, 15))
+        memberships.suspend(membership=create_candidate(), on=date(2024, 6, 1), reason="essai")
+    membership = create_member(on=date(2024, 3, 15))
     with pytest.raises(BusinessRuleError, match="ne peut pas être plus ancienne"):
         memberships.resign(membership=membership, on=date(2024, 3, 1))
     memberships.change_college(membership=membership, college=CollegeFactory(), on=date(2025, 1, 1))
@@ -142,7 +146,7 @@ def test_action_at_invalid_time_is_refused():
 
 def test_each_action_is_logged_with_user_and_separate_values():
     user = UserFactory()
-    membership = sign_both(candidate())
+    membership = sign_founding_texts(create_candidate())
     memberships.admit(membership=membership, on=date(2024, 3, 15), decision="CA n° 2024-03", user=user)
     entry = AuditEntry.objects.get(action="membership.admission")
     assert entry.user == user
@@ -152,8 +156,8 @@ def test_each_action_is_logged_with_user_and_separate_values():
 
 def test_college_member_count_depends_on_date():
     college = CollegeFactory()
-    member(college=college, on=date(2024, 3, 15))
-    candidate(college=college)
+    create_member(college=college, on=date(2024, 3, 15))
+    create_candidate(college=college)
     count = type(college).objects.with_member_count
     assert count(date(2024, 3, 14)).get(pk=college.pk).member_count == 0
     assert count(date(2024, 3, 15)).get(pk=college.pk).member_count == 1
@@ -161,7 +165,7 @@ def test_college_member_count_depends_on_date():
 
 @pytest.mark.postgresql
 def test_postgresql_itself_refuses_two_colleges_on_one_day():
-    membership = member()
+    membership = create_member()
     CollegePeriod.objects.filter(membership=membership).update(end_on=date(2025, 1, 1))
     with pytest.raises(IntegrityError), transaction.atomic():
         CollegePeriod.objects.create(
@@ -179,7 +183,7 @@ class OneCollegeAtATime(TestCase):
     @given(st.lists(st.tuples(st.integers(0, 2), st.integers(0, 700)), max_size=8), st.integers(0, 900))
     def test_exactly_one_college_on_any_day(self, changes, probe):
         colleges = [CollegeFactory() for _ in range(3)]
-        membership = member(college=colleges[0], on=date(2024, 1, 1))
+        membership = create_member(college=colleges[0], on=date(2024, 1, 1))
         for index, days in changes:
             try:
                 memberships.change_college(
@@ -193,7 +197,7 @@ class OneCollegeAtATime(TestCase):
 
 @pytest.mark.django_db(transaction=True)
 def test_concurrent_admissions_apply_once():
-    membership = sign_both(candidate())
+    membership = sign_founding_texts(create_candidate())
     admit = partial(memberships.admit, membership=membership, on=date(2024, 3, 15), decision="CA n° 2024-03")
     outcomes = run_concurrently(*[admit] * 5)
     assert outcomes == ["done", "refused", "refused", "refused", "refused"]
@@ -201,6 +205,6 @@ def test_concurrent_admissions_apply_once():
 
 
 def test_admitted_organisation_is_told_to_record_its_signatures():
-    membership = memberships.admit(membership=candidate(), on=date(2024, 3, 15), decision="CA")
+    membership = memberships.admit(membership=create_candidate(), on=date(2024, 3, 15), decision="CA")
     explanation = explain_not_member(membership.organisation, date(2024, 6, 1))
     assert "Enregistrer une signature" in explanation and "Règles d’adhésion" in explanation

@@ -51,29 +51,29 @@ def on(day):
 def suspended():
     """Return a membership that became active in 2024 and was suspended on 1 June 2026."""
     hospital = factories.OrganisationFactory(display_name="Clinique des Essais")
-    membership = factories.member(
+    membership = factories.create_member(
         hospital, factories.CollegeFactory(name="Cliniques", short_name="Cliniques")
     )
     suspend(membership=membership, on=date(2026, 6, 1), reason="Cotisation")
     return membership
 
 
-def test_memberships_are_listed_as_of_past_date(staffer, suspended):
+def test_memberships_are_listed_as_of_past_date(backoffice_client, suspended):
     started = Membership.objects.get().active_from
-    assert rows(staffer.get("/admin/membership/", on(started - timedelta(days=1)))) == []
+    assert rows(backoffice_client.get("/admin/membership/", on(started - timedelta(days=1)))) == []
     for day, status in [
         (started, "Actif"),
         (date(2026, 5, 31), "Actif"),
         (date(2026, 6, 1), "Suspendu"),
     ]:
-        page = staffer.get("/admin/membership/", on(day))
+        page = backoffice_client.get("/admin/membership/", on(day))
         assert status in table(page) and "Cliniques" in table(page), day
-        active = rows(staffer.get("/admin/membership/", on(day) | {"status": "active"}))
+        active = rows(backoffice_client.get("/admin/membership/", on(day) | {"status": "active"}))
         assert len(active) == (status == "Actif")
 
 
-def test_memberships_are_exported_as_of_date(staffer, suspended):
-    response = staffer.get("/admin/membership/", on(date(2026, 5, 31)) | {"export": "csv"})
+def test_memberships_are_exported_as_of_date(backoffice_client, suspended):
+    response = backoffice_client.get("/admin/membership/", on(date(2026, 5, 31)) | {"export": "csv"})
     assert "Adhésions au 2026-05-31.csv" in _filename(response)
     line = response.getvalue().decode("utf-8-sig").splitlines()[1].split(";")
     assert "Actif" in line
@@ -84,25 +84,25 @@ def _filename(response):
     return unquote(response.headers["Content-Disposition"])
 
 
-def test_member_organisations_are_listed_as_of_date(staffer, suspended):
+def test_member_organisations_are_listed_as_of_date(backoffice_client, suspended):
     params = {"membership": "member"}
-    assert len(rows(staffer.get("/admin/organisation/", params | on(date(2026, 5, 31))))) == 1
-    assert rows(staffer.get("/admin/organisation/", params | on(date(2026, 6, 1)))) == []
-    response = staffer.get("/admin/organisation/", on(date(2026, 5, 31)))
+    assert len(rows(backoffice_client.get("/admin/organisation/", params | on(date(2026, 5, 31))))) == 1
+    assert rows(backoffice_client.get("/admin/organisation/", params | on(date(2026, 6, 1)))) == []
+    response = backoffice_client.get("/admin/organisation/", on(date(2026, 5, 31)))
     assert rows(response)[0].membership_status == "active"
 
 
-def test_representatives_are_listed_as_of_date(staffer, suspended):
+def test_representatives_are_listed_as_of_date(backoffice_client, suspended):
     hospital = suspended.organisation
     for start, end, name in [(2022, 2024, "Anne"), (2024, None, "Hugo")]:
         Representative.objects.create(
             organisation=hospital,
-            person=factories.person(first_name=name),
+            person=factories.create_person(first_name=name),
             start_on=date(start, 4, 1),
             end_on=date(end, 4, 1) if end else None,
         )
     for day, name in [(date(2024, 3, 31), "Anne"), (date(2024, 4, 1), "Hugo")]:
-        export = staffer.get("/admin/membership/", on(day) | {"export": "csv"}).getvalue().decode()
+        export = backoffice_client.get("/admin/membership/", on(day) | {"export": "csv"}).getvalue().decode()
         assert [first_name for first_name in ("Anne", "Hugo") if first_name in export] == [name]
 
 
@@ -129,34 +129,36 @@ def test_status_on_date_matches_event_replay(db, events, signatures, day):
     assert Membership.objects.active(day).exists() == (expected == "active")
 
 
-def test_missing_requirements_as_of_date(staffer, db):
+def test_missing_requirements_as_of_date(backoffice_client, db):
     hospital = factories.OrganisationFactory()
-    membership = factories.member(hospital, factories.CollegeFactory())
+    membership = factories.create_member(hospital, factories.CollegeFactory())
     signed = Signature.objects.get(
         membership=membership, text__kind=FoundingText.Kind.NETWORK_CHARTER
     ).signed_on
     MembershipEvent.objects.filter(membership=membership).update(on=signed - timedelta(days=2))
-    page = staffer.get("/admin/membership/", on(signed - timedelta(days=1)))
+    page = backoffice_client.get("/admin/membership/", on(signed - timedelta(days=1)))
     assert "la charte du réseau signée" in table(page)
-    assert "la charte du réseau signée" not in table(staffer.get("/admin/membership/"))
+    assert "la charte du réseau signée" not in table(backoffice_client.get("/admin/membership/"))
 
 
-def test_posts_export_as_of_date(staffer):
+def test_posts_export_as_of_date(backoffice_client):
     first = factories.OrganisationFactory()
     second = factories.OrganisationFactory()
-    person = factories.person(last_name="Durand")
-    factories.affiliation(person, first, date(2022, 1, 3), end_on=date(2025, 9, 1))
-    factories.affiliation(person, second, date(2024, 1, 1))
+    person = factories.create_person(last_name="Durand")
+    factories.create_affiliation(person, first, date(2022, 1, 3), end_on=date(2025, 9, 1))
+    factories.create_affiliation(person, second, date(2024, 1, 1))
     url = "/admin/imports/people/export.csv"
 
     def lines(parameters):
-        return staffer.get(url, parameters).content.decode("utf-8-sig").splitlines()[1:]
+        return backoffice_client.get(url, parameters).content.decode("utf-8-sig").splitlines()[1:]
 
     assert len(lines({})) == 2
     assert len(lines({"on": "2025-08-31"})) == 2
     assert len(lines({"on": "2025-09-01"})) == 1
     assert second.display_name in lines({"on": "2025-09-01"})[0]
     assert lines({"on": "2021-12-31"}) == []
-    assert "people-au-2025-09-01.csv" in staffer.get(url, {"on": "2025-09-01"})["Content-Disposition"]
-    assert staffer.get(url, {"on": "2025-02-31"}).status_code == 404
-    assert "à la date du" in staffer.get("/admin/imports/people/nouveau/").text
+    assert (
+        "people-au-2025-09-01.csv" in backoffice_client.get(url, {"on": "2025-09-01"})["Content-Disposition"]
+    )
+    assert backoffice_client.get(url, {"on": "2025-02-31"}).status_code == 404
+    assert "à la date du" in backoffice_client.get("/admin/imports/people/nouveau/").text

@@ -10,7 +10,7 @@ from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
 from tests.association.membership.test_proposals_services import make_representative
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -41,47 +41,47 @@ def answer(client, slug, proposal, accepted=(), explanation="", **data):
     return client.post(address(slug, proposal), data, follow=True)
 
 
-def test_detail_page_shows_proposed_and_current_values(staffer, proposal):
-    text = shown(staffer.get(proposal.get_backoffice_url()))
+def test_detail_page_shows_proposed_and_current_values(backoffice_client, proposal):
+    text = get_html(backoffice_client.get(proposal.get_backoffice_url()))
     for expected in ("1 rue Vieille", "2 rue Neuve", "05 36 49 00 02", "Depuis lundi", "À examiner"):
         assert expected in text, expected
 
 
-def test_all_changes_are_preselected_and_accepted_in_one_click(staffer, proposal, hospital):
-    page = staffer.get(address("accepter", proposal))
+def test_all_changes_are_preselected_and_accepted_in_one_click(backoffice_client, proposal, hospital):
+    page = backoffice_client.get(address("accepter", proposal))
     assert page.context["form"].initial["accepted"] == ["street", "phone"]
-    assert "Le représentant reçoit un e-mail" in shown(page)
-    response = answer(staffer, "accepter", proposal, ["street", "phone"])
-    assert "la réponse est enregistrée" in shown(response)
+    assert "Le représentant reçoit un e-mail" in get_html(page)
+    response = answer(backoffice_client, "accepter", proposal, ["street", "phone"])
+    assert "la réponse est enregistrée" in get_html(response)
     hospital.refresh_from_db()
     assert (hospital.street, hospital.phone) == ("2 rue Neuve", "05 36 49 00 02")
     message = Message.objects.get(kind="membership.proposal_answer")
     assert message.subject == "Vos modifications sont acceptées"
-    history = shown(staffer.get(reverse("organisation:history", args=[hospital.pk])))
+    history = get_html(backoffice_client.get(reverse("organisation:history", args=[hospital.pk])))
     assert "1 rue Vieille → 2 rue Neuve" in history
 
 
-def test_partial_acceptance_requires_reason(staffer, proposal, hospital):
-    page = answer(staffer, "accepter", proposal, ["phone"])
-    assert "Indiquez au représentant pourquoi" in shown(page)
-    answer(staffer, "accepter", proposal, ["phone"], "L’adresse est celle du siège.")
+def test_partial_acceptance_requires_reason(backoffice_client, proposal, hospital):
+    page = answer(backoffice_client, "accepter", proposal, ["phone"])
+    assert "Indiquez au représentant pourquoi" in get_html(page)
+    answer(backoffice_client, "accepter", proposal, ["phone"], "L’adresse est celle du siège.")
     hospital.refresh_from_db()
     assert (hospital.street, hospital.phone) == ("1 rue Vieille", "05 36 49 00 02")
-    text = shown(staffer.get(proposal.get_backoffice_url()))
+    text = get_html(backoffice_client.get(proposal.get_backoffice_url()))
     assert "Acceptée en partie" in text
     assert "non retenue" in text
 
 
-def test_accepting_with_nothing_selected_is_refused(staffer, proposal):
-    assert "Cochez les modifications à accepter" in shown(answer(staffer, "accepter", proposal))
+def test_accepting_with_nothing_selected_is_refused(backoffice_client, proposal):
+    assert "Cochez les modifications à accepter" in get_html(answer(backoffice_client, "accepter", proposal))
     assert ChangeProposal.objects.get().is_waiting
 
 
-def test_refusal_requires_reply(staffer, proposal, hospital):
-    page = answer(staffer, "refuser", proposal)
-    assert "Champ requis" in shown(page)
+def test_refusal_requires_reply(backoffice_client, proposal, hospital):
+    page = answer(backoffice_client, "refuser", proposal)
+    assert "Champ requis" in get_html(page)
     assert ChangeProposal.objects.get().is_waiting
-    answer(staffer, "refuser", proposal, explanation="Ce n’est pas votre site.")
+    answer(backoffice_client, "refuser", proposal, explanation="Ce n’est pas votre site.")
     assert ChangeProposal.objects.get().state == "declined"
     hospital.refresh_from_db()
     assert hospital.street == "1 rue Vieille"
@@ -89,61 +89,63 @@ def test_refusal_requires_reply(staffer, proposal, hospital):
     assert "Ce n’est pas votre site." in Message.objects.get(kind="membership.proposal_answer").text
 
 
-def test_overwriting_newer_value_requires_confirmation(staffer, proposal, hospital):
+def test_overwriting_newer_value_requires_confirmation(backoffice_client, proposal, hospital):
     Organisation.objects.filter(pk=hospital.pk).update(street="3 place Changée")
-    page = staffer.get(address("accepter", proposal))
+    page = backoffice_client.get(address("accepter", proposal))
     assert page.context["form"].initial["accepted"] == ["phone"], "a conflict is not ticked by itself"
-    text = shown(page)
+    text = get_html(page)
     for expected in ("3 place Changée", "Modifiée depuis la proposition", "1 rue Vieille"):
         assert expected in text, expected
-    answer(staffer, "accepter", proposal, ["phone", "street"])
+    answer(backoffice_client, "accepter", proposal, ["phone", "street"])
     hospital.refresh_from_db()
     assert hospital.street == "2 rue Neuve"
 
 
-def test_change_during_review_is_shown_and_blocks_decision(staffer, proposal, hospital):
-    stale_hash = staffer.get(address("accepter", proposal)).context["form"].initial["seen"]
+def test_change_during_review_is_shown_and_blocks_decision(backoffice_client, proposal, hospital):
+    stale_hash = backoffice_client.get(address("accepter", proposal)).context["form"].initial["seen"]
     Organisation.objects.filter(pk=hospital.pk).update(street="3 place Changée")
     for action in ("accepter", "refuser"):
         data = {"seen": stale_hash, "accepted": ["street", "phone"], "answer": "Vu."}
-        page = staffer.post(address(action, proposal), data, follow=True)
-        assert "entre-temps" in shown(page)
-        assert "3 place Changée" in shown(page)
+        page = backoffice_client.post(address(action, proposal), data, follow=True)
+        assert "entre-temps" in get_html(page)
+        assert "3 place Changée" in get_html(page)
     assert ChangeProposal.objects.get().is_waiting
     hospital.refresh_from_db()
     assert hospital.street == "3 place Changée"
 
 
-def test_already_applied_change_is_labelled(staffer, proposal, hospital):
+def test_already_applied_change_is_labelled(backoffice_client, proposal, hospital):
     Organisation.objects.filter(pk=hospital.pk).update(phone="05 36 49 00 02")
-    assert "Cette valeur est déjà enregistrée." in shown(staffer.get(address("accepter", proposal)))
+    assert "Cette valeur est déjà enregistrée." in get_html(
+        backoffice_client.get(address("accepter", proposal))
+    )
 
 
-def test_second_decision_shows_already_answered_message(staffer, proposal):
-    page = staffer.get(address("accepter", proposal))
+def test_second_decision_shows_already_answered_message(backoffice_client, proposal):
+    page = backoffice_client.get(address("accepter", proposal))
     data = {"seen": page.context["form"].initial["seen"], "accepted": ["street", "phone"], "answer": ""}
-    staffer.post(address("accepter", proposal), data)
-    second_response = staffer.post(address("accepter", proposal), data, follow=True)
-    assert "a déjà reçu sa réponse : acceptée par" in shown(second_response)
+    backoffice_client.post(address("accepter", proposal), data)
+    second_response = backoffice_client.post(address("accepter", proposal), data, follow=True)
+    assert "a déjà reçu sa réponse : acceptée par" in get_html(second_response)
     assert Message.objects.filter(kind="membership.proposal_answer").count() == 1
 
 
-def test_pending_proposals_are_listed_first_and_searchable(staffer, proposal, hospital):
+def test_pending_proposals_are_listed_first_and_searchable(backoffice_client, proposal, hospital):
     other = factories.OrganisationFactory(display_name="Association des Essais")
     declined = ChangeProposal.objects.create(
         organisation=other, values={"city": ["", "Albi"]}, state="declined", answer="Non."
     )
     url = reverse("changeproposal:index")
-    assert list(staffer.get(url).context["object_list"]) == [proposal, declined]
-    assert list(staffer.get(url, {"state": "declined"}).context["object_list"]) == [declined]
-    assert list(staffer.get(url, {"q": "clinique"}).context["object_list"]) == [proposal]
-    lines = staffer.get(url, {"export": "csv"}).getvalue().decode("utf-8-sig").splitlines()
+    assert list(backoffice_client.get(url).context["object_list"]) == [proposal, declined]
+    assert list(backoffice_client.get(url, {"state": "declined"}).context["object_list"]) == [declined]
+    assert list(backoffice_client.get(url, {"q": "clinique"}).context["object_list"]) == [proposal]
+    lines = backoffice_client.get(url, {"export": "csv"}).getvalue().decode("utf-8-sig").splitlines()
     assert len(lines) == 3
 
 
-def test_dashboard_shows_pending_proposal(staffer, proposal):
-    page = shown(staffer.get("/admin/"))
+def test_dashboard_shows_pending_proposal(backoffice_client, proposal):
+    page = get_html(backoffice_client.get("/admin/"))
     assert "Modifications proposées par les adhérents" in page
     assert "Clinique des Essais" in page
-    answer(staffer, "refuser", proposal, explanation="Non.")
-    assert "Modifications proposées par les adhérents" not in shown(staffer.get("/admin/"))
+    answer(backoffice_client, "refuser", proposal, explanation="Non.")
+    assert "Modifications proposées par les adhérents" not in get_html(backoffice_client.get("/admin/"))

@@ -16,7 +16,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
-from tests.racing import run_concurrently
+from tests.concurrency import run_concurrently
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -27,8 +27,8 @@ State = ChangeProposal.State
 def make_representative(organisation, kind="holder", **fields):
     """Return a new account whose person represents the organisation."""
     user = factories.UserFactory()
-    person = factories.person(email=f"rep{user.pk}@clinique.invalid", user=user, **fields)
-    factories.representative(person, organisation, kind)
+    person = factories.create_person(email=f"rep{user.pk}@clinique.invalid", user=user, **fields)
+    factories.create_representative(person, organisation, kind)
     return user
 
 

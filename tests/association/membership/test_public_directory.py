@@ -58,7 +58,9 @@ def test_members_are_listed_by_college(client, site, colleges):
 def test_non_members_are_not_shown(client, site):
     make_territory()
     add_member("Hôpital resté", latitude=43.6, longitude=1.44)
-    suspended = factories.member(factories.OrganisationFactory(name="Suspendu", display_name="Suspendu"))
+    suspended = factories.create_member(
+        factories.OrganisationFactory(name="Suspendu", display_name="Suspendu")
+    )
     memberships.suspend(membership=suspended, on=date(2024, 5, 1), reason="Motif confidentiel")
     Organisation.objects.exclude(name="Hôpital resté").update(latitude=44, longitude=2)
     pages = [client.get(f"/adherents/{path}").text for path in ("", "carte/lieux/", "?q=a")]

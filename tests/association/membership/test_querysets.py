@@ -18,97 +18,115 @@ from association.membership.models import (
 )
 from tests import factories
 from tests.association.finance.factories import make_invoice, pay
-from tests.association.scoping import (
-    account,
-    annotated,
-    day,
-    matching,
-    member,
-    membership,
-    noon,
-    period,
-    represent,
-    site_of,
+from tests.association.row_factories import (
+    build_period,
+    create_member,
+    create_membership,
+    create_person_with_account,
+    create_representative,
+    create_site,
+    days_from_today,
+    get_annotations,
+    get_matching_rows,
+    noon_in_days,
 )
 
 pytestmark = pytest.mark.django_db
 
 
 def test_member_is_active_from_its_first_to_its_last_day_except_while_suspended():
-    row = membership(start=-8, end=-1)
+    row = create_membership(start=-8, end=-1)
     events = {-10: "application", -9: "admission", -6: "suspension", -4: "reinstated", -1: "resignation"}
     for offset, kind in events.items():
-        row.events.create(kind=kind, on=day(offset))
-    row.events.create(kind="application", on=day(-5))
-    other = membership(start=None, status="admitted")
+        row.events.create(kind=kind, on=days_from_today(offset))
+    row.events.create(kind="application", on=days_from_today(-5))
+    other = create_membership(start=None, status="admitted")
     for kind in ("admission", "suspension"):
-        other.events.create(kind=kind, on=day(-7))
+        other.events.create(kind=kind, on=days_from_today(-7))
     offsets = range(-11, 1)
-    assert [offset for offset in offsets if Membership.objects.active(day(offset))] == [-8, -7, -4, -3, -2]
-    assert [Membership.objects.with_status(day(offset)).get(pk=row.pk).status_on for offset in offsets] == [
+    assert [offset for offset in offsets if Membership.objects.active(days_from_today(offset))] == [
+        -8,
+        -7,
+        -4,
+        -3,
+        -2,
+    ]
+    assert [
+        Membership.objects.with_status(days_from_today(offset)).get(pk=row.pk).status_on for offset in offsets
+    ] == [
         *(None, "candidate", "admitted", "active", "active", "suspended", "suspended"),
         *("active", "active", "active", "resigned", "resigned"),
     ]
-    assert Membership.objects.with_status(day(0)).get(pk=other.pk).status_on == "admitted"
-    assert annotated(Membership.objects.with_status(), "status_on") == {row: "resigned", other: "admitted"}
+    assert Membership.objects.with_status(days_from_today(0)).get(pk=other.pk).status_on == "admitted"
+    assert get_annotations(Membership.objects.with_status(), "status_on") == {
+        row: "resigned",
+        other: "admitted",
+    }
     assert set(Membership.objects.open()) == {other}
 
 
 def test_college_of_a_member_changes_on_the_day():
     former, current = factories.CollegeFactory.create_batch(2)
-    moved = membership()
-    without_college = membership()
-    moved.college_periods.create(college=former, **period(end=0))
-    moved.college_periods.create(college=current, **period(0))
-    campaign = ConfirmationCampaign.objects.create(year=2030, deadline=day(9))
+    moved = create_membership()
+    without_college = create_membership()
+    moved.college_periods.create(college=former, **build_period(end=0))
+    moved.college_periods.create(college=current, **build_period(0))
+    campaign = ConfirmationCampaign.objects.create(year=2030, deadline=days_from_today(9))
     for row in (moved, without_college):
-        campaign.confirmations.create(organisation=represent(factories.person(), row.organisation))
-    for on, college in ((day(-1), former), (None, current)):
+        campaign.confirmations.create(
+            organisation=create_representative(factories.create_person(), row.organisation)
+        )
+    for on, college in ((days_from_today(-1), former), (None, current)):
         for model in (Membership, Confirmation):
             colleges = dict(model.objects.with_college(on).values_list("organisation", "college_id"))
             assert colleges == {moved.organisation_id: college.pk, without_college.organisation_id: None}
-        counts = annotated(College.objects.with_member_count(on), "member_count")
+        counts = get_annotations(College.objects.with_member_count(on), "member_count")
         assert {row: count for row, count in counts.items() if count} == {college: 1}
 
 
 def test_college_does_not_count_its_candidates():
     college = factories.CollegeFactory()
-    membership(college=college)
-    membership(college=college, status="candidate", start=None)
+    create_membership(college=college)
+    create_membership(college=college, status="candidate", start=None)
     assert College.objects.with_member_count().get(pk=college.pk).member_count == 1
 
 
 def test_representative_is_affiliated_if_working_at_the_organisation_or_a_site_today():
-    hospital = member()
+    hospital = create_member()
     employee, nurse, former, outsider = (
-        factories.person(email="a@chu.invalid"),
+        factories.create_person(email="a@chu.invalid"),
         *factories.PersonFactory.create_batch(3),
     )
-    factories.affiliation(employee, hospital)
-    factories.affiliation(nurse, site_of(hospital))
-    factories.affiliation(former, hospital, end_on=day(0))
-    factories.affiliation(outsider)
+    factories.create_affiliation(employee, hospital)
+    factories.create_affiliation(nurse, create_site(hospital))
+    factories.create_affiliation(former, hospital, end_on=days_from_today(0))
+    factories.create_affiliation(outsider)
     for person in (employee, nurse, former, outsider):
-        represent(person, hospital, kind="deputy")
-    represent(employee)
+        create_representative(person, hospital, kind="deputy")
+    create_representative(employee)
     terms = Representative.objects.of(hospital).with_contact()
-    assert {term.person for term in matching(terms, "is_affiliated")} == {employee, nurse}
-    assert [term.person for term in matching(terms, "has_email")] == [employee]
+    assert {term.person for term in get_matching_rows(terms, "is_affiliated")} == {employee, nurse}
+    assert [term.person for term in get_matching_rows(terms, "has_email")] == [employee]
     assert [term.person for term in Representative.objects.for_person(nurse)] == [nurse]
 
 
 def test_representative_sees_proposals_of_sites_too_but_signature_proofs_of_the_organisation_only():
-    anne = account()
+    anne = create_person_with_account()
     text = factories.FoundingTextFactory()
-    hospital = represent(anne)
-    site = site_of(hospital)
-    membership(site)
+    hospital = create_representative(anne)
+    site = create_site(hospital)
+    create_membership(site)
     proposals = {}
     proofs = {}
-    for organisation in (hospital, site, represent(anne, end_on=day(0)), represent(account())):
+    for organisation in (
+        hospital,
+        site,
+        create_representative(anne, end_on=days_from_today(0)),
+        create_representative(create_person_with_account()),
+    ):
         proposals[organisation] = ChangeProposal.objects.create(organisation=organisation)
-        signature = organisation.memberships.get().signatures.create(text=text, signed_on=day(0))
-        proofs[organisation] = OnlineSignature.objects.create(signature=signature, signed_at=noon(0))
+        signature = organisation.memberships.get().signatures.create(text=text, signed_on=days_from_today(0))
+        proofs[organisation] = OnlineSignature.objects.create(signature=signature, signed_at=noon_in_days(0))
     assert set(ChangeProposal.objects.visible_to(anne.user)) == {proposals[hospital], proposals[site]}
     assert set(OnlineSignature.objects.visible_to(anne.user)) == {proofs[hospital]}
 
@@ -122,17 +140,21 @@ def test_only_received_applications_await_review():
 
 def test_text_counts_as_signed_once_somebody_signed_it_or_was_asked_to():
     def create_text(version, kind="statutes", adopted=-30):
-        return factories.FoundingTextFactory(kind=kind, version=version, adopted_on=day(adopted))
+        return factories.FoundingTextFactory(kind=kind, version=version, adopted_on=days_from_today(adopted))
 
     def send_link(offset, campaign=None):
-        membership().signing_links.create(sent_at=noon(offset), expires_on=day(30), campaign=campaign)
+        create_membership().signing_links.create(
+            sent_at=noon_in_days(offset), expires_on=days_from_today(30), campaign=campaign
+        )
 
     signed = create_text("1")
     in_campaign = create_text("2")
     in_draft_campaign = create_text("3")
-    membership().signatures.create(text=signed, signed_on=day(0))
-    campaign = in_campaign.campaigns.create(deadline=day(30), state="open", opened_at=noon(-1))
-    in_draft_campaign.campaigns.create(deadline=day(30))
+    create_membership().signatures.create(text=signed, signed_on=days_from_today(0))
+    campaign = in_campaign.campaigns.create(
+        deadline=days_from_today(30), state="open", opened_at=noon_in_days(-1)
+    )
+    in_draft_campaign.campaigns.create(deadline=days_from_today(30))
     asked = create_text("1", "network_charter", adopted=-5)
     create_text("2", "network_charter", adopted=-4)
     send_link(-5)
@@ -141,11 +163,11 @@ def test_text_counts_as_signed_once_somebody_signed_it_or_was_asked_to():
 
 
 def test_campaign_runs_until_its_deadline_included_unless_it_is_closed():
-    last_day = ConfirmationCampaign.objects.create(year=2030, deadline=day(0))
-    elapsed = ConfirmationCampaign.objects.create(year=2031, deadline=day(-1))
-    ConfirmationCampaign.objects.create(year=2032, deadline=day(9), closed_at=noon(-1))
+    last_day = ConfirmationCampaign.objects.create(year=2030, deadline=days_from_today(0))
+    elapsed = ConfirmationCampaign.objects.create(year=2031, deadline=days_from_today(-1))
+    ConfirmationCampaign.objects.create(year=2032, deadline=days_from_today(9), closed_at=noon_in_days(-1))
     assert set(ConfirmationCampaign.objects.running()) == {last_day}
-    assert set(ConfirmationCampaign.objects.running(day(-1))) == {last_day, elapsed}
+    assert set(ConfirmationCampaign.objects.running(days_from_today(-1))) == {last_day, elapsed}
 
 
 def test_answer_is_to_review_while_its_proposal_waits_or_its_remarks_are_unsettled():
@@ -153,28 +175,28 @@ def test_answer_is_to_review_while_its_proposal_waits_or_its_remarks_are_unsettl
         organisation = factories.OrganisationFactory()
         return campaign.confirmations.create(
             organisation=organisation,
-            answered_at=answered and noon(answered),
+            answered_at=answered and noon_in_days(answered),
             proposal=proposal and organisation.proposals.create(state=proposal),
             **fields,
         )
 
-    campaign = ConfirmationCampaign.objects.create(year=2030, deadline=day(9))
+    campaign = ConfirmationCampaign.objects.create(year=2030, deadline=days_from_today(9))
     silent = ask(None, "waiting")
     exact = ask(-2, is_exact=True)
     to_review = {ask(proposal="waiting"), ask(remarks="Départ")}
-    reviewed = {ask(proposal="accepted"), ask(remarks="Départ", settled_at=noon(0))}
+    reviewed = {ask(proposal="accepted"), ask(remarks="Départ", settled_at=noon_in_days(0))}
     rows = Confirmation.objects
     assert set(rows.unanswered()) == {silent}
     assert set(rows.to_review()) == to_review
     assert set(rows.confirmed()) == reviewed | {exact}
     assert set(rows.with_progress().filter(progress=ConfirmationProgress.TO_REVIEW)) == to_review
-    assert rows.get_last_confirmed_at(exact.organisation) == noon(-2)
+    assert rows.get_last_confirmed_at(exact.organisation) == noon_in_days(-2)
     counts = ConfirmationCampaign.objects.with_answer_counts()
-    assert annotated(counts, "asked_count", "answered_count", "review_count") == {campaign: (6, 5, 2)}
+    assert get_annotations(counts, "asked_count", "answered_count", "review_count") == {campaign: (6, 5, 2)}
 
 
 def create_due(ended_on=None, **fields):
-    row = membership()
+    row = create_membership()
     Membership.objects.filter(pk=row.pk).update(ended_on=ended_on)
     return Due.objects.create(
         membership=row, year=2030, college=factories.CollegeFactory(), amount=100, **fields
@@ -194,10 +216,12 @@ def test_due_is_to_call_if_something_is_owed_for_a_year_begun_as_a_member():
 
 
 def test_due_is_owed_from_its_call_until_it_is_paid():
-    paid, unpaid = (create_due(invoice=make_invoice(on=day(-5), due_on=day(9))) for _ in range(2))
-    pay(paid.invoice, received_on=day(-1))
+    paid, unpaid = (
+        create_due(invoice=make_invoice(on=days_from_today(-5), due_on=days_from_today(9))) for _ in range(2)
+    )
+    pay(paid.invoice, received_on=days_from_today(-1))
     uncalled = create_due(reduction=30, reduction_reason="Aide")
-    assert not Due.objects.owed(day(-6))
-    assert set(Due.objects.owed(day(-5))) == {paid, unpaid}
+    assert not Due.objects.owed(days_from_today(-6))
+    assert set(Due.objects.owed(days_from_today(-5))) == {paid, unpaid}
     assert set(Due.objects.owed()) == {unpaid}
-    assert annotated(Due.objects.in_state(DueState.TO_CALL), "outstanding_sum") == {uncalled: 70}
+    assert get_annotations(Due.objects.in_state(DueState.TO_CALL), "outstanding_sum") == {uncalled: 70}

@@ -12,9 +12,9 @@ from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from cms.imports.confirmation import confirm
 from tests import factories
-from tests.cms.backoffice.forms import get_actions, shown
-from tests.cms.imports.files import upload
-from tests.cms.mail.reading import mailed
+from tests.cms.backoffice.helpers import get_actions, get_html
+from tests.cms.imports.helpers import upload
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -23,83 +23,85 @@ pytestmark = pytest.mark.django_db
 @shared_fixture
 def hospital():
     organisation = factories.OrganisationFactory(display_name="Clinique des Essais", finess="310781406")
-    factories.member(organisation, factories.CollegeFactory(name="Cliniques", short_name="Cliniques"))
+    factories.create_member(organisation, factories.CollegeFactory(name="Cliniques", short_name="Cliniques"))
     return organisation
 
 
 def known(first_name="Anne", last_name="Martin", hospital=None, **fields):
     """Create a person with an e-mail address, affiliated with `hospital` if one is given."""
     email = f"{first_name}.{last_name}@clinique.invalid".lower()
-    person = factories.person(first_name=first_name, last_name=last_name, email=email, **fields)
+    person = factories.create_person(first_name=first_name, last_name=last_name, email=email, **fields)
     if hospital:
-        factories.affiliation(person, hospital)
+        factories.create_affiliation(person, hospital)
     return person
 
 
 def detail_page(client, record):
-    return shown(client.get(record.get_backoffice_url()))
+    return get_html(client.get(record.get_backoffice_url()))
 
 
-def test_representative_is_designated_from_organisation_page(staffer, hospital):
+def test_representative_is_designated_from_organisation_page(backoffice_client, hospital):
     person = known(hospital=hospital)
-    page = staffer.get(hospital.get_backoffice_url())
+    page = backoffice_client.get(hospital.get_backoffice_url())
     url = reverse("representative:add", query={"organisation": hospital.pk})
     assert url in page.text
-    form = staffer.get(url)
+    form = backoffice_client.get(url)
     assert form.context["form"].initial["organisation"] == str(hospital.pk)
-    assert "Conséquences" in shown(form)
+    assert "Conséquences" in get_html(form)
     data = {"organisation": hospital.pk, "person": person.pk, "kind": "holder", "start_on": "01/04/2024",
             "decision": "Lettre du 20 mars 2024"}  # fmt: skip
-    response = staffer.post(url, data, follow=True)
-    assert "la désignation est enregistrée" in shown(response)
-    text = detail_page(staffer, hospital)
+    response = backoffice_client.post(url, data, follow=True)
+    assert "la désignation est enregistrée" in get_html(response)
+    text = detail_page(backoffice_client, hospital)
     for expected in ("Anne Martin", "Titulaire", "1er avril 2024", "Lettre du 20 mars 2024"):
         assert expected in text, expected
-    assert "Clinique des Essais" in detail_page(staffer, person)
-    assert "Organisations représentées" in detail_page(staffer, person)
+    assert "Clinique des Essais" in detail_page(backoffice_client, person)
+    assert "Organisations représentées" in detail_page(backoffice_client, person)
 
 
-def test_unusual_designation_shows_warning_and_needs_confirmation(staffer, hospital):
+def test_unusual_designation_shows_warning_and_needs_confirmation(backoffice_client, hospital):
     person = factories.PersonFactory(first_name="Hugo", last_name="Petit")
     url = reverse("representative:add")
     data = {"organisation": hospital.pk, "person": person.pk, "kind": "deputy", "start_on": "01/01/2024"}
-    page = shown(staffer.post(url, data))
+    page = get_html(backoffice_client.post(url, data))
     for expected in ("pas de poste en cours", "pas d’adresse e-mail", "membre depuis le 15/03/2024"):
         assert expected in page, expected
     assert "Désigner quand même" in page
     assert not Representative.objects.exists()
-    assert staffer.post(url, data | {"anyway": "on"}).status_code == 302
+    assert backoffice_client.post(url, data | {"anyway": "on"}).status_code == 302
     assert Representative.objects.get().kind == "deputy"
 
 
-def test_holder_is_replaced_from_organisation_page(staffer, hospital):
-    factories.representative(known(hospital=hospital), hospital)
+def test_holder_is_replaced_from_organisation_page(backoffice_client, hospital):
+    factories.create_representative(known(hospital=hospital), hospital)
     other = known("Éva", "Durand", hospital)
-    page = staffer.get(hospital.get_backoffice_url())
+    page = backoffice_client.get(hospital.get_backoffice_url())
     url = reverse("representative:remplacer", args=[Representative.objects.get().pk])
     assert url in page.text
-    assert "Anne Martin cesse d’être représentant" in shown(staffer.get(url))
-    response = staffer.post(url, {"person": other.pk, "on": "01/05/2025", "decision": ""}, follow=True)
-    assert "le nouveau représentant est enregistré" in shown(response)
+    assert "Anne Martin cesse d’être représentant" in get_html(backoffice_client.get(url))
+    response = backoffice_client.post(
+        url, {"person": other.pk, "on": "01/05/2025", "decision": ""}, follow=True
+    )
+    assert "le nouveau représentant est enregistré" in get_html(response)
     rows = list(Representative.objects.order_by("start_on").values_list("person", "start_on", "end_on"))
     assert rows[0][1:] == (date(2024, 4, 1), date(2025, 5, 1))
     assert rows[1] == (other.pk, date(2025, 5, 1), None)
 
 
-def test_holder_is_notified_of_new_representatives_including_imports(staffer, hospital):
-    row = factories.representative(known(hospital=hospital), hospital)
+def test_holder_is_notified_of_new_representatives_including_imports(backoffice_client, hospital):
+    row = factories.create_representative(known(hospital=hospital), hospital)
     deputy = known("Éva", "Durand", hospital)
     today = f"{timezone.localdate():%d/%m/%Y}"
 
     def notifications():
-        return [" ".join(mail.text.split()) for mail in mailed("anne.martin@clinique.invalid")]
+        return [" ".join(mail.text.split()) for mail in get_emails_to("anne.martin@clinique.invalid")]
 
-    staffer.post(
+    backoffice_client.post(
         reverse("representative:corriger", args=[row.pk]), {"kind": "holder", "start_on": "01/05/2024"}
     )
     assert notifications() == [], "a day of the past changes nothing"
     data = {"organisation": hospital.pk, "person": deputy.pk, "kind": "deputy", "start_on": today}
-    staffer.post(reverse("representative:add"), data)
+    backoffice_client.post(reverse("representative:add"), data)
     assert "Éva Durand, suppléant" in notifications()[0]
     headings = ["Référence", "Représentant : référence", "Représentant : désigné le"]
     batch = upload("memberships", [headings, [hospital.reference, deputy.reference, "01/01/2099"]])
@@ -108,46 +110,48 @@ def test_holder_is_notified_of_new_representatives_including_imports(staffer, ho
 
 
 def test_holder_is_notified_of_representatives_added_by_merge(hospital):
-    factories.representative(known(hospital=hospital), hospital)
+    factories.create_representative(known(hospital=hospital), hospital)
     other = factories.OrganisationFactory()
-    factories.representative(known("Éva", "Durand"), other, kind="deputy")
+    factories.create_representative(known("Éva", "Durand"), other, kind="deputy")
     merge(model=type(hospital), survivor_id=hospital.pk, absorbed_id=other.pk, user=None)
-    assert "Éva Durand" in mailed("anne.martin@clinique.invalid")[-1].text
+    assert "Éva Durand" in get_emails_to("anne.martin@clinique.invalid")[-1].text
 
 
-def test_a_representation_is_ended_once(staffer, hospital):
-    row = factories.representative(known(hospital=hospital), hospital)
+def test_a_representation_is_ended_once(backoffice_client, hospital):
+    row = factories.create_representative(known(hospital=hospital), hospital)
     url = reverse("representative:terminer", args=[row.pk])
-    assert "n’a plus de représentant" in shown(staffer.get(url))
-    staffer.post(url, {"on": "30/04/2025"})
-    second_response = staffer.post(url, {"on": "01/05/2025"}, follow=True)
-    assert "n’est pas possible" in shown(second_response)
+    assert "n’a plus de représentant" in get_html(backoffice_client.get(url))
+    backoffice_client.post(url, {"on": "30/04/2025"})
+    second_response = backoffice_client.post(url, {"on": "01/05/2025"}, follow=True)
+    assert "n’est pas possible" in get_html(second_response)
     row.refresh_from_db()
     assert row.end_on == date(2025, 5, 1)
-    assert "30 avril 2025" in detail_page(staffer, row)
-    assert url not in detail_page(staffer, row)
+    assert "30 avril 2025" in detail_page(backoffice_client, row)
+    assert url not in detail_page(backoffice_client, row)
 
 
-def test_correction_logs_previous_values(staffer, hospital):
-    row = factories.representative(known(hospital=hospital), hospital)
+def test_correction_logs_previous_values(backoffice_client, hospital):
+    row = factories.create_representative(known(hospital=hospital), hospital)
     url = reverse("representative:corriger", args=[row.pk])
-    staffer.post(url, {"kind": "deputy", "start_on": "01/05/2024", "end_on": "", "decision": "Lettre"})
+    backoffice_client.post(
+        url, {"kind": "deputy", "start_on": "01/05/2024", "end_on": "", "decision": "Lettre"}
+    )
     row.refresh_from_db()
     assert (row.kind, row.start_on, row.decision) == ("deputy", date(2024, 5, 1), "Lettre")
     entry = AuditEntry.objects.for_instance(row).get(action="membership.correct_representative")
     assert entry.values["start_on"] == ["2024-04-01", "2024-05-01"]
-    history = shown(staffer.get(reverse("organisation:history", args=[hospital.pk])))
+    history = get_html(backoffice_client.get(reverse("organisation:history", args=[hospital.pk])))
     assert "Correction d’une représentation" in history
 
 
-def test_members_list_exports_representatives_with_their_email(staffer, hospital):
-    factories.representative(known(hospital=hospital), hospital)
-    factories.representative(known("Éva", "Durand"), hospital, "deputy")
-    export = staffer.get(reverse("membership:index"), {"export": "csv"}).getvalue().decode()
+def test_members_list_exports_representatives_with_their_email(backoffice_client, hospital):
+    factories.create_representative(known(hospital=hospital), hospital)
+    factories.create_representative(known("Éva", "Durand"), hospital, "deputy")
+    export = backoffice_client.get(reverse("membership:index"), {"export": "csv"}).getvalue().decode()
     assert "anne.martin@clinique.invalid" in export and "Éva Durand" in export
 
 
-def test_dashboard_and_list_find_the_representations_to_verify(staffer, hospital):
+def test_dashboard_and_list_find_the_representations_to_verify(backoffice_client, hospital):
     titles = {
         "no_holder=yes": "Membres sans représentant",
         "problem=is_affiliated": "Membres dont un représentant est parti",
@@ -156,23 +160,23 @@ def test_dashboard_and_list_find_the_representations_to_verify(staffer, hospital
 
     def get_problems():
         url = reverse("membership:index")
-        page = shown(staffer.get("/admin/"))
-        listed = [query for query in titles if staffer.get(f"{url}?{query}").context["object_list"]]
+        page = get_html(backoffice_client.get("/admin/"))
+        listed = [query for query in titles if backoffice_client.get(f"{url}?{query}").context["object_list"]]
         assert listed == [query for query, title in titles.items() if title in page]
         return listed
 
     assert get_problems() == ["no_holder=yes"]
-    factories.representative(known(hospital=hospital), hospital)
+    factories.create_representative(known(hospital=hospital), hospital)
     assert get_problems() == []
-    factories.representative(factories.PersonFactory(), hospital, "deputy")
+    factories.create_representative(factories.PersonFactory(), hospital, "deputy")
     assert get_problems() == ["problem=is_affiliated", "problem=has_email"]
-    assert "N’y exerce pas" in detail_page(staffer, hospital)
+    assert "N’y exerce pas" in detail_page(backoffice_client, hospital)
 
 
 def test_read_only_user_sees_no_actions(staff_client, hospital):
-    factories.representative(known(hospital=hospital), hospital)
+    factories.create_representative(known(hospital=hospital), hospital)
     page = staff_client(Role.GOVERNANCE_SECRETARY).get(hospital.get_backoffice_url())
-    assert "Anne Martin" in shown(page)
-    assert "Modifier" not in shown(page)
+    assert "Anne Martin" in get_html(page)
+    assert "Modifier" not in get_html(page)
     assert get_actions(page) == []
     assert "/admin/representative/" not in page.text

@@ -13,8 +13,8 @@ from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.cms.mail.reading import mailed
-from tests.racing import run_concurrently
+from tests.cms.mail.helpers import get_emails_to
+from tests.concurrency import run_concurrently
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -32,7 +32,7 @@ def hospital():
 
 
 def designate(organisation, person=None, kind=HOLDER, start_on=JANUARY, **fields):
-    return factories.representative(person, organisation, kind, start_on, **fields)
+    return factories.create_representative(person, organisation, kind, start_on, **fields)
 
 
 def terms_on(organisation, on):
@@ -147,11 +147,11 @@ def test_representation_is_corrected_under_same_rules(hospital):
 
 def test_start_before_membership_is_allowed_with_warning(hospital):
     site = factories.OrganisationFactory(kind="site", parent=hospital)
-    person = factories.person(email="anne@clinique.invalid")
-    factories.affiliation(person, site)
+    person = factories.create_person(email="anne@clinique.invalid")
+    factories.create_affiliation(person, site)
     remarks = representatives.get_warnings
     assert "pas d’adhésion en cours" in remarks(organisation=hospital, person=person, start_on=MAY)[0]
-    factories.member(hospital, on=MAY)
+    factories.create_member(hospital, on=MAY)
     assert "membre depuis le 01/05/2025" in remarks(organisation=hospital, person=person, start_on=JANUARY)[0]
     assert remarks(organisation=hospital, person=person, start_on=MAY) == []
 
@@ -190,9 +190,9 @@ class TestConcurrentDesignations(TransactionTestCase):
 
 
 def test_holder_is_notified_of_suspension_without_reason(hospital):
-    membership = factories.member(hospital)
-    designate(hospital, factories.person(email="direction@essais.invalid"))
+    membership = factories.create_member(hospital)
+    designate(hospital, factories.create_person(email="direction@essais.invalid"))
     suspend(membership=membership, on=JULY, reason="Cotisation impayée")
-    mail = mailed("direction@essais.invalid")[-1]
+    mail = get_emails_to("direction@essais.invalid")[-1]
     assert "suspendue depuis le 1" in " ".join(mail.text.split())
     assert "impayée" not in mail.text

@@ -14,8 +14,8 @@ from association.membership.services import memberships
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.joining import link_in
-from tests.cms.backoffice.forms import shown
+from tests.association.membership.application_helpers import get_emailed_link
+from tests.cms.backoffice.helpers import get_html
 from tests.factories import today
 from tests.shared_fixtures import shared_fixture
 
@@ -25,15 +25,15 @@ pytestmark = pytest.mark.django_db
 def make_represented_member(name, college=None, address=None):
     """Create a membership with a holder, whose e-mail address is `address` if one is given."""
     organisation = factories.OrganisationFactory(display_name=name)
-    membership = factories.member(organisation, college)
-    person = factories.person(first_name="Rep", last_name=name, email=address)
-    factories.representative(person, organisation, start_on=today())
+    membership = factories.create_member(organisation, college)
+    person = factories.create_person(first_name="Rep", last_name=name, email=address)
+    factories.create_representative(person, organisation, start_on=today())
     return membership
 
 
 @shared_fixture
 def new_text():
-    factories.founding_texts()
+    factories.create_founding_texts()
     return factories.FoundingTextFactory(
         kind="network_charter", version="2", adopted_on=today() - timedelta(days=10)
     )
@@ -68,42 +68,42 @@ def sign(membership):
     return visitor.post(url, data, follow=True)
 
 
-def test_staff_create_preview_and_open_campaign(staffer, new_text):
+def test_staff_create_preview_and_open_campaign(backoffice_client, new_text):
     make_represented_member("Alpha", address="alpha@essais.invalid")
     make_represented_member("Muette")
     deadline = today() + timedelta(days=30)
     data = {"text": new_text.pk, "deadline": f"{deadline:%d/%m/%Y}", "message": "L’article 4 change."}
-    staffer.post(reverse("signaturecampaign:add"), data)
+    backoffice_client.post(reverse("signaturecampaign:add"), data)
     campaign = SignatureCampaign.objects.get()
-    detail = shown(staffer.get(campaign.get_backoffice_url()))
+    detail = get_html(backoffice_client.get(campaign.get_backoffice_url()))
     for expected in ("Destinataires", "alpha@essais.invalid", "par courrier", "En préparation"):
         assert expected in detail, expected
     assert not Message.objects.exists(), "a preview sends nothing"
-    page = shown(staffer.get(reverse("signaturecampaign:ouvrir", args=[campaign.pk])))
+    page = get_html(backoffice_client.get(reverse("signaturecampaign:ouvrir", args=[campaign.pk])))
     assert "Un e-mail non envoyé" in page
     assert "à prévenir par courrier" in page
-    staffer.post(reverse("signaturecampaign:ouvrir", args=[campaign.pk]))
+    backoffice_client.post(reverse("signaturecampaign:ouvrir", args=[campaign.pk]))
     message = Message.objects.get(kind="membership.resignature")
     assert message.address == "alpha@essais.invalid"
     assert "L’article 4 change." in message.text
 
 
-def test_message_changed_since_preview_must_be_previewed_again(staffer, campaign, members):
+def test_message_changed_since_preview_must_be_previewed_again(backoffice_client, campaign, members):
     url = reverse("signaturecampaign:ouvrir", args=[campaign.pk])
-    data = {"preview_hash": staffer.get(url).context["preview_hash"]}
+    data = {"preview_hash": backoffice_client.get(url).context["preview_hash"]}
     SignatureCampaign.objects.update(message="Un autre mot.")
-    response = staffer.post(url, data)
-    assert "a changé" in shown(response) and not Message.objects.exists()
-    staffer.post(url, {"preview_hash": response.context["preview_hash"]})
+    response = backoffice_client.post(url, data)
+    assert "a changé" in get_html(response) and not Message.objects.exists()
+    backoffice_client.post(url, {"preview_hash": response.context["preview_hash"]})
     assert Message.objects.exists()
 
 
-def test_opening_campaign_twice_sends_emails_once(staffer, campaign, members):
+def test_opening_campaign_twice_sends_emails_once(backoffice_client, campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     with pytest.raises(BusinessRuleError, match="ouverte"):
         campaigns.open_campaign(campaign=campaign, user=None)
-    second = staffer.post(reverse("signaturecampaign:ouvrir", args=[campaign.pk]), follow=True)
-    assert "ouverte" in shown(second)
+    second = backoffice_client.post(reverse("signaturecampaign:ouvrir", args=[campaign.pk]), follow=True)
+    assert "ouverte" in get_html(second)
     assert Message.objects.filter(kind="membership.resignature").count() == 2
 
 
@@ -111,7 +111,7 @@ def test_member_signs_by_link_and_keeps_membership(campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     alpha = members[0]
     since = alpha.active_from
-    page = shown(sign(alpha))
+    page = get_html(sign(alpha))
     assert "Signature enregistrée" in page
     signature = alpha.signatures.get(text=campaign.text)
     assert (signature.signatory, signature.capacity) == ("Rep Alpha", "Directrice")
@@ -120,10 +120,10 @@ def test_member_signs_by_link_and_keeps_membership(campaign, members):
         assert (membership.status, membership.active_from) == ("active", since)
 
 
-def test_progress_page_and_export_show_who_has_not_signed(staffer, campaign, members):
+def test_progress_page_and_export_show_who_has_not_signed(backoffice_client, campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     sign(members[0])
-    detail = shown(staffer.get(campaign.get_backoffice_url()))
+    detail = get_html(backoffice_client.get(campaign.get_backoffice_url()))
     missing = detail.rsplit("Signatures manquantes", 1)[1]
     assert "Beta" in missing
     assert "Muette" in missing
@@ -148,11 +148,11 @@ def test_reminder_skips_signed_and_recently_emailed_members(campaign, members):
 
 def test_first_link_stays_valid_after_reminder(campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
-    first = link_in("membership.resignature", "beta@essais.invalid")
+    first = get_emailed_link("membership.resignature", "beta@essais.invalid")
     SigningLink.objects.update(sent_at=timezone.now() - timedelta(days=5))
     campaigns.remind(campaign=campaign, user=None)
-    for url in (first, link_in("membership.resignature", "beta@essais.invalid")):
-        assert "Beta" in shown(Client().get(url))
+    for url in (first, get_emailed_link("membership.resignature", "beta@essais.invalid")):
+        assert "Beta" in get_html(Client().get(url))
     assert members[1].signing_links.count() == 1
 
 
@@ -162,7 +162,7 @@ def test_a_paper_signature_counts_too(campaign, members):
         membership=members[1], text=campaign.text, signed_on=today(), signatory="B", capacity="C"
     )
     assert sum(line.signed for line in campaigns.get_campaign_members(campaign)) == 1
-    assert "autre moyen" in shown(Client().get(get_signing_path(members[1])))
+    assert "autre moyen" in get_html(Client().get(get_signing_path(members[1])))
 
 
 def test_closing_campaign_revokes_links_and_keeps_signatures(campaign, members):
@@ -207,11 +207,11 @@ def test_campaign_for_old_version_is_refused(campaign):
         campaigns.open_campaign(campaign=campaign, user=None)
 
 
-def test_open_campaign_cannot_be_edited(staffer, campaign, members):
+def test_open_campaign_cannot_be_edited(backoffice_client, campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     later = today() + timedelta(days=90)
     data = {"text": campaign.text_id, "deadline": f"{later:%d/%m/%Y}", "message": "Autre chose"}
-    page = staffer.post(reverse("signaturecampaign:edit", args=[campaign.pk]), data)
-    assert "n’est plus modifiable" in shown(page)
+    page = backoffice_client.post(reverse("signaturecampaign:edit", args=[campaign.pk]), data)
+    assert "n’est plus modifiable" in get_html(page)
     campaign.refresh_from_db()
     assert campaign.message == "L’article 4 change."

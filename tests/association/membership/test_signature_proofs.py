@@ -11,8 +11,8 @@ from association.membership.models import OnlineSignature
 from association.membership.representatives.services import representatives
 from association.membership.services import memberships
 from tests import factories
-from tests.cms.backoffice.forms import shown
-from tests.cms.documents.reading import read as read_pdf
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.factories import today
 from tests.shared_fixtures import shared_fixture
 
@@ -21,10 +21,10 @@ pytestmark = pytest.mark.django_db
 
 def representing(organisation, address):
     """Create the organisation's holder, and return their signed-in client and their mandate."""
-    person = factories.person(first_name="Anne", last_name="Relais", email=address)
+    person = factories.create_person(first_name="Anne", last_name="Relais", email=address)
     person.user = factories.UserFactory(email=address)
     person.save()
-    mandate = factories.representative(person, organisation, start_on=today())
+    mandate = factories.create_representative(person, organisation, start_on=today())
     browser = Client()
     browser.force_login(person.user)
     return browser, mandate
@@ -32,9 +32,11 @@ def representing(organisation, address):
 
 @shared_fixture
 def membership():
-    factories.founding_texts()
+    factories.create_founding_texts()
     organisation = factories.OrganisationFactory(display_name="Clinique des Essais", street="1 rue Neuve")
-    return memberships.admit(membership=factories.candidate(organisation), on=today(), decision="CA du jour")
+    return memberships.admit(
+        membership=factories.create_candidate(organisation), on=today(), decision="CA du jour"
+    )
 
 
 @shared_fixture
@@ -59,7 +61,7 @@ def online(membership, anne):
 def assert_proof_is_complete(response, online):
     assert response["Content-Type"] == "application/pdf"
     assert response["Content-Disposition"] == f'attachment; filename="preuve-{online.reference}.pdf"'
-    document = read_pdf(response.content)
+    document = parse_pdf(response.content)
     assert document.tagged
     assert document.title == "Preuve de signature"
     for expected in (
@@ -75,16 +77,16 @@ def assert_proof_is_complete(response, online):
         assert expected in document.words, expected
 
 
-def test_staff_read_proof_from_detail_page(staffer, membership, online):
+def test_staff_read_proof_from_detail_page(backoffice_client, membership, online):
     url = reverse("membership:proof", args=[online.pk])
-    detail = shown(staffer.get(membership.get_backoffice_url()))
+    detail = get_html(backoffice_client.get(membership.get_backoffice_url()))
     assert url in detail
-    assert_proof_is_complete(staffer.get(url), online)
+    assert_proof_is_complete(backoffice_client.get(url), online)
 
 
 def test_signatory_reads_proof_from_mon_espace(anne, membership, online):
     url = reverse("espace_signature_proof", args=[online.pk])
-    detail = shown(anne.get(reverse("espace_organisation_detail", args=[membership.organisation_id])))
+    detail = get_html(anne.get(reverse("espace_organisation_detail", args=[membership.organisation_id])))
     assert url in detail
     assert_proof_is_complete(anne.get(url), online)
 
@@ -94,21 +96,21 @@ def test_proof_mentions_signed_in_account_and_manual_copy(anne, online):
     online.save()
     online.signature.scan = "signatures/essai.pdf"
     online.signature.save()
-    pdf = read_pdf(anne.get(reverse("espace_signature_proof", args=[online.pk])).content)
+    pdf = parse_pdf(anne.get(reverse("espace_signature_proof", args=[online.pk])).content)
     assert f"Compte connecté : {online.user}" in pdf.words
     assert "versé au dossier" in pdf.words
 
 
-def test_paper_signature_has_no_online_proof(staffer, anne, membership):
-    membership = factories.sign_both(membership, today())
-    detail = shown(anne.get(reverse("espace_organisation_detail", args=[membership.organisation_id])))
+def test_paper_signature_has_no_online_proof(backoffice_client, anne, membership):
+    membership = factories.sign_founding_texts(membership, today())
+    detail = get_html(anne.get(reverse("espace_organisation_detail", args=[membership.organisation_id])))
     assert "Preuve (PDF)" not in detail
-    assert "sur papier" in shown(staffer.get(membership.get_backoffice_url()))
+    assert "sur papier" in get_html(backoffice_client.get(membership.get_backoffice_url()))
 
 
 def test_representative_of_another_member_cannot_read_proof(membership, online):
     proof_url = reverse("espace_signature_proof", args=[online.pk])
-    stranger, _ = representing(factories.member().organisation, "autre@ailleurs.invalid")
+    stranger, _ = representing(factories.create_member().organisation, "autre@ailleurs.invalid")
     assert stranger.get(proof_url).status_code == 404
 
 

@@ -19,8 +19,8 @@ from association.privacy.services.erasure import erase_person
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.joining import link_in
-from tests.cms.backoffice.forms import shown
+from tests.association.membership.application_helpers import get_emailed_link
+from tests.cms.backoffice.helpers import get_html
 from tests.factories import today
 from tests.shared_fixtures import shared_fixture
 
@@ -33,19 +33,19 @@ LAST_WEEK = timedelta(days=7)
 
 @shared_fixture
 def anne():
-    return factories.person(first_name="Anne", last_name="Ancienne", email=ANNE)
+    return factories.create_person(first_name="Anne", last_name="Ancienne", email=ANNE)
 
 
 @shared_fixture
 def bruno():
-    return factories.person(first_name="Bruno", last_name="Nouveau", email=BRUNO)
+    return factories.create_person(first_name="Bruno", last_name="Nouveau", email=BRUNO)
 
 
 @shared_fixture
 def holder(anne):
     """Anne has been the holder of a member for a month."""
-    return factories.representative(
-        anne, factories.member().organisation, start_on=today() - timedelta(days=30)
+    return factories.create_representative(
+        anne, factories.create_member().organisation, start_on=today() - timedelta(days=30)
     )
 
 
@@ -82,7 +82,7 @@ def assert_link_signs_nothing(link, sent, membership):
     """Post a form opened earlier and check that it is refused with a message."""
     before = membership.signatures.count()
     page = Client().post(get_link_path(link), sent, follow=True)
-    text = shown(page)
+    text = get_html(page)
     assert "Signature enregistrée" not in text
     assert "n’est plus valable" in text or "ne représente plus l’organisation" in text
     assert membership.signatures.count() == before
@@ -97,8 +97,8 @@ def test_next_reminder_sends_new_holder_their_own_link(holder, bruno, membership
     assert second != first
     assert (second.person, second.email, second.expires_on) == (bruno, BRUNO, first.expires_on)
     assert "Rappel" not in Message.objects.get(address=BRUNO).subject, "it is the first Bruno reads of it"
-    assert Client().get(link_in("membership.resignature", BRUNO)).status_code == 200
-    assert Client().get(link_in("membership.resignature", ANNE)).status_code == 404
+    assert Client().get(get_emailed_link("membership.resignature", BRUNO)).status_code == 200
+    assert Client().get(get_emailed_link("membership.resignature", ANNE)).status_code == 404
 
 
 def test_link_to_unverified_email_is_revoked_once_a_trusted_one_is_known(anne, membership, campaign):
@@ -188,24 +188,24 @@ def test_link_stays_valid_until_mandate_end_date(holder, membership, campaign):
 
 
 def test_a_deputy_who_becomes_holder_still_signs(holder, bruno, membership, campaign):
-    factories.representative(bruno, membership.organisation, "deputy")
+    factories.create_representative(bruno, membership.organisation, "deputy")
     SigningLink.objects.update(person=bruno, email=BRUNO)
     link = membership.signing_links.get()
     representatives.replace(row=holder, person=bruno, on=today())
     data = get_signing_form_data(link)
-    assert "Signature enregistrée" in shown(Client().post(get_link_path(link), data, follow=True))
+    assert "Signature enregistrée" in get_html(Client().post(get_link_path(link), data, follow=True))
 
 
 def test_signed_page_stays_available_after_mandate(holder, bruno, membership, campaign):
     link = membership.signing_links.get()
     Client().post(get_link_path(link), get_signing_form_data(link))
     representatives.replace(row=holder, person=bruno, on=today())
-    assert "Signature enregistrée" in shown(Client().get(get_link_path(link)))
+    assert "Signature enregistrée" in get_html(Client().get(get_link_path(link)))
 
 
 def test_links_of_other_members_stay_valid(holder, bruno, membership):
-    other = factories.member()
-    factories.representative(bruno, other.organisation)
+    other = factories.create_member()
+    factories.create_representative(bruno, other.organisation)
     text = factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=today())
     campaign = SignatureCampaign.objects.create(text=text, deadline=today() + timedelta(days=30))
     campaigns.open_campaign(campaign=campaign, user=None)
@@ -214,13 +214,13 @@ def test_links_of_other_members_stay_valid(holder, bruno, membership):
 
 
 def test_merged_duplicate_representative_signs_once(anne, membership, campaign):
-    duplicate = factories.person(first_name="Anne", last_name="Ancienne")
+    duplicate = factories.create_person(first_name="Anne", last_name="Ancienne")
     link = membership.signing_links.get()
     data = get_signing_form_data(link)
     merge(model=Person, survivor_id=duplicate.pk, absorbed_id=anne.pk, user=factories.UserFactory())
     link.refresh_from_db()
     assert link.person == duplicate
-    assert "Signature enregistrée" in shown(Client().post(get_link_path(link), data, follow=True))
+    assert "Signature enregistrée" in get_html(Client().post(get_link_path(link), data, follow=True))
     assert membership.signatures.filter(text=campaign.text).count() == 1
 
 
@@ -228,16 +228,16 @@ def test_clicking_twice_signs_once(membership, campaign):
     link = membership.signing_links.get()
     data = get_signing_form_data(link)
     for _ in range(2):
-        assert "Signature enregistrée" in shown(Client().post(get_link_path(link), data, follow=True))
+        assert "Signature enregistrée" in get_html(Client().post(get_link_path(link), data, follow=True))
     assert membership.signatures.filter(text=campaign.text).count() == 1
     with pytest.raises(BusinessRuleError, match="déjà signé"):
         signing.sign_online(link=link, texts=[campaign.text], signatory="Anne", capacity="Directrice")
 
 
 def test_admission_link_is_revoked_when_mandate_ends(anne):
-    texts = factories.founding_texts()
-    membership = memberships.admit(membership=factories.candidate(), on=today(), decision="CA du jour")
-    holder = factories.representative(anne, membership.organisation)
+    texts = factories.create_founding_texts()
+    membership = memberships.admit(membership=factories.create_candidate(), on=today(), decision="CA du jour")
+    holder = factories.create_representative(anne, membership.organisation)
     link = signing.send_signing_link(membership=membership)
     data = get_signing_form_data(link)
     representatives.end(row=holder, on=today())

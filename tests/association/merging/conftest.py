@@ -10,29 +10,29 @@ from tests import factories
 
 
 @pytest.fixture
-def staffer(staff_client):
+def backoffice_client(staff_client):
     return staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
 
 
 @pytest.fixture
-def twice():
+def duplicate_people():
     """Return two records of the same person; the first has the accented spelling."""
     return (
-        factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid"),
-        factories.person(first_name="EVA", last_name="DURAND", email="eva@exemple.invalid"),
+        factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid"),
+        factories.create_person(first_name="EVA", last_name="DURAND", email="eva@exemple.invalid"),
     )
 
 
 @pytest.fixture
-def merged(twice):
+def completed_merge(duplicate_people):
     """Merge the second duplicate into the first and return the Merge."""
-    survivor, absorbed = twice
+    survivor, absorbed = duplicate_people
     return merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 
 @pytest.fixture
-def suspect():
-    """Return a factory: suspect(first, second) creates a PossibleDuplicate for the two records."""
+def create_possible_duplicate():
+    """Return a function that creates a PossibleDuplicate for two records."""
 
     def make(first, second, **fields):
         first_id, second_id = sorted((first.pk, second.pk))

@@ -8,7 +8,7 @@ from tests.packages import is_ours
 LOGS = ("core.AuditEntry", "merging.Merge")
 
 
-def snapshot():
+def take_snapshot():
     """Return {table: {key: row}} for the project's tables, many-to-many tables included."""
     tables = [
         model
@@ -20,7 +20,7 @@ def snapshot():
     return {label: rows for label, rows in by_table.items() if rows}
 
 
-def difference(before, after):
+def diff_snapshots(before, after):
     """Return the rows that differ, as [(table, key, before, after)]."""
     return [
         (label, key, before.get(label, {}).get(key), after.get(label, {}).get(key))

@@ -12,8 +12,8 @@ from association.merging.services.undoing import undo
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.factories import pay, set_finance_settings
-from tests.association.membership.joining import accepted, confirmed
-from tests.association.merging.test_services import absorb, organisations
+from tests.association.membership.application_helpers import create_confirmed_application, review_and_accept
+from tests.association.merging.test_services import absorb, create_two_organisations
 
 pytestmark = pytest.mark.django_db
 
@@ -34,9 +34,9 @@ def due(membership, year, paid=False):
 
 
 def test_chosen_membership_is_kept_with_payments_and_signatures():
-    survivor, absorbed = organisations()
-    survivor_membership = factories.sign_both(factories.candidate(survivor))
-    chosen_membership = factories.candidate(absorbed)
+    survivor, absorbed = create_two_organisations()
+    survivor_membership = factories.sign_founding_texts(factories.create_candidate(survivor))
+    chosen_membership = factories.create_candidate(absorbed)
     paid = due(chosen_membership, 2026, paid=True)
     older_due = due(chosen_membership, 2025)
     duplicate_due = due(survivor_membership, 2026)
@@ -57,9 +57,9 @@ def test_chosen_membership_is_kept_with_payments_and_signatures():
 
 def test_application_does_not_replace_membership():
     """Otherwise the member's holder would receive no notification while the application is pending."""
-    survivor, absorbed = organisations()
-    factories.candidate(survivor)
-    factories.member(absorbed)
+    survivor, absorbed = create_two_organisations()
+    factories.create_candidate(survivor)
+    factories.create_member(absorbed)
     with pytest.raises(BusinessRuleError, match="Une candidature ne remplace pas une adhésion"):
         absorb(survivor, absorbed, membership="survivor")
     absorb(survivor, absorbed)
@@ -67,17 +67,17 @@ def test_application_does_not_replace_membership():
 
 
 def test_memberships_both_paid_for_same_year_are_not_merged():
-    survivor, absorbed = organisations()
+    survivor, absorbed = create_two_organisations()
     for organisation in (survivor, absorbed):
-        due(factories.member(organisation), 2026, paid=True)
+        due(factories.create_member(organisation), 2026, paid=True)
     with pytest.raises(BusinessRuleError, match="Mettez fin à l’une d’elles"):
         absorb(survivor, absorbed)
 
 
 def test_ended_membership_moves_to_surviving_record():
-    survivor, absorbed = organisations()
-    factories.member(survivor)
-    ended = factories.member(absorbed)
+    survivor, absorbed = create_two_organisations()
+    factories.create_member(survivor)
+    ended = factories.create_member(absorbed)
     resign(membership=ended, on=date(2025, 1, 1))
     absorb(survivor, absorbed)
     assert survivor.memberships.count() == 2
@@ -85,10 +85,12 @@ def test_ended_membership_moves_to_surviving_record():
 
 @pytest.mark.parametrize("holders", [0, 1])
 def test_applicant_using_candidate_name_cannot_sign_or_represent_it(client, site, holders):
-    real = factories.candidate()
-    real_representatives = [factories.representative(organisation=real.organisation) for _ in range(holders)]
-    application, _ = confirmed(client)
-    accepted(application, college=application.college, on=factories.today())
+    real = factories.create_candidate()
+    real_representatives = [
+        factories.create_representative(organisation=real.organisation) for _ in range(holders)
+    ]
+    application, _ = create_confirmed_application(client)
+    review_and_accept(application, college=application.college, on=factories.today())
     application.refresh_from_db()
     impostor = application.membership.organisation
     merge_record = absorb(real.organisation, impostor, membership="survivor", name="survivor")

@@ -19,18 +19,18 @@ from newsletter.audiences.services import links as newsletter_links
 from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.newsletter.footer_tokens import make_recipient_token
-from tests.training import making
+from tests.training import factories as training_factories
 from tests.training.conftest import site as site
 from tests.training.registration.conftest import course as course
-from tests.training.registration.writing import signed_up
+from tests.training.registration.helpers import register_people
 from training.registration.services.links import RegistrationLink
 
 pytestmark = pytest.mark.django_db
 
 
-def test_account_unrelated_to_other_record_is_flagged(twice):
+def test_account_unrelated_to_other_record_is_flagged(duplicate_people):
     """Otherwise, opening an account under a colleague's name could silently give access to their record."""
-    survivor, absorbed = twice
+    survivor, absorbed = duplicate_people
     account = factories.UserFactory()
     Person.objects.filter(pk=absorbed.pk).update(user=account)
     absorbed.refresh_from_db()
@@ -50,8 +50,8 @@ def test_account_unrelated_to_other_record_is_flagged(twice):
 @pytest.mark.parametrize("made_up_stays", [True, False])
 def test_member_supplied_email_gives_access_to_no_record(made_up_stays):
     """Someone registers « Éva Durand » for a course with their own address, then staff merge the records."""
-    real = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
-    fake = factories.person(first_name="Éva", last_name="Durand")
+    real = factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
+    fake = factories.create_person(first_name="Éva", last_name="Durand")
     address = {"address": "moi@exemple.invalid", "source": PersonEmail.FROM_TRAINING, "preferred": True}
     PersonEmail.objects.create(person=fake, **address)
     survivor, absorbed = (fake, real) if made_up_stays else (real, fake)
@@ -64,8 +64,8 @@ def test_member_supplied_email_gives_access_to_no_record(made_up_stays):
 
 def test_member_supplied_email_does_not_block_owner_from_record():
     """Any member's representative can enter another person under this e-mail address."""
-    real = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
-    other = factories.person(first_name="Paul", last_name="Inventé")
+    real = factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
+    other = factories.create_person(first_name="Paul", last_name="Inventé")
     PersonEmail.objects.create(person=other, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
     user = factories.UserFactory(email="eva@chu.invalid")
     assert link_by_verified_address(user=user) == real
@@ -73,15 +73,15 @@ def test_member_supplied_email_does_not_block_owner_from_record():
 
 def test_two_fake_records_with_email_do_not_block_its_owner():
     for name in ("Inventé", "Imaginé"):
-        fake = factories.person(first_name="Paul", last_name=name)
+        fake = factories.create_person(first_name="Paul", last_name=name)
         add_email(person=fake, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
     user = factories.UserFactory(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
     assert str(link_by_verified_address(user=user)) == "Éva Durand"
 
 
 def test_email_on_two_unverified_records_links_the_matching_name():
-    real = factories.person(first_name="Éva", last_name="Durand")
-    fake = factories.person(last_name="Inventé")
+    real = factories.create_person(first_name="Éva", last_name="Durand")
+    fake = factories.create_person(last_name="Inventé")
     for person in (real, fake):
         add_email(person=person, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
     user = factories.UserFactory(first_name="Eva", last_name="DURAND", email="eva@chu.invalid")
@@ -96,7 +96,7 @@ def get_notified_emails():
 def test_owner_of_account_closed_by_merge_is_notified():
     """Otherwise staff could use their own account to read a colleague's confidential declarations."""
     accounts = [factories.UserFactory(email=f"{name}@exemple.invalid") for name in ("eva", "autre")]
-    survivor, absorbed = (factories.person(email=account.email, user=account) for account in accounts)
+    survivor, absorbed = (factories.create_person(email=account.email, user=account) for account in accounts)
     for person in (survivor, absorbed):
         PersonEmail.objects.create(
             person=person, address="commune@exemple.invalid", verified_at=timezone.now()
@@ -111,7 +111,7 @@ def test_owner_of_account_closed_by_merge_is_notified():
 
 
 def test_person_is_notified_of_account_opened_with_second_email():
-    person = factories.person(email="eva@chu.invalid")
+    person = factories.create_person(email="eva@chu.invalid")
     PersonEmail.objects.create(person=person, address="ajoutee@exemple.invalid")
     assert link_by_verified_address(user=factories.UserFactory(email="ajoutee@exemple.invalid")) == person
     assert get_notified_emails() == ["eva@chu.invalid"]
@@ -119,16 +119,16 @@ def test_person_is_notified_of_account_opened_with_second_email():
 
 def test_person_is_notified_when_merge_replaces_their_email():
     """A staff user creates a namesake record with their own e-mail address and keeps it in the merge."""
-    fake = factories.person(email="moi@exemple.invalid")
-    real = factories.person(email="eva@chu.invalid")
+    fake = factories.create_person(email="moi@exemple.invalid")
+    real = factories.create_person(email="eva@chu.invalid")
     merge(model="people.Person", survivor_id=fake.pk, absorbed_id=real.pk, user=None)
     assert Message.objects.get(kind="people.address_changed").address == "eva@chu.invalid"
 
 
 def test_undoing_merge_with_fake_record_notifies_real_person():
     """After the undo, the fake record keeps whatever it was granted while merged with the real one."""
-    real = factories.person(email="eva@chu.invalid")
-    fake = factories.person()
+    real = factories.create_person(email="eva@chu.invalid")
+    fake = factories.create_person()
     add_email(person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
     merge_record = merge(model="people.Person", survivor_id=fake.pk, absorbed_id=real.pk, user=None)
     Message.objects.all().delete()
@@ -139,12 +139,12 @@ def test_undoing_merge_with_fake_record_notifies_real_person():
 @pytest.mark.parametrize("made_up_stays", [True, False])
 def test_link_already_sent_to_unverified_email_gives_no_access(course, made_up_stays):
     """The link shows the attendance details and can cancel the registration."""
-    real = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
-    fake = factories.person(first_name="Éva", last_name="Durand")
+    real = factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
+    fake = factories.create_person(first_name="Éva", last_name="Durand")
     PersonEmail.objects.create(person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
-    session = making.session(course)
-    signed_up(session, real)
-    links = [RegistrationLink(registration).token for registration in signed_up(session, fake)]
+    session = training_factories.create_session(course)
+    register_people(session, real)
+    links = [RegistrationLink(registration).token for registration in register_people(session, fake)]
     assert RegistrationLink.load(links[0]).person == fake
     survivor, absorbed = (fake, real) if made_up_stays else (real, fake)
     merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
@@ -155,8 +155,8 @@ def test_link_already_sent_to_unverified_email_gives_no_access(course, made_up_s
 def test_footer_link_sent_to_unverified_email_gives_no_access():
     """Otherwise the author of the fake record could unsubscribe the colleague from every newsletter."""
     newsletter = Newsletter.objects.create(name="La lettre", slug="la-lettre", reply_to="a@exemple.invalid")
-    real = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
-    second, fake = (factories.person(first_name="Éva", last_name="Durand") for _ in range(2))
+    real = factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
+    second, fake = (factories.create_person(first_name="Éva", last_name="Durand") for _ in range(2))
     add_email(person=second, address="eva@libre.invalid")
     add_email(person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
     tokens = [make_recipient_token(person, newsletter) for person in (second, fake)]
@@ -166,8 +166,8 @@ def test_footer_link_sent_to_unverified_email_gives_no_access():
 
 
 def test_unverified_email_is_not_used_even_when_no_other_is_known():
-    real = factories.person(first_name="Éva", last_name="Durand")
-    fake = factories.person(first_name="Éva", last_name="Durand", source=PersonEmail.FROM_TRAINING)
+    real = factories.create_person(first_name="Éva", last_name="Durand")
+    fake = factories.create_person(first_name="Éva", last_name="Durand", source=PersonEmail.FROM_TRAINING)
     PersonEmail.objects.create(
         person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING, preferred=True
     )
@@ -182,9 +182,11 @@ def test_unverified_email_is_not_used_even_when_no_other_is_known():
 def test_unverified_records_merge_only_with_email_of_the_person(made_up_stays):
     """An attacker could otherwise give their mailbox for another member's holder and sign the texts."""
     name = {"first_name": "Éva", "last_name": "Durand"}
-    holder = factories.person(**name, source=PersonEmail.FROM_APPLICATION)
+    holder = factories.create_person(**name, source=PersonEmail.FROM_APPLICATION)
     add_email(person=holder, address="eva@chu.invalid", source=PersonEmail.FROM_APPLICATION)
-    fake = factories.person(**name, source=PersonEmail.FROM_TRAINING, to_confirm=Person.ToConfirm.IDENTITY)
+    fake = factories.create_person(
+        **name, source=PersonEmail.FROM_TRAINING, to_confirm=Person.ToConfirm.IDENTITY
+    )
     attacker_email = add_email(person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
     assert order_by_completeness(registry.get_mergeable(Person), fake, holder) == (holder, fake)
     survivor, absorbed = (fake, holder) if made_up_stays else (holder, fake)
@@ -196,14 +198,14 @@ def test_unverified_records_merge_only_with_email_of_the_person(made_up_stays):
     merged_person = Person.objects.get(pk=survivor.pk)
     assert merged_person.preferred_email == "eva@chu.invalid"
     assert list(merged_person.emails.trusted().values_list("address", flat=True)) == ["eva@chu.invalid"]
-    second_fake = factories.person(**name, source=PersonEmail.FROM_TRAINING)
+    second_fake = factories.create_person(**name, source=PersonEmail.FROM_TRAINING)
     add_email(person=second_fake, address=attacker_email.address, source=PersonEmail.FROM_TRAINING)
     merge(model=Person, survivor_id=merged_person.pk, absorbed_id=second_fake.pk, user=None)
     assert merged_person.emails.trusted().count() == 1, "said twice, it is no truer"
 
 
 def test_merge_plan_requires_trusted_email_and_warns_of_revoked_links():
-    real, unverified = (factories.person(first_name="Éva", last_name="Durand") for _ in range(2))
+    real, unverified = (factories.create_person(first_name="Éva", last_name="Durand") for _ in range(2))
     PersonEmail.objects.create(
         person=unverified, address="eva@chu.invalid", source=PersonEmail.FROM_APPLICATION
     )
@@ -223,7 +225,7 @@ def test_merge_plan_requires_trusted_email_and_warns_of_revoked_links():
 )
 def test_member_created_record_links_only_under_similar_name(typed, hers):
     first_name, last_name = typed.split()
-    person = factories.person(first_name=first_name, last_name=last_name)
+    person = factories.create_person(first_name=first_name, last_name=last_name)
     add_email(person=person, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
     user = factories.UserFactory(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
     assert (link_by_verified_address(user=user) == person) is hers
@@ -232,7 +234,7 @@ def test_member_created_record_links_only_under_similar_name(typed, hers):
 def test_fake_colleague_does_not_block_link_to_application_record():
     name = {"first_name": "Éva", "last_name": "Durand"}
     people_by_source = {
-        source: factories.person(**name, source=source) for source in PersonEmail.THIRD_PARTY_SOURCES
+        source: factories.create_person(**name, source=source) for source in PersonEmail.THIRD_PARTY_SOURCES
     }
     for source, person in people_by_source.items():
         add_email(person=person, address="eva@chu.invalid", source=source)
@@ -241,8 +243,8 @@ def test_fake_colleague_does_not_block_link_to_application_record():
 
 
 def test_departed_person_is_notified_of_merge():
-    real = factories.person(email="eva@chu.invalid")
-    fake = factories.person()
+    real = factories.create_person(email="eva@chu.invalid")
+    fake = factories.create_person()
     queue_raw_email(
         kind="outbox.other", to="moi@exemple.invalid", subject="Un lien", text="…", recipient=fake
     )

@@ -71,8 +71,8 @@ def test_rule_of_unknown_column_is_detected(monkeypatch):
 
 @pytest.mark.django_db
 def test_unregistered_table_aborts_merge_without_data_loss(without_consents):
-    survivor = factories.person()
-    absorbed = factories.person()
+    survivor = factories.create_person()
+    absorbed = factories.create_person()
     Consent.objects.create(
         person=absorbed, purpose="image", text=ConsentText.objects.first(), given=True, at=factories.now()
     )

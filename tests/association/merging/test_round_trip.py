@@ -31,7 +31,7 @@ from cms.mail import kinds
 from cms.mail.models import Message
 from cms.mail.services import queue_raw_email
 from tests import factories
-from tests.association.merging.snapshots import difference, snapshot
+from tests.association.merging.snapshots import diff_snapshots, take_snapshot
 from tests.examples import few_examples
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -101,11 +101,15 @@ class MergeScenario:
 class PeopleMergeScenario(MergeScenario):
     def __init__(self):
         people = [
-            factories.person(first_name="Éva", last_name="Durand", phone="05 36 49 00 01", notes="Vue."),
-            factories.person(first_name="EVA", last_name="DURAND", phone="05 36 49 00 02", notes="Rappeler."),
+            factories.create_person(
+                first_name="Éva", last_name="Durand", phone="05 36 49 00 01", notes="Vue."
+            ),
+            factories.create_person(
+                first_name="EVA", last_name="DURAND", phone="05 36 49 00 02", notes="Rappeler."
+            ),
         ]
         super().__init__(people, [factories.OrganisationFactory(), factories.OrganisationFactory()])
-        self.other = factories.person()
+        self.other = factories.create_person()
         self.professions = list(Profession.objects.all()[:4])
         self.specialties = list(Specialty.objects.all()[:4])
         self.text = ConsentText.objects.first()
@@ -152,19 +156,19 @@ def test_undoing_person_merge_restores_both_records(person_data, swapped, chosen
     for fact in person_data:
         scenario.add(*fact)
     survivor, absorbed = scenario.sides[::-1] if swapped else scenario.sides
-    before = snapshot()
+    before = take_snapshot()
     messages = list(Message.objects.values_list("pk", flat=True))
     merge_record = merge(
         model=Person, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None, chosen=chosen
     )
-    after_merge = snapshot()
+    after_merge = take_snapshot()
     assert not Person.objects.filter(pk=absorbed.pk).exists()
     assert_posts_do_not_overlap(survivor)
     undo(merge=merge_record, user=None)
     Message.objects.exclude(pk__in=messages).filter(
         kind__in=kinds.get_warning_codes()
     ).delete()  # An undo does not retract the notifications already sent.
-    assert difference(before, snapshot()) == []
+    assert diff_snapshots(before, take_snapshot()) == []
     assert after_merge != before
 
 
@@ -194,7 +198,7 @@ class OrganisationMergeScenario(MergeScenario):
     def __init__(self):
         make = factories.OrganisationFactory
         organisations = [make(phone="05 36 49 00 01"), make(phone="05 36 49 00 02", siret=None)]
-        super().__init__(organisations, [factories.person() for _ in range(3)])
+        super().__init__(organisations, [factories.create_person() for _ in range(3)])
 
     def contact(self, organisation, label):
         OrganisationContact.objects.create(organisation=organisation, label=label, sort_order=0)
@@ -206,7 +210,7 @@ class OrganisationMergeScenario(MergeScenario):
         factories.OrganisationFactory(kind="site", parent=organisation)
 
     def membership(self, organisation):
-        factories.candidate(organisation)
+        factories.create_candidate(organisation)
 
     def proposal(self, organisation, state):
         organisation.proposals.create(state=state, values={"phone": ["", "05 36 49 00 03"]})
@@ -219,14 +223,14 @@ def test_undoing_organisation_merge_restores_both_records(person_data, swapped):
     for fact in person_data:
         scenario.add(*fact)
     survivor, absorbed = scenario.sides[::-1] if swapped else scenario.sides
-    before = snapshot()
+    before = take_snapshot()
     try:
         merge_record = merge(
             model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None
         )
     except BusinessRuleError as error:
         assert "en cours" in str(error) or "attendent" in str(error)
-        assert difference(before, snapshot()) == []
+        assert diff_snapshots(before, take_snapshot()) == []
         return
     undo(merge=merge_record, user=None)
-    assert difference(before, snapshot()) == []
+    assert diff_snapshots(before, take_snapshot()) == []

@@ -16,24 +16,28 @@ def compare(survivor, absorbed, kind="personnes"):
     return f"/admin/doublons/{kind}/{survivor.pk}/{absorbed.pk}/"
 
 
-def test_queue_shows_both_records_and_match_reasons(staffer, twice, suspect):
-    suspect(*twice)
-    page = staffer.get("/admin/doublons/")
+def test_queue_shows_both_records_and_match_reasons(
+    backoffice_client, duplicate_people, create_possible_duplicate
+):
+    create_possible_duplicate(*duplicate_people)
+    page = backoffice_client.get("/admin/doublons/")
     assert "Même nom, même organisation" in page.text
     assert "eva@chu.invalid" in page.text
     assert "eva@exemple.invalid" in page.text
-    assert compare(*twice) in page.text or compare(*twice[::-1]) in page.text
+    assert compare(*duplicate_people) in page.text or compare(*duplicate_people[::-1]) in page.text
 
 
-def test_queue_opens_on_kind_with_pending_pairs(staffer, suspect):
-    suspect(factories.OrganisationFactory(), factories.OrganisationFactory())
-    assert len(staffer.get("/admin/doublons/").context["pairs"]) == 1
+def test_queue_opens_on_kind_with_pending_pairs(backoffice_client, create_possible_duplicate):
+    create_possible_duplicate(factories.OrganisationFactory(), factories.OrganisationFactory())
+    assert len(backoffice_client.get("/admin/doublons/").context["pairs"]) == 1
 
 
-def test_highest_scoring_pairs_come_first(staffer, suspect):
+def test_highest_scoring_pairs_come_first(backoffice_client, create_possible_duplicate):
     for score in (60, 95, 70):
-        suspect(factories.person(), factories.person(), score=score)
-    assert [pair["duplicate"].score for pair in staffer.get("/admin/doublons/").context["pairs"]] == [
+        create_possible_duplicate(factories.create_person(), factories.create_person(), score=score)
+    assert [
+        pair["duplicate"].score for pair in backoffice_client.get("/admin/doublons/").context["pairs"]
+    ] == [
         95,
         70,
         60,
@@ -41,29 +45,32 @@ def test_highest_scoring_pairs_come_first(staffer, suspect):
 
 
 @pytest.mark.parametrize(
-    ("kind", "make"), [("personnes", factories.person), ("organisations", factories.OrganisationFactory)]
+    ("kind", "make"),
+    [("personnes", factories.create_person), ("organisations", factories.OrganisationFactory)],
 )
-def test_the_queue_of_each_kind_shows_many_pairs(staffer, suspect, kind, make):
+def test_the_queue_of_each_kind_shows_many_pairs(backoffice_client, create_possible_duplicate, kind, make):
     for _ in range(7):
-        suspect(make(), make())
-    assert len(staffer.get("/admin/doublons/", {"genre": kind}).context["pairs"]) == 7
+        create_possible_duplicate(make(), make())
+    assert len(backoffice_client.get("/admin/doublons/", {"genre": kind}).context["pairs"]) == 7
 
 
-def test_dismissed_pair_leaves_queue_and_can_be_restored(staffer, twice, suspect):
-    duplicate = suspect(*twice)
-    staffer.post(f"/admin/doublons/{duplicate.pk}/ecarter/")
-    assert "Aucun doublon à examiner" in staffer.get("/admin/doublons/").text
-    assert "Durand" in staffer.get("/admin/doublons/", {"etat": "ecartes"}).text
-    staffer.post(f"/admin/doublons/{duplicate.pk}/reprendre/")
-    assert "Durand" in staffer.get("/admin/doublons/").text
+def test_dismissed_pair_leaves_queue_and_can_be_restored(
+    backoffice_client, duplicate_people, create_possible_duplicate
+):
+    duplicate = create_possible_duplicate(*duplicate_people)
+    backoffice_client.post(f"/admin/doublons/{duplicate.pk}/ecarter/")
+    assert "Aucun doublon à examiner" in backoffice_client.get("/admin/doublons/").text
+    assert "Durand" in backoffice_client.get("/admin/doublons/", {"etat": "ecartes"}).text
+    backoffice_client.post(f"/admin/doublons/{duplicate.pk}/reprendre/")
+    assert "Durand" in backoffice_client.get("/admin/doublons/").text
 
 
-def test_comparison_shows_conflicts_and_related_rows(staffer, twice):
-    survivor, absorbed = twice
+def test_comparison_shows_conflicts_and_related_rows(backoffice_client, duplicate_people):
+    survivor, absorbed = duplicate_people
     Person.objects.filter(pk=survivor.pk).update(phone="05 36 49 00 01", notes="Vue au congrès.")
     Person.objects.filter(pk=absorbed.pk).update(phone="05 36 49 00 02", notes="Rappeler.")
-    factories.affiliation(absorbed, function="Interne")
-    page = staffer.get(compare(survivor, absorbed))
+    factories.create_affiliation(absorbed, function="Interne")
+    page = backoffice_client.get(compare(survivor, absorbed))
     conflicts = {conflict.merge_field.code: conflict for conflict in page.context["plan"].conflicts}
     assert set(conflicts) == {"name", "phone", "notes"}
     assert conflicts["name"].proposed == "survivor"
@@ -72,14 +79,16 @@ def test_comparison_shows_conflicts_and_related_rows(staffer, twice):
     assert "1 adresse e-mail passe" in page.text
 
 
-def test_merge_keeps_chosen_values_and_moves_related_rows(staffer, twice, suspect):
-    survivor, absorbed = twice
-    duplicate = suspect(*twice)
+def test_merge_keeps_chosen_values_and_moves_related_rows(
+    backoffice_client, duplicate_people, create_possible_duplicate
+):
+    survivor, absorbed = duplicate_people
+    duplicate = create_possible_duplicate(*duplicate_people)
     Person.objects.filter(pk=survivor.pk).update(phone="05 36 49 00 01")
     Person.objects.filter(pk=absorbed.pk).update(phone="05 36 49 00 02", rpps="10001234567")
-    post = factories.affiliation(absorbed, function="Interne", main=True)
-    records_hash = staffer.get(compare(survivor, absorbed)).context["expected_hash"]
-    response = staffer.post(
+    post = factories.create_affiliation(absorbed, function="Interne", main=True)
+    records_hash = backoffice_client.get(compare(survivor, absorbed)).context["expected_hash"]
+    response = backoffice_client.post(
         compare(survivor, absorbed), {"expected_hash": records_hash, "choix_phone": "absorbed"}, follow=True
     )
     assert "ont été fusionnées" in response.text
@@ -93,117 +102,119 @@ def test_merge_keeps_chosen_values_and_moves_related_rows(staffer, twice, suspec
     assert duplicate.state == PossibleDuplicate.State.MERGED
 
 
-def test_double_click_merges_once_and_redirects_to_surviving_record(staffer, twice):
-    survivor, absorbed = twice
-    data = {"expected_hash": staffer.get(compare(survivor, absorbed)).context["expected_hash"]}
-    staffer.post(compare(survivor, absorbed), data)
-    second_response = staffer.post(compare(survivor, absorbed), data, follow=True)
+def test_double_click_merges_once_and_redirects_to_surviving_record(backoffice_client, duplicate_people):
+    survivor, absorbed = duplicate_people
+    data = {"expected_hash": backoffice_client.get(compare(survivor, absorbed)).context["expected_hash"]}
+    backoffice_client.post(compare(survivor, absorbed), data)
+    second_response = backoffice_client.post(compare(survivor, absorbed), data, follow=True)
     assert "déjà été fusionnées" in second_response.text
     assert second_response.redirect_chain[-1][0] == f"/admin/person/inspect/{survivor.pk}/"
     assert Merge.objects.count() == 1
 
 
-def test_record_changed_since_comparison_must_be_reviewed_again(staffer, twice):
-    survivor, absorbed = twice
-    stale_hash = staffer.get(compare(survivor, absorbed)).context["expected_hash"]
+def test_record_changed_since_comparison_must_be_reviewed_again(backoffice_client, duplicate_people):
+    survivor, absorbed = duplicate_people
+    stale_hash = backoffice_client.get(compare(survivor, absorbed)).context["expected_hash"]
     Person.objects.filter(pk=absorbed.pk).update(phone="05 36 49 00 09")
-    response = staffer.post(compare(survivor, absorbed), {"expected_hash": stale_hash})
+    response = backoffice_client.post(compare(survivor, absorbed), {"expected_hash": stale_hash})
     assert "vient d’être modifiée" in response.text
     assert Person.objects.count() == 2
-    assert staffer.post(compare(survivor, absorbed), {}).status_code == 200, (
+    assert backoffice_client.post(compare(survivor, absorbed), {}).status_code == 200, (
         "without a mark, nothing was read"
     )
     assert Person.objects.count() == 2
 
 
-def test_merged_record_url_redirects_to_surviving_record(staffer, twice, merged):
-    survivor, absorbed = twice
-    page = staffer.get(f"/admin/person/inspect/{absorbed.pk}/", follow=True)
+def test_merged_record_url_redirects_to_surviving_record(
+    backoffice_client, duplicate_people, completed_merge
+):
+    survivor, absorbed = duplicate_people
+    page = backoffice_client.get(f"/admin/person/inspect/{absorbed.pk}/", follow=True)
     assert page.redirect_chain == [(f"/admin/person/inspect/{survivor.pk}/", 302)]
     assert "a été fusionnée avec celle-ci" in page.text
-    assert staffer.get("/admin/person/inspect/99999999/").status_code == 404
+    assert backoffice_client.get("/admin/person/inspect/99999999/").status_code == 404
 
 
-def test_surviving_record_shows_history_of_both(staffer, twice):
-    survivor, absorbed = twice
+def test_surviving_record_shows_history_of_both(backoffice_client, duplicate_people):
+    survivor, absorbed = duplicate_people
     affiliate = {"organisation": factories.OrganisationFactory().pk, "function": "Interne",
                  "start_on": "01/11/2023", "service": "", "practice_mode": ""}  # fmt: skip
-    staffer.post(f"/admin/person/affilier/{absorbed.pk}/", affiliate)
-    before = staffer.get(f"/admin/person/history/{absorbed.pk}/").context["object_list"].count()
-    staffer.post(
+    backoffice_client.post(f"/admin/person/affilier/{absorbed.pk}/", affiliate)
+    before = backoffice_client.get(f"/admin/person/history/{absorbed.pk}/").context["object_list"].count()
+    backoffice_client.post(
         compare(survivor, absorbed),
-        {"expected_hash": staffer.get(compare(survivor, absorbed)).context["expected_hash"]},
+        {"expected_hash": backoffice_client.get(compare(survivor, absorbed)).context["expected_hash"]},
     )
-    entries = list(staffer.get(f"/admin/person/history/{survivor.pk}/").context["object_list"])
+    entries = list(backoffice_client.get(f"/admin/person/history/{survivor.pk}/").context["object_list"])
     actions = [entry.action for entry in entries]
     assert {"merging.merge", "merging.absorbed"} <= set(actions)
     assert len(actions) >= before + 2
     assert state_hash(*entries[:1]), "the entries themselves are as they were written"
 
 
-def test_merge_can_be_started_from_detail_page(staffer, twice):
-    survivor, absorbed = twice
+def test_merge_can_be_started_from_detail_page(backoffice_client, duplicate_people):
+    survivor, absorbed = duplicate_people
     url = f"/admin/doublons/personnes/{absorbed.pk}/avec/"
-    assert url in staffer.get(f"/admin/person/inspect/{absorbed.pk}/").text
-    assert staffer.get(url).status_code == 200
-    response = staffer.post(url, {"other": survivor.pk})
+    assert url in backoffice_client.get(f"/admin/person/inspect/{absorbed.pk}/").text
+    assert backoffice_client.get(url).status_code == 200
+    response = backoffice_client.post(url, {"other": survivor.pk})
     assert response.headers["Location"] in (compare(survivor, absorbed), compare(absorbed, survivor))
-    assert "autre fiche que celle-ci" in staffer.post(url, {"other": absorbed.pk}).text
+    assert "autre fiche que celle-ci" in backoffice_client.post(url, {"other": absorbed.pk}).text
 
 
-def test_undo_previews_its_effects_then_applies_them(staffer, twice, merged):
-    survivor, absorbed = twice
-    factories.affiliation(survivor, function="Chef")
-    page = staffer.get(f"/admin/doublons/fusions/{merged.pk}/")
+def test_undo_previews_its_effects_then_applies_them(backoffice_client, duplicate_people, completed_merge):
+    survivor, absorbed = duplicate_people
+    factories.create_affiliation(survivor, function="Chef")
+    page = backoffice_client.get(f"/admin/doublons/fusions/{completed_merge.pk}/")
     assert "EVA DURAND" in page.text
     assert "1 adresse e-mail retourne" in page.text
     assert "1 poste datant d’après la fusion reste" in page.text
-    response = staffer.post(f"/admin/doublons/fusions/{merged.pk}/", follow=True)
+    response = backoffice_client.post(f"/admin/doublons/fusions/{completed_merge.pk}/", follow=True)
     assert "de nouveau une fiche distincte" in response.text
     assert Person.objects.get(pk=absorbed.pk).preferred_email == "eva@exemple.invalid"
-    assert "Annulée le" in staffer.get("/admin/doublons/fusions/").text
+    assert "Annulée le" in backoffice_client.get("/admin/doublons/fusions/").text
 
 
-def test_undo_blockers_are_explained(staffer, twice, merged):
-    Person.objects.filter(pk=twice[0].pk).update(phone="05 36 49 00 09")
-    url = f"/admin/doublons/fusions/{merged.pk}/"
-    assert "La fiche conservée a changé depuis (téléphone professionnel)." in staffer.get(url).text
-    assert "n’a pas été annulée" in staffer.post(url).text
+def test_undo_blockers_are_explained(backoffice_client, duplicate_people, completed_merge):
+    Person.objects.filter(pk=duplicate_people[0].pk).update(phone="05 36 49 00 09")
+    url = f"/admin/doublons/fusions/{completed_merge.pk}/"
+    assert "La fiche conservée a changé depuis (téléphone professionnel)." in backoffice_client.get(url).text
+    assert "n’a pas été annulée" in backoffice_client.post(url).text
     assert Person.objects.count() == 1
 
 
-def test_deleted_record_is_shown_by_its_unformatted_id(staffer):
+def test_deleted_record_is_shown_by_its_unformatted_id(backoffice_client):
     kind = ContentType.objects.get_for_model(Person)
     Merge.objects.create(content_type=kind, survivor_id=9_000_001, absorbed_id=9_000_000)
-    assert "Fiche n°&nbsp;9000001" in staffer.get("/admin/doublons/fusions/").text
+    assert "Fiche n°&nbsp;9000001" in backoffice_client.get("/admin/doublons/fusions/").text
 
 
-def test_the_list_shows_many_merges(staffer):
+def test_the_list_shows_many_merges(backoffice_client):
     content_type = ContentType.objects.get_for_model(Person)
     user = factories.UserFactory()
     for _ in range(7):
-        survivor = factories.person()
+        survivor = factories.create_person()
         Merge.objects.create(
             content_type=content_type, survivor_id=survivor.pk, absorbed_id=9_000_000, merged_by=user
         )
-    assert staffer.get("/admin/doublons/fusions/").text.count("Annuler la fusion…") == 7
+    assert backoffice_client.get("/admin/doublons/fusions/").text.count("Annuler la fusion…") == 7
 
 
-def test_comparison_reports_each_of_many_duplicate_posts(staffer, twice):
-    survivor, absorbed = twice
+def test_comparison_reports_each_of_many_duplicate_posts(backoffice_client, duplicate_people):
+    survivor, absorbed = duplicate_people
     for rank in range(7):
-        post = factories.affiliation(absorbed, function=f"Chef {rank}")
-        factories.affiliation(survivor, organisation=post.organisation, function=f"Chef {rank}")
-    assert len(staffer.get(compare(survivor, absorbed)).context["plan"].collisions) == 7
+        post = factories.create_affiliation(absorbed, function=f"Chef {rank}")
+        factories.create_affiliation(survivor, organisation=post.organisation, function=f"Chef {rank}")
+    assert len(backoffice_client.get(compare(survivor, absorbed)).context["plan"].collisions) == 7
 
 
-def test_dashboard_shows_pending_pair(staffer, twice, suspect):
-    suspect(*twice)
-    page = staffer.get("/admin/").text
+def test_dashboard_shows_pending_pair(backoffice_client, duplicate_people, create_possible_duplicate):
+    create_possible_duplicate(*duplicate_people)
+    page = backoffice_client.get("/admin/").text
     assert "Doublons possibles" in page
     assert "Éva Durand et EVA DURAND" in page
 
 
-def test_merge_actions_are_hidden_without_permission(staff_client, twice):
-    response = staff_client(Role.TRAINING_MANAGER).get(f"/admin/person/inspect/{twice[0].pk}/")
+def test_merge_actions_are_hidden_without_permission(staff_client, duplicate_people):
+    response = staff_client(Role.TRAINING_MANAGER).get(f"/admin/person/inspect/{duplicate_people[0].pk}/")
     assert "Fusionner avec" not in response.text

@@ -26,8 +26,8 @@ from cms.privacy import retention
 from cms.privacy.subjects import Subject
 from cms.security.models import SecurityEvent
 from tests import factories
-from tests.association.merging.snapshots import difference, snapshot
-from tests.racing import run_concurrently
+from tests.association.merging.snapshots import diff_snapshots, take_snapshot
+from tests.concurrency import run_concurrently
 
 pytestmark = pytest.mark.django_db
 
@@ -52,17 +52,17 @@ def with_balance(person, **fields):
     return person.user
 
 
-def test_absorbed_records_account_moves_to_surviving_record(twice):
-    survivor, absorbed = twice
+def test_absorbed_records_account_moves_to_surviving_record(duplicate_people):
+    survivor, absorbed = duplicate_people
     account = with_balance(absorbed)
     absorb(survivor, absorbed)
     assert Person.objects.get().user == account
 
 
 @pytest.mark.parametrize("stays", ["survivor", "absorbed"])
-def test_second_account_is_closed_by_merge_and_reopened_by_undo(twice, stays):
-    accounts = [with_balance(person) for person in twice]
-    merge_record = absorb(*twice, user=stays)
+def test_second_account_is_closed_by_merge_and_reopened_by_undo(duplicate_people, stays):
+    accounts = [with_balance(person) for person in duplicate_people]
+    merge_record = absorb(*duplicate_people, user=stays)
     linked, closed = accounts if stays == "survivor" else accounts[::-1]
     assert Person.objects.get().user == linked
     closed.refresh_from_db()
@@ -70,29 +70,29 @@ def test_second_account_is_closed_by_merge_and_reopened_by_undo(twice, stays):
     undo(merge=merge_record, user=None)
     assert User.objects.get(pk=closed.pk).is_active
     assert SecurityEvent.objects.get(kind="account_reopened").user == closed
-    assert [Person.objects.get(pk=person.pk).user for person in twice] == accounts
+    assert [Person.objects.get(pk=person.pk).user for person in duplicate_people] == accounts
 
 
-def test_merge_never_closes_staff_account(twice):
-    accounts = [with_balance(person) for person in twice]
+def test_merge_never_closes_staff_account(duplicate_people):
+    accounts = [with_balance(person) for person in duplicate_people]
     grant_role(user=accounts[1], role=Role.TRAINING_MANAGER, by=None, start_on=date(2030, 1, 1))
     with pytest.raises(BusinessRuleError, match="a un rôle dans l’équipe"):
-        absorb(*twice, user="survivor")
-    absorb(*twice, user="absorbed")
+        absorb(*duplicate_people, user="survivor")
+    absorb(*duplicate_people, user="absorbed")
     assert Person.objects.get().user == accounts[1]
 
 
-def test_two_rpps_numbers_are_refused(twice):
-    for person, number in zip(twice, ("10001234567", "10001234575"), strict=True):
+def test_two_rpps_numbers_are_refused(duplicate_people):
+    for person, number in zip(duplicate_people, ("10001234567", "10001234575"), strict=True):
         Person.objects.filter(pk=person.pk).update(rpps=number)
     with pytest.raises(BusinessRuleError, match="deux personnes"):
-        absorb(*twice)
+        absorb(*duplicate_people)
 
 
-def test_duplicate_posts_merge_with_earliest_start(twice):
-    survivor, absorbed = twice
-    post = factories.affiliation(survivor, function="Interne", start_on=date(2023, 1, 1), main=True)
-    factories.affiliation(
+def test_duplicate_posts_merge_with_earliest_start(duplicate_people):
+    survivor, absorbed = duplicate_people
+    post = factories.create_affiliation(survivor, function="Interne", start_on=date(2023, 1, 1), main=True)
+    factories.create_affiliation(
         absorbed, post.organisation, function="Interne", start_on=date(2021, 1, 1), service="A"
     )
     absorb(survivor, absorbed)
@@ -106,31 +106,31 @@ def test_duplicate_posts_merge_with_earliest_start(twice):
     )
 
 
-def test_post_without_function_counts_as_same_post(twice):
-    survivor, absorbed = twice
-    post = factories.affiliation(survivor, start_on=date(2021, 1, 1))
-    factories.affiliation(absorbed, post.organisation, function="Interne", start_on=date(2023, 1, 1))
+def test_post_without_function_counts_as_same_post(duplicate_people):
+    survivor, absorbed = duplicate_people
+    post = factories.create_affiliation(survivor, start_on=date(2021, 1, 1))
+    factories.create_affiliation(absorbed, post.organisation, function="Interne", start_on=date(2023, 1, 1))
     absorb(survivor, absorbed)
     assert Affiliation.objects.get().function == "Interne"
 
 
-def test_surviving_record_keeps_its_main_post(twice):
-    main = factories.affiliation(twice[0], function="Chef", main=True)
-    other = factories.affiliation(twice[1], function="Interne", main=True)
-    absorb(*twice)
+def test_surviving_record_keeps_its_main_post(duplicate_people):
+    main = factories.create_affiliation(duplicate_people[0], function="Chef", main=True)
+    other = factories.create_affiliation(duplicate_people[1], function="Interne", main=True)
+    absorb(*duplicate_people)
     assert Affiliation.objects.get(main=True) == main
-    assert Affiliation.objects.get(pk=other.pk).person == twice[0]
+    assert Affiliation.objects.get(pk=other.pk).person == duplicate_people[0]
 
 
-def test_merge_keeps_one_public_profile(twice):
-    for rank, person in enumerate(twice):
+def test_merge_keeps_one_public_profile(duplicate_people):
+    for rank, person in enumerate(duplicate_people):
         PublicProfile.objects.create(person=person, slug=f"eva-{rank}")
-    absorb(*twice)
+    absorb(*duplicate_people)
     assert PublicProfile.objects.get().slug == "eva-0"
 
 
-def test_surviving_record_lists_emails_sent_to_both(twice):
-    survivor, absorbed = twice
+def test_surviving_record_lists_emails_sent_to_both(duplicate_people):
+    survivor, absorbed = duplicate_people
     queue_raw_email(
         kind="people.account_notice", to="x@exemple.invalid", subject="Bonjour", text="…", recipient=absorbed
     )
@@ -141,7 +141,7 @@ def test_surviving_record_lists_emails_sent_to_both(twice):
     assert Message.objects.sent_to(absorbed).get(subject="Bonjour").state == Message.State.ACCEPTED
 
 
-def organisations():
+def create_two_organisations():
     return factories.OrganisationFactory(), factories.OrganisationFactory()
 
 
@@ -154,7 +154,7 @@ def test_a_site_and_its_legal_entity_do_not_merge():
 
 
 def test_identifier_moves_to_surviving_record_and_returns_on_undo():
-    survivor, absorbed = organisations()
+    survivor, absorbed = create_two_organisations()
     Organisation.objects.filter(pk=absorbed.pk).update(finess="310781406")
     merge_record = absorb(survivor, absorbed)
     survivor.refresh_from_db()
@@ -173,16 +173,16 @@ def test_identifier_moves_to_surviving_record_and_returns_on_undo():
     ],
 )
 def test_overlapping_holder_becomes_deputy(theirs, written):
-    survivor, absorbed = organisations()
+    survivor, absorbed = create_two_organisations()
     for organisation, (start, end) in ((survivor, (2023, None)), (absorbed, theirs)):
         Representative.objects.create(
             organisation=organisation,
-            person=factories.person(),
+            person=factories.create_person(),
             kind="holder",
             start_on=date(start, 1, 1),
             end_on=end and date(end, 1, 1),
         )
-    before = snapshot()
+    before = take_snapshot()
     merge_record = absorb(survivor, absorbed)
     terms = [
         (term.kind, term.start_on.year, term.end_on and term.end_on.year)
@@ -190,26 +190,26 @@ def test_overlapping_holder_becomes_deputy(theirs, written):
     ]
     assert terms == written
     undo(merge=merge_record, user=None)
-    assert {table for table, *_ in difference(before, snapshot())} <= ACCOUNTS
+    assert {table for table, *_ in diff_snapshots(before, take_snapshot())} <= ACCOUNTS
 
 
-def test_merge_is_logged_on_both_records(twice, merged):
-    survivor, absorbed = twice
+def test_merge_is_logged_on_both_records(duplicate_people, completed_merge):
+    survivor, absorbed = duplicate_people
     for person, action in ((survivor, "merging.merge"), (absorbed, "merging.absorbed")):
         entry = AuditEntry.objects.get(action=action)
         assert entry.object_id == str(person.pk)
-        assert entry.data["merge"] == merged.pk
+        assert entry.data["merge"] == completed_merge.pk
 
 
-def test_rows_added_after_merge_stay_with_surviving_record(twice, merged):
-    later = factories.affiliation(twice[0], function="Chef")
-    assert preview_undo(merged).added_counts == [(1, "poste")]
-    undo(merge=merged, user=None)
-    assert Affiliation.objects.get(pk=later.pk).person == twice[0]
+def test_rows_added_after_merge_stay_with_surviving_record(duplicate_people, completed_merge):
+    later = factories.create_affiliation(duplicate_people[0], function="Chef")
+    assert preview_undo(completed_merge).added_counts == [(1, "poste")]
+    undo(merge=completed_merge, user=None)
+    assert Affiliation.objects.get(pk=later.pk).person == duplicate_people[0]
 
 
-def test_merge_is_undone_although_an_upgrade_removed_a_table_of_its_journal(twice):
-    merge_record = absorb(*twice)
+def test_merge_is_undone_although_an_upgrade_removed_a_table_of_its_journal(duplicate_people):
+    merge_record = absorb(*duplicate_people)
     merge_record.journal["entries"].append({"act": "move", "model": "steering.participant", "pk": 1})
     merge_record.journal["row_hashes"].append(["steering.participant", 1, {}])
     merge_record.save()
@@ -218,9 +218,9 @@ def test_merge_is_undone_although_an_upgrade_removed_a_table_of_its_journal(twic
     assert Person.objects.count() == 2
 
 
-def test_row_modified_since_merge_blocks_undo(twice):
-    survivor, absorbed = twice
-    post = factories.affiliation(absorbed, function="Interne")
+def test_row_modified_since_merge_blocks_undo(duplicate_people):
+    survivor, absorbed = duplicate_people
+    post = factories.create_affiliation(absorbed, function="Interne")
     merge_record = absorb(survivor, absorbed)
     Affiliation.objects.filter(pk=post.pk).update(end_on=date(2025, 1, 1))
     (reason,) = preview_undo(merge_record).blockers
@@ -232,20 +232,20 @@ def test_row_modified_since_merge_blocks_undo(twice):
     assert preview_undo(merge_record).blockers == ["Une ligne (poste) n’existe plus."]
 
 
-def test_profile_slug_reused_since_merge_blocks_undo(twice):
-    survivor, absorbed = twice
+def test_profile_slug_reused_since_merge_blocks_undo(duplicate_people):
+    survivor, absorbed = duplicate_people
     PublicProfile.objects.create(person=survivor, slug="a")
     PublicProfile.objects.create(person=absorbed, slug="eva")
     merge_record = absorb(survivor, absorbed)
-    PublicProfile.objects.create(person=factories.person(), slug="eva")
+    PublicProfile.objects.create(person=factories.create_person(), slug="eva")
     (reason,) = preview_undo(merge_record).blockers
     assert "porte maintenant le même" in reason
 
 
-def test_chained_merges_are_undone_in_reverse_order(twice):
-    survivor, absorbed = twice
-    final_survivor = factories.person(first_name="Éva", last_name="Durand-Petit")
-    before = snapshot()
+def test_chained_merges_are_undone_in_reverse_order(duplicate_people):
+    survivor, absorbed = duplicate_people
+    final_survivor = factories.create_person(first_name="Éva", last_name="Durand-Petit")
+    before = take_snapshot()
     first = absorb(survivor, absorbed)
     second = absorb(final_survivor, survivor)
     assert resolve_merged_pk(Person, absorbed.pk) == final_survivor.pk
@@ -256,24 +256,24 @@ def test_chained_merges_are_undone_in_reverse_order(twice):
         undo(merge=first, user=None)
     undo(merge=second, user=None)
     undo(merge=first, user=None)
-    assert {table for table, *_ in difference(before, snapshot())} <= ACCOUNTS
+    assert {table for table, *_ in diff_snapshots(before, take_snapshot())} <= ACCOUNTS
     assert resolve_merged_pk(Person, absorbed.pk) is None
 
 
-def test_undone_merge_drops_details_and_cannot_be_undone_again(merged):
-    undo(merge=merged, user=None)
-    merged.refresh_from_db()
-    assert (merged.journal, merged.undone_at is not None) == (None, True)
+def test_undone_merge_drops_details_and_cannot_be_undone_again(completed_merge):
+    undo(merge=completed_merge, user=None)
+    completed_merge.refresh_from_db()
+    assert (completed_merge.journal, completed_merge.undone_at is not None) == (None, True)
     with pytest.raises(UndoBlockedError, match="déjà été annulée"):
-        undo(merge=merged, user=None)
+        undo(merge=completed_merge, user=None)
 
 
-def test_erasing_person_clears_their_merge_details(twice):
-    survivor, absorbed = twice
-    final_survivor = factories.person()
+def test_erasing_person_clears_their_merge_details(duplicate_people):
+    survivor, absorbed = duplicate_people
+    final_survivor = factories.create_person()
     first = absorb(survivor, absorbed)
     second = absorb(final_survivor, survivor)
-    other = absorb(factories.person(), factories.person())
+    other = absorb(factories.create_person(), factories.create_person())
     subject = Subject(person_id=final_survivor.pk)
     assert set(get_subject_merges(subject)) == {first, second}
     erase_from_merges(get_subject_merges(subject), subject)
@@ -282,20 +282,20 @@ def test_erasing_person_clears_their_merge_details(twice):
 
 
 def test_erasing_person_clears_organisation_merges_naming_them():
-    survivor, absorbed = organisations()
-    person = factories.person()
+    survivor, absorbed = create_two_organisations()
+    person = factories.create_person()
     for organisation in (survivor, absorbed):
-        factories.affiliation(person, organisation, function="Interne")
+        factories.create_affiliation(person, organisation, function="Interne")
     merge_record = absorb(survivor, absorbed)
     assert list(get_subject_merges(Subject(person_id=person.pk))) == [merge_record]
-    assert not get_subject_merges(Subject(person_id=factories.person().pk)).exists()
+    assert not get_subject_merges(Subject(person_id=factories.create_person().pk)).exists()
     erase_from_merges(Merge.objects.all(), Subject(person_id=person.pk))
     merge_record.refresh_from_db()
     assert "Interne" not in str(merge_record.journal)
     assert preview_undo(merge_record).blockers[0].startswith("Le détail")
 
 
-def test_details_are_kept_twelve_months(merged):
+def test_details_are_kept_twelve_months(completed_merge):
     rule = next(rule for rule in retention.get_retention_rules() if rule.code == "merging.journals")
     now = timezone.now()
     assert rule.purge(rule.find_expired(now - timedelta(days=365))) == 0
@@ -303,38 +303,38 @@ def test_details_are_kept_twelve_months(merged):
     assert not Merge.objects.get().journal
 
 
-def test_scan_reports_pair_once_and_drops_stale_pairs(twice):
-    factories.person(first_name="Paul", last_name="Petit")
+def test_scan_reports_pair_once_and_drops_stale_pairs(duplicate_people):
+    factories.create_person(first_name="Paul", last_name="Petit")
     assert scan("people.Person") == 1
     assert scan("people.Person") == 0
     duplicate = PossibleDuplicate.objects.get()
-    assert {duplicate.first_id, duplicate.second_id} == {person.pk for person in twice}
+    assert {duplicate.first_id, duplicate.second_id} == {person.pk for person in duplicate_people}
     assert duplicate.reasons == ["same_name"]
     dismiss(duplicate=duplicate, user=None)
     assert scan("people.Person") == 0
     assert PossibleDuplicate.objects.get().state == PossibleDuplicate.State.DISMISSED
-    assert get_subject_suspicions(Subject(person_id=twice[0].pk)).count() == 1
-    twice[1].delete()
+    assert get_subject_suspicions(Subject(person_id=duplicate_people[0].pk)).count() == 1
+    duplicate_people[1].delete()
     scan("people.Person")
     assert not PossibleDuplicate.objects.exists()
 
 
-def test_pair_that_no_longer_matches_is_removed(twice):
+def test_pair_that_no_longer_matches_is_removed(duplicate_people):
     scan("people.Person")
-    twice[1].last_name = "Petit"
-    twice[1].first_name = "Paul"
-    twice[1].save()
+    duplicate_people[1].last_name = "Petit"
+    duplicate_people[1].first_name = "Paul"
+    duplicate_people[1].save()
     scan("people.Person")
     assert not PossibleDuplicate.objects.exists()
 
 
-def test_dismissed_pair_carries_over_to_surviving_record(twice, suspect):
-    third = factories.person(first_name="Éva", last_name="Durand")
-    dismiss(duplicate=suspect(twice[1], third), user=None)
-    merge_record = absorb(*twice)
+def test_dismissed_pair_carries_over_to_surviving_record(duplicate_people, create_possible_duplicate):
+    third = factories.create_person(first_name="Éva", last_name="Durand")
+    dismiss(duplicate=create_possible_duplicate(duplicate_people[1], third), user=None)
+    merge_record = absorb(*duplicate_people)
     assert scan("people.Person") == 0
     undo(merge=merge_record, user=None)
-    assert {PossibleDuplicate.objects.get(state="dismissed").first_id} <= {twice[1].pk, third.pk}
+    assert {PossibleDuplicate.objects.get(state="dismissed").first_id} <= {duplicate_people[1].pk, third.pk}
 
 
 @pytest.mark.parametrize("number", [5, 300])
@@ -354,8 +354,8 @@ def test_scan_query_count_is_constant(django_assert_max_num_queries, number):
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("crossed", [False, True], ids=["same way", "each the other way"])
 def test_concurrent_merges_apply_once(crossed):
-    survivor = factories.person(email="a@chu.invalid")
-    absorbed = factories.person(email="b@chu.invalid")
+    survivor = factories.create_person(email="a@chu.invalid")
+    absorbed = factories.create_person(email="b@chu.invalid")
     pairs = [(survivor, absorbed), (absorbed, survivor) if crossed else (survivor, absorbed)]
     calls = (
         partial(merge, model=Person, survivor_id=first.pk, absorbed_id=second.pk, user=None)
@@ -366,26 +366,26 @@ def test_concurrent_merges_apply_once(crossed):
     assert Person.objects.get().emails.count() == 2
 
 
-def test_undo_does_not_reopen_account_closed_by_administrator(twice, staff):
-    admin = staff(Role.NETWORK_ADMINISTRATOR)
-    (_, closed) = [with_balance(person) for person in twice]
-    merge_record = absorb(*twice, user="survivor")
+def test_undo_does_not_reopen_account_closed_by_administrator(duplicate_people, create_staff_user):
+    admin = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    (_, closed) = [with_balance(person) for person in duplicate_people]
+    merge_record = absorb(*duplicate_people, user="survivor")
     close_account(user=reopen_account(user=closed, by=admin), by=admin)
     undo(merge=merge_record, user=None)
     assert not User.objects.get(pk=closed.pk).is_active
 
 
-def test_undoing_closes_no_account_that_the_merge_left_open(twice):
+def test_undoing_closes_no_account_that_the_merge_left_open(duplicate_people):
     """The security log is not reliable here: Wagtail's form reopens an account without logging it."""
-    account = with_balance(twice[0])
+    account = with_balance(duplicate_people[0])
     grant_role(user=account, role=Role.NETWORK_ADMINISTRATOR, by=None)
     SecurityEvent.objects.create(kind=SecurityEvent.Kind.ACCOUNT_CLOSED, user=account)
-    undo(merge=absorb(*twice), user=None)
+    undo(merge=absorb(*duplicate_people), user=None)
     assert User.objects.get(pk=account.pk).is_active
 
 
 def test_email_changed_or_removed_since_merge_blocks_undo():
-    survivor, absorbed = (factories.person(email="commune@exemple.invalid") for _ in range(2))
+    survivor, absorbed = (factories.create_person(email="commune@exemple.invalid") for _ in range(2))
     merge_record = absorb(survivor, absorbed)
     survivor.emails.update(address="sienne@exemple.invalid")
     assert "a changé depuis" in preview_undo(merge_record).blockers[0]
@@ -395,8 +395,8 @@ def test_email_changed_or_removed_since_merge_blocks_undo():
 
 
 def test_trusted_email_stays_trusted_when_merged_with_unverified_copy():
-    survivor = factories.person()
-    absorbed = factories.person(email="sure@exemple.invalid")
+    survivor = factories.create_person()
+    absorbed = factories.create_person(email="sure@exemple.invalid")
     PersonEmail.objects.create(
         person=survivor, address="sure@exemple.invalid", source=PersonEmail.THIRD_PARTY_SOURCES[0]
     )
@@ -405,8 +405,8 @@ def test_trusted_email_stays_trusted_when_merged_with_unverified_copy():
 
 
 def test_representative_term_ended_since_merge_blocks_undo():
-    survivor, absorbed = organisations()
-    person = factories.person()
+    survivor, absorbed = create_two_organisations()
+    person = factories.create_person()
     for organisation in (survivor, absorbed):
         Representative.objects.create(
             organisation=organisation, person=person, kind="holder", start_on=date(2023, 1, 1)

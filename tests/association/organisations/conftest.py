@@ -4,6 +4,6 @@ from cms.backoffice.roles import Role
 
 
 @pytest.fixture
-def staffer(staff_client):
+def backoffice_client(staff_client):
     """Return a client signed in as a membership administrator, the role that manages organisations."""
     return staff_client(Role.MEMBERSHIP_ADMINISTRATOR)

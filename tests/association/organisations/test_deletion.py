@@ -7,14 +7,14 @@ from cms.backoffice.models import DeletedRecord
 from cms.backoffice.roles import Role
 from cms.backoffice.trash.services import restore
 from cms.core.models import AuditEntry
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
 
 
 def test_only_unreferenced_organisation_can_be_deleted(staff_client):
-    staffer = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    backoffice_client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     mistake = OrganisationFactory(display_name="Total")
     hospital = OrganisationFactory()
     site = OrganisationFactory(parent=hospital, kind=Organisation.Kind.SITE)
@@ -22,10 +22,16 @@ def test_only_unreferenced_organisation_can_be_deleted(staff_client):
     def button(organisation):
         return f"/admin/organisation/supprimer/{organisation.pk}/"
 
-    assert button(mistake) in shown(staffer.get(f"/admin/organisation/inspect/{mistake.pk}/"))
-    assert button(hospital) not in shown(staffer.get(f"/admin/organisation/inspect/{hospital.pk}/"))
-    assert "« Total » : la fiche est supprimée." in shown(staffer.post(button(mistake), follow=True))
-    assert "indiquez plutôt sa date de fermeture" in shown(staffer.post(button(hospital), follow=True))
+    assert button(mistake) in get_html(backoffice_client.get(f"/admin/organisation/inspect/{mistake.pk}/"))
+    assert button(hospital) not in get_html(
+        backoffice_client.get(f"/admin/organisation/inspect/{hospital.pk}/")
+    )
+    assert "« Total » : la fiche est supprimée." in get_html(
+        backoffice_client.post(button(mistake), follow=True)
+    )
+    assert "indiquez plutôt sa date de fermeture" in get_html(
+        backoffice_client.post(button(hospital), follow=True)
+    )
     assert set(Organisation.objects.all()) == {hospital, site}
     assert AuditEntry.objects.get(action="wagtail.delete").label == "Total"
     restore(record=DeletedRecord.objects.get(), user=None)

@@ -6,10 +6,20 @@ from django.urls import reverse
 from association.organisations.models import Organisation, Region, TerritorySettings
 from cms.imports.confirmation import confirm
 from cms.imports.models import ImportBatch
-from tests.association.organisations.national import send
-from tests.association.organisations.national_files import ege, finess, json_file, pmej, siret
-from tests.association.organisations.test_finess_plus import applied, known, structures
-from tests.cms.imports.files import states, texts
+from tests.association.organisations.finess_files import (
+    build_ege,
+    build_json_file,
+    build_pmej,
+    make_finess,
+    make_siret,
+)
+from tests.association.organisations.import_helpers import post_file
+from tests.association.organisations.test_finess_plus import (
+    create_known_organisation,
+    run_import,
+    stage_structures,
+)
+from tests.cms.imports.helpers import count_states, get_row_messages
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -17,11 +27,11 @@ CATEGORY = "categorieentiteGeographiqueExercice"
 
 
 def read(*sites, **how):
-    return structures(pmej(1, *sites), **how)
+    return stage_structures(build_pmej(1, *sites), **how)
 
 
 def imported(*sites):
-    return applied(read(*sites))
+    return run_import(read(*sites))
 
 
 def with_phone_number(number, site):
@@ -32,52 +42,58 @@ def with_phone_number(number, site):
 # --- Upload, preview, confirmation and undo ---
 
 
-def test_staff_upload_preview_confirm_and_undo_an_import(staffer):
+def test_staff_upload_preview_confirm_and_undo_an_import(backoffice_client):
     """The region's departments are preselected; the file creates one site and changes another."""
     settings = TerritorySettings.load()
     settings.region = Region.objects.get(code="76")
     settings.save()
-    existing = known(2, phone="05 61 99 99 99")
-    form = staffer.get(reverse("imports:upload", args=["finess-plus"])).content.decode()
+    existing = create_known_organisation(2, phone="05 61 99 99 99")
+    form = backoffice_client.get(reverse("imports:upload", args=["finess-plus"])).content.decode()
     assert form.count("checked") == 13 + 1, "the departments of the region, and the facilities"
     assert "modele.csv" not in form
 
-    content = json_file(pmej(1, ege(1), ege(2), ege(3, "75")))
-    html = send(staffer, "finess-plus", "finess-structures.json", content, departments=["31"])
+    content = build_json_file(build_pmej(1, build_ege(1), build_ege(2), build_ege(3, "75")))
+    html = post_file(backoffice_client, "finess-plus", "finess-structures.json", content, departments=["31"])
     assert "Créer 1 organisation, en modifier 1" in html
     assert "05 61 99 99 99" in html
     assert "3 sites lus, 2 lignes retenues" in html
     batch = ImportBatch.objects.get()
-    html = staffer.post(reverse("imports:confirm", args=[batch.pk]), follow=True).content.decode()
+    html = backoffice_client.post(reverse("imports:confirm", args=[batch.pk]), follow=True).content.decode()
     assert "1 organisation créée, 1 modifiée" in html
     existing.refresh_from_db()
     assert existing.phone == "05 61 00 00 00"
-    assert Organisation.objects.filter(finess=finess(1)).exists()
+    assert Organisation.objects.filter(finess=make_finess(1)).exists()
 
-    html = staffer.post(reverse("imports:undo", args=[batch.pk]), follow=True).content.decode()
+    html = backoffice_client.post(reverse("imports:undo", args=[batch.pk]), follow=True).content.decode()
     assert "les données précédentes sont restaurées" in html
     existing.refresh_from_db()
     assert existing.phone == "05 61 99 99 99"
-    assert not Organisation.objects.filter(finess=finess(1)).exists()
+    assert not Organisation.objects.filter(finess=make_finess(1)).exists()
 
 
-def test_a_department_must_be_chosen(staffer):
-    assert "Choisissez au moins un département." in send(staffer, "finess-plus", "s.json", json_file(pmej(1)))
+def test_a_department_must_be_chosen(backoffice_client):
+    assert "Choisissez au moins un département." in post_file(
+        backoffice_client, "finess-plus", "s.json", build_json_file(build_pmej(1))
+    )
 
 
-def test_original_file_can_be_downloaded(staffer):
-    batch = read(ege(1))
-    response = staffer.get(reverse("imports:original", args=[batch.pk]))
-    assert b"".join(response.streaming_content) == json_file(pmej(1, ege(1)))
-    assert staffer.get(reverse("imports:template", args=["finess-plus", "csv"])).status_code == 404
+def test_original_file_can_be_downloaded(backoffice_client):
+    batch = read(build_ege(1))
+    response = backoffice_client.get(reverse("imports:original", args=[batch.pk]))
+    assert b"".join(response.streaming_content) == build_json_file(build_pmej(1, build_ege(1)))
+    assert backoffice_client.get(reverse("imports:template", args=["finess-plus", "csv"])).status_code == 404
 
 
-def test_wrong_file_type_is_refused_on_upload(staffer):
+def test_wrong_file_type_is_refused_on_upload(backoffice_client):
     for name, content, error in [
         ("e.csv", b"a;b", "Seuls les fichiers .json et .json.gz sont acceptés ici."),
-        ("e.json.gz", json_file(pmej(1)), "a l’extension .json.gz, mais n’est pas dans ce format"),
+        (
+            "e.json.gz",
+            build_json_file(build_pmej(1)),
+            "a l’extension .json.gz, mais n’est pas dans ce format",
+        ),
     ]:
-        assert error in send(staffer, "finess-plus", name, content, departments=["31"])
+        assert error in post_file(backoffice_client, "finess-plus", name, content, departments=["31"])
     assert not ImportBatch.objects.exists()
 
 
@@ -85,77 +101,97 @@ def test_wrong_file_type_is_refused_on_upload(staffer):
 
 
 def test_leading_zeros_and_corsican_codes_are_kept():
-    batch = read(ege(1, "09"), ege(1, "2A"), departments=["09", "2A"])
+    batch = read(build_ege(1, "09"), build_ege(1, "2A"), departments=["09", "2A"])
     assert [row.values["finess"][:2] for row in batch.rows.all()] == ["09", "2A"]
     assert [row.values["department"] for row in batch.rows.all()] == ["09", "2A"]
 
 
 def test_only_facilities_in_chosen_departments_or_known_are_imported():
-    known(3)
-    sites = [ege(1), ege(2) | {CATEGORY: "620"}, ege(3) | {CATEGORY: "620"}, ege(4, "81")]
-    assert [row.values["finess"] for row in read(*sites).rows.all()] == [finess(1), finess(3)]
-    assert [row.values["finess"] for row in read(*sites, scope="known").rows.all()] == [finess(3)]
+    create_known_organisation(3)
+    sites = [
+        build_ege(1),
+        build_ege(2) | {CATEGORY: "620"},
+        build_ege(3) | {CATEGORY: "620"},
+        build_ege(4, "81"),
+    ]
+    assert [row.values["finess"] for row in read(*sites).rows.all()] == [make_finess(1), make_finess(3)]
+    assert [row.values["finess"] for row in read(*sites, scope="known").rows.all()] == [make_finess(3)]
 
 
 # --- Comparison with existing records ---
 
 
 def test_later_file_changes_only_modified_sites():
-    imported(ege(1), ege(2))
-    later = read(ege(1), with_phone_number("0561222222", ege(2)), generatedAt="2026-06-20T02:00:00Z")
-    assert states(later) == {"unchanged": 1, "changed": 1}
+    imported(build_ege(1), build_ege(2))
+    later = read(
+        build_ege(1), with_phone_number("0561222222", build_ege(2)), generatedAt="2026-06-20T02:00:00Z"
+    )
+    assert count_states(later) == {"unchanged": 1, "changed": 1}
 
 
 def test_a_site_without_a_finess_number_is_found_by_its_siret():
-    existing = Organisation.objects.create(name="CLINIQUE SYNTHETIQUE 1", siret=siret(1), kind="site")
-    imported(ege(1))
+    existing = Organisation.objects.create(name="CLINIQUE SYNTHETIQUE 1", siret=make_siret(1), kind="site")
+    imported(build_ege(1))
     existing.refresh_from_db()
-    assert existing.finess == finess(1)
+    assert existing.finess == make_finess(1)
     assert Organisation.objects.count() == 1
 
 
 def test_legal_entity_siret_does_not_match_its_site():
-    legal_entity = Organisation.objects.create(name="ENTITE SYNTHETIQUE", siret=siret(1), kind="legal_entity")
-    batch = imported(ege(1))
-    assert "il n’est pas repris" in str(texts(batch.rows.get()))
-    assert Organisation.objects.get(finess=finess(1)).siret is None
+    legal_entity = Organisation.objects.create(
+        name="ENTITE SYNTHETIQUE", siret=make_siret(1), kind="legal_entity"
+    )
+    batch = imported(build_ege(1))
+    assert "il n’est pas repris" in str(get_row_messages(batch.rows.get()))
+    assert Organisation.objects.get(finess=make_finess(1)).siret is None
     legal_entity.refresh_from_db()
-    assert (legal_entity.siret, legal_entity.finess) == (siret(1), None)
+    assert (legal_entity.siret, legal_entity.finess) == (make_siret(1), None)
 
 
 def test_siret_shared_by_two_sites_is_saved_on_neither():
-    imported(ege(1, siret=siret(9)), ege(2, siret=siret(9)))
+    imported(build_ege(1, siret=make_siret(9)), build_ege(2, siret=make_siret(9)))
     assert list(Organisation.objects.values_list("siret", flat=True)) == [None, None]
 
 
 def test_existing_display_name_and_kind_are_kept():
-    existing = known(1, display_name="La belle clinique")
-    imported(with_phone_number("0561222222", ege(1)))
+    existing = create_known_organisation(1, display_name="La belle clinique")
+    imported(with_phone_number("0561222222", build_ege(1)))
     existing.refresh_from_db()
     assert (existing.display_name, existing.kind) == ("La belle clinique", "site")
     assert existing.phone == "05 61 22 22 22"
 
 
-def test_manually_set_fields_are_kept_and_reported(staffer):
-    existing = known(1, phone="05 61 11 11 11", street="1 rue tenue", manual_fields=["contact", "address"])
-    batch = read(ege(1))
+def test_manually_set_fields_are_kept_and_reported(backoffice_client):
+    existing = create_known_organisation(
+        1, phone="05 61 11 11 11", street="1 rue tenue", manual_fields=["contact", "address"]
+    )
+    batch = read(build_ege(1))
     confirm(batch=batch, user=UserFactory())
     existing.refresh_from_db()
-    assert (existing.phone, existing.street, existing.siret) == ("05 61 11 11 11", "1 rue tenue", siret(1))
-    assert "Champ protégé sur la fiche, non modifié : adresse" in " ".join(
-        " ".join(texts(batch.rows.get())).split()
+    assert (existing.phone, existing.street, existing.siret) == (
+        "05 61 11 11 11",
+        "1 rue tenue",
+        make_siret(1),
     )
-    detail_page = staffer.get(reverse("organisation:inspect", args=[existing.pk])).content.decode()
+    assert "Champ protégé sur la fiche, non modifié : adresse" in " ".join(
+        " ".join(get_row_messages(batch.rows.get())).split()
+    )
+    detail_page = backoffice_client.get(reverse("organisation:inspect", args=[existing.pk])).content.decode()
     assert "Adresse, Téléphone, adresse e-mail et site" in detail_page
-    assert "Champs protégés" in staffer.get(reverse("organisation:edit", args=[existing.pk])).content.decode()
+    assert (
+        "Champs protégés"
+        in backoffice_client.get(reverse("organisation:edit", args=[existing.pk])).content.decode()
+    )
 
 
 def test_invalid_site_rejects_only_that_site():
-    batch = read(ege(1, numFinessEge="123"), ege(2))
-    assert states(batch) == {"refused": 1, "new": 1}
-    batch = read(with_phone_number("12", ege(3, siret="123")))
-    assert states(batch) == {"new": 1}
-    assert "vérifiez ses 14 chiffres. Cette valeur n’est pas importée." in str(texts(batch.rows.get()))
-    batch = read(ege(1), ege(1))
-    assert states(batch) == {"refused": 1, "new": 1}
-    assert "Même identifiant que la ligne 2" in str(texts(batch.rows.get(line=3)))
+    batch = read(build_ege(1, numFinessEge="123"), build_ege(2))
+    assert count_states(batch) == {"refused": 1, "new": 1}
+    batch = read(with_phone_number("12", build_ege(3, siret="123")))
+    assert count_states(batch) == {"new": 1}
+    assert "vérifiez ses 14 chiffres. Cette valeur n’est pas importée." in str(
+        get_row_messages(batch.rows.get())
+    )
+    batch = read(build_ege(1), build_ege(1))
+    assert count_states(batch) == {"refused": 1, "new": 1}
+    assert "Même identifiant que la ligne 2" in str(get_row_messages(batch.rows.get(line=3)))

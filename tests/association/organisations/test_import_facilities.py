@@ -12,7 +12,7 @@ from association.organisations.models import Organisation, OrganisationType
 from association.records.names import normalize_for_search
 from cms.imports.confirmation import confirm
 from cms.imports.undo import undo
-from tests.cms.imports.files import csv_bytes, states, texts, upload
+from tests.cms.imports.helpers import count_states, csv_bytes, get_row_messages, upload
 from tests.factories import UserFactory
 from tests.shared_fixtures import shared_fixture
 
@@ -40,14 +40,14 @@ def make_single_row_file(**values):
 
 
 def test_no_row_is_refused_and_nothing_is_lost(batch):
-    assert states(batch) == {"new": 569}
+    assert count_states(batch) == {"new": 569}
     assert [row.raw for row in batch.rows.all()] == ROWS
 
 
 def test_import_reports_repairs_warnings_and_omissions(batch):
     lines_by_message = {}
     for row in batch.rows.all():
-        for text in texts(row):
+        for text in get_row_messages(row):
             lines_by_message.setdefault(text.split(" :")[0].split(" (")[0], []).append(row.line)
     assert len(lines_by_message["Zéro de tête du n° FINESS rétabli"]) == 12
     assert len(lines_by_message["Position hors du département"]) == 6
@@ -92,7 +92,7 @@ def test_names_are_kept_and_accents_never_invented(imported):
 
 
 def test_the_same_file_again_changes_nothing(imported):
-    assert states(upload("facilities", FILE)) == {"unchanged": 569}
+    assert count_states(upload("facilities", FILE)) == {"unchanged": 569}
 
 
 def test_staff_corrections_are_kept_or_reported(imported):
@@ -102,7 +102,7 @@ def test_staff_corrections_are_kept_or_reported(imported):
     site.phone = "05 61 99 99 99"
     site.save()
     second_batch = upload("facilities", FILE)
-    assert states(second_batch) == {"unchanged": 568, "changed": 1}
+    assert count_states(second_batch) == {"unchanged": 568, "changed": 1}
     row = second_batch.rows.get(state="changed")
     assert row.changes == {"phone": ["05 61 99 99 99", "05 61 02 24 00"]}
 
@@ -110,13 +110,15 @@ def test_staff_corrections_are_kept_or_reported(imported):
 def test_reimport_after_undo_matches_first_import(imported):
     undo(batch=imported, user=None)
     assert not Organisation.objects.exists()
-    assert states(upload("facilities", FILE)) == {"new": 569}
+    assert count_states(upload("facilities", FILE)) == {"new": 569}
 
 
 def test_non_profit_sector_is_not_overwritten_by_private():
     confirm(batch=upload("facilities", make_single_row_file(public_private="private")), user=None)
     Organisation.objects.update(sector="non_profit")
-    assert states(upload("facilities", make_single_row_file(public_private="private"))) == {"unchanged": 1}
+    assert count_states(upload("facilities", make_single_row_file(public_private="private"))) == {
+        "unchanged": 1
+    }
 
 
 @pytest.mark.parametrize(
@@ -158,7 +160,7 @@ def test_unknown_category_department_or_sector_only_warns():
     }
     row = upload("facilities", make_single_row_file(**cells)).rows.get()
     assert (row.state, row.has_warning) == ("new", True)
-    assert len(texts(row)) == 3
+    assert len(get_row_messages(row)) == 3
 
 
 def test_finess_leading_zero_is_not_restored_if_postcode_disagrees():

@@ -10,7 +10,7 @@ from django.urls import reverse
 from association.organisations.models import Department, Organisation, TerritorySettings
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
-from tests.cms.imports.files import states, texts, upload
+from tests.cms.imports.helpers import count_states, get_row_messages, upload
 from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
@@ -99,7 +99,7 @@ def test_two_identifiers_of_two_organisations_are_refused():
     other = OrganisationFactory(siret="44306184100047")
     row = stage_single_row(**BASE, **{"N° FINESS": "310781406", "N° SIRET": other.siret})
     assert row.state == "refused"
-    assert f"« {other} »" in str(texts(row))
+    assert f"« {other} »" in str(get_row_messages(row))
 
 
 @pytest.mark.parametrize(
@@ -111,7 +111,7 @@ def test_two_identifiers_of_two_organisations_are_refused():
 )
 def test_invalid_row_is_refused_with_reason(cells, message):
     row = stage_single_row(**BASE | cells)
-    assert message in texts(row)
+    assert message in get_row_messages(row)
     assert get_format("organisations").describe_rows([row])[0], "the preview shows its cells"
 
 
@@ -126,10 +126,10 @@ def test_empty_cell_changes_nothing_and_vide_keyword_clears_field():
 def test_only_a_site_has_a_legal_entity():
     network = OrganisationFactory()
     row = stage_single_row(**BASE, **{"Entité juridique": network.reference})
-    assert texts(row) == ["Seul un site peut dépendre d’une entité juridique."]
+    assert get_row_messages(row) == ["Seul un site peut dépendre d’une entité juridique."]
     site = OrganisationFactory(kind="site")
     assert "Aucune entité juridique" in str(
-        texts(
+        get_row_messages(
             stage_single_row(**BASE | {"Nature": "Site géographique"}, **{"Entité juridique": site.reference})
         )
     )
@@ -141,15 +141,15 @@ def test_correcting_one_of_two_duplicates_frees_the_other():
     rows = [["N° FINESS", "Raison sociale", "Nature"]]
     rows += [["310781406", name, "Entité juridique"] for name in ("A", "B")]
     batch = upload("organisations", rows)
-    assert states(batch) == {"new": 1, "refused": 1}
+    assert count_states(batch) == {"new": 1, "refused": 1}
     correct_row(batch=batch, line=2, cells={"N° FINESS": "310000484"})
-    assert states(batch) == {"new": 2}
+    assert count_states(batch) == {"new": 2}
     row = correct_row(batch=batch, line=3, cells={"N° FINESS": "310000484"})
-    assert "Même identifiant que la ligne 2" in str(texts(row))
+    assert "Même identifiant que la ligne 2" in str(get_row_messages(row))
 
 
 @pytest.mark.parametrize("kind", ["csv", "xlsx"])
-def test_reimporting_export_changes_nothing(staffer, kind):
+def test_reimporting_export_changes_nothing(backoffice_client, kind):
     entity = OrganisationFactory(
         name="=FORMULE(1)",
         short_name="@CH",
@@ -169,20 +169,22 @@ def test_reimporting_export_changes_nothing(staffer, kind):
     # Enough rows for the N+1 query check to detect one query per row.
     OrganisationFactory.create_batch(7, kind="site", parent=entity, name="'GUILLEMET", sector="non_profit")
     OrganisationFactory(kind="other", rna="W311234567", name='LIGUE "D’ESSAI"')
-    content = staffer.get(reverse("imports:export", args=["organisations", kind])).content
+    content = backoffice_client.get(reverse("imports:export", args=["organisations", kind])).content
     batch = upload("organisations", content, name=f"f.{kind}")
-    assert [(row.changes, texts(row)) for row in batch.rows.all()] == [({}, [])] * 9
-    assert states(batch) == {"unchanged": 9}
+    assert [(row.changes, get_row_messages(row)) for row in batch.rows.all()] == [({}, [])] * 9
+    assert count_states(batch) == {"unchanged": 9}
     Organisation.objects.filter(kind="site").delete()
     Organisation.objects.all().delete()
     second_batch = upload("organisations", content, name=f"f.{kind}")
-    assert set(states(second_batch)) == {"refused"}, "references that no longer exist are not reused"
+    assert set(count_states(second_batch)) == {"refused"}, "references that no longer exist are not reused"
 
 
-def test_buyer_references_are_exported_and_imported(staffer):
+def test_buyer_references_are_exported_and_imported(backoffice_client):
     references = {"service_code": "DAF", "order_number": "EJ-12", "requires_order_number": True}
     OrganisationFactory(**references)
-    export = staffer.get(reverse("organisation:index"), {"export": "csv"}).getvalue().decode("utf-8-sig")
+    export = (
+        backoffice_client.get(reverse("organisation:index"), {"export": "csv"}).getvalue().decode("utf-8-sig")
+    )
     Organisation.objects.update(service_code="", order_number="", requires_order_number=False)
     [row] = csv.DictReader(export.splitlines(), delimiter=";")
     headings = ("Référence", "Code service Chorus Pro", "N° d’engagement", "Exige un n° d’engagement")

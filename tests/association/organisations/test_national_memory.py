@@ -9,8 +9,16 @@ from django.core.files.uploadedfile import TemporaryUploadedFile
 
 from association.organisations.imports import finess_structures
 from association.organisations.models import Organisation
-from tests.association.organisations.national import staged
-from tests.association.organisations.national_files import DAY, ege, exercised, finess, holder, licence, pmej
+from tests.association.organisations.finess_files import (
+    DAY,
+    build_ege,
+    build_holder,
+    build_licence,
+    build_pmej,
+    build_site_activity,
+    make_finess,
+)
+from tests.association.organisations.import_helpers import stage_file
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -45,13 +53,13 @@ def json_upload(entities, entity):
 
 
 def structure(rank):
-    return pmej(rank, ege(rank, "31" if rank < IN_REGION else "75"))
+    return build_pmej(rank, build_ege(rank, "31" if rank < IN_REGION else "75"))
 
 
 def activity(rank):
-    entity = holder(rank, (rank, [exercised("A")]), licences=[licence("A")])
+    entity = build_holder(rank, (rank, [build_site_activity("A")]), licences=[build_licence("A")])
     if rank >= IN_REGION:
-        entity["ege"][0]["numFinessEge"] = finess(rank, "75")
+        entity["ege"][0]["numFinessEge"] = make_finess(rank, "75")
     return entity
 
 
@@ -67,7 +75,7 @@ def measure_peak_memory(run):
 
 def measure_import_peak_memory(format_name, file):
     def run():
-        batch = staged(format_name, file.name, file, departments=["31"], scope="facilities")
+        batch = stage_file(format_name, file.name, file, departments=["31"], scope="facilities")
         assert batch.error == ""
         assert (batch.status, batch.rows.count()) == ("ready", IN_REGION)
         batch.rows.all().delete()
@@ -87,7 +95,7 @@ def test_activities_import_memory_is_constant():
         Organisation(
             name=f"CLINIQUE SYNTHETIQUE {rank}",
             slug=f"synthetique-{rank}",
-            finess=finess(rank),
+            finess=make_finess(rank),
             kind="site",
             department_id="31",
         )

@@ -13,9 +13,9 @@ from cms.core.errors import BusinessRuleError
 from cms.imports.confirmation import confirm
 from cms.mail.models import Message
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
-from tests.cms.backoffice.forms import edit_data
-from tests.cms.imports.files import upload
+from tests.association.people.accounts.helpers import reauthenticate
+from tests.cms.backoffice.helpers import get_edit_data
+from tests.cms.imports.helpers import upload
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def anne():
-    return factories.person(
+    return factories.create_person(
         first_name="Anne", last_name="Martin", email="anne@chu.invalid", user=factories.UserFactory()
     )
 
@@ -32,8 +32,8 @@ def link_in(message):
     return re.search(r"/espace/profil/adresses/confirmer/\S+?/(?=\s|$)", message.text)[0]
 
 
-def test_former_address_is_notified_when_staff_prefer_another_or_remove_it(staffer):
-    person = factories.person(email="un@chu.invalid")
+def test_former_address_is_notified_when_staff_prefer_another_or_remove_it(backoffice_client):
+    person = factories.create_person(email="un@chu.invalid")
     second = emails.add_email(person=person, address="Deux@CHU.invalid", source="Carte de visite")
     emails.set_preferred_email(email=second)
     assert Person.objects.get().preferred_email == "deux@chu.invalid"
@@ -42,27 +42,27 @@ def test_former_address_is_notified_when_staff_prefer_another_or_remove_it(staff
         "who reads the former address learns that another answers now"
     )
     assert "deux@chu.invalid" not in notification.text
-    staffer.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": second.pk})
+    backoffice_client.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": second.pk})
     assert list(person.emails.values_list("address", "preferred")) == [("un@chu.invalid", True)]
     Message.objects.all().delete()
-    staffer.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": person.emails.get().pk})
+    backoffice_client.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": person.emails.get().pk})
     assert Message.objects.get().address == "un@chu.invalid", "even where no other takes its place yet"
 
 
-def test_changing_email_on_form_notifies_former_address(staffer):
-    person = factories.person(email="un@chu.invalid")
+def test_changing_email_on_form_notifies_former_address(backoffice_client):
+    person = factories.create_person(email="un@chu.invalid")
     url = reverse("person:edit", args=[person.pk])
     row = {"id": person.emails.get().pk, "address": "deux@chu.invalid", "preferred": "on", "ORDER": 1}
     data = {f"emails-0-{name}": value for name, value in row.items()} | {"emails-TOTAL_FORMS": 1}
-    staffer.post(url, edit_data(staffer, url) | data)
+    backoffice_client.post(url, get_edit_data(backoffice_client, url) | data)
     assert Person.objects.get().preferred_email == "deux@chu.invalid"
     assert Message.objects.get(kind="people.address_changed").address == "un@chu.invalid"
 
 
 @pytest.mark.parametrize("by_the_form", [False, True])
-def test_removing_secondary_email_notifies_it(staffer, by_the_form):
+def test_removing_secondary_email_notifies_it(backoffice_client, by_the_form):
     """Otherwise an account could be linked to the record with nobody notified."""
-    person = factories.person(email="un@chu.invalid")
+    person = factories.create_person(email="un@chu.invalid")
     other = emails.add_email(person=person, address="deux@chu.invalid")
     if by_the_form:
         url = reverse("person:edit", args=[person.pk])
@@ -73,15 +73,15 @@ def test_removing_secondary_email_notifies_it(staffer, by_the_form):
         data = {
             f"emails-{rank}-{name}": value for rank, row in enumerate(rows) for name, value in row.items()
         }
-        staffer.post(url, edit_data(staffer, url) | data | {"emails-TOTAL_FORMS": 2})
+        backoffice_client.post(url, get_edit_data(backoffice_client, url) | data | {"emails-TOTAL_FORMS": 2})
     else:
-        staffer.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": other.pk})
+        backoffice_client.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": other.pk})
     assert Message.objects.get(kind="people.address_changed").address == "deux@chu.invalid"
 
 
 def test_import_does_not_change_preferred_email():
     """An importer could otherwise receive a representative's meeting notice and give their proxy."""
-    person = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
+    person = factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
     person.emails.update(preferred=False)  # As the form leaves it: not flagged, but still used.
     headings = ["Référence", "Nom", "Prénom", "Adresses e-mail"]
     batch = upload("people", [headings, [person.reference, "Durand", "Éva", "moi@ailleurs.invalid"]])
@@ -91,24 +91,26 @@ def test_import_does_not_change_preferred_email():
 
 
 def test_email_is_not_recorded_twice():
-    person = factories.person(email="un@chu.invalid")
+    person = factories.create_person(email="un@chu.invalid")
     with pytest.raises(BusinessRuleError, match="déjà enregistrée"):
         emails.add_email(person=person, address="UN@chu.invalid")
 
 
-def test_another_persons_email_cannot_be_changed(staffer):
-    person = factories.person(email="un@chu.invalid")
-    other = factories.person(email="autre@chu.invalid")
-    staffer.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": other.emails.get().pk})
+def test_another_persons_email_cannot_be_changed(backoffice_client):
+    person = factories.create_person(email="un@chu.invalid")
+    other = factories.create_person(email="autre@chu.invalid")
+    backoffice_client.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": other.emails.get().pk})
     assert PersonEmail.objects.count() == 2
 
 
-def test_confirmation_by_phone_is_recorded(staffer):
-    person = factories.affiliation().person
-    staffer.post(f"/admin/person/confirmer/{person.pk}/", {"how": "phone", "on": "02/03/2026"})
+def test_confirmation_by_phone_is_recorded(backoffice_client):
+    person = factories.create_affiliation().person
+    backoffice_client.post(f"/admin/person/confirmer/{person.pk}/", {"how": "phone", "on": "02/03/2026"})
     person.refresh_from_db()
     assert person.profile_confirmed_on == person.affiliations.get().confirmed_on == factories.date(2026, 3, 2)
-    page = staffer.post(f"/admin/person/confirmer/{person.pk}/", {"how": "phone", "on": "02/03/2099"})
+    page = backoffice_client.post(
+        f"/admin/person/confirmer/{person.pk}/", {"how": "phone", "on": "02/03/2099"}
+    )
     assert "dans le futur" in page.text
 
 
@@ -140,14 +142,14 @@ def test_unverified_email_cannot_become_preferred(anne):
 
 def test_unverified_email_links_no_record_and_blocks_nobody(anne):
     email_verification.add_own_email(person=anne, address="victime@ailleurs.invalid", user=anne.user)
-    victim = factories.person(email="victime@ailleurs.invalid")
+    victim = factories.create_person(email="victime@ailleurs.invalid")
     account = factories.UserFactory(email="victime@ailleurs.invalid")
     assert account_linking.link_by_verified_address(user=account) == victim
 
 
 def test_another_users_link_verifies_nothing(client, anne):
     added_email = email_verification.add_own_email(person=anne, address="anne@libre.invalid", user=anne.user)
-    other = factories.person(user=factories.UserFactory())
+    other = factories.create_person(user=factories.UserFactory())
     client.force_login(other.user)
     for token in (
         EmailVerificationLink(added_email).token,
@@ -198,7 +200,7 @@ def record_test_departure(person):
 
 
 def test_departure_does_not_cancel_email_change_warning():
-    person = factories.person(email="un@chu.invalid")
+    person = factories.create_person(email="un@chu.invalid")
     emails.set_preferred_email(email=emails.add_email(person=person, address="deux@chu.invalid"))
     record_test_departure(person)
     assert Message.objects.get(kind="people.address_changed").state == "queued"
@@ -219,9 +221,9 @@ def test_two_phone_numbers_in_one_field_are_refused(client, anne):
 
 
 @pytest.mark.parametrize("read_by_another", [False, True])
-def test_removing_email_owned_by_someone_else_revokes_links(staffer, read_by_another):
-    person = factories.person(email="erreur@exemple.invalid")
+def test_removing_email_owned_by_someone_else_revokes_links(backoffice_client, read_by_another):
+    person = factories.create_person(email="erreur@exemple.invalid")
     data = {"email": person.emails.get().pk, "is_compromised": read_by_another}
-    staffer.post(f"/admin/person/retirer-adresse/{person.pk}/", data)
+    backoffice_client.post(f"/admin/person/retirer-adresse/{person.pk}/", data)
     person.refresh_from_db()
     assert not person.emails.exists() and bool(person.links_revoked_at) is read_by_another

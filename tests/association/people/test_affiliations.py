@@ -55,7 +55,7 @@ def apply_post_actions(person, hospitals, actions):
 @few_examples
 @given(ACTIONS)
 def test_affiliations_never_overlap_and_at_most_one_is_main(actions):
-    person = factories.person()
+    person = factories.create_person()
     hospitals = [factories.OrganisationFactory(), factories.OrganisationFactory()]
     previous_rows = {}
     for action in actions:
@@ -73,7 +73,7 @@ def test_affiliations_never_overlap_and_at_most_one_is_main(actions):
 
 
 def test_changing_function_keeps_previous_affiliation():
-    affiliation = factories.affiliation(function="Interne", start_on=DAY, main=True)
+    affiliation = factories.create_affiliation(function="Interne", start_on=DAY, main=True)
     affiliations.change_affiliation(affiliation=affiliation, on=DAY + timedelta(days=10), function="Chef")
     assert list(Affiliation.objects.order_by("start_on").values_list("function", "main")) == [
         ("Interne", True),
@@ -82,12 +82,12 @@ def test_changing_function_keeps_previous_affiliation():
 
 
 def test_change_on_first_day_is_a_correction():
-    affiliation = factories.affiliation(function="Interme", start_on=DAY)
+    affiliation = factories.create_affiliation(function="Interme", start_on=DAY)
     affiliations.change_affiliation(affiliation=affiliation, on=DAY, function="Interne")
     assert Affiliation.objects.get().function == "Interne"
 
 
 def test_an_affiliation_does_not_end_before_it_starts():
-    affiliation = factories.affiliation(start_on=DAY)
+    affiliation = factories.create_affiliation(start_on=DAY)
     with pytest.raises(BusinessRuleError, match="commence le 01/01/2025"):
         affiliations.end_affiliation(affiliation=affiliation, on=DAY)

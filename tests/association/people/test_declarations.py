@@ -23,15 +23,18 @@ def secretary(staff_client):
     return staff_client(Role.GOVERNANCE_SECRETARY)
 
 
-def declared(days_ago=0, person=None, **options):
-    person = person or factories.affiliation(factories.person(email=f"{uuid4().hex}@chu.invalid")).person
+def create_declaration(days_ago=0, person=None, **options):
+    person = (
+        person
+        or factories.create_affiliation(factories.create_person(email=f"{uuid4().hex}@chu.invalid")).person
+    )
     options = {"links": [LINK], "nothing_to_declare": False} | options
     on = factories.today() - timedelta(days=days_ago)
     return declare_interests(person=person, source="space", on=on, **options)
 
 
 def test_reading_requires_reason_visible_to_the_person(secretary, client):
-    declaration = declared()
+    declaration = create_declaration()
     url = f"/admin/declarations/{declaration.pk}/consulter/"
     assert "Laboratoire" not in secretary.get(url).text
     assert "Laboratoire" not in secretary.post(url, {"reason": "  "}).text
@@ -49,23 +52,23 @@ def test_reading_requires_reason_visible_to_the_person(secretary, client):
     assert str(reading.reader) in own_page
 
 
-def test_other_role_sees_no_link_to_read_declaration(staffer):
-    declaration = declared()
-    assert "consulter" not in staffer.get(f"/admin/person/inspect/{declaration.person_id}/").text
+def test_other_role_sees_no_link_to_read_declaration(backoffice_client):
+    declaration = create_declaration()
+    assert "consulter" not in backoffice_client.get(f"/admin/person/inspect/{declaration.person_id}/").text
 
 
 @shared_fixture
 def four():
     people = {}
     for name, days_ago in (("valid", 10), ("expiring", 350), ("expired", 400), ("missing", None)):
-        person = factories.person(first_name="Alix", last_name=name.title())
-        factories.affiliation(person)
+        person = factories.create_person(first_name="Alix", last_name=name.title())
+        factories.create_affiliation(person)
         if days_ago is not None:
-            declared(days_ago, person)
+            create_declaration(days_ago, person)
         people[name] = person
-    renewed = factories.person(first_name="Alix", last_name="Renewed")
-    declared(400, renewed)
-    declared(1, renewed)
+    renewed = factories.create_person(first_name="Alix", last_name="Renewed")
+    create_declaration(400, renewed)
+    create_declaration(1, renewed)
     return people
 
 
@@ -94,7 +97,7 @@ def signed_form_data(**fields):
 
 
 def test_signed_paper_form_can_be_entered(secretary):
-    person = factories.person()
+    person = factories.create_person()
     url = f"/admin/person/declaration/{person.pk}/"
     assert secretary.get(url).status_code == 200
     redisplayed = secretary.post(url, signed_form_data(add="")).text
@@ -108,7 +111,7 @@ def test_signed_paper_form_can_be_entered(secretary):
 
 
 def test_inconsistent_form_is_refused(secretary):
-    url = f"/admin/person/declaration/{factories.person().pk}/"
+    url = f"/admin/person/declaration/{factories.create_person().pk}/"
     for fields, message in (
         ({"on": "01/06/2099"}, "dans le futur"),
         ({"liens-TOTAL_FORMS": 0}, "Ajoutez au moins un lien"),
@@ -120,7 +123,7 @@ def test_inconsistent_form_is_refused(secretary):
 
 
 def test_paper_declaration_can_state_no_interests(secretary):
-    person = factories.person()
+    person = factories.create_person()
     url = f"/admin/person/declaration/{person.pk}/"
     assert "pas à la fois" in secretary.post(url, signed_form_data(nothing="on")).text
     secretary.post(url, signed_form_data(nothing="on", **{"liens-0-DELETE": "on"}))

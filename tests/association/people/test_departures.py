@@ -26,12 +26,12 @@ from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.services.preferences import get_subscriber_preferences, record_preference
 from newsletter.issues.models import Newsletter
 from tests import factories
-from tests.association.governance import making
+from tests.association.governance import factories as governance_factories
 from tests.training.conftest import site as site
-from tests.training.making import session
+from tests.training.factories import create_session
 from tests.training.registration.conftest import course as course
 from tests.training.registration.conftest import immediate_notifications as immediate_notifications
-from tests.training.registration.writing import professional, signed_up
+from tests.training.registration.helpers import create_professional, register_people
 from training.registration.services.registering import register
 
 DIED = Person.DepartureReason.DIED
@@ -41,16 +41,16 @@ LEFT = Person.DepartureReason.LEFT
 @pytest.fixture
 def surgeon(course, immediate_notifications):
     """Return a representative, board member, group lead, registered trainee and newsletter subscriber."""
-    person = professional(first_name="Éva", last_name="Durand")
+    person = create_professional(first_name="Éva", last_name="Durand")
     clinic = factories.OrganisationFactory(display_name="Clinique des Tilleuls")
-    factories.affiliation(person, clinic, function="Chirurgienne", main=True)
-    factories.member(clinic)
-    factories.representative(person, clinic)
-    seat = Seat.objects.create(body=Body.objects.get(), label="Siège 3", start_on=making.BEGUN)
-    making.mandate(seat, person)
-    factories.group_role(factories.working_group(name="Sein", slug="sein"), person, role="lead")
-    full_session = session(course, capacity=1)
-    signed_up(full_session, person, professional(2))
+    factories.create_affiliation(person, clinic, function="Chirurgienne", main=True)
+    factories.create_member(clinic)
+    factories.create_representative(person, clinic)
+    seat = Seat.objects.create(body=Body.objects.get(), label="Siège 3", start_on=governance_factories.BEGUN)
+    governance_factories.create_mandate(seat, person)
+    factories.create_group_role(factories.create_working_group(name="Sein", slug="sein"), person, role="lead")
+    full_session = create_session(course, capacity=1)
+    register_people(full_session, person, create_professional(2))
     newsletter = Newsletter.objects.create(name="La lettre du réseau", slug="lettre")
     record_preference(
         subscriber=person,
@@ -109,11 +109,14 @@ def test_departed_person_cannot_be_assigned_anything(surgeon, course):
     clinic = factories.OrganisationFactory()
     departed = Person.objects.get(pk=surgeon.pk)
     assert departed.user.is_active, "who left keeps their certificates"
-    assert "Indiquez-le aussi sur l’autre fiche" in get_merge_obstacles(departed, factories.person(), {})[0]
+    assert (
+        "Indiquez-le aussi sur l’autre fiche"
+        in get_merge_obstacles(departed, factories.create_person(), {})[0]
+    )
     for action in (
         lambda: begin_affiliation(person=departed, organisation=clinic, start_on=today()),
         lambda: representatives.designate(person=departed, organisation=clinic, start_on=today()),
-        lambda: register(session=session(course), person=departed, by_staff=True),
+        lambda: register(session=create_session(course), person=departed, by_staff=True),
         lambda: record_departure(person=departed, reason=DIED, on=today()),
     ):
         with pytest.raises(BusinessRuleError, match="ne participe plus au réseau depuis le"):
@@ -124,7 +127,7 @@ def test_undoing_departure_restores_all_but_reassigned_positions(surgeon):
     term_count = count_active_terms(surgeon)
     seat = surgeon.mandates.get().seat
     record_departure(person=surgeon, reason=DIED, on=today() - timedelta(days=3))
-    successor = factories.person(first_name="Paul", last_name="Petit")
+    successor = factories.create_person(first_name="Paul", last_name="Petit")
     mandates.designate(seat=seat, person=successor, kind="holder", start_on=today(), origin="election")
 
     person, not_restored = cancel_departure(person=surgeon)
@@ -138,7 +141,7 @@ def test_undoing_departure_restores_all_but_reassigned_positions(surgeon):
 
 
 def test_departed_representatives_are_not_convened(db):
-    meeting = making.assembly(convened=False)
+    meeting = governance_factories.create_assembly(convened=False)
     deceased = Person.objects.get(last_name="de Hôpitaux 1")
     record_departure(person=deceased, reason=DIED, on=today())
     convocation.convene(meeting=meeting)
@@ -146,7 +149,7 @@ def test_departed_representatives_are_not_convened(db):
 
 
 def test_undoing_departure_restores_no_mandate_for_former_member(db):
-    holder = making.get_participant(making.assembly(), "Hôpitaux 1").person
+    holder = governance_factories.get_participant(governance_factories.create_assembly(), "Hôpitaux 1").person
     record_departure(person=holder, reason=LEFT, on=today())
     dissolve(membership=Membership.objects.get(organisation__display_name="Hôpitaux 1"), on=today())
     assert cancel_departure(person=holder)[1] == ["Hôpitaux 1 : Son adhésion a pris fin depuis."]
@@ -169,8 +172,8 @@ def test_staff_record_departure_from_detail_page(staff_client, surgeon):
     )
 
 
-def test_staff_user_must_hand_over_before_departure(staff):
-    manager = factories.person(user=staff(Role.TRAINING_MANAGER))
+def test_staff_user_must_hand_over_before_departure(create_staff_user):
+    manager = factories.create_person(user=create_staff_user(Role.TRAINING_MANAGER))
     with pytest.raises(BusinessRuleError, match="fermez son compte"):
         record_departure(person=manager, reason=LEFT, on=today())
 
@@ -184,15 +187,17 @@ def test_undoing_departure_notifies_address_replaced_meanwhile(surgeon):
 
 
 def test_departed_persons_record_cannot_be_claimed(db):
-    departed = factories.person(email="elle@exemple.invalid", departed_on=today(), departure_reason=LEFT)
+    departed = factories.create_person(
+        email="elle@exemple.invalid", departed_on=today(), departure_reason=LEFT
+    )
     assert link_by_verified_address(user=factories.UserFactory(email="elle@exemple.invalid")) is None
     assert Person.objects.get(pk=departed.pk).user is None
 
 
 def test_departed_person_cannot_be_merged_with_record_that_has_account(db):
     """A departed person gets no notification, so would not learn that a stranger uses their record."""
-    victim = factories.person()
-    impostor = factories.person(user=factories.UserFactory())
+    victim = factories.create_person()
+    impostor = factories.create_person(user=factories.UserFactory())
     victim, impostor = (
         record_departure(person=person, reason="left", on=today()) for person in (victim, impostor)
     )
@@ -200,7 +205,7 @@ def test_departed_person_cannot_be_merged_with_record_that_has_account(db):
 
 
 def test_undoing_departure_follows_merged_organisations_and_reports_a_deleted_one(db):
-    person = factories.person()
+    person = factories.create_person()
     kept, duplicate, deleted = factories.OrganisationFactory.create_batch(3)
     for organisation in (duplicate, kept, deleted):
         begin_affiliation(person=person, organisation=organisation, start_on=today())

@@ -26,8 +26,8 @@ from cms.mail.models import Message
 from cms.mail.services import queue_raw_email
 from cms.security.models import SecurityEvent
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
-from tests.cms.mail.reading import mailed
+from tests.association.people.accounts.helpers import reauthenticate
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -39,13 +39,13 @@ HANDED_BACK = "Quelqu’un d’autre a pu agir en votre nom"
 @shared_fixture
 def wrong_merge():
     """Return the merge that gave a record to a namesake's account, which then published its profile."""
-    victim = factories.person(first_name="Éva", last_name="Durand", email=HERS)
+    victim = factories.create_person(first_name="Éva", last_name="Durand", email=HERS)
     account = factories.UserFactory(email=HIS)
-    namesake = factories.person(first_name="Éva", last_name="Durand", user=account)
+    namesake = factories.create_person(first_name="Éva", last_name="Durand", user=account)
     PersonEmail.objects.create(
         person=namesake, address=HIS, source=Person.SIGNED_UP, verified_at=timezone.now()
     )
-    factories.affiliation(namesake)
+    factories.create_affiliation(namesake)
     merge_record = merge(model="people.Person", survivor_id=victim.pk, absorbed_id=namesake.pk, user=None)
     set_public_profile(person=victim, published=True, user=account)
     assert get_published_profiles().exists()
@@ -53,7 +53,7 @@ def wrong_merge():
 
 
 def get_subjects_sent_to(address):
-    return [message.subject for message in mailed(address)]
+    return [message.subject for message in get_emails_to(address)]
 
 
 def test_detached_account_loses_record_and_owner_can_sign_up(wrong_merge):
@@ -81,8 +81,8 @@ def test_undo_unpublishes_namesake_profile_and_notifies_owner(wrong_merge):
     assert HANDED_BACK in get_subjects_sent_to(HERS)
 
 
-def test_staff_account_cannot_be_detached(staff):
-    person = factories.person(user=staff(Role.NETWORK_ADMINISTRATOR))
+def test_staff_account_cannot_be_detached(create_staff_user):
+    person = factories.create_person(user=create_staff_user(Role.NETWORK_ADMINISTRATOR))
     assert not DetachAccountView.is_possible(person)
     with pytest.raises(BusinessRuleError, match="travaille dans l’équipe"):
         detach_account(person=person, user=None)
@@ -111,8 +111,10 @@ def test_link_sent_to_namesake_is_revoked_and_new_link_works(wrong_merge, site, 
 
 
 def test_confirmed_newcomer_is_not_preferred_over_original_record():
-    originals = [factories.person(), factories.person(source=Person.SIGNED_UP)]
-    newcomer = factories.person(source=Person.SIGNED_UP, user=factories.UserFactory(), title="dr", gender="f")
+    originals = [factories.create_person(), factories.create_person(source=Person.SIGNED_UP)]
+    newcomer = factories.create_person(
+        source=Person.SIGNED_UP, user=factories.UserFactory(), title="dr", gender="f"
+    )
     assert [
         order_by_completeness(get_mergeable(Person), newcomer, original)[0] for original in originals
     ] == originals
@@ -131,8 +133,8 @@ def test_email_added_by_namesake_is_removed_from_record(wrong_merge, site, staff
 
 
 def test_undo_revokes_links_and_notifies_when_namesake_record_was_kept():
-    victim = factories.person(email=HERS)
-    namesake = factories.person(email=HIS, user=factories.UserFactory(email=HIS))
+    victim = factories.create_person(email=HERS)
+    namesake = factories.create_person(email=HIS, user=factories.UserFactory(email=HIS))
     undo(
         merge=merge(model="people.Person", survivor_id=namesake.pk, absorbed_id=victim.pk, user=None),
         user=None,
@@ -141,9 +143,9 @@ def test_undo_revokes_links_and_notifies_when_namesake_record_was_kept():
 
 
 def test_undoing_earlier_merge_does_not_restore_revoked_links():
-    victim = factories.person(email=HERS)
-    duplicate = factories.person()
-    namesake = factories.person(email=HIS, user=factories.UserFactory(email=HIS))
+    victim = factories.create_person(email=HERS)
+    duplicate = factories.create_person()
+    namesake = factories.create_person(email=HIS, user=factories.UserFactory(email=HIS))
     first = merge(model="people.Person", survivor_id=duplicate.pk, absorbed_id=victim.pk, user=None)
     undo(
         merge=merge(model="people.Person", survivor_id=namesake.pk, absorbed_id=duplicate.pk, user=None),
@@ -168,8 +170,8 @@ def link_sent(person):
 
 @pytest.mark.parametrize("written_to", [HERS, HIS, None])
 def test_merge_is_notified_unless_neither_record_was_ever_emailed(written_to):
-    survivor = factories.person(email=HERS)
-    absorbed = factories.person(email=HIS)
+    survivor = factories.create_person(email=HERS)
+    absorbed = factories.create_person(email=HIS)
     if written_to:
         link_sent(survivor if written_to == HERS else absorbed)
     absorbed.emails.all().delete()
@@ -179,8 +181,8 @@ def test_merge_is_notified_unless_neither_record_was_ever_emailed(written_to):
 
 @pytest.mark.parametrize("meanwhile", [True, False])
 def test_undo_without_accounts_warns_only_if_link_was_sent_while_merged(meanwhile):
-    victim = factories.person(email=HERS)
-    namesake = factories.person(email=HIS)
+    victim = factories.create_person(email=HERS)
+    namesake = factories.create_person(email=HIS)
     link_sent(namesake)
     merge_record = merge(model="people.Person", survivor_id=namesake.pk, absorbed_id=victim.pk, user=None)
     if meanwhile:
@@ -220,7 +222,7 @@ def test_in_flight_form_of_detached_account_saves_nothing(wrong_merge, rf, page,
 def test_psc_card_does_not_relink_record_to_stolen_account():
     number = "10003456786"
     stolen_account = factories.UserFactory(email=HIS)
-    victim = factories.person(
+    victim = factories.create_person(
         first_name="Éva", last_name="Durand", email=HERS, user=stolen_account, rpps=number
     )
     extra_data = {"userinfo": {"SubjectNameID": f"8{number}", "given_name": "Éva", "family_name": "Durand"}}
@@ -240,8 +242,8 @@ def test_detached_account_loses_name_and_creates_no_namesake(wrong_merge):
 
 
 def test_merge_warns_of_link_revocation_if_other_record_was_detached():
-    person = factories.person(email=HERS)
-    duplicate = factories.person()
+    person = factories.create_person(email=HERS)
+    duplicate = factories.create_person()
     link_sent(person)
     Message.objects.update(is_secret=True)
     assert not list(warn_of_revoked_links(person, duplicate))
@@ -249,11 +251,11 @@ def test_merge_warns_of_link_revocation_if_other_record_was_detached():
     duplicate.refresh_from_db()
     assert "seront aussi désactivés" in plan_account_and_link_steps(person, duplicate, {})[0].message
     merge(model="people.Person", survivor_id=person.pk, absorbed_id=duplicate.pk, user=None)
-    assert any("ne sont plus valables" in " ".join(message.text.split()) for message in mailed(HERS))
+    assert any("ne sont plus valables" in " ".join(message.text.split()) for message in get_emails_to(HERS))
 
 
 def test_link_sent_during_second_merge_is_revoked_after_both_undos():
-    victim, namesake, duplicate = (factories.person(email=address) for address in (HERS, HIS, HIS))
+    victim, namesake, duplicate = (factories.create_person(email=address) for address in (HERS, HIS, HIS))
     first = merge(model="people.Person", survivor_id=victim.pk, absorbed_id=namesake.pk, user=None)
     second = merge(model="people.Person", survivor_id=duplicate.pk, absorbed_id=victim.pk, user=None)
     link_sent(Person.objects.get(pk=duplicate.pk))
@@ -267,5 +269,5 @@ def test_account_without_a_record_is_a_task_only_if_a_record_has_its_address():
     account = factories.UserFactory(first_name="", last_name="")
     assert unlinked_accounts_panel(account).count == 0
     for _ in range(2):
-        factories.person(email=account.email)
+        factories.create_person(email=account.email)
     assert unlinked_accounts_panel(account).count == 1

@@ -12,7 +12,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture(autouse=True)
 def hers(site):
-    return factories.person(last_name="Garrigues", email="lolo34@perso.invalid")
+    return factories.create_person(last_name="Garrigues", email="lolo34@perso.invalid")
 
 
 def test_search_matches_only_names_without_permission():

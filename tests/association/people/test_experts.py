@@ -13,11 +13,11 @@ def test_specialty_lists_only_people_who_published_it(site, client, rf):
         ("Réservée", True, False),
         ("Retirée", False, True),
     ):
-        doctor = factories.person(last_name=name)
+        doctor = factories.create_person(last_name=name)
         doctor.specialties.add(Specialty.objects.get(code="SM36"))
         set_public_profile(person=doctor, user=None, published=published, show_specialties=shows)
         assert describe_published_skills(doctor).startswith("Oui" if published and shows else "Non")
-    set_public_profile(person=factories.person(), user=None, published=True, show_specialties=True)
+    set_public_profile(person=factories.create_person(), user=None, published=True, show_specialties=True)
     assert "Visible" not in client.get("/personnes/").text
     page = client.get("/personnes/?specialite=SM36").text
     assert [name in page for name in ("Visible", "Réservée", "Retirée")] == [True, False, False]

@@ -8,7 +8,7 @@ from tests import factories
 
 
 def test_unverified_email_is_not_exported(staff_client):
-    eva = factories.person(email="eva@chu.invalid")
+    eva = factories.create_person(email="eva@chu.invalid")
     for rank, source in enumerate((PersonEmail.FROM_SPACE, *PersonEmail.THIRD_PARTY_SOURCES)):
         PersonEmail.objects.create(person=eva, address=f"intrus{rank}@ailleurs.invalid", source=source)
     file = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/imports/people/export.csv").getvalue()

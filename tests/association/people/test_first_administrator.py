@@ -7,7 +7,7 @@ from django.core.management import call_command
 from wagtail.models import Page
 
 from association.people.models import User
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.factories import UserFactory
 from tests.shared_fixtures import shared_fixture
 
@@ -31,7 +31,7 @@ def setup_form_data(email="Direction@Reseau.invalid", password=GOOD, again=None)
 
 
 def test_setup_link_creates_first_account_once(client, path):
-    assert "Créer mon compte" in shown(client.get(path))
+    assert "Créer mon compte" in get_html(client.get(path))
     assert client.post(path, setup_form_data()).url == "/admin/"
     user = User.objects.get(email="direction@reseau.invalid")
     assert client.session["_auth_user_id"] == str(user.pk)
@@ -40,7 +40,7 @@ def test_setup_link_creates_first_account_once(client, path):
     assert not Page.objects.filter(depth__gt=1).exclude(owner=user).exists()
 
     client.logout()
-    assert "Ce lien n’est plus valable" in shown(client.get(path))
+    assert "Ce lien n’est plus valable" in get_html(client.get(path))
     client.post(path, setup_form_data("intrus@reseau.invalid"))
     assert User.objects.get() == user
 
@@ -57,7 +57,7 @@ def test_setup_link_creates_first_account_once(client, path):
 )
 def test_invalid_form_creates_no_account(client, path, answers, reason):
     UserFactory(email="medecin@reseau.invalid")
-    assert reason in shown(client.post(path, answers))
+    assert reason in get_html(client.post(path, answers))
     assert User.objects.count() == 1
 
 

@@ -13,9 +13,9 @@ from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from cms.imports.confirmation import StaleRowsError, confirm
 from cms.imports.undo import ImportUndoBlockedError, undo
-from demo.people import rpps
+from demo.association.people.identities import make_rpps
 from tests import factories
-from tests.cms.imports.files import join_row_messages, states, texts, upload
+from tests.cms.imports.helpers import count_states, get_row_messages, join_row_messages, upload
 from tests.examples import few_examples
 from tests.factories import OrganisationFactory
 from tests.shared_fixtures import shared_fixture
@@ -26,7 +26,7 @@ EVA = {
     "Civilité": "Dr",
     "Nom": "Durand",
     "Prénom": "Éva",
-    "N° RPPS": rpps(1),
+    "N° RPPS": make_rpps(1),
     "Professions": "Médecin ; 21",
     "Spécialités": "SM36",
     "Soins palliatifs": "oui",
@@ -68,7 +68,7 @@ def imported(*lines, user=None):
 def get_error_message(**cells):
     row = staged(cells).rows.get()
     assert row.state == "refused", row.state
-    return " ".join(texts(row))
+    return " ".join(get_row_messages(row))
 
 
 def snapshot_people():
@@ -84,7 +84,7 @@ def test_row_creates_person_and_post(hospital):
     imported(EVA | POST)
     person = Person.objects.get()
     assert (str(person), person.title, person.rpps, person.phone, person.user) == (
-        "Éva Durand", "dr", rpps(1), "05 61 00 00 00", None,
+        "Éva Durand", "dr", make_rpps(1), "05 61 00 00 00", None,
     )  # fmt: skip
     assert sorted(person.professions.values_list("code", flat=True)) == ["10", "21"]
     assert list(person.specialties.values_list("code", flat=True)) == ["SM36"]
@@ -104,8 +104,8 @@ def test_row_creates_person_and_post(hospital):
 def test_row_without_number_matches_by_email_then_name_and_organisation(hospital, without):
     imported(EVA | POST)
     line = {heading: cell for heading, cell in (EVA | POST).items() if heading not in without}
-    assert states(staged(line)) == {"unchanged": 1}
-    assert states(staged(line | {"Nom": "DURAND", "Prénom": "Eva"})) == {"changed": 1}
+    assert count_states(staged(line)) == {"unchanged": 1}
+    assert count_states(staged(line | {"Nom": "DURAND", "Prénom": "Eva"})) == {"changed": 1}
 
 
 def test_several_rows_create_one_person_with_several_posts(hospital, clinic):
@@ -114,7 +114,7 @@ def test_several_rows_create_one_person_with_several_posts(hospital, clinic):
         "Fonction": "Vacataire",
         "Depuis le": "02/01/2024",
     }
-    assert states(staged(EVA | POST, EVA | second)) == {"new": 2}
+    assert count_states(staged(EVA | POST, EVA | second)) == {"new": 2}
     batch = imported(EVA | POST, EVA | second)
     person = Person.objects.get()
     assert list(person.affiliations.order_by("start_on").values_list("function", "main")) == [
@@ -144,15 +144,15 @@ def test_rows_for_new_person_are_combined_or_report_conflict(hospital, clinic):
 
 
 def test_duplicate_post_row_is_refused(hospital):
-    assert states(staged(EVA | POST, EVA | POST)) == {"new": 1, "refused": 1}
+    assert count_states(staged(EVA | POST, EVA | POST)) == {"new": 1, "refused": 1}
 
 
 def test_import_updates_existing_person_and_undo_restores_it(hospital):
-    person = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid", phone="1")
+    person = factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid", phone="1")
     batch = imported(EVA | POST)
     person.refresh_from_db()
     assert (person.rpps, person.phone, person.preferred_email) == (
-        rpps(1),
+        make_rpps(1),
         "05 61 00 00 00",
         "eva@chu.invalid",
     )
@@ -165,15 +165,15 @@ def test_import_updates_existing_person_and_undo_restores_it(hospital):
 
 
 def test_import_sets_end_date_and_service_of_existing_post(hospital):
-    person = factories.person(first_name="Éva", last_name="Durand")
-    affiliation = factories.affiliation(person, hospital, function="Interne", main=True)
+    person = factories.create_person(first_name="Éva", last_name="Durand")
+    affiliation = factories.create_affiliation(person, hospital, function="Interne", main=True)
     line = {"Référence": person.reference, "Nom": "Durand", "Prénom": "Éva", "Fonction": "Interne",
             "Organisation : FINESS": "310781406", "Service": "Oncologie",
             "Jusqu’au": "01/11/2025"}  # fmt: skip
     batch = imported(line)
     affiliation.refresh_from_db()
     assert (affiliation.service, affiliation.last_day) == ("Oncologie", date(2025, 11, 1))
-    assert states(staged(line | {"Depuis le": "03/01/2022"})) == {"unchanged": 1}
+    assert count_states(staged(line | {"Depuis le": "03/01/2022"})) == {"unchanged": 1}
     undo(batch=batch, user=None)
     affiliation.refresh_from_db()
     assert (affiliation.service, affiliation.end_on) == ("", None)
@@ -210,40 +210,40 @@ def test_ambiguous_row_is_refused_with_message(hospital, clinic):
     cells = {"Prénom": "Jean", "Nom": "Petit"}
     line = cells | {"Organisation : FINESS": "310781406", "Depuis le": "01/01/2024"}
     for _ in range(2):
-        factories.affiliation(factories.person(**name), hospital)
+        factories.create_affiliation(factories.create_person(**name), hospital)
     assert "indiquez la référence" in get_error_message(**line)
     for _ in range(2):
-        factories.person(**name, email="secretariat@chu.invalid")
+        factories.create_person(**name, email="secretariat@chu.invalid")
     cells["Adresses e-mail"] = "secretariat@chu.invalid"
     assert "Ce nom et cette adresse sont ceux de « Jean Petit »" in get_error_message(**cells)
 
 
 def test_shared_email_is_imported_with_warning(hospital):
-    factories.person(first_name="Jean", last_name="Petit", email="secretariat@chu.invalid")
+    factories.create_person(first_name="Jean", last_name="Petit", email="secretariat@chu.invalid")
     batch = imported({"Prénom": "Anne", "Nom": "Autre", "Adresses e-mail": "secretariat@chu.invalid"})
-    assert "aussi celle de « Jean Petit »" in texts(batch.rows.get())[0]
+    assert "aussi celle de « Jean Petit »" in get_row_messages(batch.rows.get())[0]
     assert Person.objects.with_email("secretariat@chu.invalid").count() == 2
 
 
 def test_person_without_first_name_is_imported_with_warning(hospital):
     batch = imported(EVA | POST | {"Nom": "Suharto", "Prénom": ""})
-    assert "prénom est vide" in texts(batch.rows.get())[0]
+    assert "prénom est vide" in get_row_messages(batch.rows.get())[0]
     assert Person.objects.get().formal_name == "Dr Suharto"
 
 
 def test_namesake_elsewhere_is_created_and_reported(hospital, clinic):
-    factories.affiliation(factories.person(first_name="Jean", last_name="Petit"), clinic)
+    factories.create_affiliation(factories.create_person(first_name="Jean", last_name="Petit"), clinic)
     batch = staged(
         {"Prénom": "Jean", "Nom": "Petit", "Organisation : FINESS": "310781406", "Depuis le": "01/01/2024"}
     )
-    assert states(batch) == {"new": 1}
-    assert "homonyme" in texts(batch.rows.get())[0]
+    assert count_states(batch) == {"new": 1}
+    assert "homonyme" in get_row_messages(batch.rows.get())[0]
 
 
 def test_import_never_changes_rpps_number(hospital):
-    person = factories.person(first_name="Éva", last_name="Durand", rpps=rpps(7))
+    person = factories.create_person(first_name="Éva", last_name="Durand", rpps=make_rpps(7))
     assert "a un autre n° RPPS" in get_error_message(**EVA | {"Référence": person.reference})
-    other = factories.person(rpps=rpps(1))
+    other = factories.create_person(rpps=make_rpps(1))
     assert f"est celui de « {other} »" in get_error_message(**EVA | {"Référence": person.reference})
 
 
@@ -255,7 +255,7 @@ def test_existing_post_values_are_not_overwritten(hospital):
 
 def test_field_is_cleared_only_by_vide_keyword(hospital):
     imported(EVA | POST)
-    assert states(staged(EVA | POST | {"Téléphone": ""})) == {"unchanged": 1}
+    assert count_states(staged(EVA | POST | {"Téléphone": ""})) == {"unchanged": 1}
     imported(EVA | POST | {"Téléphone": "(vide)", "Spécialités": "(vide)"})
     person = Person.objects.get()
     assert (person.phone, person.specialties.count()) == ("", 0)
@@ -263,7 +263,7 @@ def test_field_is_cleared_only_by_vide_keyword(hospital):
 
 def test_person_created_since_preview_blocks_confirmation(hospital):
     batch = staged(EVA | POST)
-    factories.person(first_name="Éva", last_name="Durand", rpps=rpps(1))
+    factories.create_person(first_name="Éva", last_name="Durand", rpps=make_rpps(1))
     with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=None)
     assert Person.objects.count() == 1
@@ -319,7 +319,7 @@ row_strategy = st.fixed_dictionaries(
 def build_row_cells(values, hospitals):
     first, last, rank = values["who"]
     cells = {heading: values[heading] for heading in ("Téléphone", "Professions", "Adresses e-mail")}
-    cells |= {"Prénom": first, "Nom": last, "N° RPPS": rpps(rank) if values["numbered"] else ""}
+    cells |= {"Prénom": first, "Nom": last, "N° RPPS": make_rpps(rank) if values["numbered"] else ""}
     if values["where"] is not None:
         cells["Organisation : référence"] = hospitals[values["where"]].reference
         cells |= {heading: values[heading] for heading in ("Fonction", "Service", "Depuis le", "Jusqu’au")}
@@ -351,8 +351,8 @@ def test_undo_restores_initial_state_for_any_rows(hospital, clinic, files):
 def test_import_of_several_chunks_is_fully_undone(hospital, clinic, monkeypatch):
     monkeypatch.setattr("cms.imports.confirmation.CHUNK_SIZE", 1)
     monkeypatch.setattr("cms.imports.undo.CHUNK_SIZE", 1)
-    existing = factories.person(first_name="Hugo", last_name="Petit", rpps=rpps(2))
-    hugo = {"Prénom": "Hugo", "Nom": "Petit", "N° RPPS": rpps(2)}
+    existing = factories.create_person(first_name="Hugo", last_name="Petit", rpps=make_rpps(2))
+    hugo = {"Prénom": "Hugo", "Nom": "Petit", "N° RPPS": make_rpps(2)}
     clinic_post = {"Organisation : référence": clinic.reference, "Depuis le": "02/01/2024"}
     before = snapshot_people()
     batch = imported(
@@ -366,15 +366,15 @@ def test_import_of_several_chunks_is_fully_undone(hospital, clinic, monkeypatch)
 
 def test_reimporting_export_changes_nothing(hospital, clinic, staff_client):
     imported(EVA | POST, EVA | {"Organisation : référence": clinic.reference, "Depuis le": "02/01/2024"})
-    factories.person(first_name="=1+1", last_name="Petit", phone="05.61.00.00.00", notes="une\nligne")
-    past = factories.affiliation(organisation=hospital, end_on=date(2023, 1, 1), function="Interne")
-    factories.affiliation(past.person, hospital, start_on=date(2023, 1, 1), function="Interne")
+    factories.create_person(first_name="=1+1", last_name="Petit", phone="05.61.00.00.00", notes="une\nligne")
+    past = factories.create_affiliation(organisation=hospital, end_on=date(2023, 1, 1), function="Interne")
+    factories.create_affiliation(past.person, hospital, start_on=date(2023, 1, 1), function="Interne")
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     for kind in ("csv", "xlsx"):
         content = client.get(reverse("imports:export", args=["people", kind])).content
         batch = upload("people", content, name=f"f.{kind}")
-        assert [texts(row) for row in batch.rows.all()] == [[]] * 5
-        assert states(batch) == {"unchanged": 5}
+        assert [get_row_messages(row) for row in batch.rows.all()] == [[]] * 5
+        assert count_states(batch) == {"unchanged": 5}
 
 
 def test_analysis_query_count_is_constant(hospital, django_assert_max_num_queries):
@@ -383,8 +383,8 @@ def test_analysis_query_count_is_constant(hospital, django_assert_max_num_querie
 
     for number in (2, 20):
         for rank in range(number):
-            factories.affiliation(
-                factories.person(rpps=None, first_name="Ada", last_name=f"N {rank}"), hospital
+            factories.create_affiliation(
+                factories.create_person(rpps=None, first_name="Ada", last_name=f"N {rank}"), hospital
             )
         cells = [EVA | POST | {"Nom": f"N {rank}", "Prénom": "Ada", "N° RPPS": ""} for rank in range(number)]
         reader = get_format("people").get_reader(list(cells[0]))

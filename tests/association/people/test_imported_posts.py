@@ -14,8 +14,8 @@ from cms.core.french import UNKNOWN_DATE
 from cms.imports.formats import get_format
 from cms.imports.undo import undo
 from tests import factories
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import imported, staged, states
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import count_states, run_import, stage_rows
 
 DAY = date(2024, 1, 1)
 days = st.integers(0, 40).map(lambda number: DAY + timedelta(days=number))
@@ -85,14 +85,14 @@ def test_later_row_fills_unknown_start_date(recorded, claimed, since):
 def test_start_date_may_be_unknown_and_imported_later(staff_client):
     post = {"Organisation : référence": factories.OrganisationFactory().reference, "Fonction": "Infirmière"}
     undated = {"Nom": "Durand", "Prénom": "Éva"} | post
-    batch = imported("people", undated)
+    batch = run_import("people", undated)
     assert "depuis une date inconnue" in str(get_format("people").describe_rows(batch.rows.all()))
     person = Person.objects.get()
     assert person.affiliations.active(date(2010, 1, 1)).exists()
     detail_page = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get(person.get_backoffice_url())
-    assert "date inconnue" in shown(detail_page)
-    assert states(staged("people", undated)) == {"unchanged": 1}
-    batch = imported("people", undated | {"Depuis le": "01/09/2020"})
+    assert "date inconnue" in get_html(detail_page)
+    assert count_states(stage_rows("people", undated)) == {"unchanged": 1}
+    batch = run_import("people", undated | {"Depuis le": "01/09/2020"})
     assert person.affiliations.get().start_on == date(2020, 9, 1)
     undo(batch=batch, user=None)
     assert person.affiliations.get().start_on == UNKNOWN_DATE

@@ -13,8 +13,8 @@ from association.merging.services.merging import merge
 from association.people.models import Person, PersonEmail
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.governance import making
-from tests.cms.backoffice.forms import shown
+from tests.association.governance import factories as governance_factories
+from tests.cms.backoffice.helpers import get_html
 from training.catalogue.backoffice.trainers_and_providers import NewTrainerForm
 
 pytestmark = pytest.mark.django_db
@@ -26,7 +26,9 @@ DOUBT = "Personne n’a encore vérifié"
 @pytest.fixture(params=[Person.SIGNED_UP, PersonEmail.FROM_TRAINING])
 def impostor(site, request):
     account = factories.UserFactory() if request.param == Person.SIGNED_UP else None
-    return factories.person(**NAME, source=request.param, to_confirm=Person.ToConfirm.IDENTITY, user=account)
+    return factories.create_person(
+        **NAME, source=request.param, to_confirm=Person.ToConfirm.IDENTITY, user=account
+    )
 
 
 @pytest.fixture
@@ -36,7 +38,7 @@ def office(client):
 
 
 def test_impostor_is_listed_last_and_flagged_in_chooser(impostor, office):
-    real = factories.person(**NAME)
+    real = factories.create_person(**NAME)
     page = office.get(reverse("person_chooser:choose_results"), {"q": "Viguier"})
     assert list(page.context["results"]) == [real, impostor]
     assert page.text.count("Identité non vérifiée") == 1
@@ -45,7 +47,7 @@ def test_impostor_is_listed_last_and_flagged_in_chooser(impostor, office):
 
 
 def test_impostor_cannot_be_trainer(impostor, office):
-    assert DOUBT in shown(
+    assert DOUBT in get_html(
         office.post(reverse("trainer:add"), {"person": impostor.pk, "qualifications": "Dr"})
     )
 
@@ -56,20 +58,20 @@ def test_impostor_cannot_be_guest(impostor, form):
 
 
 def test_impostor_cannot_sit_or_be_candidate_unless_member_vouches(impostor):
-    meeting = making.assembly(per_college=1, convened=False)
-    seat = making.seat(Body.objects.get(kind="board"))
+    meeting = governance_factories.create_assembly(per_college=1, convened=False)
+    seat = governance_factories.create_seat(Body.objects.get(kind="board"))
     item = agendas.add_item(meeting=meeting, title="Conseil", kind="election")
     election = resolutions.prepare_election(item=item, seats=[seat])
     with pytest.raises(BusinessRuleError, match=DOUBT):
-        making.mandate(seat, impostor)
-    for candidate in ({"person": impostor}, {"person": factories.person(), "deputy": impostor}):
+        governance_factories.create_mandate(seat, impostor)
+    for candidate in ({"person": impostor}, {"person": factories.create_person(), "deputy": impostor}):
         with pytest.raises(BusinessRuleError, match=DOUBT):
             resolutions.add_candidate(resolution=election, **candidate)
     Representative.objects.filter(pk=Representative.objects.first().pk).update(person=impostor)
     with pytest.raises(BusinessRuleError, match=DOUBT):
-        making.mandate(seat, impostor)
+        governance_factories.create_mandate(seat, impostor)
     member = Representative.objects.get(person=impostor).organisation
-    assert making.mandate(seat, impostor, organisation=member).person == impostor
+    assert governance_factories.create_mandate(seat, impostor, organisation=member).person == impostor
 
 
 def test_typed_trainer_name_does_not_match_impostor(impostor):
@@ -79,22 +81,24 @@ def test_typed_trainer_name_does_not_match_impostor(impostor):
 
 
 def test_impostor_cannot_coordinate_tumour_board(impostor, office):
-    assert DOUBT in shown(office.post("/admin/tumorboard/new/", {"coordinator": impostor.pk}))
+    assert DOUBT in get_html(office.post("/admin/tumorboard/new/", {"coordinator": impostor.pk}))
 
 
 def test_impostor_is_not_listed_at_self_declared_hospital(impostor):
     Person.objects.filter(pk=impostor.pk).update(user=impostor.user or factories.UserFactory())
-    assert not Person.objects.verified_working_at(factories.affiliation(impostor).organisation).exists()
+    assert not Person.objects.verified_working_at(
+        factories.create_affiliation(impostor).organisation
+    ).exists()
 
 
 @pytest.mark.parametrize("victim_survives", [True, False])
 def test_merge_does_not_verify_email_supplied_by_impostor(site, victim_survives):
-    victim = factories.person(**NAME, user=factories.UserFactory(email="elle@chu.invalid"))
+    victim = factories.create_person(**NAME, user=factories.UserFactory(email="elle@chu.invalid"))
     attacker_email = {"address": "moi@exemple.invalid", "preferred": True}
     PersonEmail.objects.create(person=victim, source=PersonEmail.FROM_APPLICATION, **attacker_email)
     PersonEmail.objects.create(person=victim, address="elle@chu.invalid", verified_at=factories.now())
     account = factories.UserFactory(email=attacker_email["address"])
-    attacker = factories.person(
+    attacker = factories.create_person(
         **NAME, source=Person.SIGNED_UP, to_confirm=Person.ToConfirm.IDENTITY, user=account
     )
     PersonEmail.objects.create(

@@ -10,7 +10,7 @@ from tests import factories
 
 @pytest.mark.parametrize("path", ["/espace/interets/declarer/", "/espace/profil/modifier/"])
 def test_validation_holds_no_lock_and_detached_account_saves_nothing(site, client, monkeypatch, path):
-    person = factories.person(user=factories.UserFactory(), last_name="Durand")
+    person = factories.create_person(user=factories.UserFactory(), last_name="Durand")
     client.force_login(person.user)
     full_clean = BaseForm.full_clean
     atomic_depth = len(connection.atomic_blocks)

@@ -155,7 +155,7 @@ def test_last_administrator_without_an_assignment_is_neither_closed_nor_given_da
 
 
 def test_future_administrator_is_neither_erased_nor_recorded_as_dead():
-    person = factories.person(user=make_account(start=1))
+    person = factories.create_person(user=make_account(start=1))
     with pytest.raises(BusinessRuleError, match="travaille dans l’équipe"):
         erase_person(person=person)
     with pytest.raises(BusinessRuleError, match="travaille dans l’équipe"):

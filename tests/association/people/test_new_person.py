@@ -41,7 +41,7 @@ def test_training_manager_can_create_missing_person(manager):
 
 
 def test_existing_person_is_matched_not_duplicated(manager):
-    existing = factories.person(first_name="Éva", last_name="Durand", email="eva@exemple.invalid")
+    existing = factories.create_person(first_name="Éva", last_name="Durand", email="eva@exemple.invalid")
     data = {"first_name": "eva", "last_name": "DURAND"}
     chosen, form = create(manager, **data)
     assert chosen is None and "eva@exemple.invalid" in form
@@ -70,17 +70,17 @@ def test_choosers_distinguish_namesakes(manager, staff_client):
     """Choosers show the workplace, and the e-mail address only to users who may view people."""
     hospital = factories.OrganisationFactory(display_name="CH d’essai", city="Albi")
     for number in range(2):
-        namesake = factories.person(
+        namesake = factories.create_person(
             first_name="Sophie", last_name="Marchal", email=f"s{number}@exemple.invalid"
         )
-        factories.affiliation(namesake, hospital)
+        factories.create_affiliation(namesake, hospital)
     url = reverse("person_chooser:choose_results")
     page = manager.get(url).text
     assert page.count("CH d’essai") == 2 and "s0@exemple.invalid" in page and "s1@exemple.invalid" in page
     assert "Albi" in manager.get(reverse("organisation_chooser:choose_results")).text
     before = count_page_queries(manager, url)
     for _ in range(5):
-        factories.affiliation(factories.person(), hospital)
+        factories.create_affiliation(factories.create_person(), hospital)
     assert count_page_queries(manager, url) == before
     officer = staff_client(Role.COMMUNICATION_OFFICER)
     page = officer.get(reverse("guideline_author_chooser:choose_results")).text
@@ -88,7 +88,7 @@ def test_choosers_distinguish_namesakes(manager, staff_client):
 
 
 def test_full_creation_form_warns_of_similar_person(manager):
-    factories.person(first_name="Éva", last_name="Durand")
+    factories.create_person(first_name="Éva", last_name="Durand")
     data = {"last_name": "Durand", "first_name": "Eva", "emails-TOTAL_FORMS": 0, "emails-INITIAL_FORMS": 0}
     page = manager.post(reverse("person:add"), data, follow=True).text
     assert "Une fiche similaire existe : Éva Durand" in page

@@ -24,7 +24,7 @@ from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.helpers import get_emails_to
 
 pytestmark = pytest.mark.django_db
 
@@ -38,12 +38,12 @@ def form(**changes):
     return empty | changes
 
 
-def test_person_is_created_with_email(staffer):
+def test_person_is_created_with_email(backoffice_client):
     data = form(**{
         "emails-TOTAL_FORMS": 1, "emails-0-address": "Eva.Durand@CHU.invalid", "emails-0-preferred": "on",
         "emails-0-id": "", "emails-0-ORDER": 1, "emails-0-DELETE": "",
     })  # fmt: skip
-    response = staffer.post("/admin/person/new/", data)
+    response = backoffice_client.post("/admin/person/new/", data)
     assert response.status_code == 302, response.context["form"].errors
     person = Person.objects.get()
     assert (person.name_key, person.preferred_email) == ("durand eva", "eva.durand@chu.invalid")
@@ -59,19 +59,19 @@ def addresses(*rows):
     return data
 
 
-def test_preferred_email_changes_in_one_save_and_old_one_is_kept(staffer):
-    person = factories.person(email="avant@exemple.invalid")
+def test_preferred_email_changes_in_one_save_and_old_one_is_kept(backoffice_client):
+    person = factories.create_person(email="avant@exemple.invalid")
     old = PersonEmail.objects.get()
     PersonEmail.objects.update(preferred=True)
     url = f"/admin/person/edit/{person.pk}/"
     data = form(**addresses((old, old.address, False), (None, "apres@exemple.invalid", True)))
-    assert staffer.post(url, data).status_code == 302
+    assert backoffice_client.post(url, data).status_code == 302
     assert Person.objects.get().preferred_email == "apres@exemple.invalid"
     assert list(PersonEmail.objects.order_by("pk").values_list("preferred", flat=True)) == [False, True]
 
     new = PersonEmail.objects.get(preferred=True)
     data = form(last_name="Autre", **addresses((new, new.address, True), (old, old.address, False)))
-    assert staffer.post(url, data).status_code == 302
+    assert backoffice_client.post(url, data).status_code == 302
     assert (Person.objects.get().last_name, PersonEmail.objects.get(preferred=True)) == ("Autre", new)
 
 
@@ -79,72 +79,74 @@ def test_preferred_email_changes_in_one_save_and_old_one_is_kept(staffer):
     ("added", "refusal"),
     [(("apres@exemple.invalid", True), "Une seule adresse"), (("Avant@exemple.invalid", False), "deux fois")],
 )
-def test_added_address_that_clashes_with_another_is_refused(staffer, added, refusal):
-    person = factories.person(email="avant@exemple.invalid")
+def test_added_address_that_clashes_with_another_is_refused(backoffice_client, added, refusal):
+    person = factories.create_person(email="avant@exemple.invalid")
     old = PersonEmail.objects.get()
     data = form(**addresses((old, old.address, True), (None, *added)))
-    assert refusal in staffer.post(f"/admin/person/edit/{person.pk}/", data).text
+    assert refusal in backoffice_client.post(f"/admin/person/edit/{person.pk}/", data).text
     assert PersonEmail.objects.get() == old
 
 
-def test_email_corrected_by_staff_is_unverified(staffer):
+def test_email_corrected_by_staff_is_unverified(backoffice_client):
     """The verification status applied to the former address."""
-    person = factories.person(email="avant@exemple.invalid")
+    person = factories.create_person(email="avant@exemple.invalid")
     PersonEmail.objects.update(verified_at=timezone.now(), source=PersonEmail.FROM_TRAINING)
     data = form(**addresses((PersonEmail.objects.get(), "apres@exemple.invalid", True)))
-    assert staffer.post(f"/admin/person/edit/{person.pk}/", data).status_code == 302
+    assert backoffice_client.post(f"/admin/person/edit/{person.pk}/", data).status_code == 302
     email = PersonEmail.objects.get()
     assert (email.address, email.source, email.verified_at) == ("apres@exemple.invalid", "", None)
 
 
-def test_a_mistyped_rpps_number_is_refused(staffer):
-    page = staffer.post("/admin/person/new/", form(rpps="10001234568"))
+def test_a_mistyped_rpps_number_is_refused(backoffice_client):
+    page = backoffice_client.post("/admin/person/new/", form(rpps="10001234568"))
     assert "n’est pas valide" in page.text
     assert not Person.objects.exists()
 
 
-def test_affiliation_is_created_changed_and_ended(staffer):
-    person = factories.person()
+def test_affiliation_is_created_changed_and_ended(backoffice_client):
+    person = factories.create_person()
     hospital = factories.OrganisationFactory()
     begin = {"organisation": hospital.pk, "function": "Interne", "start_on": "01/11/2023", "service": "",
              "practice_mode": ""}  # fmt: skip
-    assert staffer.post(f"/admin/person/affilier/{person.pk}/", begin).status_code == 302
+    assert backoffice_client.post(f"/admin/person/affilier/{person.pk}/", begin).status_code == 302
     first = person.affiliations.get()
     assert first.main
     change = {"affiliation": first.pk, "function": "Chef de clinique", "service": "", "on": "01/11/2025"}
-    staffer.post(f"/admin/person/changer-de-fonction/{person.pk}/", change)
+    backoffice_client.post(f"/admin/person/changer-de-fonction/{person.pk}/", change)
     second = person.affiliations.get(end_on=None)
     assert (second.function, second.main, second.start_on) == ("Chef de clinique", True, date(2025, 11, 1))
     end = {"affiliation": second.pk, "on": "01/11/2026"}
-    staffer.post(f"/admin/person/terminer-affiliation/{person.pk}/", end)
+    backoffice_client.post(f"/admin/person/terminer-affiliation/{person.pk}/", end)
     assert person.affiliations.get(pk=second.pk).last_day == date(2026, 11, 1)
-    detail_page = staffer.get(f"/admin/person/inspect/{person.pk}/").text
+    detail_page = backoffice_client.get(f"/admin/person/inspect/{person.pk}/").text
     assert "Interne" in detail_page
     assert "Chef de clinique" in detail_page
 
 
-def test_a_consent_given_on_paper_is_recorded(staffer):
+def test_a_consent_given_on_paper_is_recorded(backoffice_client):
     load_vocabularies()
-    person = factories.person()
+    person = factories.create_person()
     data = {"purpose": "image", "given": "yes", "source": "paper", "on": "02/03/2026"}
-    assert staffer.post(f"/admin/person/consentement/{person.pk}/", data).status_code == 302
+    assert backoffice_client.post(f"/admin/person/consentement/{person.pk}/", data).status_code == 302
     consent = Consent.objects.get()
     assert (consent.given, consent.text.version, consent.recorded_by is not None) == (True, 1, True)
 
 
-def test_refusal_by_phone_overrides_same_day_consent(staffer):
+def test_refusal_by_phone_overrides_same_day_consent(backoffice_client):
     load_vocabularies()
-    person = factories.person()
+    person = factories.create_person()
     record_consent(person=person, purpose="image", given=True, source="space")
     data = {"purpose": "image", "given": "no", "source": "paper", "on": f"{today():%d/%m/%Y}"}
-    assert staffer.post(f"/admin/person/consentement/{person.pk}/", data).status_code == 302
+    assert backoffice_client.post(f"/admin/person/consentement/{person.pk}/", data).status_code == 302
     assert not has_consented(person, "image")
 
 
-def test_export_has_one_row_per_person(staffer):
-    person = factories.person(first_name="Éva", last_name="Durand", email="e@chu.invalid", gender="f")
-    factories.affiliation(person)
-    lines = staffer.get("/admin/person/", {"export": "csv"}).getvalue().decode("utf-8-sig").splitlines()
+def test_export_has_one_row_per_person(backoffice_client):
+    person = factories.create_person(first_name="Éva", last_name="Durand", email="e@chu.invalid", gender="f")
+    factories.create_affiliation(person)
+    lines = (
+        backoffice_client.get("/admin/person/", {"export": "csv"}).getvalue().decode("utf-8-sig").splitlines()
+    )
     assert len(lines) == 2
     assert "e@chu.invalid" in lines[1]
     assert "Femme" in lines[1]
@@ -155,17 +157,17 @@ def varied():
     """Create two people who differ on every filter of the list."""
     load_vocabularies()
     toulouse = factories.OrganisationFactory(department=Department.objects.get(code="31"))
-    full = factories.person(
+    full = factories.create_person(
         first_name="Éva", last_name="Durand", email="e@chu.invalid", user=factories.UserFactory()
     )
     full.professions.set(Profession.objects.filter(code="10"))
     full.specialties.set(Specialty.objects.filter(code__in=["SM36", "SM37"]))
-    factories.affiliation(full, toulouse)
+    factories.create_affiliation(full, toulouse)
     declare_interests(person=full, nothing_to_declare=True, source="space")
-    factories.person(first_name="Hugo", last_name="Petit")
+    factories.create_person(first_name="Hugo", last_name="Petit")
 
 
-def test_the_list_is_filtered(staffer, varied):
+def test_the_list_is_filtered(backoffice_client, varied):
     cases = [
         ({"professions": Profession.objects.get(code="10").pk}, ["Éva Durand"]),
         ({"family": "oncology"}, ["Éva Durand"]),
@@ -180,52 +182,52 @@ def test_the_list_is_filtered(staffer, varied):
         ({"q": "e@chu"}, ["Éva Durand"]),
     ]
     for asked, expected in cases:
-        page = staffer.get("/admin/person/", asked)
+        page = backoffice_client.get("/admin/person/", asked)
         assert [str(person) for person in page.context["object_list"]] == expected, asked
 
 
-def test_chooser_distinguishes_namesakes(staffer):
+def test_chooser_distinguishes_namesakes(backoffice_client):
     """A group role or mandate must not go to an impostor who took a colleague's name."""
     for address in ("anne@chu.invalid", "voleuse@exemple.invalid"):
-        factories.person(first_name="Anne", last_name="Martin", email=address)
+        factories.create_person(first_name="Anne", last_name="Martin", email=address)
     for view in ("choose", "choose_results"):
-        page = staffer.get(reverse(f"person_chooser:{view}")).text
+        page = backoffice_client.get(reverse(f"person_chooser:{view}")).text
         assert "anne@chu.invalid" in page
         assert "voleuse@exemple.invalid" in page
 
 
 @pytest.mark.parametrize("given", [True, False])
-def test_person_is_notified_of_consent_recorded_by_staff(staff, given):
-    person = factories.person(email="eva@chu.invalid")
-    administrator = staff(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_person_is_notified_of_consent_recorded_by_staff(create_staff_user, given):
+    person = factories.create_person(email="eva@chu.invalid")
+    administrator = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     record_consent(person=person, purpose="image", given=given, source="paper", user=administrator)
-    assert [message.subject for message in mailed("eva@chu.invalid")] == [
+    assert [message.subject for message in get_emails_to("eva@chu.invalid")] == [
         "Un consentement a été enregistré à votre nom"
     ] * given
 
 
-def test_refusal_recorded_by_staff_unpublishes_profile(staffer):
+def test_refusal_recorded_by_staff_unpublishes_profile(backoffice_client):
     load_vocabularies()
-    profile = PublicProfile.objects.create(person=factories.person(), published=True)
+    profile = PublicProfile.objects.create(person=factories.create_person(), published=True)
     data = {
         "purpose": ConsentPurpose.PUBLIC_PROFILE,
         "given": "no",
         "source": "paper",
         "on": f"{today():%d/%m/%Y}",
     }
-    staffer.post(f"/admin/person/consentement/{profile.person_id}/", data)
+    backoffice_client.post(f"/admin/person/consentement/{profile.person_id}/", data)
     assert not PublicProfile.objects.get().published
 
 
-def test_identity_confirmation_shows_third_party_email(staffer):
-    person = factories.person(to_confirm=Person.ToConfirm.IDENTITY)
+def test_identity_confirmation_shows_third_party_email(backoffice_client):
+    person = factories.create_person(to_confirm=Person.ToConfirm.IDENTITY)
     PersonEmail.objects.create(person=person, address="tiers@chu.invalid", source=PersonEmail.FROM_TRAINING)
-    page = staffer.get(f"/admin/person/reconnaitre/{person.pk}/")
+    page = backoffice_client.get(f"/admin/person/reconnaitre/{person.pk}/")
     assert "tiers@chu.invalid a été donnée par un tiers" in page.text
 
 
 def test_confirmed_person_can_fix_accent_but_not_reorder_name():
-    person = factories.person(first_name="Jean-Remi", last_name="Mazars", user=factories.UserFactory())
+    person = factories.create_person(first_name="Jean-Remi", last_name="Mazars", user=factories.UserFactory())
     edit_own_profile(person=person, user=person.user, first_name="Jean-Rémi")
     for names in ({"first_name": "Mazars", "last_name": "Rémi Jean"}, {"last_name": "Mazars !!!"}):
         with pytest.raises(BusinessRuleError, match="Pour modifier votre nom"):

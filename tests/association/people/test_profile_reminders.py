@@ -9,7 +9,7 @@ from association.people.models import Person
 from association.people.services.affiliations import confirm_affiliations
 from association.people.services.profile_reminders import send_profile_reminders
 from tests import factories
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -19,10 +19,10 @@ YEAR = timedelta(days=365)
 
 @shared_fixture
 def anne():
-    person = factories.person(
+    person = factories.create_person(
         first_name="Anne", last_name="Martin", email="anne@chu.invalid", user=factories.UserFactory()
     )
-    factories.affiliation(person)
+    factories.create_affiliation(person)
     return person
 
 
@@ -38,7 +38,7 @@ def test_reminder_is_sent_once_a_year_after_confirmation(anne):
     for later in (0, 1, 100, 364):
         assert send_profile_reminders(today + YEAR + timedelta(days=later)) == 0
     assert send_profile_reminders(today + 2 * YEAR) == 1
-    assert len(mailed("anne@chu.invalid")) == 2
+    assert len(get_emails_to("anne@chu.invalid")) == 2
 
 
 def test_unconfirmed_record_is_reminded_a_year_after_creation(anne):
@@ -74,8 +74,8 @@ def test_unreachable_or_departed_people_are_not_reminded(anne, state):
 
 def test_run_with_no_reminder_due_uses_few_queries(django_assert_max_num_queries):
     for number in range(20):
-        person = factories.person(email=f"p{number}@chu.invalid", user=factories.UserFactory())
-        factories.affiliation(person)
+        person = factories.create_person(email=f"p{number}@chu.invalid", user=factories.UserFactory())
+        factories.create_affiliation(person)
     Person.objects.update(profile_confirmed_on=factories.today() - YEAR)
     assert send_profile_reminders() == 20
     with django_assert_max_num_queries(3):

@@ -13,7 +13,7 @@ from association.people.services.public_profiles import (
     get_published_profiles,
 )
 from tests import factories
-from tests.association.scoping import day, period, profile
+from tests.association.row_factories import build_period, create_profile, days_from_today
 
 pytestmark = pytest.mark.django_db
 
@@ -21,16 +21,16 @@ PHONE = "05 61 00 00 00"
 
 
 def test_profile_is_public_only_if_published_with_consent_for_a_confirmed_and_present_person():
-    public, unpublished, withdrawn, unconfirmed, changed, departed = (profile() for _ in range(6))
+    public, unpublished, withdrawn, unconfirmed, changed, departed = (create_profile() for _ in range(6))
     PublicProfile.objects.filter(pk=unpublished.pk).update(published=False)
     record_consent(person=withdrawn.person, purpose="public_profile", given=False, source="paper")
     PublicProfile.objects.filter(pk=withdrawn.pk).update(published=True)
     record_consent(person=withdrawn.person, purpose="newsletters", given=True, source="paper")
     Person.objects.filter(public_profile=unconfirmed).update(to_confirm="identity")
     Person.objects.filter(public_profile=changed).update(to_confirm="work")
-    Person.objects.filter(public_profile=departed).update(departed_on=day(0))
-    PublicProfile.objects.create(person=factories.person(), slug="sans-accord", published=True)
-    other = profile()
+    Person.objects.filter(public_profile=departed).update(departed_on=days_from_today(0))
+    PublicProfile.objects.create(person=factories.create_person(), slug="sans-accord", published=True)
+    other = create_profile()
     assert set(get_published_profiles()) == {public, other}
     assert [get_published_profile(row.slug) for row in (public, other, withdrawn)] == [public, other, None]
     ids = PublicProfile.objects.exclude(pk=other.pk).values("pk")
@@ -38,15 +38,15 @@ def test_profile_is_public_only_if_published_with_consent_for_a_confirmed_and_pr
 
 
 def test_profile_shows_only_the_chosen_lines_and_the_search_never_has_the_phone():
-    person = factories.person(title="dr", phone=PHONE)
+    person = factories.create_person(title="dr", phone=PHONE)
     profession = Profession.objects.get(code="10")
     specialty = Specialty.objects.get(code="SM36")
     person.professions.add(profession)
     person.specialties.add(specialty)
-    hospital = factories.affiliation(person, **period(0)).organisation
-    factories.affiliation(person, **period(end=0))
-    group = factories.group_role(person=person).group
-    factories.group_role(factories.working_group(is_published=False), person)
+    hospital = factories.create_affiliation(person, **build_period(0)).organisation
+    factories.create_affiliation(person, **build_period(end=0))
+    group = factories.create_group_role(person=person).group
+    factories.create_group_role(factories.create_working_group(is_published=False), person)
     lines = {
         "show_title": [],
         "show_professions": [("Profession", [str(profession)])],
@@ -57,22 +57,22 @@ def test_profile_shows_only_the_chosen_lines_and_the_search_never_has_the_phone(
         "show_presentation": [("Présentation", ["Bonjour"])],
     }
     for name in VISIBILITY_FIELDS:
-        row = profile(person=person, presentation="Bonjour", **{name: True})
+        row = create_profile(person=person, presentation="Bonjour", **{name: True})
         assert get_profile_lines(row) == lines[name], name
         (entry,) = get_profile_entries([row.pk])
         assert entry.title.startswith("Dr") == (name == "show_title")
         assert bool(entry.text) == (name not in ("show_title", "show_phone"))
 
 
-def test_profile_omits_the_groups_while_their_module_is_off(switch_off):
-    row = profile(person=factories.group_role().person, show_groups=True)
-    switch_off("groups")
+def test_profile_omits_the_groups_while_their_module_is_off(disable_modules):
+    row = create_profile(person=factories.create_group_role().person, show_groups=True)
+    disable_modules("groups")
     assert get_profile_lines(row) == []
 
 
 def test_experts_are_those_who_publish_the_specialty_and_are_never_all_listed():
     def create_expert(specialty, published=True, shown=True):
-        row = profile(published, show_specialties=shown)
+        row = create_profile(published, show_specialties=shown)
         row.person.specialties.add(specialty)
         return row
 
@@ -82,7 +82,7 @@ def test_experts_are_those_who_publish_the_specialty_and_are_never_all_listed():
     for specialty in (oncology, undisclosed):
         create_expert(specialty, published=False)
         create_expert(specialty, shown=False)
-    profile(show_specialties=True)
+    create_profile(show_specialties=True)
     assert set(get_listed_specialties()) == {oncology, surgery}
     assert list(get_experts(oncology)) == [oncologist]
     assert not get_experts(None)

@@ -7,31 +7,39 @@ from association.people.models.interests import hash_declarant_email
 from association.people.services.declarations import get_own_declarations
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.scoping import account, annotated, day, for_each_period, noon, period, site_of
+from tests.association.row_factories import (
+    build_period,
+    create_person_with_account,
+    create_site,
+    days_from_today,
+    for_each_period,
+    get_annotations,
+    noon_in_days,
+)
 
 pytestmark = pytest.mark.django_db
 
 
 def test_search_needs_every_word_in_any_order_and_ignores_accents():
-    eva, hugo = (factories.person(first_name=name, last_name="Durand") for name in ("Éva", "Hugo"))
+    eva, hugo = (factories.create_person(first_name=name, last_name="Durand") for name in ("Éva", "Hugo"))
     assert set(Person.objects.matching("DURAND eva")) == {eva}
     assert set(Person.objects.matching(None)) == {eva, hugo}
 
 
 def test_person_is_known_from_the_record_or_from_the_first_affiliation():
-    recorded = factories.person()
-    affiliated = factories.affiliation(start_on=day(-5)).person
-    Person.objects.filter(pk=recorded.pk).update(created_at=noon(-5))
-    recent = factories.person()
-    assert not Person.objects.known(day(-6))
-    assert set(Person.objects.known(day(-5))) == {recorded, affiliated}
+    recorded = factories.create_person()
+    affiliated = factories.create_affiliation(start_on=days_from_today(-5)).person
+    Person.objects.filter(pk=recorded.pk).update(created_at=noon_in_days(-5))
+    recent = factories.create_person()
+    assert not Person.objects.known(days_from_today(-6))
+    assert set(Person.objects.known(days_from_today(-5))) == {recorded, affiliated}
     assert set(Person.objects.known()) == {recorded, affiliated, recent}
 
 
 def test_erased_person_cannot_be_locked_for_a_change():
-    _ = factories.person(last_name="Abel")
-    anne = factories.person()
-    erased = factories.person(source=Person.ERASED)
+    _ = factories.create_person(last_name="Abel")
+    anne = factories.create_person()
+    erased = factories.create_person(source=Person.ERASED)
     assert Person.objects.locked(anne) == anne
     with pytest.raises(BusinessRuleError, match="effacée ou fusionnée"):
         Person.objects.locked(erased)
@@ -39,11 +47,11 @@ def test_erased_person_cannot_be_locked_for_a_change():
 
 def test_address_book_leaves_out_the_general_public_without_account_or_affiliation():
     source = Person.GENERAL_PUBLIC
-    visitor = factories.person(source=source)
+    visitor = factories.create_person(source=source)
     listed = {
-        factories.person(),
-        account(source=source),
-        factories.affiliation(factories.person(source=source)).person,
+        factories.create_person(),
+        create_person_with_account(source=source),
+        factories.create_affiliation(factories.create_person(source=source)).person,
     }
     assert set(Person.objects.general_public()) == {visitor}
     assert set(Person.objects.in_address_book()) == listed
@@ -51,33 +59,37 @@ def test_address_book_leaves_out_the_general_public_without_account_or_affiliati
 
 def test_people_work_at_an_organisation_or_its_sites_during_their_affiliation():
     hospital = factories.OrganisationFactory()
-    staff = for_each_period(lambda **dates: factories.affiliation(None, hospital, **dates).person)
-    staff.add(factories.affiliation(None, site_of(hospital)).person)
-    factories.affiliation(None, site_of(factories.OrganisationFactory()))
+    staff = for_each_period(lambda **dates: factories.create_affiliation(None, hospital, **dates).person)
+    staff.add(factories.create_affiliation(None, create_site(hospital)).person)
+    factories.create_affiliation(None, create_site(factories.OrganisationFactory()))
     assert set(Person.objects.working_at(hospital)) == staff
 
 
 def test_verified_staff_exclude_those_who_declared_their_own_unconfirmed_identity():
-    verified = {account(), account(to_confirm="work"), factories.person(to_confirm="identity")}
+    verified = {
+        create_person_with_account(),
+        create_person_with_account(to_confirm="work"),
+        factories.create_person(to_confirm="identity"),
+    }
     unverified = {
-        account(to_confirm="identity"),
-        factories.person(to_confirm="identity", source=Person.SIGNED_UP),
+        create_person_with_account(to_confirm="identity"),
+        factories.create_person(to_confirm="identity", source=Person.SIGNED_UP),
     }
     hospital = factories.OrganisationFactory()
     for person in verified | unverified:
-        factories.affiliation(person, hospital)
+        factories.create_affiliation(person, hospital)
     assert set(Person.objects.verified_working_at(hospital)) == verified
 
 
 def test_main_affiliation_is_the_persons_own_on_that_day():
-    eva = factories.person()
-    unaffiliated = factories.person()
-    factories.affiliation(eva, function="Interne", main=True, **period(end=0))
-    factories.affiliation(eva, function="Oncologue", main=True, **period(0))
-    factories.affiliation(eva, function="Vacataire", **period(-1))
-    for on, function in ((day(-1), "Interne"), (None, "Oncologue")):
+    eva = factories.create_person()
+    unaffiliated = factories.create_person()
+    factories.create_affiliation(eva, function="Interne", main=True, **build_period(end=0))
+    factories.create_affiliation(eva, function="Oncologue", main=True, **build_period(0))
+    factories.create_affiliation(eva, function="Vacataire", **build_period(-1))
+    for on, function in ((days_from_today(-1), "Interne"), (None, "Oncologue")):
         people = Person.objects.with_main_affiliation(on)
-        assert annotated(people, "main_function") == {eva: function, unaffiliated: None}
+        assert get_annotations(people, "main_function") == {eva: function, unaffiliated: None}
 
 
 def test_unverified_address_identifies_nobody_if_self_entered_or_outranked():
@@ -86,12 +98,12 @@ def test_unverified_address_identifies_nobody_if_self_entered_or_outranked():
             person=person, address=f"{name}@chu.invalid", source=source, **fields
         )
 
-    eva = factories.person()
-    hugo = factories.person()
+    eva = factories.create_person()
+    hugo = factories.create_person()
     reliable = {
         add(eva, "staff"),
-        add(eva, "own-verified", PersonEmail.FROM_SPACE, verified_at=noon(-1)),
-        add(eva, "given-verified", PersonEmail.FROM_TRAINING, verified_at=noon(-1)),
+        add(eva, "own-verified", PersonEmail.FROM_SPACE, verified_at=noon_in_days(-1)),
+        add(eva, "given-verified", PersonEmail.FROM_TRAINING, verified_at=noon_in_days(-1)),
     }
     add(eva, "given", PersonEmail.FROM_TRAINING)
     preferred = add(eva, "given-preferred", PersonEmail.FROM_APPLICATION, preferred=True)
@@ -108,19 +120,19 @@ def test_declaration_is_read_by_the_account_or_address_that_made_it_and_only_for
     def declare(person, source="paper", address=None, recorded_by=None):
         return InterestDeclaration.objects.create(
             person=person,
-            declared_on=day(0),
-            valid_until=day(365),
+            declared_on=days_from_today(0),
+            valid_until=days_from_today(365),
             source=source,
             recorded_by=recorded_by,
             declarant_email_hash=hash_declarant_email(address),
         )
 
-    eva = account()
+    eva = create_person_with_account()
     own = {declare(eva, address=eva.user.email), declare(eva, "space", recorded_by=eva.user)}
     declare(eva, address="autre@chu.invalid")
     declare(eva, recorded_by=eva.user)
     declare(eva, "space", recorded_by=factories.UserFactory())
     declare(eva, "space")
-    declare(factories.person(), address=eva.user.email)
+    declare(factories.create_person(), address=eva.user.email)
     assert set(get_own_declarations(eva.user)) == own
     assert not InterestDeclaration.objects.readable_by_declarant([None, ""])

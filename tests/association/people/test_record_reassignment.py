@@ -28,14 +28,14 @@ from cms.mail.services import cancel
 from observatory.models import Sentinel
 from observatory.sentinels.services import appoint_sentinel
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
+from tests.association.people.accounts.helpers import reauthenticate
 from tests.association.people.test_declarations import LINK
 from tests.association.people.test_import_people import EVA, get_error_message
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
+from tests.training import factories as training_factories
 from tests.training.registration.conftest import course as course
-from tests.training.registration.writing import signed_up
+from tests.training.registration.helpers import register_people
 from training.registration.services.links import RegistrationLink
 
 pytestmark = pytest.mark.django_db
@@ -47,7 +47,7 @@ NEWCOMER = {"source": Person.SIGNED_UP, "to_confirm": Person.ToConfirm.IDENTITY}
 @shared_fixture
 def eva():
     """Return a person without an account who has declared an interest on paper."""
-    person = factories.person(email=HERS)
+    person = factories.create_person(email=HERS)
     declare_interests(person=person, nothing_to_declare=False, links=[LINK], source="paper")
     return person
 
@@ -77,29 +77,31 @@ def test_declaration_is_readable_only_from_its_original_email(client, site, eva,
 
 def test_email_change_warning_cannot_be_cancelled(staff_client, eva):
     set_preferred_email(email=add_email(person=eva, address=HIS))
-    (warning,) = mailed(HERS)
+    (warning,) = get_emails_to(HERS)
     with pytest.raises(BusinessRuleError, match="alerte de sécurité"):
         cancel(message=warning, user=None)
     administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
     assert "Annuler l’envoi" not in administrator.get(f"/admin/message/inspect/{warning.pk}/").text
     administrator.post(f"/admin/message/annuler/{warning.pk}/")
-    assert mailed(HERS)[0].state == State.QUEUED
+    assert get_emails_to(HERS)[0].state == State.QUEUED
 
 
 def test_person_merged_into_empty_record_is_notified_of_undo(eva):
-    undo(merge=merged(factories.person(), eva), user=None)
-    assert "reste sur l’autre fiche" in mailed(HERS)[-1].text
+    undo(merge=merged(factories.create_person(), eva), user=None)
+    assert "reste sur l’autre fiche" in get_emails_to(HERS)[-1].text
 
 
 def test_namesake_with_closed_account_keeps_no_access(course):
     victim = with_balance(HERS)
     namesake = with_balance(HIS, **NEWCOMER)
-    link = RegistrationLink(*signed_up(making.session(course), namesake)).token
+    link = RegistrationLink(*register_people(training_factories.create_session(course), namesake)).token
     assert RegistrationLink.load(link)
     merged(victim, namesake)
     assert RegistrationLink.load(link) is None
     assert victim.emails.get(address=HIS).awaits_verification
-    assert any(f"le compte {HIS} est fermé" in " ".join(message.text.split()) for message in mailed(HERS))
+    assert any(
+        f"le compte {HIS} est fermé" in " ".join(message.text.split()) for message in get_emails_to(HERS)
+    )
 
 
 def test_data_export_excludes_account_closed_by_merge(client, site):
@@ -132,14 +134,14 @@ def test_erased_record_cannot_be_reassigned(staff_client, eva):
 def test_departed_people_with_different_emails_cannot_be_merged(eva):
     both = [
         record_departure(person=person, reason="left", on=factories.today())
-        for person in (factories.person(email=HIS), eva)
+        for person in (factories.create_person(email=HIS), eva)
     ]
     with pytest.raises(BusinessRuleError, match="Annulez d’abord le départ"):
         merged(*both)
 
 
 def test_declaration_is_bound_to_email_its_link_was_sent_to(client, site):
-    dummy = factories.person(email=HERS)
+    dummy = factories.create_person(email=HERS)
     link = DeclarationLink(dummy).path
     dummy.emails.update(address=HIS)
     client.post(link, {"nothing": "on"})
@@ -159,8 +161,8 @@ def test_verification_applies_to_email_value_not_row():
 
 def test_erasing_fake_record_does_not_cancel_warning(eva):
     remove_email(email=eva.emails.get())
-    erase_person(person=factories.person(email=HERS))
-    (warning,) = mailed(HERS)
+    erase_person(person=factories.create_person(email=HERS))
+    (warning,) = get_emails_to(HERS)
     assert (warning.state, eva.last_name in warning.text) == (State.QUEUED, True)
 
 
@@ -199,7 +201,7 @@ def test_merge_proposes_trusted_account_and_name(stranger, his_first):
 
 def test_merge_proposes_older_account_comparing_ids_as_numbers():
     older, newer = (
-        factories.person(user=factories.UserFactory(pk=number)) for number in (999_999, 1_000_000)
+        factories.create_person(user=factories.UserFactory(pk=number)) for number in (999_999, 1_000_000)
     )
     assert plan_merge(get_mergeable(Person), older, newer).values["user_id"] == 999_999
     assert plan_merge(get_mergeable(Person), newer, older).values["user_id"] == 999_999
@@ -241,14 +243,14 @@ def test_unconfirmed_person_cannot_be_sentinel_or_directory_contact(stranger):
         DirectoryContact(organisation=centre, person=namesake).clean()
 
 
-def test_confirming_namesake_shows_email_and_record_and_closes_no_account(client, site, staff):
+def test_confirming_namesake_shows_email_and_record_and_closes_no_account(client, site, create_staff_user):
     victim = with_balance(HERS, source=PersonEmail.FROM_APPLICATION, to_confirm=Person.ToConfirm.IDENTITY)
     namesake = with_balance(HIS, **NEWCOMER)
     for person, name in ((victim, "Durand"), (namesake, "Durand-Roy")):
         person.first_name = "Éva"
         person.last_name = name
         person.save()
-    client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
+    client.force_login(create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
     page = client.get(f"/admin/person/reconnaitre/{namesake.pk}/").text
     assert HIS in page and f"{victim.reference} est déjà celle d" in page
     namesake.to_confirm = ""
@@ -259,7 +261,7 @@ def test_confirming_namesake_shows_email_and_record_and_closes_no_account(client
 def test_person_temporarily_marked_departed_is_notified(eva):
     record_departure(person=eva, reason=Person.DepartureReason.LEFT, on=today())
     cancel_departure(person=eva)
-    assert "fermée par erreur" in mailed(HERS)[-1].subject
+    assert "fermée par erreur" in get_emails_to(HERS)[-1].subject
 
 
 def test_undone_merge_leaves_no_namesake_access_or_request(eva):

@@ -8,8 +8,8 @@ from association.people.services.account_linking import link_by_verified_address
 from association.people.services.emails import add_email
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.cms.backoffice.forms import edit_data
-from tests.cms.mail.reading import mailed
+from tests.cms.backoffice.helpers import get_edit_data
+from tests.cms.mail.helpers import get_emails_to
 
 FALSE = "candidat@ailleurs.invalid"
 TRUE = "claire@chu.invalid"
@@ -18,7 +18,7 @@ TRUE = "claire@chu.invalid"
 @pytest.mark.parametrize("in_her_form", [False, True])
 def test_person_and_staff_are_notified_of_impostor_account(staff_client, in_her_form):
     office = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    director = factories.person()
+    director = factories.create_person()
     add_email(person=director, address=FALSE, source=PersonEmail.FROM_APPLICATION)
     names = {"first_name": director.first_name, "last_name": director.last_name}
     link_by_verified_address(user=factories.UserFactory(email=FALSE, **names))
@@ -27,9 +27,9 @@ def test_person_and_staff_are_notified_of_impostor_account(staff_client, in_her_
     if in_her_form:
         added = {"emails-TOTAL_FORMS": 2, "emails-1-address": TRUE}
         added |= {"emails-0-id": director.emails.get().pk, "emails-0-address": FALSE}
-        assert office.post(edit_url, edit_data(office, edit_url, **added)).status_code == 302
+        assert office.post(edit_url, get_edit_data(office, edit_url, **added)).status_code == 302
     else:
         add_email(person=director, address=TRUE)
-    (notification,) = mailed(TRUE)
+    (notification,) = get_emails_to(TRUE)
     assert f"Le compte {FALSE}" in notification.text
     assert "donnée par un tiers" in office.get(detail_url).text

@@ -28,11 +28,11 @@ def paul():
         source=EMAIL_SOURCE,
         to_confirm=Person.ToConfirm.IDENTITY,
     )
-    factories.representative(person, factories.member().organisation)
-    group = factories.working_group()
-    factories.group_role(group, person)
+    factories.create_representative(person, factories.create_member().organisation)
+    group = factories.create_working_group()
+    factories.create_group_role(group, person)
     confirmations.open_campaign(year=2026, deadline=timezone.localdate() + timedelta(days=30))
-    meetings.convene(meeting=factories.group_meeting(group))
+    meetings.convene(meeting=factories.create_group_meeting(group))
     return person
 
 

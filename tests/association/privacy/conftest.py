@@ -4,13 +4,13 @@ import pytest
 
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
+from tests.association.people.accounts.helpers import reauthenticate
 
 
 @pytest.fixture
 def person(site, client):
     """A professional who has just reauthenticated."""
-    professional = factories.person(
+    professional = factories.create_person(
         first_name="Anne", last_name="Martin", email="anne@chu.invalid",
         user=factories.UserFactory(email="anne@chu.invalid"),
     )  # fmt: skip

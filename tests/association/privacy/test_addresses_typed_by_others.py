@@ -15,7 +15,7 @@ pytestmark = pytest.mark.django_db
 
 
 def test_application_link_expires_when_contact_is_erased():
-    contact = factories.person(email="eva@chu.invalid")
+    contact = factories.create_person(email="eva@chu.invalid")
     application = Application.objects.create(
         name="Clinique",
         college=factories.CollegeFactory(),
@@ -30,12 +30,12 @@ def test_application_link_expires_when_contact_is_erased():
 def test_erasing_fake_record_with_superuser_email_keeps_alerts():
     superuser = factories.UserFactory(is_superuser=True)
     outbox.queue_raw_email(kind="outbox.other", to=superuser.email, subject="Alerte", text="…")
-    erase_person(person=factories.person(email=superuser.email))
+    erase_person(person=factories.create_person(email=superuser.email))
     assert Message.objects.get(address=superuser.email).subject == "Alerte"
 
 
 def test_stale_form_cannot_add_address_to_erased_record():
-    person = factories.representative().person  # The record stays, anonymised.
+    person = factories.create_representative().person  # The record stays, anonymised.
     erase_person(person=person)
     with pytest.raises(BusinessRuleError, match="effacée"):
         add_email(person=person, address="eva@chu.invalid")

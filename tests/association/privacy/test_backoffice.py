@@ -15,8 +15,8 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
-from tests.cms.backoffice.forms import edit_data, shown
-from tests.cms.mail.reading import mailed
+from tests.cms.backoffice.helpers import get_edit_data, get_html
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -26,7 +26,7 @@ LIST = "/admin/erasurerequest/"
 
 @shared_fixture
 def request_(site):
-    person = factories.person(
+    person = factories.create_person(
         first_name="Anne", last_name="Martin", email="anne@chu.invalid", user=factories.UserFactory()
     )
     return requests.request_erasure(user=person.user)
@@ -42,21 +42,21 @@ def action_url(request, name):
 
 def test_request_list_shows_time_left(administrator, request_):
     for _ in range(7):
-        requests.request_erasure(user=factories.person(user=factories.UserFactory()).user)
+        requests.request_erasure(user=factories.create_person(user=factories.UserFactory()).user)
     ErasureRequest.objects.update(due_on=today() + timedelta(days=3))
-    assert shown(administrator.get(LIST)).count("3 jours") == 8
+    assert get_html(administrator.get(LIST)).count("3 jours") == 8
     ErasureRequest.objects.update(due_on=today() - timedelta(days=2))
-    assert "en retard de 2 jours" in shown(administrator.get(LIST))
+    assert "en retard de 2 jours" in get_html(administrator.get(LIST))
 
 
 def test_dashboard_shows_pending_request(administrator, request_):
-    page = shown(administrator.get("/admin/"))
+    page = get_html(administrator.get("/admin/"))
     assert "Demandes d’effacement à traiter" in page
     assert "Anne Martin" not in page
 
 
 def test_detail_page_shows_erasure_plan(administrator, request_):
-    page = shown(administrator.get(detail_url(request_)))
+    page = get_html(administrator.get(detail_url(request_)))
     for text in ("Données supprimées", "Adresses e-mail", "Anne Martin", "RGPD, art. 12.3"):
         assert text in page
 
@@ -73,9 +73,9 @@ def test_erasure_is_done_once_and_reports_its_result(
     url = action_url(request_, "effacer")
     with django_capture_on_commit_callbacks(execute=True):
         response = administrator.post(url, {"confirmation": "effacer"}, follow=True)
-    assert "Résultat de l’effacement" in shown(response)
+    assert "Résultat de l’effacement" in get_html(response)
     assert not Person.objects.filter(last_name="Martin").exists()
-    assert mailed("anne@chu.invalid")[-1].subject == "Vos données sont effacées"
+    assert get_emails_to("anne@chu.invalid")[-1].subject == "Vos données sont effacées"
     assert AuditEntry.objects.filter(action="privacy.erase", object_id=str(request_.pk)).exists()
     assert DBTaskResult.objects.filter(task_path="cms.site.search.tasks.rebuild_later").exists()
     administrator.post(url, {"confirmation": "EFFACER"})
@@ -84,7 +84,7 @@ def test_erasure_is_done_once_and_reports_its_result(
 
 def test_a_refusal_is_sent_with_its_reason(administrator, request_):
     administrator.post(action_url(request_, "refuser"), {"reason": "Une obligation légale s’y oppose."})
-    message = mailed("anne@chu.invalid")[-1]
+    message = get_emails_to("anne@chu.invalid")[-1]
     assert "Une obligation légale s’y oppose." in message.text
     assert "CNIL" in message.text
     assert Person.objects.filter(last_name="Martin").exists()
@@ -97,7 +97,7 @@ def test_a_refusal_needs_a_reason(administrator, request_):
 
 
 def test_request_entered_by_staff_erases_person_without_account(administrator, site):
-    person = factories.person(first_name="Paul", last_name="Sanscompte")
+    person = factories.create_person(first_name="Paul", last_name="Sanscompte")
     received = today() - timedelta(days=3)
     data = {"person": person.pk, "received_on": f"{received:%d/%m/%Y}"}
     administrator.post(reverse("erasure_receive"), data)
@@ -114,10 +114,10 @@ def test_request_entered_by_staff_erases_person_without_account(administrator, s
 
 def test_retention_period_change_is_logged(administrator):
     url = reverse("retention_period", args=["outbox.messages"])
-    assert "12 mois" in shown(administrator.get(url))
+    assert "12 mois" in get_html(administrator.get(url))
     administrator.post(url, {"length": 6})
     assert RetentionPeriod.objects.get().length == 6
-    page = shown(administrator.get(reverse("retention_periods")))
+    page = get_html(administrator.get(reverse("retention_periods")))
     assert "par défaut : 12 mois" in page
     assert AuditEntry.objects.filter(action="privacy.change_period").exists()
 
@@ -134,16 +134,16 @@ def test_unknown_retention_rule_is_not_found(administrator):
 
 def test_purge_is_previewed_before_running(administrator):
     factories.UserFactory(verified=False, date_joined=factories.now() - timedelta(days=8))
-    page = shown(administrator.get(reverse("purge_now")))
+    page = get_html(administrator.get(reverse("purge_now")))
     assert "Comptes jamais confirmés (plus de 7 jours) : 1" in page
     assert not Purge.objects.exists()
-    page = shown(administrator.post(reverse("purge_now"), follow=True))
+    page = get_html(administrator.post(reverse("purge_now"), follow=True))
     assert "Comptes jamais confirmés" in page
     assert Purge.objects.get().counts == {"people.unconfirmed_accounts": 1}
 
 
 def test_processing_register_is_prefilled(administrator):
-    page = shown(administrator.get(reverse("processing_register")))
+    page = get_html(administrator.get(reverse("processing_register")))
     for activity in ProcessingActivity.objects.all():
         assert activity.name in page
     assert ProcessingActivity.objects.count() >= 8
@@ -152,7 +152,7 @@ def test_processing_register_is_prefilled(administrator):
 def test_processing_register_is_edited_and_exported(administrator):
     activity = ProcessingActivity.objects.first()
     url = reverse("processingactivity:edit", args=[activity.pk])
-    administrator.post(url, edit_data(administrator, url, responsible_unit="Direction"))
+    administrator.post(url, get_edit_data(administrator, url, responsible_unit="Direction"))
     assert "Direction" in administrator.get("/admin/processingactivity/?export=csv").getvalue().decode()
     assert administrator.get("/admin/processingactivity/?export=xlsx").status_code == 200
 
@@ -171,9 +171,9 @@ def test_erasure_requires_reauthentication(staff_client, request_):
     assert ErasureRequest.objects.get().state == ErasureRequest.State.WAITING
 
 
-def test_administrator_cannot_erase_former_superuser(staff):
-    actor = staff(Role.NETWORK_ADMINISTRATOR)
-    person = factories.person(user=factories.UserFactory(is_superuser=True, is_active=False))
+def test_administrator_cannot_erase_former_superuser(create_staff_user):
+    actor = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    person = factories.create_person(user=factories.UserFactory(is_superuser=True, is_active=False))
     erasure_request = requests.receive_request(person=person, received_on=factories.today(), by=actor)
     with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
         requests.grant_request(request=erasure_request, by=actor)

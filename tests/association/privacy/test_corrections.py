@@ -24,8 +24,8 @@ from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
 from cms.site.pages.models import StandardPage
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
-from tests.care import making
+from tests.association.people.accounts.helpers import reauthenticate
+from tests.care import factories as care_factories
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -35,7 +35,9 @@ NAME = {"first_name": "Tifenn", "last_name": "Salaun"}
 
 @shared_fixture
 def asked():
-    return requests.receive_request(person=factories.person(**NAME), received_on=factories.today(), by=None)
+    return requests.receive_request(
+        person=factories.create_person(**NAME), received_on=factories.today(), by=None
+    )
 
 
 def test_name_is_absent_after_page_and_note_are_corrected(site, staff_client, asked):
@@ -49,7 +51,7 @@ def test_name_is_absent_after_page_and_note_are_corrected(site, staff_client, as
     page.slug = "portrait"
     page.search_description = ""
     page.save_revision(log_action=True).publish()
-    colleague = factories.person()
+    colleague = factories.create_person()
     for former in ("Remplace Tifenn Salaun", "Cadre de santé"):
         audit.record(colleague, "wagtail.edit", changes={"notes": [former, ""]})
     subject = Subject(names=(tuple(NAME.values()),), emails=("ts@h.invalid",))
@@ -68,7 +70,7 @@ def test_name_is_absent_after_page_and_note_are_corrected(site, staff_client, as
 
 
 def test_unverified_name_leaves_the_email_sent_to_a_colleague_once_staff_type_it():
-    guest = factories.person(**NAME, to_confirm=Person.ToConfirm.IDENTITY)
+    guest = factories.create_person(**NAME, to_confirm=Person.ToConfirm.IDENTITY)
     queue_raw_email(
         kind="outbox.other", to="collegue@h.invalid", subject="Place", text="Tifenn Salaun vous remplace."
     )
@@ -80,7 +82,7 @@ def test_unverified_name_leaves_the_email_sent_to_a_colleague_once_staff_type_it
 
 @pytest.mark.parametrize("is_in_use", [False, True])
 def test_mail_sent_to_a_former_address_is_erased_unless_somebody_has_it(asked, is_in_use):
-    factories.person(email="ancienne@h.invalid" if is_in_use else "autre@h.invalid")
+    factories.create_person(email="ancienne@h.invalid" if is_in_use else "autre@h.invalid")
     sent = queue_raw_email(kind="outbox.other", to="ancienne@h.invalid", subject="Rapport", text="Le voici.")
     Message.objects.update(state="accepted", settled_at=sent.created_at)
     requests.grant_request(request=asked, by=None)
@@ -100,10 +102,10 @@ def test_name_matching_a_column_leaves_column_names_intact():
 
 def test_directory_history_is_cleared_and_leftovers_are_reported(site, staff_client, asked):
     requests.grant_request(request=asked, by=None)
-    board = making.board(place="Appeler Tifenn Le Gall au 06 11 22 33 44")
+    board = care_factories.create_board(place="Appeler Tifenn Le Gall au 06 11 22 33 44")
     changes.propose(entry=board, values={"place": "Salle B"}, checked=True)
     assert Change.objects.filter(before__contains="Le Gall").exists()
-    colleague = factories.person(notes="Remplace Tifenn Le Gall")
+    colleague = factories.create_person(notes="Remplace Tifenn Le Gall")
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     reauthenticate(client)
     data = NAME | {"last_name": "Le Gall", "phone": "0611223344"}
@@ -153,18 +155,18 @@ def test_long_name_produces_few_patterns():
 
 def test_profile_edits_cannot_flood_audit_log(monkeypatch):
     monkeypatch.setattr(own_profile, "MAX_PROFILE_EDITS_PER_DAY", 1)
-    person = factories.person(user=factories.UserFactory())
+    person = factories.create_person(user=factories.UserFactory())
     own_profile.edit_own_profile(person=person, user=person.user, phone="05 36 49 00 01")
     with pytest.raises(BusinessRuleError, match="demain"):
         own_profile.edit_own_profile(person=person, user=person.user, phone="05 36 49 00 02")
 
 
-def test_remaining_mention_names_the_module_that_is_off(site, staff_client, asked, switch_off):
+def test_remaining_mention_names_the_module_that_is_off(site, staff_client, asked, disable_modules):
     requests.grant_request(request=asked, by=None)
-    making.board(place="Appeler Tifenn Salaun")
+    care_factories.create_board(place="Appeler Tifenn Salaun")
     clear_histories(request=asked, **NAME)
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     url = reverse("erasurerequest:inspect", args=[asked.pk])
     assert "activez le module" not in client.get(url).text
-    switch_off(Module.DIRECTORIES)
+    disable_modules(Module.DIRECTORIES)
     assert "activez le module « Annuaires de soins »" in client.get(url).text

@@ -29,13 +29,13 @@ from cms.mail.sender import drain
 from cms.privacy.subjects import Subject
 from cms.site.pages.models import StandardPage
 from tests import factories
-from tests.association.privacy import somebody
-from tests.association.privacy.somebody import CANARY, EMAIL, get_retained_tables, tables_with
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import upload
+from tests.association.privacy import canary_person
+from tests.association.privacy.canary_person import CANARY, EMAIL, find_tables_containing, get_retained_tables
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import upload
 from tests.queries import CapturedQueries
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue.models import TrainingNeed
 from training.registration.services.registering import register
 
@@ -44,11 +44,11 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 @shared_fixture
 def known():
-    return somebody.make()
+    return canary_person.create_canary_person()
 
 
 def test_pending_import_is_abandoned_with_explanation():
-    person = factories.person(last_name="Canari")
+    person = factories.create_person(last_name="Canari")
     user = factories.UserFactory()
     lines = [["Référence", "Nom", "Prénom"], [person.reference, "Serin", "Anne"], ["", "Merle", "Paul"]]
     batch = upload("people", lines)
@@ -60,7 +60,7 @@ def test_pending_import_is_abandoned_with_explanation():
 
 
 def test_unmapped_import_naming_person_in_later_rows_is_abandoned():
-    person = factories.person(first_name="Xaviera", last_name="Canari")
+    person = factories.create_person(first_name="Xaviera", last_name="Canari")
     others = [["Zzz", "Yyy"], *([f"Merle{number}", "Paul"] for number in range(5))]
     matching, other = (upload("people", lines) for lines in ([*others, ["Canari", "Xaviera"]], others))
     assert matching.status == "pairing"
@@ -78,15 +78,15 @@ def test_file_of_abandoned_import_is_deleted(django_capture_on_commit_callbacks)
 
 
 def test_the_plan_writes_nothing(known):
-    before = tables_with(CANARY)
+    before = find_tables_containing(CANARY)
     with CapturedQueries() as queries:
         get_erasure_plan(build_subject(user=known.user))
     assert not [query for query in queries if not query["sql"].lstrip().startswith(("SELECT", "DECLARE"))]
-    assert tables_with(CANARY) == before
+    assert find_tables_containing(CANARY) == before
 
 
-def test_granted_request_keeps_only_counts(known, staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+def test_granted_request_keeps_only_counts(known, create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     requests.grant_request(request=known.request, by=administrator)
     granted = ErasureRequest.objects.get(pk=known.request.pk)
     assert (granted.state, granted.person, granted.user, granted.answer) == ("done", None, None, "")
@@ -96,9 +96,9 @@ def test_granted_request_keeps_only_counts(known, staff):
     assert CANARY not in str(granted.outcome)
 
 
-def test_notice_to_person_marked_deceased_is_not_cancelled(staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
-    person = factories.person(email="anne@chu.invalid")
+def test_notice_to_person_marked_deceased_is_not_cancelled(create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    person = factories.create_person(email="anne@chu.invalid")
     record_departure(person=person, reason=Person.DepartureReason.DIED, on=factories.today())
     erasure_request = requests.receive_request(person=person, received_on=factories.today(), by=administrator)
     requests.grant_request(request=ErasureRequest.objects.get(pk=erasure_request.pk), by=administrator)
@@ -108,17 +108,17 @@ def test_notice_to_person_marked_deceased_is_not_cancelled(staff):
         outbox.cancel(message=notice, user=administrator)
 
 
-def test_request_does_not_erase_record_linked_to_account_later(staff):
+def test_request_does_not_erase_record_linked_to_account_later(create_staff_user):
     erasure_request = requests.request_erasure(user=factories.UserFactory())
-    factories.person(user=erasure_request.user)
+    factories.create_person(user=erasure_request.user)
     with pytest.raises(BusinessRuleError, match="effacerait quelqu’un d’autre"):
-        requests.grant_request(request=erasure_request, by=staff(Role.NETWORK_ADMINISTRATOR))
+        requests.grant_request(request=erasure_request, by=create_staff_user(Role.NETWORK_ADMINISTRATOR))
 
 
-def test_final_email_reports_result_then_is_erased(known, staff, settings):
+def test_final_email_reports_result_then_is_erased(known, create_staff_user, settings):
     settings.OUTBOX_KEEP_SECRET_BODIES = False
     Message.objects.all().delete()
-    requests.grant_request(request=known.request, by=staff(Role.NETWORK_ADMINISTRATOR))
+    requests.grant_request(request=known.request, by=create_staff_user(Role.NETWORK_ADMINISTRATOR))
     notice = Message.objects.get(state=State.QUEUED)
     assert notice.address == EMAIL
     assert "Déclarations d’intérêts (1). Les déclarations d’intérêts sont gardées dix ans" in " ".join(
@@ -130,12 +130,14 @@ def test_final_email_reports_result_then_is_erased(known, staff, settings):
     assert (notice.state, notice.text) == (State.ACCEPTED, "")
     assert anonymise_settled_notices() == 1
     assert anonymise_settled_notices() == 0
-    assert tables_with(CANARY) - get_retained_tables() == set()
+    assert find_tables_containing(CANARY) - get_retained_tables() == set()
 
 
-def test_name_is_redacted_from_messages_about_person(staff):
+def test_name_is_redacted_from_messages_about_person(create_staff_user):
     """A message to a colleague may name the person, and have their address as Reply-To."""
-    lead = factories.person(first_name="Odile", last_name="Zzviguier-Quintard", email="odile@chu.invalid")
+    lead = factories.create_person(
+        first_name="Odile", last_name="Zzviguier-Quintard", email="odile@chu.invalid"
+    )
     title = "Demande d’Odile Zzviguier-Quintard"
     outbox.queue_raw_email(
         kind="groups.digest", to="coordination@reseau.invalid", subject=title,
@@ -150,10 +152,10 @@ def test_name_is_redacted_from_messages_about_person(staff):
 
 def test_log_entries_created_by_erasure_are_anonymous():
     """The erasure cancels a registration, and that action is logged under the person's name."""
-    person = factories.person(first_name="Odile", last_name="Zzviguier", email="odile@chu.invalid")
-    course = making.course()
-    making.online(course)
-    register(session=making.session(course, capacity=3), person=person)
+    person = factories.create_person(first_name="Odile", last_name="Zzviguier", email="odile@chu.invalid")
+    course = training_factories.create_course()
+    training_factories.publish_with_charter(course)
+    register(session=training_factories.create_session(course, capacity=3), person=person)
     erase_person(person=person)
     assert AuditEntry.objects.filter(action="registration.cancel").exists()
     assert "zzviguier" not in " ".join(AuditEntry.objects.values_list("label", flat=True)).lower()
@@ -163,7 +165,7 @@ def test_log_entries_created_by_erasure_are_anonymous():
     ("recorded", "typed"), [("LEFEVRIER", "Lefèvrier"), ("Etoelle", "ÉTŒLLE"), ("Noel-Lenoel", "Noël Lenoël")]
 )
 def test_unaccented_name_matches_accented_text(recorded, typed):
-    person = factories.person(first_name="HELENE", last_name=recorded)
+    person = factories.create_person(first_name="HELENE", last_name=recorded)
     college = factories.CollegeFactory(description=f"Voir Hélène {typed}")
     audit.record(college, "wagtail.edit", user=None, changes={"description": ["", college.description]})
     subject = build_subject(person=person)
@@ -176,9 +178,9 @@ def test_unaccented_name_matches_accented_text(recorded, typed):
     )
 
 
-def test_erasure_reports_remaining_mentions(staff, client):
+def test_erasure_reports_remaining_mentions(create_staff_user, client):
     """Remaining mentions come with their edit URL, and the stored result does not contain the name."""
-    person = factories.person(
+    person = factories.create_person(
         first_name="Hélène", last_name="Zzéviguier", email="h@chu.invalid", phone="06 01 02 03 04"
     )
     with CapturedQueries() as queries:
@@ -188,25 +190,25 @@ def test_erasure_reports_remaining_mentions(staff, client):
     home = Page.objects.get(depth=1)
     page = home.add_child(instance=StandardPage(title="Merci à Hélène Zzéviguier", slug="merci"))
     college = factories.CollegeFactory(description="Joindre H. au 0601020304")
-    client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
+    client.force_login(create_staff_user(Role.NETWORK_ADMINISTRATOR))
     requests.grant_request(request=request, by=None)
     request.refresh_from_db()
     assert request.remaining_mentions["wagtailcore.Page"]["keys"] == [page.pk]
     assert request.remaining_mentions["membership.College"]["keys"] == [college.pk]
     assert "viguier" not in str(request.remaining_mentions)
-    detail_page = shown(client.get(reverse("erasurerequest:inspect", args=[request.pk])))
+    detail_page = get_html(client.get(reverse("erasurerequest:inspect", args=[request.pk])))
     assert "Mentions restantes de la personne" in detail_page
     assert reverse("wagtailadmin_pages:edit", args=[page.pk]) in detail_page
 
 
-def test_active_staff_member_cannot_be_erased(staff):
-    staff_member = staff(Role.TRAINING_MANAGER)
+def test_active_staff_member_cannot_be_erased(create_staff_user):
+    staff_member = create_staff_user(Role.TRAINING_MANAGER)
     for user in (staff_member, factories.UserFactory(is_superuser=True)):
         with pytest.raises(BusinessRuleError, match="confiez ses tâches"):
             erase_person(user=user)
         with pytest.raises(BusinessRuleError, match="confiez ses tâches"):
             requests.request_erasure(user=user)
-    close_account(user=staff_member, by=staff(Role.NETWORK_ADMINISTRATOR))
+    close_account(user=staff_member, by=create_staff_user(Role.NETWORK_ADMINISTRATOR))
     Message.objects.update(state=State.ACCEPTED)  # The notice was sent.
     erase_person(user=staff_member)
     assert not User.objects.filter(pk=staff_member.pk).exists()
@@ -227,7 +229,7 @@ def test_failure_rolls_back_whole_erasure(known, monkeypatch):
 def test_self_chosen_name_does_not_erase_data_of_others(to_confirm):
     """This covers the name of the account and the name of an unconfirmed record."""
     account = factories.UserFactory(first_name="Centre", last_name="Hospitalier")
-    person = factories.person(first_name="Clarisse", last_name="Marchandeau", user=account)
+    person = factories.create_person(first_name="Clarisse", last_name="Marchandeau", user=account)
     Person.objects.filter(pk=person.pk).update(to_confirm=to_confirm)
     organisation = factories.OrganisationFactory(notes="Centre hospitalier, vu par Clarisse Marchandeau")
     request = ErasureRequest.objects.create(person=person, user=account, due_on=factories.today())
@@ -241,20 +243,20 @@ def test_self_chosen_name_does_not_erase_data_of_others(to_confirm):
 
 
 def test_redacted_text_exceeding_column_does_not_block_erasure():
-    person = factories.person(email="a@b.fr")
+    person = factories.create_person(email="a@b.fr")
     max_length = TrainingNeed._meta.get_field("subject").max_length
     for subject in (f'["a@b.fr"{",0" * (max_length // 2 - 6)}]', f"a@b.fr {'é' * (max_length - 7)}"):
-        TrainingNeed.objects.create(person=factories.person(), subject=subject)
+        TrainingNeed.objects.create(person=factories.create_person(), subject=subject)
     erase_person(person=person)
     for subject in TrainingNeed.objects.values_list("subject", flat=True):
         assert "a@b.fr" not in subject and len(subject) == max_length
 
 
 def test_erasure_searches_former_names_and_addresses():
-    person = factories.person(first_name="Hélène", last_name="Zzmariée", email="avant@chu.invalid")
+    person = factories.create_person(first_name="Hélène", last_name="Zzmariée", email="avant@chu.invalid")
     audit.record(person, "people.edit_own_profile", changes={"last_name": ["Zzjeune", "Zzmariée"]})
     remove_email(email=person.emails.get())
-    duplicate = factories.person(first_name="Hélène", last_name="Zzdouble")
+    duplicate = factories.create_person(first_name="Hélène", last_name="Zzdouble")
     merge(model="people.Person", survivor_id=person.pk, absorbed_id=duplicate.pk, user=None)
     Message.objects.all().delete()
     texts = ("Hélène Zzjeune", "avant@chu.invalid", "Hélène Zzdouble")

@@ -25,7 +25,7 @@ KEY = "b1m33ks2b1m33ks2b1m33ks2b1m33ks2"
 
 def erase_person_named(**name):
     erasure_request = requests.receive_request(
-        person=factories.person(**name), received_on=factories.today(), by=None
+        person=factories.create_person(**name), received_on=factories.today(), by=None
     )
     return requests.grant_request(request=erasure_request, by=None)
 

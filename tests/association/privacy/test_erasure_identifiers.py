@@ -47,7 +47,7 @@ def test_final_search_finds_name_across_fields_or_inside_word(site, answer, is_f
 
 
 def test_address_replaced_by_staff_is_searched():
-    person = factories.person(email="avant@chu.invalid")
+    person = factories.create_person(email="avant@chu.invalid")
     before = [format_child_row(person.emails.get())]
     PersonEmail.objects.update(address="apres@chu.invalid")
     audit.record(person, "wagtail.edit", changes={"emails": [before, []]})
@@ -56,7 +56,7 @@ def test_address_replaced_by_staff_is_searched():
 
 @pytest.mark.slow
 def test_rare_accents_links_and_current_or_former_phone_are_searched():
-    person = factories.person(first_name="Ioana", last_name="Stefanescu", phone="06 12 34 56 78")
+    person = factories.create_person(first_name="Ioana", last_name="Stefanescu", phone="06 12 34 56 78")
     audit.record(person, "wagtail.edit", changes={"phone": ["06 98 76 54 32", person.phone]})
     texts = ("Ioana Ștefănescu", "CV%20Ioana%20Stefanescu.pdf", "+33 6 12 34 56 78", "Au 06.98.76.54.32")
     keys = {factories.OrganisationFactory(notes=text).pk for text in texts}
@@ -79,7 +79,7 @@ def test_duplicate_json_key_does_not_hide_name():
 
 
 def test_self_entered_rpps_number_is_searched_but_erases_nothing():
-    person = factories.person(user=factories.UserFactory(), rpps="10003456786")
+    person = factories.create_person(user=factories.UserFactory(), rpps="10003456786")
     audit.record(person, "people.edit_own_profile", user=person.user, data={"fields": ["rpps"]})
     subject = build_subject(person=person)
     assert (subject.rpps, add_former_identifiers(subject).rpps) == ("", "10003456786")

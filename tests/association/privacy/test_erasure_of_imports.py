@@ -11,7 +11,7 @@ from cms.imports.confirmation import confirm
 from cms.imports.models import ImportBatch
 from cms.imports.undo import undo
 from tests import factories
-from tests.cms.imports.files import upload
+from tests.cms.imports.helpers import upload
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -20,7 +20,7 @@ TABLE = [["Nom", "Prénom"], ["Merle", "Paul"]]
 
 @pytest.fixture
 def xaviera():
-    return factories.person(first_name="Xaviera", last_name="Canari")
+    return factories.create_person(first_name="Xaviera", last_name="Canari")
 
 
 def with_hidden_worksheet(row):

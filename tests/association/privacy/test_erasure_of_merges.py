@@ -20,7 +20,7 @@ NOTE = "Voir Xaviera Canari, absente jusqu’en mars"
 
 @shared_fixture
 def xaviera():
-    return factories.person(first_name="Xaviera", last_name="Canari")
+    return factories.create_person(first_name="Xaviera", last_name="Canari")
 
 
 def test_only_organisation_merges_naming_person_lose_details(xaviera):
@@ -35,8 +35,8 @@ def test_only_organisation_merges_naming_person_lose_details(xaviera):
 
 
 def test_undoing_merge_of_others_does_not_restore_erased_name(xaviera):
-    survivor = factories.person(notes="Cadre")
-    absorbed = factories.person(notes=NOTE)
+    survivor = factories.create_person(notes="Cadre")
+    absorbed = factories.create_person(notes=NOTE)
     merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     erase_person(person=xaviera)
     assert "Canari" not in str(Merge.objects.get().journal)
@@ -46,7 +46,7 @@ def test_undoing_merge_of_others_does_not_restore_erased_name(xaviera):
 
 def test_account_closed_by_merge_is_erased_with_person():
     survivor, absorbed = (factories.UserFactory() for _ in range(2))
-    people = [factories.person(email=user.email, user=user) for user in (survivor, absorbed)]
+    people = [factories.create_person(email=user.email, user=user) for user in (survivor, absorbed)]
     outbox.queue_raw_email(kind="outbox.other", to=absorbed.email, subject="Bonjour", text="…")
     Person.objects.filter(user=absorbed).update(source=Person.SIGNED_UP, to_confirm=Person.ToConfirm.IDENTITY)
     merge(model="people.Person", survivor_id=people[0].pk, absorbed_id=people[1].pk, user=None)

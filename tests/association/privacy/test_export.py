@@ -11,7 +11,7 @@ from association.privacy.services.subjects import build_subject
 from cms.privacy.table_policies import get_table_policies
 from knowledge.models import GuidelineFeedback
 from tests import factories
-from tests.association.privacy import somebody
+from tests.association.privacy import canary_person
 from tests.queries import CapturedQueries
 from tests.shared_fixtures import shared_fixture
 
@@ -24,12 +24,12 @@ def exported(user):
 
 @shared_fixture
 def fixture():
-    return somebody.make()
+    return canary_person.create_canary_person()
 
 
 @pytest.mark.slow
 def test_every_text_of_every_table_is_in_the_export(fixture):
-    subject, marks = somebody.mark_every_text(fixture)
+    subject, marks = canary_person.mark_every_text(fixture)
     assert len(marks) > 60
     text = json.dumps(export.as_json(subject), cls=DjangoJSONEncoder, ensure_ascii=False)
     assert sorted({field_name for mark, field_name in marks.items() if mark not in text}) == []
@@ -48,7 +48,7 @@ def test_export_lists_every_table_with_purpose_and_content(fixture):
     tables_without_marker = [
         table["table"]
         for table in data["tables"]
-        if somebody.CANARY not in json.dumps(table["rows"], cls=DjangoJSONEncoder).lower()
+        if canary_person.CANARY not in json.dumps(table["rows"], cls=DjangoJSONEncoder).lower()
         and not all(map(is_third_party_row, table["rows"]))
     ]
     # Dates, IP addresses and status flags hold no text written by or about the person.
@@ -68,10 +68,10 @@ def test_export_lists_every_table_with_purpose_and_content(fixture):
 @pytest.mark.slow
 def test_export_excludes_secrets_and_other_people(fixture):
     text = exported(fixture.user)
-    for secret in (fixture.user.password, somebody.SECRET):
+    for secret in (fixture.user.password, canary_person.SECRET):
         assert secret not in text
-    other = factories.person(first_name="Anne", last_name="Martin", user=factories.UserFactory())
-    assert somebody.CANARY not in exported(other.user).lower()
+    other = factories.create_person(first_name="Anne", last_name="Martin", user=factories.UserFactory())
+    assert canary_person.CANARY not in exported(other.user).lower()
 
 
 def test_feedback_handler_export_has_date_but_not_author_name(fixture):
@@ -90,12 +90,12 @@ def test_account_without_person_can_be_exported():
 
 
 def test_query_count_is_independent_of_row_count():
-    person = factories.person(email="a@chu.invalid", user=factories.UserFactory())
+    person = factories.create_person(email="a@chu.invalid", user=factories.UserFactory())
     export.get_export_sections(build_subject(user=person.user))  # Warm the content type cache.
     counts = []
     for number in (2, 18):
         for _ in range(number):
-            factories.affiliation(person)
+            factories.create_affiliation(person)
         with CapturedQueries() as queries:
             export.get_export_sections(build_subject(user=person.user))
         counts.append(len(queries))

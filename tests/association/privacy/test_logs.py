@@ -13,9 +13,9 @@ from cms.backoffice.roles import Role
 from cms.mail.message_queue import message_queue
 from cms.mail.sender import drain
 from cms.ops.logs import JSONFormatter
-from tests.association.people.accounts.doing import reauthenticate, sign_up
+from tests.association.people.accounts.helpers import reauthenticate, sign_up
 from tests.association.people.test_declarations import signed_form_data
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 
 pytestmark = pytest.mark.django_db
 
@@ -30,13 +30,13 @@ COMPANY = "Laboratoire zzcanari"
 def run_user_journeys(client, administrator):
     """Run every user action from sign-up to erasure, and return the secrets used."""
     sign_up(client, EMAIL, PASSWORD, first_name=FIRST, last_name=LAST)
-    confirmation = link_in(mailed(EMAIL)[-1], "/compte/confirm-email/")
+    confirmation = extract_link(get_emails_to(EMAIL)[-1], "/compte/confirm-email/")
     client.post(confirmation)
     client.post("/compte/login/", {"login": EMAIL, "password": "pas le bon zzcanari"})
     client.post("/compte/login/", {"login": EMAIL, "password": PASSWORD})
     client.post("/compte/logout/")
     client.post("/compte/password/reset/", {"email": EMAIL})
-    reset = link_in(mailed(EMAIL)[-1], "/compte/password/reset/key/")
+    reset = extract_link(get_emails_to(EMAIL)[-1], "/compte/password/reset/key/")
     form = client.get(reset, follow=True).request["PATH_INFO"]
     client.post(form, {"password1": NEW_PASSWORD, "password2": NEW_PASSWORD})
     client.post("/compte/login/", {"login": EMAIL, "password": NEW_PASSWORD})
@@ -63,11 +63,11 @@ def run_user_journeys(client, administrator):
     return [part for link in (confirmation, reset) for part in link.strip("/").split("/") if len(part) > 12]
 
 
-def test_logs_and_task_arguments_contain_no_personal_data(client, site, staff, caplog):
+def test_logs_and_task_arguments_contain_no_personal_data(client, site, create_staff_user, caplog):
     caplog.set_level(logging.INFO)
     for name in ("django.request", "django_tasks", "django_tasks_db", "allauth"):
         caplog.set_level(logging.DEBUG, logger=name)
-    secrets = run_user_journeys(client, staff(Role.NETWORK_ADMINISTRATOR))
+    secrets = run_user_journeys(client, create_staff_user(Role.NETWORK_ADMINISTRATOR))
     logging.getLogger("cms").info("the control: a line is read here")
     formatter = JSONFormatter()
     lines = [formatter.format(record) + str(record.args) + json.dumps(record.__dict__, default=str)

@@ -10,8 +10,8 @@ from tests import factories
 
 @pytest.mark.django_db
 def test_pending_postal_request_blocks_undoing_merge():
-    survivor = factories.person()
-    absorbed = factories.person()
+    survivor = factories.create_person()
+    absorbed = factories.create_person()
     merge_record = merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     receive_request(person=survivor, received_on=factories.today(), by=factories.UserFactory())
     with pytest.raises(UndoBlockedError, match="demande d’effacement est en attente"):

@@ -15,8 +15,8 @@ from cms.backoffice.roles import Role
 from cms.core.dated import today
 from newsletter.audiences.models import Contact
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
-from tests.cms.mail.reading import mailed
+from tests.association.people.accounts.helpers import reauthenticate
+from tests.cms.mail.helpers import get_emails_to
 
 pytestmark = pytest.mark.django_db
 
@@ -30,7 +30,7 @@ def test_data_categories_are_listed_and_explained(client, person):
 
 
 def test_all_data_is_shown_on_one_page(client, person):
-    factories.affiliation(person, factories.OrganisationFactory(display_name="Clinique des Essais"))
+    factories.create_affiliation(person, factories.OrganisationFactory(display_name="Clinique des Essais"))
     page = client.get("/espace/donnees/tout/").text
     assert "Clinique des Essais" in page
     assert page.count("anne@chu.invalid") >= 3
@@ -63,7 +63,7 @@ def test_erasure_request_is_acknowledged_with_deadline(client, person):
     assert (erasure_request.person, erasure_request.user) == (person, person.user)
     assert timedelta(days=28) <= erasure_request.due_on - today() <= timedelta(days=31)
     assert f"{erasure_request.due_on:%d/%m/%Y}" in page
-    assert "effacement" in mailed("anne@chu.invalid")[-1].subject
+    assert "effacement" in get_emails_to("anne@chu.invalid")[-1].subject
     assert "Votre demande d’effacement" in client.get("/espace/").text
 
 
@@ -100,16 +100,18 @@ def test_user_cannot_withdraw_request_of_another(client, person):
     assert other_request.state == ErasureRequest.State.WAITING
 
 
-def test_refusal_is_shown_to_requester(client, person, staff):
+def test_refusal_is_shown_to_requester(client, person, create_staff_user):
     erasure_request = requests.request_erasure(user=person.user)
     requests.refuse_request(
-        request=erasure_request, reason="Un litige est en cours.", by=staff(Role.NETWORK_ADMINISTRATOR)
+        request=erasure_request,
+        reason="Un litige est en cours.",
+        by=create_staff_user(Role.NETWORK_ADMINISTRATOR),
     )
     assert "Un litige est en cours." in client.get("/espace/donnees/effacement/").text
 
 
-def test_staff_member_cannot_request_erasure_before_account_is_closed(client, site, staff):
-    client.force_login(staff(Role.TRAINING_MANAGER))
+def test_staff_member_cannot_request_erasure_before_account_is_closed(client, site, create_staff_user):
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     reauthenticate(client)
     page = client.get("/espace/donnees/effacement/").text
     assert "fermer votre compte" in page

@@ -3,7 +3,7 @@
 import pytest
 
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
+from tests.association.people.accounts.helpers import reauthenticate
 
 
 @pytest.mark.parametrize("page", ["tout", "telecharger"])

@@ -20,7 +20,7 @@ from cms.core.errors import BusinessRuleError
 from cms.privacy import retention
 from cms.privacy.retention import declare_retention
 from tests import factories
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.helpers import get_emails_to
 
 pytestmark = pytest.mark.django_db
 
@@ -48,7 +48,7 @@ def test_every_rule_has_reason_and_matches_nothing_in_empty_database():
 
 
 def test_anonymised_record_is_purged_once_unreferenced(clock):
-    person = factories.person()
+    person = factories.create_person()
     declare_interests(person=person, nothing_to_declare=True, source="space")
     advance_clock(clock, months=37)
     purge()
@@ -59,18 +59,18 @@ def test_anonymised_record_is_purged_once_unreferenced(clock):
     assert not Person.objects.exists()
 
 
-def test_an_idle_account_is_warned_once_then_deleted(clock, staff):
+def test_an_idle_account_is_warned_once_then_deleted(clock, create_staff_user):
     idle = factories.UserFactory(email="idle@chu.invalid", last_login=timezone.now())
-    person = factories.person(user=idle, email="idle@chu.invalid")
+    person = factories.create_person(user=idle, email="idle@chu.invalid")
     returning_user = factories.UserFactory(email="back@chu.invalid", last_login=timezone.now())
-    staff_user = staff(Role.TRAINING_MANAGER, last_login=timezone.now())
+    staff_user = create_staff_user(Role.TRAINING_MANAGER, last_login=timezone.now())
     advance_clock(clock, months=24)
     assert inactivity.warn_inactive_accounts() == 0
     advance_clock(clock, days=1)
     assert inactivity.warn_inactive_accounts() == 2
     assert inactivity.warn_inactive_accounts() == 0, "written once"
-    assert "02/03/2029" not in mailed("idle@chu.invalid")[0].text
-    assert "2 mars 2029" in mailed("idle@chu.invalid")[0].text
+    assert "02/03/2029" not in get_emails_to("idle@chu.invalid")[0].text
+    assert "2 mars 2029" in get_emails_to("idle@chu.invalid")[0].text
     User.objects.filter(pk=returning_user.pk).update(last_login=timezone.now())
     advance_clock(clock, months=12)
     assert list(get_due_rows("people.inactive_accounts")) == [idle]
@@ -96,8 +96,10 @@ def test_account_is_not_deleted_without_warning(clock):
     assert not User.objects.filter(pk=idle.pk).exists()
 
 
-def test_retention_periods_are_configurable(clock, staff):
-    set_retention_period(code="people.unconfirmed_accounts", length=3, by=staff(Role.NETWORK_ADMINISTRATOR))
+def test_retention_periods_are_configurable(clock, create_staff_user):
+    set_retention_period(
+        code="people.unconfirmed_accounts", length=3, by=create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    )
     factories.UserFactory(verified=False)
     advance_clock(clock, days=4)
     assert get_due_rows("people.unconfirmed_accounts").count() == 1
@@ -105,7 +107,7 @@ def test_retention_periods_are_configurable(clock, staff):
 
 def test_a_second_purge_finds_nothing(clock):
     factories.UserFactory(verified=False)
-    person = factories.person()
+    person = factories.create_person()
     declare_interests(person=person, nothing_to_declare=True, source="space")
     advance_clock(clock, months=40)
     assert purge().counts

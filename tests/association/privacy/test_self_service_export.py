@@ -24,7 +24,7 @@ EMAIL = "anne@chu.invalid"
 @shared_fixture
 def anne():
     user = factories.UserFactory(email=EMAIL)
-    return factories.person(first_name="Anne", last_name="Martin", email=EMAIL, user=user)
+    return factories.create_person(first_name="Anne", last_name="Martin", email=EMAIL, user=user)
 
 
 def download(user):

@@ -10,7 +10,7 @@ from cms.mail.models import Message
 from observatory.models import Lesson
 from steering.models import Step
 from tests import factories
-from tests.steering.making import day, project
+from tests.steering.factories import create_project, days_from_today
 
 pytestmark = pytest.mark.django_db
 
@@ -32,8 +32,8 @@ def test_task_is_overdue_from_the_day_after_its_due_date_until_it_is_done(days_l
 
 
 def test_responsible_person_is_notified_once_per_due_date_and_replies_go_to_the_project_lead():
-    plan = project(lead=factories.person(email="lead@x.invalid"))
-    step = plan.steps.create(title="Former", responsible=factories.person(email="anne@x.invalid"))
+    plan = create_project(lead=factories.create_person(email="lead@x.invalid"))
+    step = plan.steps.create(title="Former", responsible=factories.create_person(email="anne@x.invalid"))
     for due_on in (None, None, today()):
         step.due_on = due_on
         notify_responsible(step)
@@ -43,18 +43,18 @@ def test_responsible_person_is_notified_once_per_due_date_and_replies_go_to_the_
 
 
 def test_only_recently_overdue_tasks_get_a_reminder_and_only_one():
-    plan = project()
-    person = factories.person(email="anne@x.invalid")
+    plan = create_project()
+    person = factories.create_person(email="anne@x.invalid")
     for title, days in (("Ancienne", -31), ("Récente", -1), ("Du jour", 0)):
-        plan.steps.create(title=title, responsible=person, due_on=day(days))
+        plan.steps.create(title=title, responsible=person, due_on=days_from_today(days))
     for _ in range(2):
         send_overdue_reminders(Step.objects.all())
     assert "Récente" in Message.objects.get().text
 
 
 def test_task_is_sent_again_to_a_corrected_address():
-    person = factories.person(email="ane@x.invalid")
-    step = project().steps.create(title="Former", responsible=person)
+    person = factories.create_person(email="ane@x.invalid")
+    step = create_project().steps.create(title="Former", responsible=person)
     notify_responsible(step)
     person.emails.update(address="anne@x.invalid")
     notify_responsible(Step.objects.get())

@@ -20,10 +20,10 @@ from cms.imports.confirmation import StaleRowsError, confirm
 from cms.imports.formats import get_format
 from cms.imports.reading import FileLine
 from cms.imports.undo import ImportUndoBlockedError, undo
-from demo.people import rpps
+from demo.association.people.identities import make_rpps
 from tests import factories
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import join_row_messages, states, texts, upload
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import count_states, get_row_messages, join_row_messages, upload
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -75,14 +75,14 @@ class TermSpreadsheet:
         """Assert that the row is rejected, and return its error messages."""
         row = self.staged(self.line(*args, **cells)).rows.get()
         assert row.state == "refused"
-        return " ".join(texts(row)).replace("\u00a0", " ")
+        return " ".join(get_row_messages(row)).replace("\u00a0", " ")
 
 
 @shared_fixture
 def thorax():
     label = "Groupes de travail (notre tableur)"
     kinds = ("Membre", "expert")
-    group = factories.working_group(name="Thorax")
+    group = factories.create_working_group(name="Thorax")
     return TermSpreadsheet(
         "group-roles",
         label,
@@ -96,12 +96,12 @@ def thorax():
 
 @shared_fixture
 def anne():
-    return factories.person(first_name="Anne", last_name="Martin", email="anne@clinique.invalid")
+    return factories.create_person(first_name="Anne", last_name="Martin", email="anne@clinique.invalid")
 
 
 @shared_fixture
 def eva():
-    return factories.person(first_name="Éva", last_name="Durand", email="eva@clinique.invalid")
+    return factories.create_person(first_name="Éva", last_name="Durand", email="eva@clinique.invalid")
 
 
 def test_row_creates_term(thorax, anne):
@@ -123,16 +123,16 @@ def test_reimporting_same_file_changes_nothing(thorax, anne, eva):
     factories.OrganisationFactory(finess="310000484")
     lines = [thorax.line(anne), thorax.line(eva, 1, "01/05/2024", **on_behalf_cells)]
     thorax.imported(*lines)
-    assert states(thorax.staged(*lines)) == {"unchanged": 2}
+    assert count_states(thorax.staged(*lines)) == {"unchanged": 2}
     headings, rows = get_format(thorax.name).export_rows()
     reimport = upload(thorax.name, [headings, *[list(map(str, row)) for row in rows]])
-    assert states(reimport) == {"unchanged": 2}
+    assert count_states(reimport) == {"unchanged": 2}
 
 
 def test_row_ends_or_corrects_existing_term(thorax, anne):
     thorax.imported(thorax.line(anne))
     batch = thorax.imported(thorax.line(anne, **{"Jusqu’au": "31/12/2025", "Désigné par": ""}))
-    assert states(batch) == {"changed": 1}
+    assert count_states(batch) == {"changed": 1}
     row = thorax.rows.get()
     assert (row.end_on, row.decision) == (date(2026, 1, 1), "Lettre de mars"), "an empty cell says nothing"
     headings, (exported,) = get_format(thorax.name).export_rows()
@@ -176,7 +176,7 @@ def test_people_list_imports_optional_and_backdated_group_roles(thorax, anne, ev
         thorax.line(anne, Groupe="Conseil d’administration"),
     ]
     batch = thorax.staged(*lines)
-    assert states(batch) == {"asked": 3, "unchanged": 1}
+    assert count_states(batch) == {"asked": 3, "unchanged": 1}
     answer_row_questions(batch=batch, answers={(5, 0): SKIP_CELL_MARKER})
     for _ in range(2):
         values = {
@@ -185,7 +185,7 @@ def test_people_list_imports_optional_and_backdated_group_roles(thorax, anne, ev
             for rank, message in enumerate(row.messages)
         }
         answer_row_questions(batch=batch, answers=values)
-    assert states(batch) == {"new": 2, "unchanged": 2}
+    assert count_states(batch) == {"new": 2, "unchanged": 2}
     confirm(batch=batch, user=None)
     assert {row.person for row in thorax.rows} == {anne, eva}
 
@@ -227,10 +227,10 @@ def test_import_can_be_undone_only_while_unmodified(thorax, anne, eva):
 
 def test_import_is_offered_to_permitted_users(staff_client, thorax, anne):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    assert thorax.label in shown(client.get(reverse("imports:index")))
+    assert thorax.label in get_html(client.get(reverse("imports:index")))
     hospital = factories.OrganisationFactory(display_name="Hôpital des Essais")
     on_behalf_cells = {"Au titre de : référence": hospital.reference}
-    page = shown(
+    page = get_html(
         client.get(reverse("imports:batch", args=[thorax.staged(thorax.line(anne, **on_behalf_cells)).pk]))
     )
     for text in ("Anne Martin", str(thorax.of), *(["Hôpital des Essais"] if on_behalf_cells else [])):
@@ -238,10 +238,12 @@ def test_import_is_offered_to_permitted_users(staff_client, thorax, anne):
 
 
 @pytest.mark.parametrize(
-    "cells", [{"Adresse e-mail": "Anne@Clinique.invalid"}, {"N° RPPS": rpps(0)}], ids=["address", "number"]
+    "cells",
+    [{"Adresse e-mail": "Anne@Clinique.invalid"}, {"N° RPPS": make_rpps(0)}],
+    ids=["address", "number"],
 )
 def test_people_are_found_by_their_other_identifiers(thorax, anne, cells):
-    anne.rpps = rpps(0)
+    anne.rpps = make_rpps(0)
     anne.save()
     without_references = {"Personne : référence": ""}
     thorax.imported(thorax.line(anne, **without_references, **cells))
@@ -249,7 +251,7 @@ def test_people_are_found_by_their_other_identifiers(thorax, anne, cells):
 
 
 def test_shared_email_matches_nobody(thorax, anne):
-    factories.person(email="anne@clinique.invalid")
+    factories.create_person(email="anne@clinique.invalid")
     address = {"Adresse e-mail": "anne@clinique.invalid"}
     error = thorax.refused(anne, **address, **{"Personne : référence": ""})
     assert "Plusieurs personnes ont cette adresse" in error
@@ -261,7 +263,7 @@ def test_represented_organisation_is_found_by_identifier(thorax, anne):
     thorax.imported(thorax.line(anne, **{"Au titre de : FINESS": "310781406"}))
     assert thorax.rows.get().organisation == hospital
     batch = thorax.imported(thorax.line(anne, **{"Au titre de : FINESS": "(vide)"}))
-    assert states(batch) == {"changed": 1}
+    assert count_states(batch) == {"changed": 1}
     assert thorax.rows.get().organisation is None
 
 
@@ -273,7 +275,7 @@ def test_duplicate_role_and_role_in_closed_group_are_rejected(thorax, anne):
 
 
 def test_query_count_is_independent_of_row_count(thorax, django_assert_max_num_queries):
-    people = [factories.person(email=f"p{index}@chu.invalid") for index in range(40)]
+    people = [factories.create_person(email=f"p{index}@chu.invalid") for index in range(40)]
     for subset in (people[:2], people):
         lines = [thorax.line(person) for person in subset]
         reader = get_format("group-roles").get_reader(list(lines[0]))
@@ -285,11 +287,11 @@ def test_query_count_is_independent_of_row_count(thorax, django_assert_max_num_q
 def test_self_entered_identifiers_match_nobody(thorax):
     """Otherwise a user who entered a hospital director's address or number could vote for the hospital."""
     account = factories.UserFactory(email="moi@exemple.invalid")
-    intruder = factories.person(email=account.email, user=account)
+    intruder = factories.create_person(email=account.email, user=account)
     emails.add_email(person=intruder, address="directrice@clinique.invalid", source=PersonEmail.FROM_SPACE)
-    own_profile.edit_own_profile(person=intruder, user=account, rpps=rpps(7))
-    for cells in ({"Adresse e-mail": "directrice@clinique.invalid"}, {"N° RPPS": rpps(7)}):
+    own_profile.edit_own_profile(person=intruder, user=account, rpps=make_rpps(7))
+    for cells in ({"Adresse e-mail": "directrice@clinique.invalid"}, {"N° RPPS": make_rpps(7)}):
         batch = thorax.staged(thorax.line(intruder, **{"Personne : référence": ""}, **cells))
-        assert states(batch) == {"refused": 1}
+        assert count_states(batch) == {"refused": 1}
     assert "sans vérification" in str(batch.rows.get().messages)
-    assert states(thorax.staged(thorax.line(intruder, **{"N° RPPS": rpps(7)}))) == {"new": 1}
+    assert count_states(thorax.staged(thorax.line(intruder, **{"N° RPPS": make_rpps(7)}))) == {"new": 1}

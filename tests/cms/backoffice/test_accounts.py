@@ -5,7 +5,7 @@ from django.contrib.auth.models import Group
 
 from association.people.models import User
 from cms.backoffice.roles import Role
-from tests.association.people.accounts.doing import reauthenticate
+from tests.association.people.accounts.helpers import reauthenticate
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db

@@ -13,7 +13,7 @@ from association.organisations.models import Organisation
 from cms.backoffice.roles import Role
 from cms.core import audit
 from cms.core.models import AuditEntry, ImmutableAuditLogError
-from tests.factories import OrganisationFactory, UserFactory, candidate, person
+from tests.factories import OrganisationFactory, UserFactory, create_candidate, create_person
 from tests.packages import is_ours
 from tests.shared_fixtures import shared_fixture
 
@@ -92,7 +92,7 @@ def test_history_shows_old_and_new_values_in_french(staff_client):
 
 
 def test_membership_history_lists_its_actions(staff_client):
-    membership = candidate()
+    membership = create_candidate()
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     page = client.get(reverse("organisation:history", args=[membership.organisation_id])).content.decode()
     assert "Candidature – le : 10/01/2024" in page
@@ -100,7 +100,7 @@ def test_membership_history_lists_its_actions(staff_client):
 
 def test_site_history_links_to_records_and_hides_values(client):
     client.force_login(UserFactory(is_superuser=True))
-    membership = candidate()
+    membership = create_candidate()
     audit.record(membership.organisation, "backoffice.edit", changes={"city": ["Toulouse", "Blagnac"]})
     page = client.get(reverse("wagtailadmin_reports:site_history")).content.decode()
     assert "commune" in page
@@ -109,12 +109,12 @@ def test_site_history_links_to_records_and_hides_values(client):
     assert reverse("organisation:edit", args=[membership.organisation.pk]) in page
 
 
-def test_interest_declaration_access_log_requires_permission(staff, staff_client):
-    consulted = person()
+def test_interest_declaration_access_log_requires_permission(create_staff_user, staff_client):
+    consulted = create_person()
     access_entry = audit.record(consulted, "people.read_interests", user=UserFactory())
     viewable_entries = AuditEntry.objects.viewable_by_user  # The queryset of the site history report.
-    assert list(viewable_entries(staff(Role.GOVERNANCE_SECRETARY))) == [access_entry]
-    assert not viewable_entries(staff(Role.MEMBERSHIP_ADMINISTRATOR)).exists()
+    assert list(viewable_entries(create_staff_user(Role.GOVERNANCE_SECRETARY))) == [access_entry]
+    assert not viewable_entries(create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)).exists()
     history = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get(reverse("person:history", args=[consulted.pk]))
     assert history.status_code == 200
     assert "Déclaration d’intérêts consultée" not in history.text

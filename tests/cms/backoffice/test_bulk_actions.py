@@ -16,8 +16,8 @@ from association.people.models import User
 from cms.backoffice.bulk_actions import CheckedBulkAction
 from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPage
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
-from tests.images import image_file
+from tests.association.people.accounts.helpers import reauthenticate
+from tests.images import make_image_file
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -115,7 +115,7 @@ def test_file_bulk_actions_respect_list_filters(client, superuser):
     """Images and documents are both filtered by collection."""
     collection = Collection.get_first_root_node().add_child(name="Affiches")
     for model, file, url_name in (
-        (get_image_model(), image_file(), "wagtailimages:index"),
+        (get_image_model(), make_image_file(), "wagtailimages:index"),
         (get_document_model(), ContentFile(b"%PDF-1.4", name="essai.pdf"), "wagtaildocs:index"),
     ):
         model.objects.create(title="Ailleurs", file=file)

@@ -20,32 +20,32 @@ from cms.forms import views as form_views
 from cms.site.pages.models import NetworkSettings
 from newsletter.audiences.models import Segment
 from tests import factories
-from tests.association.groups.doing import convened
-from tests.cms.backoffice.forms import edit_data
-from tests.cms.forms.pages import answer_conflicts, read_form
+from tests.association.groups.helpers import create_convened_meeting
+from tests.cms.backoffice.helpers import get_edit_data
+from tests.cms.forms.helpers import answer_conflicts, read_form
+from tests.concurrency import without_locks
 from tests.factories import OrganisationFactory
-from tests.racing import without_locks
-from tests.training import making
-from tests.training.registration.test_roll_call import half_days
+from tests.training import factories as training_factories
+from tests.training.registration.test_roll_call import build_half_days_data
 from training.catalogue.models import CourseSession
 from training.catalogue.services import cancel_session
 
 
 @pytest.fixture
-def manager(staff):
+def manager(create_staff_user):
     client = Client()
-    client.force_login(staff(Role.TRAINING_MANAGER))
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     return client
 
 
 @pytest.mark.django_db
-def test_both_changes_are_kept_and_a_conflict_names_its_author(client, staff):
-    client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR, first_name="Léa", last_name="Roux"))
+def test_both_changes_are_kept_and_a_conflict_names_its_author(client, create_staff_user):
+    client.force_login(create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR, first_name="Léa", last_name="Roux"))
     organisation = OrganisationFactory(city="Toulouse", street="1 rue Vieille")
     url = reverse("organisation:edit", args=[organisation.pk])
     opened = read_form(client.get(url))
     client.post(url, opened | {"street": "2 rue Neuve"})
-    client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
+    client.force_login(create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
     assert client.post(url, opened | {"city": "Albi"}).status_code == 302
     conflict = client.post(url, opened | {"street": "3 rue Haute"})
     assert "Version enregistrée par Léa Roux<" in conflict.text
@@ -59,7 +59,7 @@ def test_both_changes_are_kept_and_a_conflict_names_its_author(client, staff):
 @pytest.mark.django_db
 def test_inline_rows_that_somebody_else_changed_added_or_deleted(staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    person = factories.person(email="a@x.invalid")
+    person = factories.create_person(email="a@x.invalid")
     rows = PersonEmail.objects.filter(person=person)
     addresses = rows.order_by("address").values_list("address", flat=True)
     deleted = rows.create(person=person, address="b@x.invalid")
@@ -126,14 +126,14 @@ def test_renaming_a_segment_keeps_its_new_conditions(staff_client):
 @pytest.mark.postgresql
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("is_locked", [True, False])
-def test_simultaneous_edits_are_merged(staff, monkeypatch, is_locked):
+def test_simultaneous_edits_are_merged(create_staff_user, monkeypatch, is_locked):
     """Without the edit lock, the first form would save the place that it read before the second one."""
-    meeting = convened("Durand")
+    meeting = create_convened_meeting("Durand")
     url = reverse("groupmeeting:modifier", args=[meeting.pk])
     first = Client()
     second = Client()
     for client in (first, second):
-        client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
+        client.force_login(create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
     opened = read_form(first.get(url))
     perform = EditMeetingView.perform
 
@@ -164,9 +164,9 @@ def test_simultaneous_edits_are_merged(staff, monkeypatch, is_locked):
 @pytest.mark.parametrize(("locks", "cancelled"), [(nullcontext, True), (without_locks, False)])
 def test_form_save_preserves_concurrent_action(manager, locks, cancelled):
     """Without the row lock, the form would save stale values and undo the cancellation."""
-    session = making.session(making.course())
+    session = training_factories.create_session(training_factories.create_course())
     url = reverse("coursesession:edit", args=[session.pk])
-    data = edit_data(manager, url, city="Foix", external_seats_taken=0, **half_days(session))
+    data = get_edit_data(manager, url, city="Foix", external_seats_taken=0, **build_half_days_data(session))
 
     def cancel_in_thread():
         cancel_session(session=session, reason="Salle indisponible")

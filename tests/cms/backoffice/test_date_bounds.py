@@ -66,9 +66,9 @@ OTHERS = ["/admin/declarations/", reverse_lazy("due:year", args=[2026])]
 @pytest.fixture
 def superuser(client, db):
     client.force_login(factories.UserFactory(is_superuser=True, is_staff=True))
-    factories.member(factories.OrganisationFactory())
-    factories.working_group(name="Sein", slug="sein")
-    factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
+    factories.create_member(factories.OrganisationFactory())
+    factories.create_working_group(name="Sein", slug="sein")
+    factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
     return client
 
 

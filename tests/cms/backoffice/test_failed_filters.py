@@ -76,8 +76,8 @@ def test_every_list_refuses_every_bad_filter(admin_client, admin_user):
 
 def test_deleted_tag_empties_the_list_its_export_and_its_mailing(admin_client):
     tag = CustomField.objects.create(label="Visite", kind="tag")
-    factories.member(factories.OrganisationFactory(custom_values={tag.key: "oui"}))
-    factories.member(factories.OrganisationFactory())
+    factories.create_member(factories.OrganisationFactory(custom_values={tag.key: "oui"}))
+    factories.create_member(factories.OrganisationFactory())
     url = reverse("membership:index")
     query = {"tags": tag.key}
     not_filters = {"utm_source": "lettre", "p": "1", "ordering": "status_on", "gone": ""}
@@ -93,9 +93,9 @@ def test_deleted_tag_empties_the_list_its_export_and_its_mailing(admin_client):
         assert NOTICE in response.text
 
 
-def test_filter_of_a_module_that_is_off_fails(staff_client, switch_off):
+def test_filter_of_a_module_that_is_off_fails(staff_client, disable_modules):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    switch_off("billing")
+    disable_modules("billing")
     assert NOTICE in client.get(reverse("membership:index"), {"unpaid": "yes"}).text
 
 
@@ -106,7 +106,7 @@ def test_select_all_takes_no_page_if_a_filter_fails(admin_client, admin_user):
 
 
 def test_year_one_in_a_history_or_an_explorer_is_refused(admin_client):
-    history = reverse("person:history", args=[factories.person().pk])
+    history = reverse("person:history", args=[factories.create_person().pk])
     explorer = reverse("wagtailadmin_explore", args=[1])
     for url, name in ((history, "timestamp_from"), (explorer, "latest_revision_created_at_from")):
         page = admin_client.get(url, {name: "0001-01-01"}).text
@@ -129,7 +129,7 @@ def test_lists_are_in_french_alphabetical_order(admin_client):
     names = ["Centre", "CHP", "clinique", "CMP", "École", "Zénith"]
     for name in reversed(names):
         CustomField.objects.create(label=name)
-        factories.member(factories.OrganisationFactory(display_name=name))
+        factories.create_member(factories.OrganisationFactory(display_name=name))
     members = admin_client.get(reverse("membership:index")).context["object_list"]
     assert list(map(str, members)) == names
     fields = admin_client.get(reverse("customfield:index"), {"ordering": "-label"}).context["object_list"]
@@ -139,8 +139,8 @@ def test_lists_are_in_french_alphabetical_order(admin_client):
 @pytest.mark.parametrize("typed", ["05 61 02 24 00", "0561022400", "05.61.02.24.00", "+33 5 61 02 24 00"])
 def test_telephone_number_finds_its_person_and_organisation(admin_client, typed):
     factories.OrganisationFactory(display_name="Clinique du Combiné", phone="05 61 02 24 00")
-    factories.person(last_name="Standard", phone="05 61 02 24 00")
-    factories.person(last_name="Voisin", phone="05 61 02 24 01")
+    factories.create_person(last_name="Standard", phone="05 61 02 24 00")
+    factories.create_person(last_name="Voisin", phone="05 61 02 24 01")
     page = admin_client.get(reverse("global_search"), {"q": typed}).text
     assert [name in page for name in ("Combiné", "Standard", "Voisin")] == [True, True, False]
 

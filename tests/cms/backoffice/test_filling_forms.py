@@ -5,7 +5,7 @@ import re
 import pytest
 
 from cms.backoffice.roles import Role
-from tests.cms.backoffice.forms import edit_data, shown
+from tests.cms.backoffice.helpers import get_edit_data, get_html
 from tests.factories import CollegeFactory, OrganisationFactory
 
 pytestmark = pytest.mark.django_db
@@ -29,7 +29,7 @@ def test_list_has_one_link_to_its_own_import(staff_client, url, format_names):
 def test_empty_list_and_success_message_link_to_add_form(staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     add_url = "/admin/college/new/"
-    assert f'Aucun élément pour l’instant. <a href="{add_url}">Ajouter un collège</a>' in shown(
+    assert f'Aucun élément pour l’instant. <a href="{add_url}">Ajouter un collège</a>' in get_html(
         client.get("/admin/college/")
     )
     form_data = {
@@ -39,10 +39,10 @@ def test_empty_list_and_success_message_link_to_add_form(staff_client):
         "order": 1,
         "board_seats": 6,
     }
-    response = client.post(add_url, edit_data(client, add_url, **form_data), follow=True)
+    response = client.post(add_url, get_edit_data(client, add_url, **form_data), follow=True)
     assert (
         f'<a href="{add_url}" class="button button-small button-secondary">Ajouter un collège</a>'
-        in shown(response)
+        in get_html(response)
     )
 
 
@@ -50,5 +50,5 @@ def test_slug_follows_name_until_record_is_saved(staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     add_url = "/admin/college/new/"
     edit_url = f"/admin/college/edit/{CollegeFactory().pk}/"
-    assert "keyup->w-sync#apply" in shown(client.get(add_url)).replace("&gt;", ">")
-    assert "keyup->w-sync#apply" not in shown(client.get(edit_url)).replace("&gt;", ">")
+    assert "keyup->w-sync#apply" in get_html(client.get(add_url)).replace("&gt;", ">")
+    assert "keyup->w-sync#apply" not in get_html(client.get(edit_url)).replace("&gt;", ">")

@@ -14,7 +14,7 @@ from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from cms.core.modules import Module
 from cms.site.pages.models import NetworkSettings
-from tests.cms.backoffice.forms import edit_data, shown
+from tests.cms.backoffice.helpers import get_edit_data, get_html
 from tests.factories import CollegeFactory, UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -51,7 +51,7 @@ def get_completed_steps(client):
     return [step.title for step, done in client.get("/admin/").context["steps"] if done]
 
 
-def test_new_site_shows_checklist_and_tracks_progress(first, staff):
+def test_new_site_shows_checklist_and_tracks_progress(first, create_staff_user):
     page = first.get("/admin/")
     assert [step.title for step, _ in page.context["steps"]] == IN_ORDER
     assert get_completed_steps(first) == []
@@ -59,7 +59,7 @@ def test_new_site_shows_checklist_and_tracks_progress(first, staff):
         assert first.get(step.url, follow=True).status_code == 200, step.title
     CollegeFactory()
     change_rules(required_texts=[])
-    staff(Role.NETWORK_ADMINISTRATOR)
+    create_staff_user(Role.NETWORK_ADMINISTRATOR)
     assert get_completed_steps(first) == [
         "Créer les collèges",
         "Ajouter les textes fondateurs",  # This network's statutes require no founding text.
@@ -77,23 +77,23 @@ def test_network_identity_and_region_are_set_on_one_page(first):
     region = Region.objects.get(name="Bretagne")
     url = reverse("wagtailsettings:edit", args=["pages", "networksettings", NetworkSettings.load().pk])
     form_data = {"name": "Oncobretagne", "region": region.pk}
-    assert first.post(url, edit_data(first, url, **form_data)).status_code == 302
+    assert first.post(url, get_edit_data(first, url, **form_data)).status_code == 302
     assert TerritorySettings.load().region == region
     entry = AuditEntry.objects.for_instance(TerritorySettings.load()).get()
     assert entry.values == {"region": [None, "Bretagne"]}
     assert "Renseigner l’identité du réseau" in get_completed_steps(first)
-    menu = shown(first.get("/admin/"))
+    menu = get_html(first.get("/admin/"))
     assert "/admin/settings/pages/networksettings/" in menu
     assert "/admin/settings/organisations/territorysettings/" not in menu
 
 
-def test_steps_about_money_are_left_out_without_billing(first, switch_off):
-    switch_off(Module.BILLING)
+def test_steps_about_money_are_left_out_without_billing(first, disable_modules):
+    disable_modules(Module.BILLING)
     titles = {step.title for step, _ in first.get("/admin/").context["steps"]}
     assert set(IN_ORDER) - titles == {"Indiquer le SIRET du réseau", "Fixer les tarifs des cotisations"}
 
 
-def test_network_administrator_gets_the_checklist_without_being_a_superuser(staff):
+def test_network_administrator_gets_the_checklist_without_being_a_superuser(create_staff_user):
     init_site()
-    steps = get_steps(staff(Role.NETWORK_ADMINISTRATOR))
+    steps = get_steps(create_staff_user(Role.NETWORK_ADMINISTRATOR))
     assert [step.title for step, _ in steps] == IN_ORDER

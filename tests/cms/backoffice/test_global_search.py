@@ -20,12 +20,12 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def search(rf, staff):
+def search(rf, create_staff_user):
     """Return a function that gives the context of the results page for a role."""
 
     def run(text, role=Role.MEMBERSHIP_ADMINISTRATOR, **params):
         request = rf.get("/", {"q": text, **params})
-        request.user = staff(role)
+        request.user = create_staff_user(role)
         return GlobalSearchView.as_view()(request).context_data
 
     return run
@@ -37,8 +37,8 @@ def get_titles(context):
 
 
 def test_results_are_grouped_by_kind_and_ignore_accents(search):
-    factories.member(factories.OrganisationFactory(display_name="Clinique du Médoc"))
-    factories.person(first_name="Anne", last_name="Médoc")
+    factories.create_member(factories.OrganisationFactory(display_name="Clinique du Médoc"))
+    factories.create_person(first_name="Anne", last_name="Médoc")
     assert list(get_titles(search("medoc")).items()) == [
         ("organisation", ["Clinique du Médoc"]),
         ("person", ["Anne Médoc"]),
@@ -46,13 +46,13 @@ def test_results_are_grouped_by_kind_and_ignore_accents(search):
 
 
 def test_exact_surname_comes_first(search):
-    factories.person(first_name="Martine", last_name="Aubert")
-    factories.person(first_name="Paul", last_name="Martin")
+    factories.create_person(first_name="Martine", last_name="Aubert")
+    factories.create_person(first_name="Paul", last_name="Martin")
     assert get_titles(search("martin"))["person"] == ["Paul Martin", "Martine Aubert"]
 
 
 def test_typo_is_corrected_when_nothing_matches(search):
-    factories.person(first_name="Anne", last_name="Delacroix")
+    factories.create_person(first_name="Anne", last_name="Delacroix")
     context = search("Anne Delacorix")
     assert context["corrected_query"] == "Anne delacroix"
     assert get_titles(context) == {"person": ["Anne Delacroix"]}
@@ -60,7 +60,7 @@ def test_typo_is_corrected_when_nothing_matches(search):
 
 @pytest.mark.parametrize("text", ["Delacroix", "Delacorix"])
 def test_forbidden_records_are_neither_found_nor_suggested(search, text):
-    factories.person(last_name="Delacroix")
+    factories.create_person(last_name="Delacroix")
     context = search(text, Role.COMMUNICATION_OFFICER)
     assert context["total"] == 0
     assert "corrected_query" not in context
@@ -112,10 +112,10 @@ def test_query_count_does_not_depend_on_results(staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     url = reverse("global_search", query={"q": "essai"})
     college = factories.CollegeFactory()
-    factories.member(college=college)
+    factories.create_member(college=college)
     baseline_queries = count_page_queries(client, url)
     for _ in range(3):
-        factories.member(college=college)
+        factories.create_member(college=college)
     assert count_page_queries(client, url) == baseline_queries
 
 

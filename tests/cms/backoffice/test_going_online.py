@@ -13,7 +13,7 @@ from cms.backoffice.roles import Role
 from cms.ops.jobs import heartbeat
 from cms.ops.jobs.models import Operation, Worker
 from cms.ops.jobs.results import record_result
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
 
@@ -46,13 +46,13 @@ def test_page_names_no_setting_and_is_complete_only_with_an_offsite_copy(staff_c
     monkeypatch.setattr("cms.ops.jobs.health.check_disk", lambda: {"ok": True})
     administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
     record_result(Operation.OFFSITE_COPY, "Renseignez BACKUP_PUBLIC_KEY.")
-    page = shown(administrator.get("/admin/mise-en-ligne/"))
+    page = get_html(administrator.get("/admin/mise-en-ligne/"))
     assert "transférer les données déjà saisies" in page
     assert not re.search(r"\b(SITE|EMAIL|BACKUP|DEFAULT)_[A-Z]+|worker", page)
     settings.SITE_URL = "https://reseau.example"
     heartbeat.register_worker(Worker.Kind.WORKER)
     record_result(Operation.MAIL)
     record_result(Operation.BACKUP)
-    assert "tout fonctionne" not in shown(administrator.get("/admin/mise-en-ligne/"))
+    assert "tout fonctionne" not in get_html(administrator.get("/admin/mise-en-ligne/"))
     record_result(Operation.OFFSITE_COPY)
-    assert "tout fonctionne" in shown(administrator.get("/admin/mise-en-ligne/"))
+    assert "tout fonctionne" in get_html(administrator.get("/admin/mise-en-ligne/"))

@@ -9,12 +9,12 @@ from django.urls import resolve, reverse
 
 from cms.backoffice.help import MANUAL_DIR, HelpPage, get_help_pages, get_screen_help
 from cms.backoffice.roles import ROLE_DESCRIPTIONS, Role, get_role_permissions
-from tests.cms.backoffice.forms import shown
-from tests.project.routes import routes
+from tests.cms.backoffice.helpers import get_html
+from tests.project.routes import get_routes
 
 
 def test_named_screens_exist_and_have_one_page():
-    names = {route.name for route in routes()}
+    names = {route.name for route in get_routes()}
     namespaces = {name.rpartition(":")[0] for name in names}
     screens = Counter(screen for page in get_help_pages() for screen in page.screens)
     assert screens.keys() - names - namespaces == set()
@@ -57,7 +57,7 @@ def test_screen_gets_the_page_that_names_it_or_else_its_namespace(url_name, slug
 
 @pytest.mark.django_db
 def test_index_lists_only_the_pages_that_concern_the_reader(staff_client):
-    contents = shown(staff_client(Role.TRAINING_MANAGER).get(reverse("help:index")))
+    contents = get_html(staff_client(Role.TRAINING_MANAGER).get(reverse("help:index")))
     assert "Premiers pas" in contents
     assert "Publier une formation" in contents
     assert "Tenir une assemblée générale" not in contents
@@ -68,7 +68,7 @@ def test_screen_links_to_its_page(staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     url = reverse("help:page", args=["cotisations"])
     assert f'href="{url}"' in client.get(reverse("due:index")).text
-    assert "Appeler les cotisations de l’année" in shown(client.get(url))
+    assert "Appeler les cotisations de l’année" in get_html(client.get(url))
     assert client.get(reverse("help:page", args=["inconnue"])).status_code == 404
 
 
@@ -77,6 +77,6 @@ def test_every_role_is_described():
 
 
 @pytest.mark.django_db
-def test_every_page_concerns_a_network_administrator(staff):
+def test_every_page_concerns_a_network_administrator(create_staff_user):
     """One of them asks for a permission on images, which roles only hold for a collection."""
-    assert get_help_pages(staff(Role.NETWORK_ADMINISTRATOR)) == get_help_pages()
+    assert get_help_pages(create_staff_user(Role.NETWORK_ADMINISTRATOR)) == get_help_pages()

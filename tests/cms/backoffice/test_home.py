@@ -15,9 +15,15 @@ from cms.backoffice.home import store_overviews
 from cms.backoffice.roles import Role
 from cms.core.modules import Module
 from cms.site.pages.models import NewsIndexPage, NewsPage
-from tests.cms.backoffice.forms import shown
-from tests.factories import OrganisationFactory, UserFactory, candidate, founding_texts, member
-from tests.steering import making as steering
+from tests.cms.backoffice.helpers import get_html
+from tests.factories import (
+    OrganisationFactory,
+    UserFactory,
+    create_candidate,
+    create_founding_texts,
+    create_member,
+)
+from tests.steering import factories as steering_factories
 
 pytestmark = pytest.mark.django_db
 
@@ -25,7 +31,7 @@ pytestmark = pytest.mark.django_db
 def home(client):
     response = client.get("/admin/")
     assert response.status_code == 200
-    return shown(response)
+    return get_html(response)
 
 
 def test_greeting_shows_first_name_and_role(staff_client):
@@ -40,9 +46,9 @@ def test_dashboard_shows_empty_state_without_tasks(staff_client):
 
 
 def test_membership_administrator_sees_pending_tasks(staff_client):
-    candidate(OrganisationFactory(display_name="Clinique des Tilleuls"))
-    admitted = candidate(OrganisationFactory(display_name="Réseau des Pins"))
-    agreement = founding_texts()[0]
+    create_candidate(OrganisationFactory(display_name="Clinique des Tilleuls"))
+    admitted = create_candidate(OrganisationFactory(display_name="Réseau des Pins"))
+    agreement = create_founding_texts()[0]
     memberships.sign_text(
         membership=admitted,
         text=agreement,
@@ -58,7 +64,7 @@ def test_membership_administrator_sees_pending_tasks(staff_client):
 
 
 def test_dashboard_counts_orphan_sites_and_unmapped_members(staff_client):
-    member(OrganisationFactory(kind="site", city="Nulle-Part"))
+    create_member(OrganisationFactory(kind="site", city="Nulle-Part"))
     panel_counts = {panel.title: panel.count for panel in get_dashboard_panels(staff_client)}
     assert panel_counts == {
         "Sites membres sans entité juridique": 1,
@@ -69,9 +75,9 @@ def test_dashboard_counts_orphan_sites_and_unmapped_members(staff_client):
 
 def test_panel_counts_match_linked_lists(staff_client):
     for _ in range(3):
-        member(OrganisationFactory(kind="site", city="Nulle-Part"))
-        candidate()
-    member()
+        create_member(OrganisationFactory(kind="site", city="Nulle-Part"))
+        create_candidate()
+    create_member()
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     panels = client.get("/admin/").context["dashboard_panels"]
     assert len(panels) == 4
@@ -87,30 +93,30 @@ def test_page_editor_has_news_shortcut(staff_client):
     assert add_url not in home(staff_client(Role.MEMBERSHIP_ADMINISTRATOR))
 
 
-def test_the_editor_in_chief_sees_the_pages_to_review(client, staff):
+def test_the_editor_in_chief_sees_the_pages_to_review(client, create_staff_user):
     root = Page.get_first_root_node()
     index = root.add_child(instance=NewsIndexPage(title="Actualités", slug="actualites"))
-    officer = staff(Role.COMMUNICATION_OFFICER)
+    officer = create_staff_user(Role.COMMUNICATION_OFFICER)
     news = index.add_child(instance=NewsPage(title="Une journée pour le dépistage", live=False))
     news.save_revision(user=officer)
     news.get_workflow().start(news, officer)
-    client.force_login(staff(Role.EDITOR_IN_CHIEF))
+    client.force_login(create_staff_user(Role.EDITOR_IN_CHIEF))
     page = home(client)
     assert "Pages à approuver" in page
     assert "Une journée pour le dépistage" in page
-    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+    client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
     assert "Pages à approuver" not in home(client)
 
 
-def test_administrator_sees_tasks_of_unassigned_roles(client, staff):
-    member(OrganisationFactory(kind="site"))
-    client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
+def test_administrator_sees_tasks_of_unassigned_roles(client, create_staff_user):
+    create_member(OrganisationFactory(kind="site"))
+    client.force_login(create_staff_user(Role.NETWORK_ADMINISTRATOR))
     panel_title = "Sites membres sans entité juridique"
     assert panel_title in home(client)
-    staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     assert panel_title not in home(client)
     assert "?equipe=1" in client.get("/admin/taches/").text
-    assert panel_title in shown(client.get("/admin/taches/?equipe=1"))
+    assert panel_title in get_html(client.get("/admin/taches/?equipe=1"))
 
 
 def register_panels(monkeypatch, *sources):
@@ -142,8 +148,10 @@ def test_home_shows_seven_tasks_by_priority_and_links_to_the_rest(staff_client, 
     assert get_titles(client, reverse("all_tasks")) == [*first, "low", "backlog"]
 
 
-def test_administrator_sees_only_urgent_high_priority_tasks_of_colleagues(staff_client, staff, monkeypatch):
-    staff(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_administrator_sees_only_urgent_high_priority_tasks_of_colleagues(
+    staff_client, create_staff_user, monkeypatch
+):
+    create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     home(client)
     permission = "membership.decide_membership"
@@ -157,11 +165,13 @@ def test_administrator_sees_only_urgent_high_priority_tasks_of_colleagues(staff_
     assert (panel.title, panel.assigned_to) == ("high and urgent", Role.MEMBERSHIP_ADMINISTRATOR.label)
 
 
-def test_agreement_to_renew_is_a_task_of_its_owner_or_else_a_deadline(client, staff):
-    staff(Role.GOVERNANCE_SECRETARY)
-    director = staff(Role.NETWORK_ADMINISTRATOR)
+def test_agreement_to_renew_is_a_task_of_its_owner_or_else_a_deadline(client, create_staff_user):
+    create_staff_user(Role.GOVERNANCE_SECRETARY)
+    director = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     client.force_login(director)
-    label = steering.agreement(kind="label", title="Label du réseau", last_on=steering.day(60))
+    label = steering_factories.create_agreement(
+        kind="label", title="Label du réseau", last_on=steering_factories.days_from_today(60)
+    )
     [deadline] = client.get("/admin/").context["deadlines"]
     assert (deadline.day, deadline.url) == (label.last_on, label.get_backoffice_url())
     assert "Conventions à renouveler" not in get_titles(client)
@@ -172,13 +182,15 @@ def test_agreement_to_renew_is_a_task_of_its_owner_or_else_a_deadline(client, st
 
 
 def test_agreement_that_ends_today_without_renewal_is_a_deadline(staff_client):
-    grant = steering.agreement(last_on=steering.day(0), not_renewed=True)
+    grant = steering_factories.create_agreement(
+        last_on=steering_factories.days_from_today(0), not_renewed=True
+    )
     [deadline] = staff_client(Role.NETWORK_ADMINISTRATOR).get("/admin/").context["deadlines"]
     assert deadline.url == grant.get_backoffice_url()
 
 
 def test_key_figures_are_for_administrators_and_match_their_list(staff_client):
-    member()
+    create_member()
     assert staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/").context["figures"] == []
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     [figure] = client.get("/admin/").context["figures"]
@@ -186,7 +198,7 @@ def test_key_figures_are_for_administrators_and_match_their_list(staff_client):
 
 
 def test_stored_key_figures_are_dated_and_follow_current_permissions(
-    staff_client, staff, switch_off, monkeypatch
+    staff_client, create_staff_user, disable_modules, monkeypatch
 ):
     def get_values():
         return [figure.value for figure in client.get("/admin/").context["figures"]]
@@ -202,19 +214,19 @@ def test_stored_key_figures_are_dated_and_follow_current_permissions(
     sent.append("second")
     assert get_values() == [1]
     assert "relevés à" in home(client)
-    switch_off(Module.NEWSLETTERS)
+    disable_modules(Module.NEWSLETTERS)
     assert get_values() == []
-    switch_off()
+    disable_modules()
     store_overviews()
     assert get_values() == [2]
     User.objects.get(pk=client.session["_auth_user_id"]).groups.set(
-        staff(Role.NEWSLETTER_MANAGER).groups.all()
+        create_staff_user(Role.NEWSLETTER_MANAGER).groups.all()
     )
     assert get_values() == []
 
 
-def test_only_new_tasks_of_colleagues_wait_for_the_worker(staff_client, staff, monkeypatch):
-    staff(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_only_new_tasks_of_colleagues_wait_for_the_worker(staff_client, create_staff_user, monkeypatch):
+    create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     home(client)
     theirs = ("theirs", Priority.HIGH, "membership.decide_membership", True)
@@ -230,11 +242,11 @@ def test_only_new_tasks_of_colleagues_wait_for_the_worker(staff_client, staff, m
     assert get_titles(client) == []
 
 
-def test_unfinished_checklist_stays_current_after_the_worker_ran(client, switch_off):
+def test_unfinished_checklist_stays_current_after_the_worker_ran(client, disable_modules):
     client.force_login(UserFactory(is_superuser=True))
     store_overviews()
     done = client.get("/admin/").context["steps_done"]
-    switch_off()  # The modules are now chosen.
+    disable_modules()  # The modules are now chosen.
     assert client.get("/admin/").context["steps_done"] == done + 1
 
 

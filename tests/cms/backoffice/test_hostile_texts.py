@@ -7,8 +7,14 @@ from django.urls import reverse
 
 from association.membership.services import memberships
 from cms.backoffice.roles import Role
-from tests.cms.backoffice.forms import edit_data
-from tests.factories import CollegeFactory, OrganisationFactory, candidate, founding_texts, member
+from tests.cms.backoffice.helpers import get_edit_data
+from tests.factories import (
+    CollegeFactory,
+    OrganisationFactory,
+    create_candidate,
+    create_founding_texts,
+    create_member,
+)
 
 pytestmark = pytest.mark.django_db
 
@@ -37,7 +43,7 @@ def membership():
         city=HOSTILE,
         notes=HOSTILE + "\n" + HOSTILE,
     )
-    membership = member(organisation, CollegeFactory(name=HOSTILE[:60]))
+    membership = create_member(organisation, CollegeFactory(name=HOSTILE[:60]))
     memberships.suspend(membership=membership, on=date(2024, 5, 1), reason=HOSTILE, decision=HOSTILE)
     return membership
 
@@ -60,12 +66,12 @@ def test_lists_details_forms_and_histories_escape_names(administrator, membershi
 def test_messages_and_dashboard_escape_names(administrator):
     organisation = OrganisationFactory(display_name=HOSTILE)
     url = reverse("organisation:edit", args=[organisation.pk])
-    assert_harmless(administrator.post(url, edit_data(administrator, url, city="Blagnac"), follow=True))
+    assert_harmless(administrator.post(url, get_edit_data(administrator, url, city="Blagnac"), follow=True))
     assert_harmless(administrator.get("/admin/"))
-    membership = candidate(organisation)
+    membership = create_candidate(organisation)
     assert_harmless(administrator.get("/admin/"))
     signature = {
-        "text": founding_texts()[0].pk,
+        "text": create_founding_texts()[0].pk,
         "signed_on": "01/02/2024",
         "signatory": HOSTILE,
         "capacity": HOSTILE,

@@ -8,12 +8,12 @@ from PIL import Image
 from association.membership.uploads import ScanField, StaffScanField
 from cms.backoffice.uploaded_documents import DocumentField
 from cms.site.pages.images.image_uploads import SafeImageField
-from tests.images import photograph
+from tests.images import make_photograph
 
 
 @pytest.fixture(scope="module")
 def heic():
-    return photograph(96, 64, "HEIF")
+    return make_photograph(96, 64, "HEIF")
 
 
 @pytest.mark.parametrize("field", [SafeImageField, DocumentField, StaffScanField])
@@ -26,7 +26,7 @@ def test_heic_becomes_an_upright_jpeg_without_gps_data(heic, field):
 
 
 def test_jpeg_that_kept_its_heic_name_is_accepted():
-    assert SafeImageField().clean(SimpleUploadedFile("hall.heic", photograph(60, 40))).name == "hall.jpg"
+    assert SafeImageField().clean(SimpleUploadedFile("hall.heic", make_photograph(60, 40))).name == "hall.jpg"
 
 
 def test_truncated_heic_is_refused(heic):

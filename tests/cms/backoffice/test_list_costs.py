@@ -21,13 +21,18 @@ from cms.security import security_log
 from cms.security.models import SecurityEvent
 from knowledge.models import OtherNetwork
 from tests import factories
-from tests.association.governance.making import bodies, create_draft_meeting, mandate, seat
-from tests.association.membership.dues import owing
-from tests.association.people.test_declarations import declared
+from tests.association.governance.factories import (
+    create_bodies,
+    create_draft_meeting,
+    create_mandate,
+    create_seat,
+)
+from tests.association.membership.dues_factories import create_prepared_due
+from tests.association.people.test_declarations import create_declaration
 from tests.queries import count_page_queries
-from tests.training import making
-from tests.training.billing.selling import configure_invoicing
-from tests.training.registration.writing import professional
+from tests.training import factories as training_factories
+from tests.training.billing.helpers import configure_invoicing
+from tests.training.registration.helpers import create_professional
 from training.billing.models import Fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
@@ -49,7 +54,7 @@ def campaign(rank):
 
 def confirmation(rank):
     yearly_campaign = ConfirmationCampaign.objects.create(year=2000 + rank, deadline=factories.today())
-    yearly_campaign.confirmations.create(organisation=factories.member().organisation)
+    yearly_campaign.confirmations.create(organisation=factories.create_member().organisation)
 
 
 def proposal(rank):
@@ -61,9 +66,9 @@ def proposal(rank):
 
 
 def role_in_a_group(rank):
-    person = factories.person(email=f"p{rank}@chu.invalid")
-    factories.affiliation(person, main=True)
-    factories.group_role(person=person)
+    person = factories.create_person(email=f"p{rank}@chu.invalid")
+    factories.create_affiliation(person, main=True)
+    factories.create_group_role(person=person)
 
 
 def create_refused_sign_in(rank):
@@ -72,17 +77,17 @@ def create_refused_sign_in(rank):
 
 def governance(rank):
     """Create a mandate, a meeting and a version of the rules."""
-    board = Body.objects.filter(kind="board").first() or bodies()["board"]
-    mandate(seat(board, f"Siège {rank}"))
+    board = Body.objects.filter(kind="board").first() or create_bodies()["board"]
+    create_mandate(create_seat(board, f"Siège {rank}"))
     create_draft_meeting(board)
     RuleSet.objects.create(body=board, version=2 + rank, effective_on=date(2090 + rank, 1, 1))
 
 
 def create_quote(rank):
     configure_invoicing()
-    course = Course.objects.first() or making.course(price=180)
-    session = CourseSession.objects.first() or making.session(course)
-    person = professional(rank)
+    course = Course.objects.first() or training_factories.create_course(price=180)
+    session = CourseSession.objects.first() or training_factories.create_session(course)
+    person = create_professional(rank)
     registration = Registration.objects.create(
         session=session, person=person, state="waiting", asked_at=factories.now(), queued_at=factories.now()
     )
@@ -102,7 +107,7 @@ def create_followed_network(rank):
 #: Maps a URL name to the function that adds one row and the page's maximum query count.
 LISTS = {
     "organisation:index": (lambda rank: factories.OrganisationFactory(), 20),
-    "membership:index": (lambda rank: factories.member(), 24),
+    "membership:index": (lambda rank: factories.create_member(), 24),
     "college:index": (lambda rank: factories.CollegeFactory(), 20),
     "partnership:index": (partnership, 20),
     "application:index": (
@@ -112,12 +117,12 @@ LISTS = {
     "signaturecampaign:index": (campaign, 20),
     "confirmationcampaign:index": (confirmation, 20),
     "confirmation:index": (confirmation, 24),
-    "due:index": (lambda rank: owing(), 28),
+    "due:index": (lambda rank: create_prepared_due(), 28),
     "changeproposal:index": (proposal, 22),
-    "group:index": (lambda rank: factories.group_role(role="lead"), 22),
+    "group:index": (lambda rank: factories.create_group_role(role="lead"), 22),
     "grouprole:index": (role_in_a_group, 24),
     "person:index": (role_in_a_group, 30),
-    "declarations": (lambda rank: declared(), 20),
+    "declarations": (lambda rank: create_declaration(), 20),
     "securityevent:index": (create_refused_sign_in, 20),
     "seat:index": (governance, 30),
     "mandate:index": (governance, 30),

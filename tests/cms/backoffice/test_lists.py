@@ -13,7 +13,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.security.models import SecurityEvent
 from tests import factories
-from tests.association.membership.dues import called, owing, read
+from tests.association.membership.dues_factories import create_called_due, create_prepared_due, reload_due
 from tests.cms.backoffice.test_traps import read_export_rows
 from tests.shared_fixtures import shared_fixture
 from training.charter.models import CharterText
@@ -29,7 +29,7 @@ def administrator(staff_client):
 @shared_fixture
 def members():
     return [
-        factories.member(factories.OrganisationFactory(display_name=name, city=city))
+        factories.create_member(factories.OrganisationFactory(display_name=name, city=city))
         for name, city in (("Clinique A", "Albi"), ("Clinique B & C", "<b>Dax"))
     ]
 
@@ -47,7 +47,7 @@ def test_columns_of_the_url_replace_the_default_ones(administrator, members):
 
 
 def test_column_requires_the_permission_of_the_export(administrator, staff_client):
-    factories.person(phone="05 61 00 00 01")
+    factories.create_person(phone="05 61 00 00 01")
     url = reverse("person:index")
     query = {"columns": "telephone"}
     assert "00 01" in get_table_body(administrator.get(url, query))
@@ -70,7 +70,7 @@ def test_export_of_a_selection_ignores_malformed_keys(administrator, members):
 
 
 def test_list_colours_a_status_by_its_meaning_and_aligns_amounts_right(administrator):
-    called(due_on=date(2100, 1, 1), amount="1250.50")
+    create_called_due(due_on=date(2100, 1, 1), amount="1250.50")
     page = administrator.get(reverse("invoice:index")).text
     assert '<span class="w-status w-status--warning">À payer</span>' in page
     assert re.search(r'<td class="[^"]*bo-number">1\u202f250,50', page)
@@ -91,7 +91,7 @@ def test_record_that_cannot_be_edited_offers_it_neither_in_its_list_nor_on_its_p
 
 
 def test_export_of_the_screen_keeps_amounts_and_dates(administrator):
-    called(due_on=date(2100, 1, 1), amount="1250.50")
+    create_called_due(due_on=date(2100, 1, 1), amount="1250.50")
     query = {"columns": ["amount", "due_on"]}
     body = get_table_body(administrator.get(reverse("due:index"), query))
     assert "250,50" in body and "€" in body and "01/01/2100" in body
@@ -100,7 +100,9 @@ def test_export_of_the_screen_keeps_amounts_and_dates(administrator):
 
 
 def test_export_without_identifying_columns_still_counts_its_people(administrator):
-    factories.representative(factories.person(email="anne@chu.invalid"), factories.member().organisation)
+    factories.create_representative(
+        factories.create_person(email="anne@chu.invalid"), factories.create_member().organisation
+    )
     administrator.get(reverse("membership:index"), {"columns": "none", "export": "csv", "shown": 1})
     event = SecurityEvent.objects.get(kind=SecurityEvent.Kind.EXPORTED)
     assert (event.row_count, event.person_count) == (1, 1)
@@ -134,8 +136,8 @@ def test_saved_view_with_nul_is_rejected(administrator, query):
 
 
 def test_bulk_preview_leaves_out_records_whose_state_forbids_the_action(administrator):
-    due = owing()
-    exempt = owing()
+    due = create_prepared_due()
+    exempt = create_prepared_due()
     dues.exempt_due(due=exempt, reason="x", user=None)
     response = administrator.get(reverse("due:exonerer_bulk"), {"selected": [due.pk, exempt.pk], "q": "a"})
     assert response.context["selected_keys"] == [str(due.pk)]
@@ -144,9 +146,9 @@ def test_bulk_preview_leaves_out_records_whose_state_forbids_the_action(administ
 
 
 def test_bulk_action_validates_its_form_then_reports_each_record(administrator, monkeypatch):
-    refused = owing()
-    accepted = owing()
-    unselected = owing()
+    refused = create_prepared_due()
+    accepted = create_prepared_due()
+    unselected = create_prepared_due()
 
     def exempt(*, due, **arguments):
         if due == refused:
@@ -161,7 +163,7 @@ def test_bulk_action_validates_its_form_then_reports_each_record(administrator, 
     assert "reason" in administrator.post(url, data).context["form"].errors
     response = administrator.post(url, data | {"reason": "Décision du bureau"}, follow=True)
     assert "1 ligne sur 2" in response.text and "Une règle l’interdit." in response.text
-    assert [read(due).state == DueState.EXEMPT for due in (refused, accepted, unselected)] == [
+    assert [reload_due(due).state == DueState.EXEMPT for due in (refused, accepted, unselected)] == [
         False,
         True,
         False,
@@ -174,7 +176,7 @@ def test_bulk_action_is_applied_once_per_confirmation_page(administrator, monkey
         "association.membership.dues.backoffice.dues_actions.ExemptFromDueView.service",
         staticmethod(lambda **arguments: calls.append(arguments)),
     )
-    url = f"{reverse('due:exonerer_bulk')}?q=a&selected={(key := owing().pk)}"
+    url = f"{reverse('due:exonerer_bulk')}?q=a&selected={(key := create_prepared_due().pk)}"
 
     def open_confirmation():
         return {"selected": key, "reason": "x", "token": administrator.get(url).context["token"]}
@@ -194,7 +196,7 @@ def test_bulk_action_is_applied_once_per_confirmation_page(administrator, monkey
 
 
 def test_bulk_action_requires_the_permission_of_the_transition(staff_client):
-    membership = factories.candidate()
+    membership = factories.create_candidate()
     url = reverse("membership:admit_bulk")
     reader = staff_client(Role.GOVERNANCE_SECRETARY)
     assert url not in reader.get(reverse("membership:index")).text

@@ -58,8 +58,8 @@ def test_full_sidebar_has_at_most_10_entries_and_70_links(db):
 
 
 @pytest.mark.parametrize("role", SINGLE_ROLES)
-def test_sidebar_of_one_role_has_at_most_6_entries_and_25_links(staff, role):
-    sidebar = get_sidebar(staff(role))
+def test_sidebar_of_one_role_has_at_most_6_entries_and_25_links(create_staff_user, role):
+    sidebar = get_sidebar(create_staff_user(role))
     assert len(sidebar) <= 6
     assert sum(map(len, sidebar.values())) <= 25
 
@@ -83,8 +83,8 @@ def test_every_list_report_and_setting_is_in_the_menu_once():
 
 
 @pytest.mark.parametrize("role", SINGLE_ROLES)
-def test_every_screen_offered_to_a_role_opens(client, site, staff, role):
-    user = staff(role)
+def test_every_screen_offered_to_a_role_opens(client, site, create_staff_user, role):
+    user = create_staff_user(role)
     client.force_login(user)
     with skip_rendering():
         for screen in get_screens(make_request(user)):
@@ -115,38 +115,40 @@ def test_tabs_omit_screens_that_the_role_cannot_open(staff_client):
     assert ">Réglages</a>" not in page
 
 
-def test_link_is_named_after_the_first_screen_that_the_role_can_open(staff):
-    links = get_sidebar(staff(Role.GOVERNANCE_SECRETARY))["Adhérents"]
+def test_link_is_named_after_the_first_screen_that_the_role_can_open(create_staff_user):
+    links = get_sidebar(create_staff_user(Role.GOVERNANCE_SECRETARY))["Adhérents"]
     assert "Textes fondateurs" in links
     assert "Candidatures" not in links
 
 
-def test_subject_that_a_role_only_consults_is_searchable_but_not_in_its_sidebar(staff):
-    user = staff(Role.NEWSLETTER_MANAGER)
+def test_subject_that_a_role_only_consults_is_searchable_but_not_in_its_sidebar(create_staff_user):
+    user = create_staff_user(Role.NEWSLETTER_MANAGER)
     assert "Formations" not in get_sidebar(user)
     paths = {screen.url: screen.path for screen in get_screens(make_request(user))}
     assert paths[reverse("course:index")] == ("Formations", "Catalogue")
 
 
-def test_screens_of_a_module_that_is_off_are_not_offered(staff, switch_off):
-    switch_off(Module.OBSERVATORY, Module.BILLING, Module.QUALIOPI)
-    sidebar = get_sidebar(staff(Role.NETWORK_ADMINISTRATOR))
+def test_screens_of_a_module_that_is_off_are_not_offered(create_staff_user, disable_modules):
+    disable_modules(Module.OBSERVATORY, Module.BILLING, Module.QUALIOPI)
+    sidebar = get_sidebar(create_staff_user(Role.NETWORK_ADMINISTRATOR))
     assert "Observatoire" not in sidebar
     assert "Cotisations" not in sidebar["Adhérents"]
     assert sidebar["Formations"] == ["Catalogue", "Sessions", "Inscriptions", "Intervenants", "Financements"]
 
 
-def test_technical_screens_are_offered_to_superusers_only(staff):
+def test_technical_screens_are_offered_to_superusers_only(create_staff_user):
     assert "Administration technique" in get_sidebar(UserFactory(is_superuser=True))["Paramètres"]
-    urls = [screen.url for screen in get_screens(make_request(staff(Role.NETWORK_ADMINISTRATOR)))]
+    urls = [screen.url for screen in get_screens(make_request(create_staff_user(Role.NETWORK_ADMINISTRATOR)))]
     assert reverse("wagtailadmin_workflows:index") not in urls
 
 
 @pytest.mark.parametrize(
     ("wagtail_menu", "section"), [(settings_menu, "Paramètres"), (reports_menu, "Rapports")]
 )
-def test_item_of_add_on_is_in_the_menu_and_in_the_search(staff, monkeypatch, wagtail_menu, section):
-    user = staff(Role.ACCOUNTANT)
+def test_item_of_add_on_is_in_the_menu_and_in_the_search(
+    create_staff_user, monkeypatch, wagtail_menu, section
+):
+    user = create_staff_user(Role.ACCOUNTANT)
     assert "Rapports" not in get_sidebar(user)
     items = [MenuItem("Retards", "/admin/retards/"), AdminOnlyMenuItem("Clés", "/admin/cles/")]
     monkeypatch.setattr(wagtail_menu, "registered_menu_items", wagtail_menu.registered_menu_items + items)

@@ -6,7 +6,7 @@ from wagtail.log_actions import registry
 from wagtail.models import Collection
 
 from cms.security.models import SecurityEvent
-from tests.public_site import document
+from tests.public_site import create_document
 from training.quality.models import AddedProof
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("media")]
@@ -27,7 +27,7 @@ def test_a_file_that_is_replaced_is_deleted(django_capture_on_commit_callbacks):
 @pytest.mark.parametrize("screen", ["together", "after an upload"])
 def test_lifting_document_restriction_is_audited_and_security_logged(site, admin_client, screen):
     root = Collection.get_first_root_node()
-    note = document("Note", reserved=True)
+    note = create_document("Note", reserved=True)
     if screen == "together":
         bulk_move_url = f"/admin/bulk/{note._meta.app_label}/{note._meta.model_name}/add_to_collection/"
         admin_client.post(f"{bulk_move_url}?id={note.pk}", {"collection": root.pk})

@@ -24,7 +24,7 @@ from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.roles import Role
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.models import AuditEntry
-from tests.cms.backoffice.forms import edit_data
+from tests.cms.backoffice.helpers import get_edit_data
 from tests.cms.backoffice.test_list_costs import LISTS
 from tests.factories import CollegeFactory, OrganisationFactory, UserFactory
 from tests.packages import is_ours
@@ -37,7 +37,7 @@ NOT_EXPORTED = {
 }
 
 
-def our_viewsets(kind):
+def get_project_viewsets(kind):
     reverse("wagtailadmin_home")  # Loading the URLconf registers the viewsets.
     return [
         viewset
@@ -54,8 +54,8 @@ def administrator(staff_client):
 
 
 def test_all_record_viewsets_share_base_class():
-    assert our_viewsets(ModelViewSet)
-    for viewset in our_viewsets(ModelViewSet):
+    assert get_project_viewsets(ModelViewSet)
+    for viewset in get_project_viewsets(ModelViewSet):
         assert isinstance(viewset, RecordViewSet), viewset
         assert viewset.inspect_view_enabled
         assert not viewset.copy_view_enabled
@@ -63,7 +63,7 @@ def test_all_record_viewsets_share_base_class():
 
 
 def test_every_list_has_an_export_or_a_reason_to_have_none():
-    assert {viewset.name for viewset in our_viewsets(RecordViewSet) if not viewset.export} == set(
+    assert {viewset.name for viewset in get_project_viewsets(RecordViewSet) if not viewset.export} == set(
         NOT_EXPORTED
     )
 
@@ -95,7 +95,7 @@ def test_trap_2_records_have_no_bulk_action_of_wagtail(client):
 
     assert request_deletion(UserFactory()).status_code == 200, "the URL works where there is such an action"
     assert request_deletion(OrganisationFactory()).status_code == 404
-    for viewset in our_viewsets(RecordViewSet):
+    for viewset in get_project_viewsets(RecordViewSet):
         options = viewset.model._meta
         assert not bulk_action_registry.get_bulk_actions_for_model(options.app_label, options.model_name)
 
@@ -159,7 +159,7 @@ def test_trap_7_viewset_log_actions_are_registered():
 def test_trap_8_an_edit_logs_what_it_changes(administrator):
     organisation = OrganisationFactory(city="Toulouse", department_id="31", phone="05 61 00 00 00")
     url = reverse("organisation:edit", args=[organisation.pk])
-    data = edit_data(administrator, url, city="Blagnac", phone="")
+    data = get_edit_data(administrator, url, city="Blagnac", phone="")
     response = administrator.post(url, data)
     assert response.status_code == 302, response.context["form"].errors
     entry = AuditEntry.objects.for_instance(organisation).get()
@@ -177,7 +177,7 @@ def test_trap_8_log_shows_labels_of_related_records_and_child_rows(administrator
         "contacts-0-label": "Secrétariat",
         "contacts-0-phone": "05 61 11 11 11",
     }
-    data = edit_data(administrator, url, parent=parent.pk) | contact | {"contacts-0-ORDER": 1}
+    data = get_edit_data(administrator, url, parent=parent.pk) | contact | {"contacts-0-ORDER": 1}
     response = administrator.post(url, data)
     assert response.status_code == 302, response.context["form"].errors
     values = AuditEntry.objects.for_instance(organisation).get().values
@@ -188,13 +188,13 @@ def test_trap_8_log_shows_labels_of_related_records_and_child_rows(administrator
 def test_trap_8_an_edit_that_changes_nothing_is_not_logged(administrator):
     organisation = OrganisationFactory(department_id="31")
     url = reverse("organisation:edit", args=[organisation.pk])
-    assert administrator.post(url, edit_data(administrator, url)).status_code == 302
+    assert administrator.post(url, get_edit_data(administrator, url)).status_code == 302
     assert not AuditEntry.objects.for_instance(organisation).exists()
 
 
 def test_trap_10_all_choosers_extend_record_chooser_viewset():
-    assert our_viewsets(ChooserViewSet)
-    for viewset in our_viewsets(ChooserViewSet):
+    assert get_project_viewsets(ChooserViewSet)
+    for viewset in get_project_viewsets(ChooserViewSet):
         assert isinstance(viewset, RecordChooserViewSet), viewset
 
 
@@ -211,7 +211,7 @@ def test_chooser_search_ignores_accents(administrator):
 @pytest.mark.parametrize("view", ["copy", "delete", "usage"])
 def test_records_have_no_copy_usage_or_default_delete_url(view):
     organisation = OrganisationFactory()
-    for viewset in our_viewsets(RecordViewSet):
+    for viewset in get_project_viewsets(RecordViewSet):
         if viewset.delete_enabled and view == "delete":
             continue
         with pytest.raises(NoReverseMatch):

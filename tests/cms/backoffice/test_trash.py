@@ -19,10 +19,10 @@ from cms.backoffice.trash import services
 from cms.site.pages.models import NewsPage, StandardPage
 from knowledge.models import Resource
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
-from tests.public_site import add, document, picture
+from tests.association.people.accounts.helpers import reauthenticate
+from tests.public_site import add_page, create_document, create_image
 from tests.queries import count_page_queries
-from tests.training.making import trainer
+from tests.training.factories import create_trainer
 from training.quality.models import TrainerDocument
 
 pytestmark = pytest.mark.django_db
@@ -55,11 +55,11 @@ def restore_from_trash(client, title):
 @pytest.mark.search_index
 def test_restored_page_keeps_all_its_data(client, site, editor, django_capture_on_commit_callbacks):
     """The URL, position, descendants, history, incoming references and public content are restored."""
-    child = add(site.missions, StandardPage(title="Préparer son rendez-vous", slug="rendez-vous"))
-    add(site.about, StandardPage(title="La dernière", slug="derniere"))
+    child = add_page(site.missions, StandardPage(title="Préparer son rendez-vous", slug="rendez-vous"))
+    add_page(site.about, StandardPage(title="La dernière", slug="derniere"))
     child.save_revision().publish()
     link = f'<a linktype="page" id="{child.pk}">ici</a>'
-    linking_page = add(site.home, StandardPage(title="Amie", slug="amie", body=[("paragraph", link)]))
+    linking_page = add_page(site.home, StandardPage(title="Amie", slug="amie", body=[("paragraph", link)]))
     ReferenceIndex.create_or_update_for_object(linking_page)
     Redirect.objects.create(old_path="/ancienne", redirect_page=child)
     url = child.url
@@ -90,9 +90,9 @@ def test_restored_page_keeps_all_its_data(client, site, editor, django_capture_o
 
 
 def test_page_is_restored_when_its_slug_is_taken(client, site, editor):
-    first = add(site.about, StandardPage(title="Venir", slug="venir"))
+    first = add_page(site.about, StandardPage(title="Venir", slug="venir"))
     delete_page(client, first)
-    second = add(site.about, StandardPage(title="Venir autrement", slug="venir"))
+    second = add_page(site.about, StandardPage(title="Venir autrement", slug="venir"))
     restore_from_trash(client, "Venir")
     first, second = (StandardPage.objects.get(pk=page.pk) for page in (first, second))
     assert (first.slug, second.slug) == ("venir-2", "venir")
@@ -100,7 +100,7 @@ def test_page_is_restored_when_its_slug_is_taken(client, site, editor):
 
 
 def test_page_restore_requires_parent_restored_first(client, site, editor):
-    news = add(site.news, NewsPage(title="Une nouvelle", slug="nouvelle"))
+    news = add_page(site.news, NewsPage(title="Une nouvelle", slug="nouvelle"))
     delete_page(client, news)
     delete_page(client, site.news)
     assert "restaurez d’abord sa page parente" in restore_from_trash(client, "Une nouvelle").content.decode()
@@ -111,8 +111,8 @@ def test_page_restore_requires_parent_restored_first(client, site, editor):
 
 def test_page_restored_elsewhere_is_draft(client, site, editor):
     """Its original section may have been restricted to members."""
-    section = add(site.about, StandardPage(title="Réservé", slug="reserve"))
-    page = add(section, StandardPage(title="Compte rendu", slug="compte-rendu"))
+    section = add_page(site.about, StandardPage(title="Réservé", slug="reserve"))
+    page = add_page(section, StandardPage(title="Compte rendu", slug="compte-rendu"))
     delete_page(client, page)
     delete_page(client, section)
     restore_from_trash(client, "Compte rendu")
@@ -120,9 +120,9 @@ def test_page_restored_elsewhere_is_draft(client, site, editor):
     assert (restored.get_parent().pk, restored.live) == (site.about.pk, False)
 
 
-def test_restore_without_publish_permission_creates_draft(client, site, staff, editor):
+def test_restore_without_publish_permission_creates_draft(client, site, create_staff_user, editor):
     delete_page(client, site.missions)
-    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+    client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
     restore_from_trash(client, "Missions")
     assert not StandardPage.objects.get(pk=site.missions.pk).live
 
@@ -130,10 +130,12 @@ def test_restore_without_publish_permission_creates_draft(client, site, staff, e
 @pytest.mark.parametrize(
     ("role", "scheduled"), [(Role.COMMUNICATION_OFFICER, False), (Role.NETWORK_ADMINISTRATOR, True)]
 )
-def test_restore_keeps_schedule_only_with_publish_permission(client, site, staff, editor, role, scheduled):
+def test_restore_keeps_schedule_only_with_publish_permission(
+    client, site, create_staff_user, editor, role, scheduled
+):
     site.missions.save_revision(approved_go_live_at=timezone.now() + timedelta(days=3))
     delete_page(client, site.missions)
-    client.force_login(staff(role))
+    client.force_login(create_staff_user(role))
     restore_from_trash(client, "Missions")
     assert bool(StandardPage.objects.get(pk=site.missions.pk).scheduled_revision) == scheduled
 
@@ -146,11 +148,11 @@ def test_the_home_page_is_never_deleted(site, editor):
 
 def test_image_and_document_are_restored_with_files(client, site, editor, django_capture_on_commit_callbacks):
     """This covers single deletion, bulk deletion and deletion just after upload."""
-    image = picture("marche")
-    plan_document = document("Plan")
+    image = create_image("marche")
+    plan_document = create_document("Plan")
     image.get_file_size()
     resource = Resource.objects.create(document=plan_document, publisher="Le réseau")
-    news = add(site.news, NewsPage(title="Marche", slug="marche", image=image))
+    news = add_page(site.news, NewsPage(title="Marche", slug="marche", image=image))
     deletions = {
         "Plan": (plan_document, reverse("wagtaildocs:delete", args=[plan_document.pk])),
         image.title: (image, reverse("wagtailimages:delete_multiple", args=[image.pk])),
@@ -182,7 +184,7 @@ def test_bulk_deleted_pages_all_go_to_trash(client, site, editor):
 
 
 def test_trash_is_purged_after_thirty_days(client, site, editor, django_capture_on_commit_callbacks):
-    picture("marche")
+    create_image("marche")
     image = Image.objects.get()
     client.post(reverse("wagtailimages:delete", args=[image.pk]))
     copy = DeletedFile.objects.get().file
@@ -196,41 +198,41 @@ def test_trash_is_purged_after_thirty_days(client, site, editor, django_capture_
     assert not copy.storage.exists(copy.name)
 
 
-def test_trash_list_follows_add_permission_with_constant_queries(client, site, staff, editor):
+def test_trash_list_follows_add_permission_with_constant_queries(client, site, create_staff_user, editor):
     for rank in range(3):
-        delete_page(client, add(site.about, StandardPage(title=f"Page {rank}", slug=f"page-{rank}")))
+        delete_page(client, add_page(site.about, StandardPage(title=f"Page {rank}", slug=f"page-{rank}")))
     baseline_queries = count_page_queries(client, reverse("trash:index"))
     for rank in range(3, 9):
-        delete_page(client, add(site.about, StandardPage(title=f"Page {rank}", slug=f"page-{rank}")))
+        delete_page(client, add_page(site.about, StandardPage(title=f"Page {rank}", slug=f"page-{rank}")))
     assert count_page_queries(client, reverse("trash:index")) == baseline_queries
-    client.force_login(staff(Role.TRAINING_MANAGER))
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     assert "Page 1" not in client.get(reverse("trash:index")).content.decode()
     record = DeletedRecord.objects.first()
     assert client.post(reverse("trash:remettre", args=[record.pk])).status_code == 404
 
 
-def test_restoring_document_of_another_user_needs_change_permission(client, site, staff, editor):
-    client.post(reverse("wagtaildocs:delete", args=[document("Plan").pk]))
+def test_restoring_document_of_another_user_needs_change_permission(client, site, create_staff_user, editor):
+    client.post(reverse("wagtaildocs:delete", args=[create_document("Plan").pk]))
     restore_url = reverse("trash:remettre", args=[DeletedRecord.objects.get().pk])
-    client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
+    client.force_login(create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
     assert client.post(restore_url).status_code == 404
-    client.force_login(staff(Role.EDITOR_IN_CHIEF))
+    client.force_login(create_staff_user(Role.EDITOR_IN_CHIEF))
     assert client.get(restore_url).status_code == 200
 
 
-def test_deleter_cannot_restore_document_after_role_change(client, site, staff, editor):
-    client.post(reverse("wagtaildocs:delete", args=[document("Plan").pk]))
-    DeletedRecord.objects.update(deleted_by=(deleter := staff(Role.OBSERVATORY_MANAGER)))
+def test_deleter_cannot_restore_document_after_role_change(client, site, create_staff_user, editor):
+    client.post(reverse("wagtaildocs:delete", args=[create_document("Plan").pk]))
+    DeletedRecord.objects.update(deleted_by=(deleter := create_staff_user(Role.OBSERVATORY_MANAGER)))
     client.force_login(deleter)
     assert client.post(reverse("trash:remettre", args=[DeletedRecord.objects.get().pk])).status_code == 404
 
 
-def test_history_of_inaccessible_trash_item_is_hidden(client, staff):
+def test_history_of_inaccessible_trash_item_is_hidden(client, create_staff_user):
     trainer_document = TrainerDocument.objects.create(
-        trainer=trainer(), kind="cv", title="CV", dated_on="2026-01-05"
+        trainer=create_trainer(), kind="cv", title="CV", dated_on="2026-01-05"
     )
-    record = services.copy_to_trash(record=trainer_document, user=staff(Role.TRAINING_MANAGER))
-    client.force_login(staff(Role.EDITOR_IN_CHIEF))
+    record = services.copy_to_trash(record=trainer_document, user=create_staff_user(Role.TRAINING_MANAGER))
+    client.force_login(create_staff_user(Role.EDITOR_IN_CHIEF))
     assert client.get(reverse("trash:history", args=[record.pk])).status_code == 404
 
 
@@ -250,10 +252,10 @@ def test_deleted_redirect_and_viewset_record_can_be_restored(staff_client):
     assert not DeletedRecord.objects.exists()
 
 
-def test_user_account_cannot_be_deleted_in_wagtail_admin(client, staff):
+def test_user_account_cannot_be_deleted_in_wagtail_admin(client, create_staff_user):
     client.force_login(factories.UserFactory(is_superuser=True))
     reauthenticate(client)
-    colleague = staff(Role.COMMUNICATION_OFFICER)
+    colleague = create_staff_user(Role.COMMUNICATION_OFFICER)
     bulk_delete_url = reverse("wagtail_bulk_action", args=["people", "user", "delete"])
     for url in (
         reverse("wagtailusers_users:delete", args=[colleague.pk]),
@@ -264,17 +266,17 @@ def test_user_account_cannot_be_deleted_in_wagtail_admin(client, staff):
 
 
 def test_erasure_purges_trash_items_naming_person(site, editor):
-    person = factories.person(first_name="Jeanne", last_name="Marty")
+    person = factories.create_person(first_name="Jeanne", last_name="Marty")
     for title in ("Jeanne Marty prend sa retraite", "Autre chose"):
-        delete_page(editor, add(site.about, StandardPage(title=title, slug=title[:3].lower())))
+        delete_page(editor, add_page(site.about, StandardPage(title=title, slug=title[:3].lower())))
     erase_person(person=person)
     assert DeletedRecord.objects.get().title == "Autre chose"
 
 
 def test_erasure_removes_name_from_old_page_revisions(site):
     """Revisions store blocks as JSON text, in which accents are escaped."""
-    person = factories.person(first_name="Hélène", last_name="Lefèvre")
-    page = add(site.about, StandardPage(title="Témoignage", slug="temoignage"))
+    person = factories.create_person(first_name="Hélène", last_name="Lefèvre")
+    page = add_page(site.about, StandardPage(title="Témoignage", slug="temoignage"))
     page.body = [("paragraph", "<p>Hélène Lefèvre raconte sa maladie</p>")]
     revision = page.save_revision()
     page.body = []

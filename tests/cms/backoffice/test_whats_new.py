@@ -11,7 +11,7 @@ from association.people.models import User
 from cms.backoffice import whats_new
 from cms.backoffice.roles import Role
 from cms.backoffice.whats_new import Version, get_unread_versions, parse_changelog
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 
 NEW, LAST, FORMER = (Version(f"1.{minor}", date(2027, minor + 1, 1), ("…",)) for minor in (3, 2, 1))
 KNOWN = [NEW, LAST, FORMER]
@@ -52,11 +52,11 @@ def test_dashboard_shows_changelog_until_dismissed(staff_client):
     administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
     title = "Le site a été mis à jour"
     User.objects.update(date_joined=f"{whats_new.load_versions()[0].day}T12:00Z")
-    assert title not in shown(administrator.get("/admin/"))  # A new installation shows no changelog.
+    assert title not in get_html(administrator.get("/admin/"))  # A new installation shows no changelog.
     User.objects.update(date_joined="2026-01-01T00:00Z")
-    assert title in shown(administrator.get("/admin/"))
+    assert title in get_html(administrator.get("/admin/"))
     key = whats_new.load_versions()[0].key
     administrator.patch("/admin/dismissibles/", json.dumps({key: True}), content_type="application/json")
-    assert title not in shown(administrator.get("/admin/"))
-    assert "Tout exporter" in shown(administrator.get("/admin/nouveautes/"))
-    assert title not in shown(staff_client(Role.EDITOR_IN_CHIEF).get("/admin/"))
+    assert title not in get_html(administrator.get("/admin/"))
+    assert "Tout exporter" in get_html(administrator.get("/admin/nouveautes/"))
+    assert title not in get_html(staff_client(Role.EDITOR_IN_CHIEF).get("/admin/"))

@@ -11,7 +11,7 @@ from cms.core.models import AuditEntry
 from cms.mail.models import COMPOSITION_ERROR, Message
 from cms.ops.jobs.models import Worker
 from tests import factories
-from tests.care.making import day
+from tests.care.factories import days_from_today
 
 pytestmark = pytest.mark.django_db
 
@@ -21,18 +21,22 @@ def message(address="anne@exemple.invalid", **fields):
 
 
 def test_dated_row_is_active_from_its_start_until_the_day_before_its_end():
-    starting = factories.affiliation(start_on=day(0))
-    ending = factories.affiliation(end_on=day(1))
-    future = factories.affiliation(start_on=day(1))
-    ended = factories.affiliation(end_on=day(0))
+    starting = factories.create_affiliation(start_on=days_from_today(0))
+    ending = factories.create_affiliation(end_on=days_from_today(1))
+    future = factories.create_affiliation(start_on=days_from_today(1))
+    ended = factories.create_affiliation(end_on=days_from_today(0))
     rows = Affiliation.objects
-    for on, active in ((None, {starting, ending}), (day(-1), {ending, ended}), (day(1), {starting, future})):
+    for on, active in (
+        (None, {starting, ending}),
+        (days_from_today(-1), {ending, ended}),
+        (days_from_today(1), {starting, future}),
+    ):
         assert set(rows.active(on)) == {row for row in rows.all() if row.is_active(on)} == active
     assert set(rows.open()) == {starting, future}
 
 
 def test_restricted_audit_action_is_shown_only_with_its_permission():
-    person = factories.person()
+    person = factories.create_person()
     reader = factories.UserFactory()
     reader.user_permissions.add(Permission.objects.get(codename="read_interestdeclaration"))
     for action in ("wagtail.edit", "people.read_interests"):
@@ -43,7 +47,7 @@ def test_restricted_audit_action_is_shown_only_with_its_permission():
 
 
 def test_messages_of_a_record_are_those_sent_to_it_or_to_its_addresses():
-    person = factories.person()
+    person = factories.create_person()
     person_type, other_type = (ContentType.objects.get_for_model(model) for model in (person, Affiliation))
     own = {message(recipient_type=person_type, recipient_id=person.pk), message("paul@exemple.invalid")}
     message(recipient_type=person_type, recipient_id=person.pk + 1)

@@ -5,7 +5,7 @@ import pytest
 from association.privacy.services.remaining_mentions import load_remaining_mentions
 from cms.backoffice.trash.services import restore_nulled_foreign_keys
 from tests import factories
-from tests.steering.making import project
+from tests.steering.factories import create_project
 
 pytestmark = pytest.mark.django_db
 
@@ -18,8 +18,8 @@ def test_erasure_report_leaves_out_removed_tables_and_columns():
 
 
 def test_restoring_from_the_trash_skips_removed_links_and_restores_the_others():
-    record = project(lead=None)
-    lead = factories.person()
+    record = create_project(lead=None)
+    lead = factories.create_person()
     pairs = [[record.pk, lead.pk]]
     removed = [["steering.disclosure", "project", pairs], ["steering.watchitem", "issue", pairs]]
     restore_nulled_foreign_keys([*removed, ["steering.project", "lead", pairs]])

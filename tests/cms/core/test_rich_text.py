@@ -16,8 +16,8 @@ from cms.site.pages.indexing.search_text import get_searchable_text
 from cms.site.pages.models import NewsPage
 from knowledge.other_networks import feeds
 from knowledge.other_networks.html_cleaning import sanitize_imported_html
-from tests.cms.documents.reading import read
-from tests.knowledge.making import published
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.knowledge.factories import create_published_guideline
 from tests.public_site import publish
 from training.catalogue.rules import as_text
 
@@ -81,9 +81,11 @@ def test_plain_field_translates_private_use_signs_instead_of_removing_them():
 
 def test_guideline_page_and_pdf_keep_superscripts_and_signs(site, client):
     signs = "≥≤±µαβγΔ→←↑↓↗↘⇒✓"
-    page = published(site, body=[("paragraph", f"{DOSE}<p>C<sub>max</sub> {signs}</p>")]).page
+    page = create_published_guideline(
+        site, body=[("paragraph", f"{DOSE}<p>C<sub>max</sub> {signs}</p>")]
+    ).page
     assert "10<sup>9</sup>/L" in client.get(page.url).text
-    printed = "".join(read(client.get(f"{page.url}a-imprimer/").content).text.split())
+    printed = "".join(parse_pdf(client.get(f"{page.url}a-imprimer/").content).text.split())
     assert f"1,5×10⁹/L,CO₂Cmax{signs}" in printed
 
 

@@ -51,5 +51,5 @@ def test_network_siren_field_accepts_spaces(typed, expected):
 
 @pytest.mark.parametrize("asked", ["Helene", "Hélène", "He\u0301le\u0300ne", "Hé\u00adlène"])
 def test_name_search_ignores_unicode_form(db, asked):
-    factories.person(first_name="He\u0301le\u00ad\u0300ne", last_name="Exemple")
+    factories.create_person(first_name="He\u0301le\u00ad\u0300ne", last_name="Exemple")
     assert Person.objects.matching(asked).exists()

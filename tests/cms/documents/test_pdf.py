@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from cms.documents import pdf
 from cms.site.pages.models import NetworkSettings
-from tests.cms.documents.reading import read
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.examples import few_examples
 
 pytestmark = pytest.mark.django_db
@@ -52,7 +52,7 @@ def test_pdf_has_title_language_and_accessibility_tags():
     NetworkSettings(
         name="Réseau d’Occitanie", address="1 rue des Fleurs\n31000 Toulouse", rna="W313000000"
     ).save()
-    parsed_pdf = read(
+    parsed_pdf = parse_pdf(
         pdf.compile(
             "association/groups/documents/minutes.typ", minutes(summary="Un point sur la télé-expertise.")
         )
@@ -67,7 +67,7 @@ def test_pdf_has_title_language_and_accessibility_tags():
 
 
 def test_pages_are_numbered():
-    parsed_pdf = read(
+    parsed_pdf = parse_pdf(
         pdf.compile(
             "association/groups/documents/minutes.typ",
             minutes(summary="\n".join(["Une phrase de plus."] * 200)),
@@ -81,13 +81,13 @@ def test_pages_are_numbered():
 def test_pdf_is_marked_as_demo_only_in_demo_mode(settings, demo):
     settings.DEMO = demo
     assert (
-        "Démonstration" in read(pdf.compile("association/groups/documents/minutes.typ", minutes())).words
+        "Démonstration" in parse_pdf(pdf.compile("association/groups/documents/minutes.typ", minutes())).words
     ) is demo
 
 
 @pytest.mark.parametrize("text", HOSTILE.values(), ids=HOSTILE)
 def test_user_text_is_not_evaluated_as_markup(text):
-    parsed_pdf = read(
+    parsed_pdf = parse_pdf(
         pdf.compile(
             "association/groups/documents/minutes.typ",
             minutes(
@@ -106,14 +106,14 @@ def test_user_text_is_not_evaluated_as_markup(text):
 
 
 def test_missing_glyph_becomes_box_and_other_text_is_kept():
-    parsed_pdf = read(
+    parsed_pdf = parse_pdf(
         pdf.compile("association/groups/documents/minutes.typ", minutes(summary="Merci 😀 à 中 tous, α ≥ 2"))
     )
     assert "Merci □ à □ tous, α ≥ 2" in parsed_pdf.words
 
 
 def test_combining_mark_on_euro_sign_keeps_other_euro_signs():
-    parsed_pdf = read(
+    parsed_pdf = parse_pdf(
         pdf.compile(
             "association/groups/documents/minutes.typ",
             minutes(summary="€\u20dd é\u20dd ɏ 中 puis 90 € réglés"),
@@ -126,7 +126,7 @@ def test_combining_mark_on_euro_sign_keeps_other_euro_signs():
 @example(text="0\u0e33")
 @given(text=st.text(max_size=200))
 def test_any_input_text_produces_pdf(text):
-    assert read(
+    assert parse_pdf(
         pdf.compile("association/groups/documents/minutes.typ", minutes(title=text or "Titre", summary=text))
     ).tagged
 

@@ -16,7 +16,7 @@ from association.meetings.forms import make_time_field
 from cms.backoffice.fields import LastDayField, NativeDateField
 from cms.forms.concurrent_edits import merge_edits, track_edits
 from cms.forms.rules import Outcome, merge_value
-from tests.cms.forms.pages import answer_conflicts, read_form
+from tests.cms.forms.helpers import answer_conflicts, read_form
 
 CHOICES = [("a", "Albi"), ("f", "Foix"), ("r", "Rodez")]
 VALUES = st.sampled_from(["", "a", "b"])

@@ -15,8 +15,8 @@ from cms.backoffice.roles import Role
 from cms.forms import uploads
 from cms.forms.views import ConcurrentEditsMixin
 from cms.storage.private_storage import private_storage
-from tests.cms.backoffice.forms import shown
-from tests.cms.forms.pages import answer_conflicts, read_form
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.forms.helpers import answer_conflicts, read_form
 from tests.factories import OrganisationFactory
 
 pytestmark = [pytest.mark.django_db, pytest.mark.urls("tests.cms.forms.urls")]
@@ -123,7 +123,7 @@ def test_kept_file_is_stored_once_encrypted_then_purged(client, organisation, ti
 def test_invalid_or_large_file_is_named_and_not_stored(client, organisation, monkeypatch):
     assert "n’est pas joint" in send_refused(client, name="un-nom-beaucoup-trop-long.pdf").text
     monkeypatch.setattr(uploads, "MAX_FILE_BYTES", 3)
-    assert "Joignez de nouveau «&nbsp;devis.pdf" in shown(send_refused(client))
+    assert "Joignez de nouveau «&nbsp;devis.pdf" in get_html(send_refused(client))
     assert not private_storage().exists(uploads.FOLDER)
 
 

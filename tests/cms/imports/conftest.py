@@ -3,7 +3,7 @@
 import pytest
 
 from cms.backoffice.roles import Role
-from tests.cms.imports.files import csv_bytes
+from tests.cms.imports.helpers import csv_bytes
 from tests.factories import UserFactory
 from tests.shared_fixtures import shared_fixture
 
@@ -14,7 +14,7 @@ def user():
 
 
 @pytest.fixture
-def secretary(staff_client):
+def secretary_client(staff_client):
     """Return a client signed in as the membership administrator."""
     return staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from openpyxl import Workbook
 
-from tests.cms.imports.files import csv_bytes
+from tests.cms.imports.helpers import csv_bytes
 
 HEADINGS = [
     "N° FINESS",
@@ -84,7 +84,7 @@ BAD_CELLS = [
 ]
 
 
-def cases():
+def list_cases():
     return [*_bad_cells(), *_shapes(), *_workbooks(), *_mutations()]
 
 
@@ -143,14 +143,14 @@ def _workbooks():
     links = {
         "xl/externalLinks/externalLink1.xml": b'<externalLink><externalBook r:id="rId1"/></externalLink>'
     }
-    yield Case("external-links", rezipped(content, links), "fichier.xlsx")
-    garbage = rezipped(content, {"xl/worksheets/sheet1.xml": b"<worksheet><sheetData><row"})
+    yield Case("external-links", replace_archive_parts(content, links), "fichier.xlsx")
+    garbage = replace_archive_parts(content, {"xl/worksheets/sheet1.xml": b"<worksheet><sheetData><row"})
     yield Case("garbage-sheet", garbage, "fichier.xlsx", file_error="")
     merged = Workbook()
     for row in (HEADINGS, OTHER, ["340000199", *GOOD[1:]], ["300782117", None, *GOOD[2:]]):
         merged.active.append(row)
     merged.active.merge_cells("B3:B4")
-    yield Case("merged", saved(merged), "fichier.xlsx")
+    yield Case("merged", workbook_bytes(merged), "fichier.xlsx")
     hidden = Workbook()
     hidden.active.title = "Vide"
     hidden.active.sheet_state = "hidden"
@@ -158,7 +158,7 @@ def _workbooks():
     visible_worksheet.append(HEADINGS)
     visible_worksheet.append(OTHER)
     hidden.active = 1
-    yield Case("hidden-sheet", saved(hidden), "fichier.xlsx")
+    yield Case("hidden-sheet", workbook_bytes(hidden), "fichier.xlsx")
 
 
 def _mutations():
@@ -182,16 +182,16 @@ def xlsx_as_text(rows):
             cell.value = value
             if value:
                 cell.data_type = "s"
-    return saved(workbook)
+    return workbook_bytes(workbook)
 
 
-def saved(workbook):
+def workbook_bytes(workbook):
     output = io.BytesIO()
     workbook.save(output)
     return output.getvalue()
 
 
-def rezipped(content, parts):
+def replace_archive_parts(content, parts):
     """Return the workbook with some parts of its archive replaced or added."""
     output = io.BytesIO()
     with zipfile.ZipFile(io.BytesIO(content)) as source:

@@ -17,7 +17,7 @@ from cms.imports.bounded_reading import (
     read_with_limits,
 )
 from cms.imports.reading import read_table
-from tests.cms.imports.test_checking import FIRST, TEXTS, WORKSHEET, workbook_with
+from tests.cms.imports.test_checking import FIRST, TEXTS, WORKSHEET, build_workbook
 
 ROOM = ResourceLimits(unzipped=0, memory=50 * MEGABYTE, seconds=1)
 
@@ -72,4 +72,4 @@ def test_small_workbook_needing_too_much_memory_is_rejected(parts):
     with pytest.raises(
         BusinessRuleError, match="trop volumineux|textes trop longs"
     ):  # Either limit may be reached first.
-        read_table("xlsx", workbook_with(parts), limits=PUBLIC_UPLOAD_LIMITS)
+        read_table("xlsx", build_workbook(parts), limits=PUBLIC_UPLOAD_LIMITS)

@@ -10,8 +10,8 @@ from cms.imports.bounded_reading import MEGABYTE, ResourceLimits
 from cms.imports.file_validation import check_file
 from cms.imports.workbooks import read_worksheet
 from tests import files
-from tests.cms.imports.corpus import rezipped
-from tests.cms.imports.files import xlsx_bytes
+from tests.cms.imports.corpus import replace_archive_parts
+from tests.cms.imports.helpers import xlsx_bytes
 
 BINARY_TARGET = b'<Relationships><Relationship Target="data.bin"/></Relationships>'
 FIRST = "xl/worksheets/sheet1.xml"
@@ -23,9 +23,9 @@ RUN = b"<r><t>" + b"x" * 20_000 + b"</t></r>"
 LITTLE = ResourceLimits(unzipped=50 * MEGABYTE, memory=30 * MEGABYTE, seconds=5)
 
 
-def workbook_with(parts):
+def build_workbook(parts):
     """Return a minimal workbook with the given archive parts replaced or added."""
-    return rezipped(xlsx_bytes([["A"], ["1"]]), parts)
+    return replace_archive_parts(xlsx_bytes([["A"], ["1"]]), parts)
 
 
 def assert_rejected(name, content, message):
@@ -80,34 +80,34 @@ def test_unsupported_file_types_are_rejected(name, content, expected_message):
     ],
 )
 def test_unsafe_file_contents_are_rejected(parts, expected_message):
-    assert_rejected("a.xlsx", workbook_with(parts), expected_message)
+    assert_rejected("a.xlsx", build_workbook(parts), expected_message)
 
 
 def test_a_long_namespace_is_not_copied_for_each_element():
     elements = b"".join(b"<e%d/>" % number for number in range(300))
-    content = workbook_with({"xl/other.xml": b'<a xmlns="%s">%s</a>' % (b"n" * 1_000_000, elements)})
+    content = build_workbook({"xl/other.xml": b'<a xmlns="%s">%s</a>' % (b"n" * 1_000_000, elements)})
     assert check_file("a.xlsx", content, LITTLE)
 
 
 def test_an_encrypted_archive_is_refused():
-    content = workbook_with({})
+    content = build_workbook({})
     content = content.replace(b"PK\x01\x02\x14\x03\x14\x00\x00", b"PK\x01\x02\x14\x03\x14\x00\x01")
     assert_rejected("a.xlsx", content, "mot de passe")
 
 
 def test_a_zip_that_is_no_workbook_is_refused():
-    assert_rejected("a.xlsx", files.archive("readme.txt"), "n’est pas un classeur")
+    assert_rejected("a.xlsx", files.make_zip("readme.txt"), "n’est pas un classeur")
 
 
 def test_zip_bomb_is_rejected_by_declared_size():
-    content = workbook_with({"xl/bomb.xml": b" " * (60 * 1024 * 1024)})
+    content = build_workbook({"xl/bomb.xml": b" " * (60 * 1024 * 1024)})
     assert len(content) < 200_000
     assert_rejected("a.xlsx", content, "Une fois décompressé")
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
 def test_zip_bomb_with_false_size_is_not_decompressed(method):
-    content = files.bomb("xl/styles.xml", method, "[Content_Types].xml", "xl/workbook.xml")
+    content = files.make_zip_bomb("xl/styles.xml", method, "[Content_Types].xml", "xl/workbook.xml")
     assert_rejected("a.xlsx", content, "endommagé")
 
 
@@ -144,7 +144,7 @@ def test_zip_bomb_with_false_size_is_not_decompressed(method):
     ],
 )
 def test_disguised_huge_grid_is_rejected_before_resource_limits(parts, message):
-    content = workbook_with(parts)
+    content = build_workbook(parts)
     assert_rejected("a.xlsx", content, message)
 
 
@@ -160,4 +160,4 @@ def test_polyglot_workbook_is_not_parsed_as_embedded_format():
         "content.xml": f'<r xmlns:table="t" xmlns:office="o">{table}</r>',
     }
     with pytest.raises(BusinessRuleError, match="endommagé"):
-        read_worksheet(workbook_with(hidden), [])
+        read_worksheet(build_workbook(hidden), [])

@@ -8,8 +8,8 @@ from cms.imports.formats import get_format
 from cms.imports.models import ImportBatch
 from cms.imports.stored_answers import store_answer
 from tests import factories
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import staged, states, upload
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import count_states, stage_rows, upload
 
 pytestmark = pytest.mark.django_db
 
@@ -22,12 +22,12 @@ def lake():
     return factories.OrganisationFactory(name="CLINIQUE DU LAC", display_name="Clinique du Lac", city="Albi")
 
 
-def test_column_mapping_is_suggested_submitted_and_reused(secretary):
-    batch = staged("memberships", LINE)
+def test_column_mapping_is_suggested_submitted_and_reused(secretary_client):
+    batch = stage_rows("memberships", LINE)
     assert batch.status == "pairing"
-    page = secretary.get(reverse("imports:batch", args=[batch.pk]), follow=True)
-    assert "correspond sans doute à « Organisation »" in shown(page)
-    assert "Clinique du Lac" in shown(page), "an example of what each column holds"
+    page = secretary_client.get(reverse("imports:batch", args=[batch.pk]), follow=True)
+    assert "correspond sans doute à « Organisation »" in get_html(page)
+    assert "Clinique du Lac" in get_html(page), "an example of what each column holds"
     form = page.context["form"]
     suggested_mapping = {field.label: field.initial for field in form.mapping_fields}
     assert suggested_mapping == {
@@ -40,38 +40,40 @@ def test_column_mapping_is_suggested_submitted_and_reused(secretary):
     form_data = {field.name: field.initial for field in form.mapping_fields} | {"column_2": "Candidature le"}
     (college_field,) = [field.name for field in form.needed_constant_fields if field.label == "Collège"]
     url = reverse("imports:columns", args=[batch.pk])
-    preview = shown(secretary.post(url, form_data | {college_field: "Établissements"}, follow=True))
+    preview = get_html(secretary_client.post(url, form_data | {college_field: "Établissements"}, follow=True))
     assert "Créer 1 adhésion" in preview
     assert "« Entré le » est associée à « Candidature le »" in preview
 
-    second_batch = staged("memberships", LINE | {"Collège": "Établissements"})
-    assert states(second_batch) == {"new": 1}, "the next file asks nothing"
+    second_batch = stage_rows("memberships", LINE | {"Collège": "Établissements"})
+    assert count_states(second_batch) == {"new": 1}, "the next file asks nothing"
 
 
-def test_field_can_be_mapped_only_once(secretary):
-    batch = staged("memberships", LINE)
+def test_field_can_be_mapped_only_once(secretary_client):
+    batch = stage_rows("memberships", LINE)
     url = reverse("imports:columns", args=[batch.pk])
     duplicate_mapping = {f"column_{number}": "Candidature le" for number in range(2)}
-    assert "est choisie deux fois" in shown(secretary.post(url, duplicate_mapping))
+    assert "est choisie deux fois" in get_html(secretary_client.post(url, duplicate_mapping))
     assert ImportBatch.objects.get().status == "pairing"
 
 
-def test_missing_required_column_is_reported_in_preview(secretary):
+def test_missing_required_column_is_reported_in_preview(secretary_client):
     batch = upload("memberships", [["Organisation", "Candidature le"], ["Clinique du Lac", "10/01/2024"]])
     mapping = {"column_0": "Organisation", "column_1": "Candidature le"}
-    page = secretary.post(reverse("imports:columns", args=[batch.pk]), mapping, follow=True)
-    assert "Indiquez le collège" in shown(page)
+    page = secretary_client.post(reverse("imports:columns", args=[batch.pk]), mapping, follow=True)
+    assert "Indiquez le collège" in get_html(page)
 
 
-def test_header_similar_to_known_column_needs_confirmation_once(secretary):
+def test_header_similar_to_known_column_needs_confirmation_once(secretary_client):
     line = {"Nom": "Noël", "Prénom": "Anne", "Mail pro.": "anne@exemple.invalid", "Vu": "x"}
-    batch = staged("people", line)
+    batch = stage_rows("people", line)
     assert batch.error == "À vérifier : « Mail pro. » correspond sans doute à « Adresses e-mail »."
     url = reverse("imports:columns", args=[batch.pk])
-    form = secretary.get(url).context["form"]
-    response = secretary.post(url, {field.name: field.initial for field in form.mapping_fields}, follow=True)
-    assert "anne@exemple.invalid" in shown(response)
-    assert staged("people", line).status == "ready", "what was said once is not asked again"
+    form = secretary_client.get(url).context["form"]
+    response = secretary_client.post(
+        url, {field.name: field.initial for field in form.mapping_fields}, follow=True
+    )
+    assert "anne@exemple.invalid" in get_html(response)
+    assert stage_rows("people", line).status == "ready", "what was said once is not asked again"
 
 
 def test_header_mapping_is_suggested_for_other_formats():
@@ -81,15 +83,15 @@ def test_header_mapping_is_suggested_for_other_formats():
     }
 
 
-def test_nature_is_asked_only_when_not_inferable_from_name(secretary):
+def test_nature_is_asked_only_when_not_inferable_from_name(secretary_client):
     names = ("CH de Dieppe", "Polyclinique du Parc", "Rose des sables, association de patients")
-    assert states(staged("organisations", *({"Nom": name} for name in names))) == {"new": 3}
-    batch = staged("organisations", {"Nom": "CH de Dieppe"}, {"Nom": "3C de l’Eure"})
-    assert states(batch) == {"new": 1, "asked": 1}
+    assert count_states(stage_rows("organisations", *({"Nom": name} for name in names))) == {"new": 3}
+    batch = stage_rows("organisations", {"Nom": "CH de Dieppe"}, {"Nom": "3C de l’Eure"})
+    assert count_states(batch) == {"new": 1, "asked": 1}
     url = reverse("imports:columns", args=[batch.pk])
-    (kind,) = secretary.get(url).context["form"].needed_constant_fields
+    (kind,) = secretary_client.get(url).context["form"].needed_constant_fields
     form_data = {"column_0": "Raison sociale", kind.name: "Entité juridique"}
-    assert "Créer 2 organisations" in shown(secretary.post(url, form_data, follow=True))
+    assert "Créer 2 organisations" in get_html(secretary_client.post(url, form_data, follow=True))
 
 
 def test_common_header_variants_are_recognized():

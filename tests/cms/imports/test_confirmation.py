@@ -10,9 +10,9 @@ from cms.core.models import AuditEntry
 from cms.imports import confirmation
 from cms.imports.confirmation import StaleRowsError, confirm
 from cms.imports.models import ImportEffect
-from tests.cms.imports.files import states, upload
+from tests.cms.imports.helpers import count_states, upload
+from tests.concurrency import run_concurrently
 from tests.factories import UserFactory
-from tests.racing import run_concurrently
 
 HEADINGS = ["N° FINESS", "Raison sociale", "Nature", "Téléphone"]
 
@@ -65,7 +65,7 @@ def test_record_created_since_preview_is_not_duplicated(user):
     Organisation.objects.create(name="A", finess="310781406", kind="site", phone="05 61 00 00 00")
     with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=user)
-    assert states(batch) == {"unchanged": 1, "new": 1}
+    assert count_states(batch) == {"unchanged": 1, "new": 1}
 
 
 @pytest.mark.django_db
@@ -75,7 +75,7 @@ def test_record_deleted_since_preview_triggers_reanalysis(user):
     site.delete()
     with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=user)
-    assert states(batch) == {"new": 1}
+    assert count_states(batch) == {"new": 1}
 
 
 @pytest.mark.django_db

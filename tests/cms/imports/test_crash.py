@@ -14,7 +14,7 @@ from django.db import connection
 from cms.imports import analysis, file_validation, uploads
 from cms.imports.formats import get_format
 from cms.imports.tasks import analyse_import
-from tests.cms.imports.files import csv_bytes
+from tests.cms.imports.helpers import csv_bytes
 
 pytestmark = pytest.mark.slow
 

@@ -17,33 +17,33 @@ from cms.imports.preview_edits import get_preview_edits
 from cms.imports.undo import undo
 from steering.models import Step
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import staged
-from tests.steering.making import project
+from tests.association.people.accounts.helpers import reauthenticate
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import stage_rows
+from tests.steering.factories import create_project
 
 pytestmark = pytest.mark.django_db
 
 
-def test_colleague_change_must_be_reviewed_before_confirmation(secretary, staff):
+def test_colleague_change_must_be_reviewed_before_confirmation(secretary_client, create_staff_user):
     line = {"Nature": "Site géographique"}
-    batch = staged(
+    batch = stage_rows(
         "organisations", line | {"Raison sociale": "CH DU PORT"}, line | {"Raison sociale": "CLINIQUE DU LAC"}
     )
     preview_url, confirm_url = (reverse(f"imports:{name}", args=[batch.pk]) for name in ("batch", "confirm"))
-    seen_edits = secretary.get(preview_url).context["others_edits"]
-    colleague = staff(Role.NETWORK_ADMINISTRATOR, first_name="Karim", last_name="Bousquet")
+    seen_edits = secretary_client.get(preview_url).context["others_edits"]
+    colleague = create_staff_user(Role.NETWORK_ADMINISTRATOR, first_name="Karim", last_name="Bousquet")
     colleague_client = Client()
     colleague_client.force_login(colleague)
     colleague_client.post(reverse("imports:tick", args=[batch.pk, 2]), {"retenir": "non"})
 
-    refused_response = secretary.post(confirm_url, {"vu": seen_edits}, follow=True)
-    assert "vient de modifier cet aperçu" in shown(refused_response) and not Organisation.objects.exists()
-    assert "revérifiées ici par Karim Bousquet" in shown(refused_response)
-    confirmed_response = secretary.post(
+    refused_response = secretary_client.post(confirm_url, {"vu": seen_edits}, follow=True)
+    assert "vient de modifier cet aperçu" in get_html(refused_response) and not Organisation.objects.exists()
+    assert "revérifiées ici par Karim Bousquet" in get_html(refused_response)
+    confirmed_response = secretary_client.post(
         confirm_url, {"vu": refused_response.context["others_edits"]}, follow=True
     )
-    assert Organisation.objects.count() == 1 and "Karim Bousquet" in shown(confirmed_response)
+    assert Organisation.objects.count() == 1 and "Karim Bousquet" in get_html(confirmed_response)
     assert get_preview_edits(batch).get().user == colleague
 
 
@@ -51,20 +51,20 @@ def make_person_row(person):
     return {"Référence": person.reference, "Nom": person.last_name, "Prénom": person.first_name}
 
 
-def test_rows_reanalysed_by_colleague_must_be_reviewed(secretary, staff):
-    edited_person = factories.person()
-    batch = staged("people", make_person_row(edited_person) | {"Téléphone": "05 61 00 00 01"})
+def test_rows_reanalysed_by_colleague_must_be_reviewed(secretary_client, create_staff_user):
+    edited_person = factories.create_person()
+    batch = stage_rows("people", make_person_row(edited_person) | {"Téléphone": "05 61 00 00 01"})
     Person.objects.filter(pk=edited_person.pk).update(phone="05 61 00 00 02", updated_at=timezone.now())
     with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
-        confirmation.confirm(batch=batch, user=staff(Role.NETWORK_ADMINISTRATOR))
-    response = secretary.post(reverse("imports:confirm", args=[batch.pk]), {"vu": 0}, follow=True)
-    assert "vient de modifier cet aperçu" in shown(response)
+        confirmation.confirm(batch=batch, user=create_staff_user(Role.NETWORK_ADMINISTRATOR))
+    response = secretary_client.post(reverse("imports:confirm", args=[batch.pk]), {"vu": 0}, follow=True)
+    assert "vient de modifier cet aperçu" in get_html(response)
 
 
-def test_personal_data_export_omits_internal_notes_of_undone_import(client, staff):
-    person = factories.person(user=factories.UserFactory())
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
-    batch = staged(
+def test_personal_data_export_omits_internal_notes_of_undone_import(client, create_staff_user):
+    person = factories.create_person(user=factories.UserFactory())
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    batch = stage_rows(
         "people",
         make_person_row(person) | {"Notes internes": "Litige avec un tiers"},
     )
@@ -76,8 +76,8 @@ def test_personal_data_export_omits_internal_notes_of_undone_import(client, staf
 
 
 def test_undoing_an_import_does_not_take_somebody_out_of_a_project():
-    batch = confirmation.confirm(batch=staged("people", {"Nom": "Durand", "Prénom": "Éva"}), user=None)
-    Step.objects.create(project=project(), title="Relire", responsible=Person.objects.get())
+    batch = confirmation.confirm(batch=stage_rows("people", {"Nom": "Durand", "Prénom": "Éva"}), user=None)
+    Step.objects.create(project=create_project(), title="Relire", responsible=Person.objects.get())
     with suppress(BusinessRuleError):
         undo(batch=batch, user=None)
     assert Step.objects.get().responsible

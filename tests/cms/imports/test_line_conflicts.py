@@ -7,14 +7,14 @@ from cms.imports import line_conflicts
 from cms.imports.confirmation import confirm
 from cms.imports.uploads import set_included
 from tests import factories
-from tests.cms.imports.files import join_row_messages, staged, states
+from tests.cms.imports.helpers import count_states, join_row_messages, stage_rows
 
 pytestmark = pytest.mark.django_db
 
 
 def test_rows_matching_one_record_by_different_identifiers_conflict():
     organisation = factories.OrganisationFactory(finess="310781406", phone="")
-    batch = staged(
+    batch = stage_rows(
         "organisations",
         {
             "Raison sociale": organisation.name,
@@ -25,7 +25,7 @@ def test_rows_matching_one_record_by_different_identifiers_conflict():
     )
     assert "Même identifiant que la ligne 2" in join_row_messages(batch.rows.get(line=3))
     set_included(batch=batch, line=2, included=False)
-    assert states(batch) == {"changed": 2}, "one set aside leaves its place to the other"
+    assert count_states(batch) == {"changed": 2}, "one set aside leaves its place to the other"
     set_included(batch=batch, line=2, included=True)
     set_included(batch=batch, line=2, included=False)
     confirm(batch=batch, user=None)
@@ -39,7 +39,7 @@ def test_overlapping_memberships_conflict():
     first = line | {"Candidature le": "10/01/2014", "Fin : nature": "Refus", "Fin le": "10/03/2014"}
     overlapping = line | {"Candidature le": "10/02/2014"}
     second = line | {"Candidature le": "10/01/2024"}
-    batch = staged("memberships", first, overlapping, second)
+    batch = stage_rows("memberships", first, overlapping, second)
     assert "À la ligne 2, cette organisation a déjà une adhésion à ce moment-là" in join_row_messages(
         batch.rows.get(line=3)
     )
@@ -58,5 +58,5 @@ def test_number_of_rows_per_record_is_limited(monkeypatch):
     rejected_applications = [
         line | {"Candidature le": f"10/01/{year}", "Fin le": f"10/03/{year}"} for year in (2014, 2015, 2016)
     ]
-    batch = staged("memberships", *rejected_applications)
+    batch = stage_rows("memberships", *rejected_applications)
     assert ["c’est le maximum" in join_row_messages(row) for row in batch.rows.all()] == [False, False, True]

@@ -9,17 +9,17 @@ from cms.core.errors import BusinessRuleError
 from cms.imports.analysis import analyse
 from cms.imports.confirmation import confirm
 from cms.imports.models import ImportBatch, ImportRow
-from tests.cms.imports.corpus import cases
-from tests.cms.imports.files import upload
+from tests.cms.imports.corpus import list_cases
+from tests.cms.imports.helpers import upload
 
-CASES = list(cases())
+CASES = list(list_cases())
 
 pytestmark = pytest.mark.django_db
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
-def test_malformed_file_is_rejected_or_only_valid_rows_are_imported(secretary, case):
-    response = secretary.post(
+def test_malformed_file_is_rejected_or_only_valid_rows_are_imported(secretary_client, case):
+    response = secretary_client.post(
         reverse("imports:upload", args=["organisations"]),
         {"file": SimpleUploadedFile(case.file_name, case.content)},
         follow=True,

@@ -7,7 +7,7 @@ import pytest
 from cms.core.errors import BusinessRuleError
 from cms.imports.reading import read_table
 from cms.imports.widgets import DateCellWidget
-from tests.cms.imports.files import csv_bytes, xlsx_bytes
+from tests.cms.imports.helpers import csv_bytes, xlsx_bytes
 
 ROWS = [["Raison sociale", "Commune"], ["Hôpital Œuvre d’Été", "Nîmes"]]
 

@@ -14,7 +14,7 @@ from cms.imports.formats import REMOVED_FORMAT_MESSAGE, all_formats
 from cms.imports.models import ImportBatch
 from cms.imports.undo import undo
 from tests import factories
-from tests.cms.imports.files import staged
+from tests.cms.imports.helpers import stage_rows
 
 pytestmark = pytest.mark.django_db
 
@@ -22,7 +22,7 @@ Status = ImportBatch.Status
 
 
 def make_batch(status, **fields):
-    batch = staged("people", {"Nom": "Durand", "Prénom": "Éva"})
+    batch = stage_rows("people", {"Nom": "Durand", "Prénom": "Éva"})
     ImportBatch.objects.filter(pk=batch.pk).update(format="removed", status=status, **fields)
     return ImportBatch.objects.get(pk=batch.pk)
 
@@ -33,8 +33,8 @@ def test_members_come_first_and_web_traffic_after_the_usual_formats():
     assert names.index("traffic") > names.index("facilities")
 
 
-def test_history_lists_it_for_its_author_and_its_pages_explain(client, staff):
-    user = staff(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_history_lists_it_for_its_author_and_its_pages_explain(client, create_staff_user):
+    user = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     client.force_login(user)
     batch = make_batch(Status.CONFIRMED, created_by=user, counts={"created": 3}, confirmed_at=timezone.now())
     make_batch(Status.READY, file_name="collegue.csv")
@@ -73,7 +73,7 @@ def test_erasure_reaches_its_rows_and_scans_its_file():
     naming = make_batch(Status.CONFIRMED)
     other = make_batch(Status.READY)
     other.rows.all().delete()
-    erase_person(person=factories.person(first_name="Éva", last_name="Durand"))
+    erase_person(person=factories.create_person(first_name="Éva", last_name="Durand"))
     assert naming.rows.get().raw == {}
     assert not ImportBatch.objects.exclude(file="").exists()
 
@@ -81,7 +81,7 @@ def test_erasure_reaches_its_rows_and_scans_its_file():
 def test_next_purge_deletes_its_rows_and_its_file():
     confirmed = make_batch(Status.CONFIRMED)
     pending = make_batch(Status.READY)
-    current = staged("people", {"Nom": "Petit", "Prénom": "Hugo"})
+    current = stage_rows("people", {"Nom": "Petit", "Prénom": "Hugo"})
     purge()
     assert list(ImportBatch.objects.exclude(file="")) == [current]
     assert not confirmed.rows.exists()

@@ -13,8 +13,8 @@ from wagtail.contrib.redirects.models import Redirect
 from cms.core.errors import BusinessRuleError
 from cms.imports.file_validation import check_file
 from cms.imports.reading import read_table
-from tests.cms.imports.corpus import rezipped, saved
-from tests.cms.imports.files import csv_bytes, upload, xlsx_bytes
+from tests.cms.imports.corpus import replace_archive_parts, workbook_bytes
+from tests.cms.imports.helpers import csv_bytes, upload, xlsx_bytes
 from training.registration.connection_log import read_log
 
 FIRST = "xl/worksheets/sheet1.xml"
@@ -25,7 +25,9 @@ def workbook_holding(xml, rows=PEOPLE):
     """Return a workbook with `xml` inserted before the cells of its worksheet."""
     content = xlsx_bytes(rows)
     worksheet_xml = zipfile.ZipFile(BytesIO(content)).read(FIRST)
-    return rezipped(content, {FIRST: worksheet_xml.replace(b"<sheetData>", xml + b"<sheetData>")})
+    return replace_archive_parts(
+        content, {FIRST: worksheet_xml.replace(b"<sheetData>", xml + b"<sheetData>")}
+    )
 
 
 def merged_down(text, last):
@@ -35,13 +37,13 @@ def merged_down(text, last):
         workbook.active.append(row)
     workbook.active.cell(last, 1, "Durand")
     workbook.active.merge_cells(f"B2:B{last}")
-    return saved(workbook)
+    return workbook_bytes(workbook)
 
 
 def one_distant_cell():
     workbook = Workbook()
     workbook.active["A1048576"] = "x"
-    return saved(workbook)
+    return workbook_bytes(workbook)
 
 
 @pytest.mark.parametrize(
@@ -62,13 +64,15 @@ def test_huge_or_fake_hidden_ranges_do_not_affect_parsing(xml):
 def test_workbook_listing_one_worksheet_many_times_is_rejected():
     workbook = Workbook()
     workbook.active["A1"] = workbook.active["GN10000"] = "x"
-    content = saved(workbook)
+    content = workbook_bytes(workbook)
     workbook_xml = zipfile.ZipFile(BytesIO(content)).read("xl/workbook.xml")
     (worksheet_xml,) = re.findall(rb"<sheet .*?/>", workbook_xml)
     with pytest.raises(BusinessRuleError, match="trop de feuilles"):
         read_table(
             "xlsx",
-            rezipped(content, {"xl/workbook.xml": workbook_xml.replace(worksheet_xml, worksheet_xml * 50)}),
+            replace_archive_parts(
+                content, {"xl/workbook.xml": workbook_xml.replace(worksheet_xml, worksheet_xml * 50)}
+            ),
         )
 
 
@@ -117,15 +121,15 @@ class TestRedirections:
         ],
         ids=["a million lines", "merged", "long", "empty cells", "no workbook"],
     )
-    def test_oversized_or_invalid_file_is_rejected(self, editor, name, content, expected_message):
-        assert expected_message in self.send(editor, name, content).text
+    def test_oversized_or_invalid_file_is_rejected(self, editor_client, name, content, expected_message):
+        assert expected_message in self.send(editor_client, name, content).text
 
     @pytest.mark.parametrize("make", [xlsx_bytes, csv_bytes])
-    def test_workbook_and_semicolon_csv_are_imported(self, editor, make):
+    def test_workbook_and_semicolon_csv_are_imported(self, editor_client, make):
         name = "liste.csv" if make is csv_bytes else "liste.xlsx"
-        preview = self.send(editor, name, make([["De", "Vers"], ["/été", "https://exemple.invalid/"]]))
+        preview = self.send(editor_client, name, make([["De", "Vers"], ["/été", "https://exemple.invalid/"]]))
         form_data = preview.context["form"].initial | {"from_index": "0", "to_index": "1"}
-        editor.post(reverse("wagtailredirects:process_import"), form_data)
+        editor_client.post(reverse("wagtailredirects:process_import"), form_data)
         assert Redirect.objects.get().redirect_link == "https://exemple.invalid/"
 
 

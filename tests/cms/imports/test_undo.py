@@ -12,10 +12,10 @@ from cms.imports.confirmation import confirm
 from cms.imports.models import ImportEffect
 from cms.imports.tasks import undo_import
 from cms.imports.undo import ImportUndoBlockedError, undo
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import upload
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import upload
 from tests.examples import few_examples
-from tests.factories import candidate
+from tests.factories import create_candidate
 from tests.shared_fixtures import shared_fixture
 
 NUMBERS = ["310781406", "310000484", "340000199", "300782117", "090000019"]
@@ -122,7 +122,7 @@ def deleted(site):
 
 
 def joined_the_network(site):
-    candidate(site)
+    create_candidate(site)
 
 
 def given_a_site(site):
@@ -152,22 +152,22 @@ def test_undo_is_refused_after_record_changes(imported, touch, expected_message)
     assert dump_organisations() == before
 
 
-def test_background_undo_is_refused_if_record_changed_meanwhile(imported, secretary, monkeypatch):
+def test_background_undo_is_refused_if_record_changed_meanwhile(imported, secretary_client, monkeypatch):
     monkeypatch.setattr("cms.imports.tasks.MAX_INLINE_UNDO_RECORDS", 1)
     url = reverse("imports:undo", args=[imported.pk])
-    assert "Annulation de l’import…" in shown(secretary.post(url, follow=True))
-    assert secretary.get(reverse("imports:progress", args=[imported.pk])).json()["waiting"]
+    assert "Annulation de l’import…" in get_html(secretary_client.post(url, follow=True))
+    assert secretary_client.get(reverse("imports:progress", args=[imported.pk])).json()["waiting"]
     Organisation.objects.get(name="A").save()
     undo_import.call(imported.pk)
-    page = shown(secretary.get(reverse("imports:batch", args=[imported.pk])))
+    page = get_html(secretary_client.get(reverse("imports:batch", args=[imported.pk])))
     assert "ne peut plus être annulé" in page
     assert "Ligne 2" in page
     assert Organisation.objects.count() == 2
 
 
-def test_background_undo_is_idempotent_and_records_requester(imported, secretary, monkeypatch):
+def test_background_undo_is_idempotent_and_records_requester(imported, secretary_client, monkeypatch):
     monkeypatch.setattr("cms.imports.tasks.MAX_INLINE_UNDO_RECORDS", 1)
-    secretary.post(reverse("imports:undo", args=[imported.pk]))
+    secretary_client.post(reverse("imports:undo", args=[imported.pk]))
     undo_import.call(imported.pk)
     undo_import.call(imported.pk)
     assert not Organisation.objects.exists()

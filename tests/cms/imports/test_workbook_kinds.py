@@ -9,7 +9,7 @@ from openpyxl import Workbook
 from cms.core.errors import BusinessRuleError
 from cms.imports.file_validation import check_file
 from cms.imports.uploads import choose_sheet
-from tests.cms.imports.files import upload, xlsx_bytes
+from tests.cms.imports.helpers import upload, xlsx_bytes
 
 pytestmark = pytest.mark.django_db
 

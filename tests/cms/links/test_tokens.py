@@ -36,7 +36,7 @@ class OtherLink(ExampleLink):
 
 @shared_fixture
 def target():
-    return factories.person()
+    return factories.create_person()
 
 
 def test_token_loads_only_for_its_own_purpose(target):
@@ -75,7 +75,7 @@ def test_link_works_while_its_signing_key_is_a_fallback(target, settings):
 
 def test_revocation_ends_only_earlier_links_of_that_target_and_purpose(target):
     earlier = ExampleLink(target, MAILBOX)
-    other_target = ExampleLink(factories.person(), MAILBOX)
+    other_target = ExampleLink(factories.create_person(), MAILBOX)
     other_purpose = OtherLink(target, MAILBOX)
     ExampleLink.revoke(target)
     links = [earlier, other_target, other_purpose, ExampleLink(target, MAILBOX)]
@@ -83,16 +83,16 @@ def test_revocation_ends_only_earlier_links_of_that_target_and_purpose(target):
 
 
 def test_revocation_for_one_person_survives_merge_and_spares_others(target):
-    revoked = factories.person()
-    spared = factories.person()
+    revoked = factories.create_person()
+    spared = factories.create_person()
     tokens = [ExampleLink(target, person).token for person in (revoked, spared)]
     ExampleLink.revoke(target, [revoked])
-    merge(model="people.Person", survivor_id=factories.person().pk, absorbed_id=revoked.pk, user=None)
+    merge(model="people.Person", survivor_id=factories.create_person().pk, absorbed_id=revoked.pk, user=None)
     assert [bool(ExampleLink.load(token)) for token in tokens] == [False, True]
 
 
 def test_reclaiming_person_invalidates_only_links_from_stale_instance(target):
-    stale = factories.person()
+    stale = factories.create_person()
     secure_reclaimed_person(stale)
     current = Person.objects.get(pk=stale.pk)
     assert ExampleLink.load(ExampleLink(target, stale).token) is None

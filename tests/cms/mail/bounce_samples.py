@@ -1,7 +1,7 @@
 """Sample bounces, auto-replies and complaints from various mail servers (RFC 3464, 3834, 5965)."""
 
 
-def report(
+def build_delivery_report(
     to,
     *,
     status="5.1.1",
@@ -42,7 +42,7 @@ Subject: Tout change en mars
 """.replace("\n", "\r\n").encode()
 
 
-def complaint(to):
+def build_complaint(to):
     """Return the feedback report that a provider sends when a recipient marks spam."""
     return f"""From: <fbl@orange.invalid>
 To: <plaintes@reseau.invalid>
@@ -74,7 +74,7 @@ Subject: Tout change en mars
 """.replace("\n", "\r\n").encode()
 
 
-def absence(to):
+def build_auto_reply(to):
     return f"""From: Anne Martin <anne@chu.invalid>
 To: <{to}>
 Subject: Absence du bureau
@@ -85,7 +85,7 @@ Je suis absente jusqu'au 12 mars.
 """.replace("\n", "\r\n").encode()
 
 
-def qmail(to, diagnostic="550 5.1.1 <anne@chu.invalid>: unknown"):
+def build_qmail_bounce(to, diagnostic="550 5.1.1 <anne@chu.invalid>: unknown"):
     """Return a qmail bounce: plain text, then the original e-mail, whose text resembles a status code."""
     return f"""From: MAILER-DAEMON@mx.chu.invalid
 To: {to}
@@ -109,7 +109,7 @@ Voir le chapitre 5.1.1.
 """.replace("\n", "\r\n").encode()
 
 
-def exim(to, diagnostic="550 No such user"):
+def build_exim_bounce(to, diagnostic="550 No such user"):
     """Return an Exim bounce, whose reason appears only in the human-readable part."""
     return f"""From: Mail Delivery System <Mailer-Daemon@mx.chu.invalid>
 To: {to}
@@ -153,15 +153,17 @@ Voir le chapitre 5.1.1.
 """.replace("\n", "\r\n").encode()
 
 
-def microsoft_365(to):
+def build_microsoft_365_bounce(to):
     """Return a Microsoft 365 bounce, in which the status comes after about 45 kB of HTML."""
     html = "--B1\r\nContent-Type: text/html\r\n\r\n" + '<p style="color: gray;">How to fix it</p>\r\n' * 1100
     status_part = "--B1\r\nContent-Type: message/delivery-status"
-    bounce = report(to, status="5.1.10", diagnostic="550 5.1.10 RESOLVER.ADR.RecipientNotFound")
+    bounce = build_delivery_report(
+        to, status="5.1.10", diagnostic="550 5.1.10 RESOLVER.ADR.RecipientNotFound"
+    )
     return bounce.replace(status_part.encode(), (html + status_part).encode())
 
 
-def yahoo(to):
+def build_yahoo_bounce(to):
     """Return a Yahoo bounce, in plain text and without an enhanced status code."""
     return f"""From: MAILER-DAEMON@yahoo.com
 To: {to}

@@ -2,7 +2,7 @@ import pytest
 
 from cms.mail import kinds
 from cms.mail.services import queue_raw_email
-from tests.cms.mail.sink import listening
+from tests.cms.mail.smtp_server import run_smtp_server
 
 kinds.register("tests.notice", "Avis")
 kinds.register("tests.secret", "Lien secret", is_secret=True, resend_advice="Demandez un nouveau lien.")
@@ -11,7 +11,7 @@ kinds.register("tests.secret", "Lien secret", is_secret=True, resend_advice="Dem
 @pytest.fixture
 def sink(settings):
     """Start a local SMTP server and point the settings to it."""
-    with listening() as server:
+    with run_smtp_server() as server:
         settings.OUTBOX_TRANSPORT = "smtp"
         settings.SMTP_HOST = "127.0.0.1"
         settings.SMTP_PORT = server.port

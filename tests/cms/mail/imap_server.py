@@ -6,7 +6,7 @@ import threading
 from contextlib import contextmanager
 
 
-class Conversation(socketserver.StreamRequestHandler):
+class ImapHandler(socketserver.StreamRequestHandler):
     def handle(self):
         self.send_line("* OK ready")
         for line in self.rfile:
@@ -50,11 +50,11 @@ class Conversation(socketserver.StreamRequestHandler):
         self.send_line("* BYE")
 
 
-class Mailbox(socketserver.ThreadingTCPServer):
+class ImapServer(socketserver.ThreadingTCPServer):
     allow_reuse_address = daemon_threads = True
 
     def __init__(self):
-        super().__init__(("127.0.0.1", 0), Conversation)
+        super().__init__(("127.0.0.1", 0), ImapHandler)
         self.messages = {}
         self.flags = {}
 
@@ -66,8 +66,8 @@ class Mailbox(socketserver.ThreadingTCPServer):
 
 
 @contextmanager
-def mailbox():
-    with Mailbox() as server:
+def run_imap_server():
+    with ImapServer() as server:
         thread = threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True)
         thread.start()
         try:

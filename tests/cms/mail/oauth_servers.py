@@ -104,7 +104,7 @@ class TokenHandler(BaseHTTPRequestHandler):
 
 
 @contextmanager
-def token_endpoint():
+def run_token_endpoint():
     """Yield a server whose `tokens` are the valid ones, and which answers with its `refusal`, if any."""
     with ThreadingHTTPServer(("127.0.0.1", 0), TokenHandler) as server:
         server.tokens, server.refusal, server.url = [], None, f"http://127.0.0.1:{server.server_port}"
@@ -116,7 +116,7 @@ def token_endpoint():
 
 
 @contextmanager
-def dovecot(*, introspection_url, relay_port):
+def run_dovecot(*, introspection_url, relay_port):
     """Run Dovecot's IMAP and submission servers over TLS, and yield their ports and their folder."""
     with tempfile.TemporaryDirectory(dir="/tmp", ignore_cleanup_errors=True) as name:
         folder = Path(name)

@@ -6,7 +6,7 @@ from cms.mail import bounces, services
 from cms.mail.message_queue import message_queue
 from cms.mail.models import State
 from cms.mail.sender import drain
-from tests.cms.mail.bounce_samples import complaint, report
+from tests.cms.mail.bounce_samples import build_complaint, build_delivery_report
 
 pytestmark = pytest.mark.django_db
 
@@ -25,7 +25,7 @@ def message(sink, make_message, settings):
 
 def test_bounce_marks_the_message_as_undelivered_once(message, sink):
     for _ in range(2):
-        assert bounces.record_report(report(get_envelope_sender(sink)))
+        assert bounces.record_report(build_delivery_report(get_envelope_sender(sink)))
     message.refresh_from_db()
     assert (message.get_state_display(), message.reply) == (
         "Non distribué",
@@ -35,14 +35,14 @@ def test_bounce_marks_the_message_as_undelivered_once(message, sink):
 
 
 def test_bounced_message_can_be_sent_again_to_its_suppressed_address(message, sink):
-    bounces.record_report(report(get_envelope_sender(sink)))
+    bounces.record_report(build_delivery_report(get_envelope_sender(sink)))
     services.resend(message=message, user=None)
     drain(message_queue)
     assert len(sink.taken) == 2
 
 
 def test_complaint_leaves_message_accepted(message, sink):
-    assert bounces.record_report(complaint(get_envelope_sender(sink)))
+    assert bounces.record_report(build_complaint(get_envelope_sender(sink)))
     message.refresh_from_db()
     assert message.state == State.ACCEPTED
 

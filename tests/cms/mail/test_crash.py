@@ -10,7 +10,7 @@ import pytest
 from django.db import connection
 
 from tests import scratch
-from tests.cms.mail.drill.harness import CARELESS, Drill
+from tests.cms.mail.drill.harness import UNSAFE_SENDER, Drill
 
 pytestmark = [pytest.mark.release, pytest.mark.slow]
 
@@ -50,6 +50,6 @@ def test_killed_senders_lose_and_duplicate_nothing_on_postgresql(on_postgresql):
 
 
 def test_drill_detects_sender_that_records_after_each_batch(on_sqlite):
-    on_sqlite.sender = CARELESS
+    on_sqlite.sender = UNSAFE_SENDER
     on_sqlite.write(100)
     assert on_sqlite.run(kills=3, senders=1).doubled > 0

@@ -13,7 +13,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.mail.mailbox_limits import check_mailbox_limit
 from newsletter.issues.models import Newsletter
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.helpers import get_emails_to
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -60,14 +60,18 @@ def test_tags_share_a_count_that_spares_the_plain_address_and_other_forms():
     ],
 )
 def test_withheld_email_is_announced_alike_whoever_has_the_address(
-    site, staff, set_rate_limit, url, field, data
+    site, create_staff_user, set_rate_limit, url, field, data
 ):
     set_rate_limit("mailbox", "1/d/key")
-    for email in (UserFactory().email, staff(Role.TRAINING_MANAGER).email, "personne@chu.invalid"):
+    for email in (
+        UserFactory().email,
+        create_staff_user(Role.TRAINING_MANAGER).email,
+        "personne@chu.invalid",
+    ):
         pages = [Client().post(url, data | {field: email}, follow=True).text for _ in range(3)]
         assert ["l’envoi est suspendu" in page for page in pages] == [False, False, True]
         assert "Saisissez le code" not in pages[-1] and "Consultez votre messagerie" not in pages[-1]
-        assert [message.state for message in mailed(email)] == ["queued", "queued"]
+        assert [message.state for message in get_emails_to(email)] == ["queued", "queued"]
 
 
 @pytest.mark.slow

@@ -21,9 +21,9 @@ from cms.mail.transports import ServerUnreachableError
 from cms.ops.jobs.health import run_health_checks
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import get_last_result
-from tests.cms.mail.bounce_samples import report
-from tests.cms.mail.oauth_servers import CLIENT_SECRET, MAILBOX, dovecot, token_endpoint
-from tests.cms.mail.sink import listening
+from tests.cms.mail.bounce_samples import build_delivery_report
+from tests.cms.mail.oauth_servers import CLIENT_SECRET, MAILBOX, run_dovecot, run_token_endpoint
+from tests.cms.mail.smtp_server import run_smtp_server
 
 pytestmark = [
     pytest.mark.django_db,
@@ -37,9 +37,9 @@ GOOGLE = {"client_id": "app", "refresh_token": "1//0g-refresh"}
 @pytest.fixture(scope="module")
 def running_servers():
     with (
-        token_endpoint() as provider,
-        listening() as relay,
-        dovecot(introspection_url=f"{provider.url}/introspect", relay_port=relay.port) as servers,
+        run_token_endpoint() as provider,
+        run_smtp_server() as relay,
+        run_dovecot(introspection_url=f"{provider.url}/introspect", relay_port=relay.port) as servers,
     ):
         servers.provider = provider
         servers.relay = relay
@@ -135,7 +135,12 @@ def test_bounce_is_found_by_its_header_when_the_envelope_is_the_mailbox(
     quoted = f"X-Return-Address: {email.message_from_bytes(servers.relay.taken[0])['X-Return-Address']}"
     with imaplib.IMAP4_SSL("127.0.0.1", servers.imap_port, ssl_context=ssl.create_default_context()) as imap:
         imap.authenticate("XOAUTH2", lambda _: oauth.make_xoauth2_response(MAILBOX, CLIENT_SECRET, MICROSOFT))
-        imap.append("INBOX", None, None, report(MAILBOX).replace(b"--B1--", f"{quoted}\r\n--B1--".encode()))
+        imap.append(
+            "INBOX",
+            None,
+            None,
+            build_delivery_report(MAILBOX).replace(b"--B1--", f"{quoted}\r\n--B1--".encode()),
+        )
     read_bounces()
     message.refresh_from_db()
     assert (message.state, get_last_result(Operation.BOUNCES).is_working) == (State.REJECTED, True)

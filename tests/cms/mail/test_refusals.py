@@ -11,7 +11,7 @@ from cms.mail.sender import drain
 from cms.mail.transports import ServerUnreachableError
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import get_last_result
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
 
@@ -45,7 +45,7 @@ def test_refused_sign_in_is_reported_until_an_email_is_accepted(refused_message,
 def test_reply_is_shown_on_the_message_the_home_page_and_the_checklist(refused_message, staff_client):
     administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
     for url in (refused_message.get_backoffice_url(), "/admin/", "/admin/mise-en-ligne/"):
-        page = shown(administrator.get(url))
+        page = get_html(administrator.get(url))
         assert BASIC_AUTH_REFUSAL in page
         assert "par OAuth" in page
 

@@ -13,7 +13,7 @@ from cms.mail.rules import LOCAL_DELIVERY_REPLY
 from cms.mail.sender import drain
 from cms.mail.services import AttachmentFile
 from tests import factories
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.queries import count_page_queries
 
 pytestmark = pytest.mark.django_db
@@ -107,7 +107,7 @@ class TestDetailPage:
         assert administrator.get(f"/admin/message/mise-en-forme/{message.pk}/").status_code == 404
 
     def test_detail_and_person_page_link_to_each_other(self, administrator, make_message):
-        person = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
+        person = factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
         message = make_message(recipient=person)
         detail_url = f"/admin/person/inspect/{person.pk}/"
         assert f'href="{detail_url}"' in administrator.get(f"/admin/message/inspect/{message.pk}/").text
@@ -115,7 +115,7 @@ class TestDetailPage:
 
     def test_people_manager_sees_only_that_message_was_sent(self, staff_client, make_message):
         client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-        person = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
+        person = factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
         make_message(recipient=person, subject="Convocation")
         page = client.get(f"/admin/person/inspect/{person.pk}/").text
         assert (get_kind_label(Message.objects.get().kind) in page, "Convocation" in page) == (True, False)
@@ -221,6 +221,6 @@ class TestLocalMailbox:
 def test_warning_is_shown_without_mail_server(administrator, make_message):
     message = in_state(make_message(), State.ACCEPTED, reply=LOCAL_DELIVERY_REPLY)
     for url in ("/admin/message/", message.get_backoffice_url()):
-        html = shown(administrator.get(url))
+        html = get_html(administrator.get(url))
         assert "Conservé dans la boîte locale" in html
     assert "/boite-locale/" in administrator.get("/admin/message/").text

@@ -200,10 +200,10 @@ class TestStaffActions:
         with pytest.raises(BusinessRuleError, match="n’est pas valide"):
             services.resend(message=message, user=None)
 
-    def test_history_records_acting_user(self, make_message, staff):
+    def test_history_records_acting_user(self, make_message, create_staff_user):
         from cms.backoffice.roles import Role
 
-        user = staff(Role.NETWORK_ADMINISTRATOR)
+        user = create_staff_user(Role.NETWORK_ADMINISTRATOR)
         message = services.cancel(message=make_message(), user=user)
         assert [(event.kind, event.user) for event in message.events.all()] == [("cancelled", user)]
 

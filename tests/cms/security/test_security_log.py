@@ -23,10 +23,10 @@ from cms.security import alerts, security_log
 from cms.security.export_counts import ExportCounter, find_name_columns
 from cms.security.models import SecurityEvent
 from tests import factories
-from tests.cms.imports.files import upload
-from tests.cms.mail.reading import mailed
+from tests.cms.imports.helpers import upload
+from tests.cms.mail.helpers import get_emails_to
 from tests.project.crawl import skip_rendering
-from tests.project.routes import routes
+from tests.project.routes import get_routes
 
 pytestmark = pytest.mark.django_db
 
@@ -50,7 +50,7 @@ def test_every_list_export_is_logged(client):
     client.force_login(factories.UserFactory(is_superuser=True))
     client.raise_request_exception = False  # One of Wagtail's views fails on purpose.
     exporting_paths = set()
-    for route in routes():
+    for route in get_routes():
         path = route.pattern
         if not path.startswith("/admin/") or route.parameters or "*" in path or path == "/admin/logout/":
             continue
@@ -74,8 +74,8 @@ def test_every_list_export_is_logged(client):
 def test_export_event_records_user_list_and_count(staff_client, kind):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     for number in range(3):
-        factories.person(email=f"personne{number}@exemple.invalid")
-    factories.person()
+        factories.create_person(email=f"personne{number}@exemple.invalid")
+    factories.create_person()
     download(client, f"/admin/person/?q=dominique&export={kind}")
     event = exports().get()
     assert event.user.groups.get().name == Role.MEMBERSHIP_ADMINISTRATOR.label
@@ -118,32 +118,34 @@ def test_page_view_is_not_logged_as_export(staff_client):
     assert not exports().exists()
 
 
-def test_unusual_export_volume_triggers_alert(staff, staff_client, monkeypatch):
+def test_unusual_export_volume_triggers_alert(create_staff_user, staff_client, monkeypatch):
     monkeypatch.setattr(alerts, "EXPORT_THRESHOLD", 4)
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     for number in range(5):
-        factories.person(email=f"personne{number}@exemple.invalid")
+        factories.create_person(email=f"personne{number}@exemple.invalid")
     download(client, "/admin/person/?export=csv")
     exporter = exports().first().user
     security_log.record(Kind.EXPORTED, user=exporter, people=2)
-    (alert,) = mailed(administrator.email)
+    (alert,) = get_emails_to(administrator.email)
     assert alert.subject == f"{exporter} a exporté les coordonnées de 5 personnes"
-    assert not mailed(exporter.email)
+    assert not get_emails_to(exporter.email)
     download(client, "/admin/person/?export=csv")
-    assert mailed(administrator.email)[-1].subject.endswith("de 12 personnes"), "twice as many is told again"
+    assert get_emails_to(administrator.email)[-1].subject.endswith("de 12 personnes"), (
+        "twice as many is told again"
+    )
     with time_machine.travel(timezone.now() + timedelta(days=2)):
         security_log.record(Kind.EXPORTED, user=exporter, people=9)
-    assert len(mailed(administrator.email)) == 2, "as many as the other day is usual"
+    assert len(get_emails_to(administrator.email)) == 2, "as many as the other day is usual"
 
 
-def test_two_thousand_people_a_day_always_triggers_alert(staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
-    exporter = staff(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_two_thousand_people_a_day_always_triggers_alert(create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    exporter = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     for days in (0, 2):
         with time_machine.travel(timezone.now() + timedelta(days=days)):
             security_log.record(Kind.EXPORTED, user=exporter, people=2000)
-    assert len(mailed(administrator.email)) == 2
+    assert len(get_emails_to(administrator.email)) == 2
 
 
 def test_administrators_can_read_security_log(staff_client):
@@ -166,7 +168,7 @@ def test_administrators_can_read_security_log(staff_client):
 def test_erasing_person_without_account_keeps_other_events():
     event = security_log.record(Kind.ACCESS_REFUSED, user=factories.UserFactory())
     SecurityEvent.objects.update(ip="192.0.2.1")
-    erase_person(person=factories.person())
+    erase_person(person=factories.create_person())
     event.refresh_from_db()
     assert event.ip == "192.0.2.1"
 
@@ -220,13 +222,13 @@ def make_log_line():
     return record
 
 
-def test_growing_export_volume_alerts_again_only_above_double(staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
-    exporter = staff(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_growing_export_volume_alerts_again_only_above_double(create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    exporter = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     for day, people in enumerate((199, 221, 442, 790)):
         with time_machine.travel(timezone.now() + timedelta(days=2 * day)):
             security_log.record(Kind.EXPORTED, user=exporter, people=people)
-    assert [alert.subject.split()[-2] for alert in mailed(administrator.email)] == ["221", "790"]
+    assert [alert.subject.split()[-2] for alert in get_emails_to(administrator.email)] == ["221", "790"]
 
 
 @pytest.mark.parametrize(
@@ -241,13 +243,13 @@ def test_log_opens_for_events_from_any_view(staff_client, path):
         assert client.get(url).status_code == 200
 
 
-def test_unreported_volume_does_not_raise_baseline(staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
-    exporter = staff(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_unreported_volume_does_not_raise_baseline(create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    exporter = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     for day, people in ((0, 200), (0, 190), (2, 700)):
         with time_machine.travel(timezone.now() + timedelta(days=day)):
             security_log.record(Kind.EXPORTED, user=exporter, people=people)
-    assert [alert.subject.split()[-2] for alert in mailed(administrator.email)] == ["200", "700"]
+    assert [alert.subject.split()[-2] for alert in get_emails_to(administrator.email)] == ["200", "700"]
 
 
 def test_export_cannot_inflate_security_log(staff_client):
@@ -256,12 +258,12 @@ def test_export_cannot_inflate_security_log(staff_client):
     assert len(str(SecurityEvent.objects.get(kind=Kind.EXPORTED).details)) < 2_500
 
 
-def test_password_spraying_on_staff_triggers_alert(staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+def test_password_spraying_on_staff_triggers_alert(create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     for _ in range(alerts.STAFF_ACCOUNT_THRESHOLD):
-        assert not mailed(administrator.email)
+        assert not get_emails_to(administrator.email)
         security_log.record(Kind.ACCESS_REFUSED, user=factories.UserFactory(was_staff=True))
-    assert "6 comptes de l’équipe" in mailed(administrator.email)[0].subject
+    assert "6 comptes de l’équipe" in get_emails_to(administrator.email)[0].subject
 
 
 def test_addresses_are_counted_with_any_separator():

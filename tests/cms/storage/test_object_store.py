@@ -11,7 +11,7 @@ from django.utils.crypto import get_random_string
 from cms.ops.backup import bucket, orphan_files, services
 from cms.storage.object_store import ObjectStore
 from tests import scratch
-from tests.cms.ops.backup.house import FILES, House
+from tests.cms.ops.backup.installation import FILES, Installation
 from tests.s3_server import ACCESS_KEY, SECRET_KEY
 from tests.s3_server import s3 as s3
 
@@ -94,9 +94,9 @@ def test_orphan_file_is_found_after_a_day(storage, db, monkeypatch):
 
 def test_restore_uploads_files_of_archive_to_bucket(storage, db, tmp_path, monkeypatch):
     with scratch.copied_database(tmp_path) as url:
-        house = House(tmp_path, url)
-        house.furnish()
-        archive = house.back_up()
+        installation = Installation(tmp_path, url)
+        installation.populate()
+        archive = installation.back_up()
     for function in ("check_not_in_use", "restore"):  # The database of the tests must not be replaced.
         monkeypatch.setattr(services.get_engine(), function, lambda *arguments: None)
     monkeypatch.setattr(services, "connection", Mock(vendor=services.connection.vendor))

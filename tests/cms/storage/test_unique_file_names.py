@@ -4,7 +4,7 @@ from django.core.files.base import ContentFile
 from django.core.files.storage import InMemoryStorage
 
 from cms.storage.unique_file_names import UniqueFileNames
-from tests.public_site import public_picture
+from tests.public_site import create_public_image
 
 
 class Store(UniqueFileNames, InMemoryStorage):
@@ -23,6 +23,6 @@ def test_restored_public_document_does_not_expose_restricted_namesake():
 
 def test_rendition_is_served_from_its_unique_folder(client, site, settings):
     settings.STORAGES = settings.STORAGES | {"default": {"BACKEND": f"{__name__}.Store"}}
-    url = public_picture().get_rendition("width-100|format-webp").url
+    url = create_public_image().get_rendition("width-100|format-webp").url
     assert url.count("/") == 4
     assert client.get(url).getvalue().startswith(b"RIFF")

@@ -9,7 +9,7 @@ from newsletter.audiences.services.preferences import get_subscriber_preferences
 from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.services.suppression_list import suppress
 from tests import factories
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
 
@@ -35,7 +35,7 @@ def get_receiving(newsletter, *segments):
 
 def test_contact_receives_newsletters_as_the_person_who_has_its_address(newsletter, press):
     subscribe(newsletter)
-    person = factories.person(email="lea@cabinet.invalid")
+    person = factories.create_person(email="lea@cabinet.invalid")
     PersonEmail.objects.create(person=person, address=ADDRESS)
     lines = [{"join": "and", "is": "letter", "of": [str(newsletter.pk)]}]
     expected = [(person.pk, "lea@cabinet.invalid")]
@@ -48,31 +48,31 @@ def test_contact_receives_newsletters_as_the_person_who_has_its_address(newslett
 def test_doubtful_address_stays_a_contact(newsletter, people):
     subscribe(newsletter)
     for fields in people:
-        factories.person(email=ADDRESS, **fields)
+        factories.create_person(email=ADDRESS, **fields)
     assert get_receiving(newsletter) == [(None, ADDRESS)]
 
 
 def test_opt_out_of_the_person_holds_after_their_address_changes(newsletter):
     subscribe(newsletter)
-    person = factories.person(email=ADDRESS)
+    person = factories.create_person(email=ADDRESS)
     choose(person, newsletter, False)
     person.emails.update(address="lea@cabinet.invalid")
     assert get_receiving(newsletter) == []
 
 
-def test_contact_page_is_the_page_of_the_person(manager, newsletter):
+def test_contact_page_is_the_page_of_the_person(manager_client, newsletter):
     contact = subscribe(newsletter)
-    person = factories.person(email=ADDRESS)
-    page = manager.get(contact.get_backoffice_url(), follow=True)
+    person = factories.create_person(email=ADDRESS)
+    page = manager_client.get(contact.get_backoffice_url(), follow=True)
     assert page.redirect_chain == [(person.get_backoffice_url(), 302)]
-    assert "Export Brevo" in shown(page)
-    assert newsletter.name in shown(page)
-    assert not manager.get(reverse("contact:index"), {"known": "non"}).context["object_list"]
+    assert "Export Brevo" in get_html(page)
+    assert newsletter.name in get_html(page)
+    assert not manager_client.get(reverse("contact:index"), {"known": "non"}).context["object_list"]
 
 
-def test_list_gives_the_latest_choice_of_each_recipient(manager, newsletter):
+def test_list_gives_the_latest_choice_of_each_recipient(manager_client, newsletter):
     subscribe(newsletter)
-    factories.person(first_name="Léa", last_name="Roux", email=ADDRESS)
+    factories.create_person(first_name="Léa", last_name="Roux", email=ADDRESS)
     choose(subscribe(newsletter, "parti@chu.invalid"), None, False)
     returned = subscribe(newsletter, "revenu@chu.invalid")
     choose(returned, None, False)
@@ -81,7 +81,7 @@ def test_list_gives_the_latest_choice_of_each_recipient(manager, newsletter):
 
     def export(**filters):
         filters |= {"newsletter": newsletter.pk, "export": "csv"}
-        return manager.get(reverse("subscriptionpreference:index"), filters).getvalue().decode()
+        return manager_client.get(reverse("subscriptionpreference:index"), filters).getvalue().decode()
 
     subscribed = export(status="oui")
     unsubscribed = export(status="non")
@@ -90,6 +90,8 @@ def test_list_gives_the_latest_choice_of_each_recipient(manager, newsletter):
     assert "parti@" not in subscribed
     assert "parti@" in unsubscribed
     assert "revenu@" not in unsubscribed
-    assert "Léa Roux" in shown(manager.get(reverse("subscriptionpreference:index"), {"q": "lea@"}))
+    assert "Léa Roux" in get_html(manager_client.get(reverse("subscriptionpreference:index"), {"q": "lea@"}))
     choice = returned.subscription_preferences.first()
-    assert "revenu@" in shown(manager.get(reverse("subscriptionpreference:inspect", args=[choice.pk])))
+    assert "revenu@" in get_html(
+        manager_client.get(reverse("subscriptionpreference:inspect", args=[choice.pk]))
+    )

@@ -16,8 +16,8 @@ from newsletter.audiences.models import Contact, SubscriptionPreference, Suppres
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.services.suppression_list import get_suppression_reason, suppress
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import staged, states, texts, upload
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import count_states, get_row_messages, stage_rows, upload
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -32,14 +32,14 @@ def imported(*rows):
 
 def test_contacts_are_imported_matched_and_rolled_back():
     first = imported(["Anne@Presse.invalid", "Anne Noël", "Le Journal", "Presse", SOURCE])
-    assert states(first) == {"new": 1}
+    assert count_states(first) == {"new": 1}
     user = UserFactory()
     confirm(batch=first, user=user)
     contact = Contact.objects.get()
     assert (contact.address, contact.kind, contact.source) == ("anne@presse.invalid", "press", SOURCE)
     assert "noel" in contact.search_text
     second = imported(["anne@presse.invalid", "Anne Noël", "La Gazette", "Presse", SOURCE])
-    assert states(second) == {"changed": 1}
+    assert count_states(second) == {"changed": 1}
     confirm(batch=second, user=user)
     assert "gazette" in Contact.objects.get().search_text
     undo(batch=second, user=user)
@@ -48,28 +48,30 @@ def test_contacts_are_imported_matched_and_rolled_back():
 
 def test_address_without_source_is_rejected():
     batch = imported(["anne@presse.invalid", "", "", "", ""], ["anne(at)presse", "", "", "", SOURCE])
-    assert states(batch) == {"refused": 2}
-    assert "Indiquez la source de cette adresse." in texts(batch.rows.get(line=2))
+    assert count_states(batch) == {"refused": 2}
+    assert "Indiquez la source de cette adresse." in get_row_messages(batch.rows.get(line=2))
 
 
 def test_import_leaves_out_site_subscriber_as_contact_kind():
     batch = imported(["anne@presse.invalid", "", "", "Abonné du site", SOURCE])
-    assert states(batch) == {"new": 1} and "kind" not in batch.rows.get().values
-    assert "Presse, Partenaire, Autre. Cette valeur n’est pas importée." in texts(batch.rows.get())[0]
+    assert count_states(batch) == {"new": 1} and "kind" not in batch.rows.get().values
+    assert (
+        "Presse, Partenaire, Autre. Cette valeur n’est pas importée." in get_row_messages(batch.rows.get())[0]
+    )
 
 
 def test_duplicate_address_is_rejected_case_insensitively():
     batch = imported(["a@presse.invalid", "", "", "", SOURCE], ["A@PRESSE.invalid", "", "", "", SOURCE])
-    assert states(batch) == {"new": 1, "refused": 1}
+    assert count_states(batch) == {"new": 1, "refused": 1}
 
 
 def test_import_warns_of_suppressed_address():
     suppress(address="anne@presse.invalid", reason="objection")
     batch = imported(["anne@presse.invalid", "", "", "", SOURCE])
-    assert any("elle ne recevra aucune newsletter" in text for text in texts(batch.rows.get()))
+    assert any("elle ne recevra aucune newsletter" in text for text in get_row_messages(batch.rows.get()))
 
 
-def test_imported_opt_outs_and_bounces_are_suppressed_even_after_undo(manager):
+def test_imported_opt_outs_and_bounces_are_suppressed_even_after_undo(manager_client):
     known = Contact.objects.create(address="known@presse.invalid", source=SOURCE)
     lines = [
         ("active", {"Statut": "actif"}, ""),
@@ -81,24 +83,26 @@ def test_imported_opt_outs_and_bounces_are_suppressed_even_after_undo(manager):
         ("crossed", {"NPAI": "x", "Désinscrit": "non"}, "gone"),
     ]
     cells = [{"Adresse": f"{name}@presse.invalid", "Source": SOURCE} | columns for name, columns, _ in lines]
-    batch = staged(
+    batch = stage_rows(
         "contacts", *cells, {"Adresse": "odd@presse.invalid", "Source": SOURCE, "Statut": "Inactif"}
     )
-    assert states(batch) == {"new": 6, "changed": 1, "asked": 1}
-    assert "6 contacts désinscrits" in shown(manager.get(reverse("imports:batch", args=[batch.pk])))
+    assert count_states(batch) == {"new": 6, "changed": 1, "asked": 1}
+    assert "6 contacts désinscrits" in get_html(manager_client.get(reverse("imports:batch", args=[batch.pk])))
     user = UserFactory()
     confirm(batch=batch, user=user)
     expected = {name: reason or None for name, _, reason in lines}
     assert {name: get_suppression_reason(f"{name}@presse.invalid") for name in expected} == expected
-    assert "Adresse bloquée" in shown(manager.get(known.get_backoffice_url()))
+    assert "Adresse bloquée" in get_html(manager_client.get(known.get_backoffice_url()))
     headings, rows = get_format("contacts").export_rows()
     assert "NPAI" in [row[headings.index("Statut")] for row in rows]
-    assert "Les adresses bloquées le restent" in shown(manager.get(reverse("imports:undo", args=[batch.pk])))
+    assert "Les adresses bloquées le restent" in get_html(
+        manager_client.get(reverse("imports:undo", args=[batch.pk]))
+    )
     undo(batch=batch, user=user)
     assert get_suppression_reason("left@presse.invalid"), "only its owner lifts it"
 
 
-def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, newsletter, reader):
+def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager_client, newsletter, reader):
     """The export names neither the newsletter nor the source of consent, so the form asks for them once."""
     newsletter.legal_basis = newsletter.LegalBasis.CONSENT
     newsletter.save()
@@ -113,9 +117,9 @@ def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, newsl
     suppress(address="aside@presse.invalid", reason="objection")
     addresses = ["new@presse.invalid", opted_out.address, "aside@presse.invalid", "anne@exemple.invalid"]
     lines = [{"E-mail": address, "Statut": "Abonné"} for address in addresses]
-    batch = staged("contacts", *lines, {"E-mail": "gone@presse.invalid", "Statut": "Désabonné"})
+    batch = stage_rows("contacts", *lines, {"E-mail": "gone@presse.invalid", "Statut": "Désabonné"})
     url = reverse("imports:columns", args=[batch.pk])
-    form = manager.get(url).context["form"]
+    form = manager_client.get(url).context["form"]
     assert {"Abonné à", "Source", "Date de collecte"} == {
         field.label for field in form.needed_constant_fields
     }
@@ -125,7 +129,7 @@ def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, newsl
         "Date de collecte": "2019",
     }
     fields = {field.html_name: field.initial or answers.get(field.label, "") for field in form}
-    preview = shown(manager.post(url, fields, follow=True))
+    preview = get_html(manager_client.post(url, fields, follow=True))
     assert "1 contact abonné à une newsletter" in preview
     assert preview.count("Cette adresse s’est désinscrite de cette newsletter") == 2
     confirm(batch=batch, user=UserFactory())
@@ -137,7 +141,7 @@ def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, newsl
     assert preference.proof == {"evidence": "Formulaire de notre ancien site"}
     assert not Message.objects.exists()
     headings, rows = get_format("contacts").export_rows()
-    assert set(states(upload("contacts", [headings, *rows]))) == {"unchanged"}
+    assert set(count_states(upload("contacts", [headings, *rows]))) == {"unchanged"}
     undo(batch=batch, user=None)
     assert not SubscriptionPreference.objects.filter(
         is_subscribed=True, source=SubscriptionPreference.Source.IMPORT

@@ -10,8 +10,8 @@ from cms.imports.stored_answers import store_answer
 from cms.imports.uploads import save_column_mapping
 from newsletter.audiences.models import Contact, SubscriptionPreference
 from newsletter.audiences.services.suppression_list import get_suppression_reason, suppress
-from tests.cms.backoffice.forms import shown
-from tests.cms.imports.files import states, upload
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import count_states, upload
 
 pytestmark = pytest.mark.django_db
 
@@ -88,7 +88,7 @@ def get_outcome(address):
 @pytest.mark.parametrize("name", EXPORTS)
 def test_export_subscribes_only_confirmed_contacts_who_did_not_opt_out_or_bounce(newsletter, name):
     batch = stage_export(EXPORTS[name], newsletter, name)
-    assert set(states(batch)) == {"new"}
+    assert set(count_states(batch)) == {"new"}
     if batch.rows.filter(is_included=True).exists():
         confirm(batch=batch, user=None)
     addresses = [row.values["address"] for row in batch.rows.all()]
@@ -107,20 +107,20 @@ def test_opt_out_column_is_read_although_an_earlier_import_ignored_it(newsletter
 
 def test_opt_out_on_a_refused_duplicate_row_prevents_the_subscription(newsletter):
     batch = stage_export("email,unsubscribed\na@x.invalid,f\na@x.invalid,t", newsletter)
-    assert states(batch) == {"new": 1, "refused": 1}
+    assert count_states(batch) == {"new": 1, "refused": 1}
     confirm(batch=batch, user=None)
     assert get_outcome("a@x.invalid") == "objection"
 
 
-def test_opt_out_on_a_refused_row_counts_although_nothing_else_is_imported(manager, newsletter):
+def test_opt_out_on_a_refused_row_counts_although_nothing_else_is_imported(manager_client, newsletter):
     confirm(batch=stage_export("email,unsubscribed\na@x.invalid,f", newsletter), user=None)
     batch = stage_export("email,unsubscribed\na@x.invalid,f\na@x.invalid,t", newsletter)
     url = reverse("imports:batch", args=[batch.pk])
-    preview = manager.get(url)
-    assert "Bloquer 1 adresse" in shown(preview)
+    preview = manager_client.get(url)
+    assert "Bloquer 1 adresse" in get_html(preview)
     form = {"vu": preview.context["others_edits"]}
-    response = manager.post(reverse("imports:confirm", args=[batch.pk]), form, follow=True)
-    assert "aucune création ni modification." in shown(response)
+    response = manager_client.post(reverse("imports:confirm", args=[batch.pk]), form, follow=True)
+    assert "aucune création ni modification." in get_html(response)
     assert get_suppression_reason("a@x.invalid") == "objection"
 
 
@@ -138,14 +138,14 @@ def make_list(subscribers):
     return "email,unsubscribed\n" + "".join(f"{number}@x.invalid,f\n" for number in range(subscribers))
 
 
-def test_many_subscribers_without_any_opt_out_are_imported_only_after_an_answer(manager, newsletter):
+def test_many_subscribers_without_any_opt_out_are_imported_only_after_an_answer(manager_client, newsletter):
     batch = stage_export(make_list(50), newsletter)
-    preview = shown(manager.get(reverse("imports:batch", args=[batch.pk])))
+    preview = get_html(manager_client.get(reverse("imports:batch", args=[batch.pk])))
     assert "abonne 50 contacts et ne contient aucune désinscription" in preview
     url = reverse("imports:confirm", args=[batch.pk])
-    assert "cochez d’abord la case" in shown(manager.post(url, {"vu": "1"}, follow=True))
+    assert "cochez d’abord la case" in get_html(manager_client.post(url, {"vu": "1"}, follow=True))
     assert not SubscriptionPreference.objects.exists()
-    manager.post(url, {"vu": "1", "answered": "on"})
+    manager_client.post(url, {"vu": "1", "answered": "on"})
     assert SubscriptionPreference.objects.count() == 50
 
 

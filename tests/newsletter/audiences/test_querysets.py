@@ -7,7 +7,13 @@ from newsletter.audiences.models import ONLY_ACCEPTS, Contact, SubscriptionPrefe
 from newsletter.audiences.subscription_preferences import SubscriptionPreferencesMixin
 from newsletter.issues.models import Newsletter
 from tests import factories
-from tests.newsletter.audiences.choosing import choose, consent, contact, other_newsletter, person
+from tests.newsletter.audiences.factories import (
+    create_consent,
+    create_contact,
+    create_other_newsletter,
+    create_person,
+    create_preference,
+)
 
 pytestmark = pytest.mark.django_db
 preferences = SubscriptionPreference.objects
@@ -15,20 +21,20 @@ preferences = SubscriptionPreference.objects
 
 def test_contact_belongs_only_to_the_single_reliable_owner_of_its_address():
     owners = {
-        "known": person("known"),
-        "verified": person("verified", to_confirm="identity"),
-        "claimed": person("claimed"),
+        "known": create_person("known"),
+        "verified": create_person("verified", to_confirm="identity"),
+        "claimed": create_person("claimed"),
     }
     owners["verified"].emails.update(verified_at=factories.now())
-    claimant = factories.person()
+    claimant = factories.create_person()
     PersonEmail.objects.create(person=claimant, address="claimed@chu.invalid", source=PersonEmail.FROM_SPACE)
-    sharer = person("shared")
-    _ = person("shared")
-    person("unverified", to_confirm="identity")
-    person("patient", source=Person.GENERAL_PUBLIC)
-    person("named").emails.update(source=PersonEmail.FROM_TRAINING)
+    sharer = create_person("shared")
+    _ = create_person("shared")
+    create_person("unverified", to_confirm="identity")
+    create_person("patient", source=Person.GENERAL_PUBLIC)
+    create_person("named").emails.update(source=PersonEmail.FROM_TRAINING)
     contacts = {
-        name: contact(name) for name in (*owners, "shared", "unverified", "patient", "named", "alone")
+        name: create_contact(name) for name in (*owners, "shared", "unverified", "patient", "named", "alone")
     }
     assert Contact.objects.get_owner_ids() == {contacts[name].pk: owner.pk for name, owner in owners.items()}
     assert list(Contact.objects.owned_by(owners["known"])) == [contacts["known"]]
@@ -36,67 +42,72 @@ def test_contact_belongs_only_to_the_single_reliable_owner_of_its_address():
 
 
 def test_preferences_of_a_person_include_those_of_their_contact_only(newsletter):
-    anne = person("anne")
-    expected = {choose(anne, newsletter, True), choose(contact("anne"), None, False)}
-    choose(person("lou"), newsletter, True)
-    choose(contact("lou"), newsletter, True)
+    anne = create_person("anne")
+    expected = {
+        create_preference(anne, newsletter, True),
+        create_preference(create_contact("anne"), None, False),
+    }
+    create_preference(create_person("lou"), newsletter, True)
+    create_preference(create_contact("lou"), newsletter, True)
     assert set(preferences.for_person(anne)) == expected
 
 
-@pytest.mark.parametrize("make", [person, contact])
+@pytest.mark.parametrize("make", [create_person, create_contact])
 def test_latest_choice_is_replaced_only_by_the_same_recipient_for_this_newsletter_or_all(newsletter, make):
     kept = make("kept")
     changed = make("changed")
     stopped = make("stopped")
-    subscription, *_ = (choose(subscriber, newsletter, True) for subscriber in (kept, changed, stopped))
+    subscription, *_ = (
+        create_preference(subscriber, newsletter, True) for subscriber in (kept, changed, stopped)
+    )
     opt_outs = [
-        choose(kept, other_newsletter(), False, at=1),
-        choose(changed, newsletter, False, at=1),
-        choose(stopped, None, False, at=1),
+        create_preference(kept, create_other_newsletter(), False, at=1),
+        create_preference(changed, newsletter, False, at=1),
+        create_preference(stopped, None, False, at=1),
     ]
     rows = {row: row.is_active for row in preferences.latest_choices()}
     assert rows == {subscription: True} | dict.fromkeys(opt_outs, False)
 
 
 def test_subscription_is_inactive_only_after_the_person_refuses_newsletters(newsletter):
-    people = {name: person(name) for name in ("later", "earlier", "surveys")}
-    for subscriber in (contact("later"), people["earlier"], people["surveys"]):
-        choose(subscriber, newsletter, True, at=1)
-    consent(people["later"], False, at=1)
-    consent(people["earlier"], False, at=0)
-    consent(people["surveys"], False, at=2, purpose="surveys")
+    people = {name: create_person(name) for name in ("later", "earlier", "surveys")}
+    for subscriber in (create_contact("later"), people["earlier"], people["surveys"]):
+        create_preference(subscriber, newsletter, True, at=1)
+    create_consent(people["later"], False, at=1)
+    create_consent(people["earlier"], False, at=0)
+    create_consent(people["surveys"], False, at=2, purpose="surveys")
     rows = {row.owner_id: row.is_active for row in preferences.latest_choices()}
     assert [rows[row.pk] for row in people.values()] == [False, True, True]
 
 
 def test_subscription_of_a_contact_is_active_until_its_opt_out_from_this_newsletter_or_all(newsletter):
-    contacts = {name: contact(name) for name in ("other", "earlier", "this", "all")}
-    subscriptions = [choose(row, newsletter, True, at=1) for row in contacts.values()]
-    choose(contacts["other"], other_newsletter(), False, at=2)
-    choose(contacts["earlier"], newsletter, False, at=0)
-    choose(contacts["this"], newsletter, False, at=1)
-    choose(contacts["all"], None, False, at=2)
+    contacts = {name: create_contact(name) for name in ("other", "earlier", "this", "all")}
+    subscriptions = [create_preference(row, newsletter, True, at=1) for row in contacts.values()]
+    create_preference(contacts["other"], create_other_newsletter(), False, at=2)
+    create_preference(contacts["earlier"], newsletter, False, at=0)
+    create_preference(contacts["this"], newsletter, False, at=1)
+    create_preference(contacts["all"], None, False, at=2)
     assert set(preferences.active_subscriptions()) == set(subscriptions[:2])
 
 
-@pytest.mark.parametrize("make", [person, contact])
+@pytest.mark.parametrize("make", [create_person, create_contact])
 def test_granted_subscription_ends_only_with_a_later_opt_out_recorded_by_staff(newsletter, make):
     rows = {name: make(name) for name in ("own", "other", "earlier", "renewed", "this", "all")}
-    subscriptions = [choose(row, newsletter, True, at=1, source="staff") for row in rows.values()]
-    choose(rows["own"], newsletter, False, at=2)
-    choose(rows["other"], other_newsletter(), False, at=2, source="staff")
-    choose(rows["earlier"], newsletter, False, at=0, source="staff")
-    renewal = choose(rows["renewed"], newsletter, True, at=2, source="staff")
-    choose(rows["this"], newsletter, False, at=2, source="staff")
-    choose(rows["all"], None, False, at=2, source="staff")
-    choose(make("accepts"), newsletter, True, proof={ONLY_ACCEPTS: True})
+    subscriptions = [create_preference(row, newsletter, True, at=1, source="staff") for row in rows.values()]
+    create_preference(rows["own"], newsletter, False, at=2)
+    create_preference(rows["other"], create_other_newsletter(), False, at=2, source="staff")
+    create_preference(rows["earlier"], newsletter, False, at=0, source="staff")
+    renewal = create_preference(rows["renewed"], newsletter, True, at=2, source="staff")
+    create_preference(rows["this"], newsletter, False, at=2, source="staff")
+    create_preference(rows["all"], None, False, at=2, source="staff")
+    create_preference(make("accepts"), newsletter, True, proof={ONLY_ACCEPTS: True})
     assert set(preferences.granted()) == {*subscriptions[:4], renewal}
 
 
 def test_only_choices_made_through_a_link_confirm_the_address(newsletter):
-    reader = contact("reader")
+    reader = create_contact("reader")
     for source in SubscriptionPreference.Source:
-        choose(reader, newsletter, True, source=source)
+        create_preference(reader, newsletter, True, source=source)
     assert {row.source for row in preferences.confirmed_by_email_link()} == {"form", "link", "one_click"}
 
 
@@ -108,6 +119,6 @@ def test_preferences_page_shows_a_closed_newsletter_only_to_somebody_it_concerns
     _ = add("stopped", in_use=False)
     answered, linked, _ = (add(name, has_public_form=False) for name in ("answered", "linked", "secret"))
     page = SubscriptionPreferencesMixin()
-    page.subscriber = person("anne")
+    page.subscriber = create_person("anne")
     page.linked_newsletter = linked
     assert {newsletter for newsletter, _ in page.choices({answered.pk: False})} == {public, answered, linked}

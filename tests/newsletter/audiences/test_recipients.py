@@ -13,7 +13,7 @@ from newsletter.audiences.services.subscribing import confirm_subscription
 from newsletter.audiences.services.suppression_list import suppress
 from newsletter.issues.models import Newsletter
 from tests import factories
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.newsletter.footer_tokens import make_recipient_token
 from tests.shared_fixtures import shared_fixture
 
@@ -32,7 +32,7 @@ def segment(doctor):
 
 
 def somebody(doctor, address="anne@exemple.invalid", **fields):
-    person = factories.person(email=address, **{"first_name": "Anne", "last_name": "Martin"} | fields)
+    person = factories.create_person(email=address, **{"first_name": "Anne", "last_name": "Martin"} | fields)
     person.professions.add(doctor)
     return person
 
@@ -47,7 +47,7 @@ def of(newsletter, *segments):
 
 def test_segment_selects_people_with_reason(newsletter, segment, doctor):
     somebody(doctor)
-    factories.person(email="autre@exemple.invalid")
+    factories.create_person(email="autre@exemple.invalid")
     [recipient] = get_recipients(newsletter, segment)
     assert (recipient.name, recipient.address, recipient.exclusion_reason) == (
         "Anne Martin",
@@ -59,7 +59,7 @@ def test_segment_selects_people_with_reason(newsletter, segment, doctor):
 
 
 def test_exclusion_only_segment_gives_default_inclusion_reason(newsletter, doctor):
-    factories.person(email="lou@exemple.invalid")
+    factories.create_person(email="lou@exemple.invalid")
     non_doctors = Segment(lines=[{"join": "except", "is": "profession", "of": [str(doctor.pk)]}])
     assert [recipient.reason for recipient in get_recipients(newsletter, non_doctors)] == [
         "vous travaillez avec le réseau"
@@ -133,7 +133,7 @@ def test_opted_out_address_is_excluded_under_any_name(newsletter, segment, docto
 
 
 def test_latest_preference_of_address_wins_across_people(newsletter, segment, doctor):
-    factories.person(email="anne@exemple.invalid")  # The mailbox is shared, so the contact is nobody.
+    factories.create_person(email="anne@exemple.invalid")  # The mailbox is shared, so the contact is nobody.
     contact = Contact.objects.create(address="anne@exemple.invalid", kind="reader", source="Site")
     record_preference(
         subscriber=contact,
@@ -255,7 +255,7 @@ def test_subscription_requires_email_confirmation(client, newsletter):
     url = reverse("newsletter_subscribe", args=[newsletter.slug])
     client.post(url, {"email": "Journaliste@exemple.invalid"})
     assert not Contact.objects.exists()
-    confirm_url = link_in(mailed("journaliste@exemple.invalid")[0], "/lettre/confirmer/")
+    confirm_url = extract_link(get_emails_to("journaliste@exemple.invalid")[0], "/lettre/confirmer/")
     client.get(confirm_url)
     assert not Contact.objects.exists()
     assert "Abonnement confirmé" in client.post(confirm_url).text
@@ -267,7 +267,9 @@ def test_subscription_requires_email_confirmation(client, newsletter):
 
 def test_address_claimed_by_another_account_subscribes_its_real_owner(newsletter):
     address = "journaliste@exemple.invalid"
-    PersonEmail.objects.create(person=factories.person(), address=address, source=PersonEmail.FROM_SPACE)
+    PersonEmail.objects.create(
+        person=factories.create_person(), address=address, source=PersonEmail.FROM_SPACE
+    )
     confirm_subscription(newsletter=newsletter, address=address)
     assert Contact.objects.get().subscription_preferences.get().is_subscribed
 
@@ -340,51 +342,51 @@ def typed(*lines, **fields):
     return data
 
 
-def test_segment_is_built_row_by_row_and_counted(manager, newsletter, doctor):
+def test_segment_is_built_row_by_row_and_counted(manager_client, newsletter, doctor):
     somebody(doctor)
     data = typed(("and", "profession", [str(doctor.pk)]))
-    count = manager.post(reverse("segment:count"), data | {"newsletter": newsletter.pk}).text
+    count = manager_client.post(reverse("segment:count"), data | {"newsletter": newsletter.pk}).text
     assert "<strong>1</strong> destinataire" in count
-    assert "Ajouter une condition" in manager.post(reverse("segment:add"), data | {"more": "1"}).text
+    assert "Ajouter une condition" in manager_client.post(reverse("segment:add"), data | {"more": "1"}).text
     assert not Segment.objects.exists()
-    assert manager.post(reverse("segment:add"), data | {"save": "1"}).status_code == 302
+    assert manager_client.post(reverse("segment:add"), data | {"save": "1"}).status_code == 302
     segment = Segment.objects.get()
     assert segment.lines == [{"join": "and", "is": "profession", "of": [str(doctor.pk)]}]
-    assert "Médecin" in manager.get(segment.get_backoffice_url()).text
-    assert manager.get(reverse("segment:edit", args=[segment.pk])).status_code == 200
+    assert "Médecin" in manager_client.get(segment.get_backoffice_url()).text
+    assert manager_client.get(reverse("segment:edit", args=[segment.pk])).status_code == 200
 
 
-def test_changing_criterion_clears_selected_values(manager, newsletter, doctor):
+def test_changing_criterion_clears_selected_values(manager_client, newsletter, doctor):
     specialty = Specialty.objects.get(pk=doctor.pk)  # The same primary key, in another table.
     data = typed(("and", "specialty", [str(specialty.pk)], "profession"))
-    assert "checked" not in manager.post(reverse("segment:add"), data | {"refresh": "1"}).text
-    manager.post(reverse("segment:add"), data | {"save": "1"})
+    assert "checked" not in manager_client.post(reverse("segment:add"), data | {"refresh": "1"}).text
+    manager_client.post(reverse("segment:add"), data | {"save": "1"})
     assert not Segment.objects.exists()
 
 
-def test_exclusion_only_segment_keeps_meaning_when_condition_is_added(manager, doctor):
+def test_exclusion_only_segment_keeps_meaning_when_condition_is_added(manager_client, doctor):
     lines = [{"join": "except", "is": "profession", "of": [str(doctor.pk)]}]
     edit_url = reverse("segment:edit", args=[Segment.objects.create(name="Sans médecins", lines=lines).pk])
     data = typed(("and", "profession", []), ("except", "profession", [str(doctor.pk)]))
-    for response in (manager.get(edit_url), manager.post(edit_url, data | {"more": "1"})):
+    for response in (manager_client.get(edit_url), manager_client.post(edit_url, data | {"more": "1"})):
         assert '<option value="except" selected>' in response.text
-    manager.post(edit_url, data | {"save": "1"})
+    manager_client.post(edit_url, data | {"save": "1"})
     assert Segment.objects.get().lines == lines
 
 
-def test_count_uses_remaining_conditions(manager, doctor):
+def test_count_uses_remaining_conditions(manager_client, doctor):
     somebody(doctor)
     doctors = ("profession", [str(doctor.pk)])
     data = typed(("and", *doctors), ("except", *doctors), drop="0")
-    factories.person(email="autre@exemple.invalid")
-    factories.person(email="encore@exemple.invalid")
-    assert "<strong>2</strong> destinataires" in manager.post(reverse("segment:add"), data).text
+    factories.create_person(email="autre@exemple.invalid")
+    factories.create_person(email="encore@exemple.invalid")
+    assert "<strong>2</strong> destinataires" in manager_client.post(reverse("segment:add"), data).text
 
 
-def test_retired_value_stays_in_segments_that_use_it(manager, segment, doctor):
+def test_retired_value_stays_in_segments_that_use_it(manager_client, segment, doctor):
     Profession.objects.filter(pk=doctor.pk).update(in_use=False, label="Officier de santé")
     for page in (segment.get_backoffice_url(), reverse("segment:edit", args=[segment.pk])):
-        assert "Officier de santé" in manager.get(page).text
+        assert "Officier de santé" in manager_client.get(page).text
 
 
 @pytest.mark.parametrize(

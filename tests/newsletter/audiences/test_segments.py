@@ -32,27 +32,29 @@ LEAVES = ("profession", "specialty", "department", "college", "organisation", "g
 
 
 @shared_fixture
-def world():
+def criterion_values():
     """Create eight people with varied professions, posts and groups, and return {criterion: values}."""
     professions = list(Profession.objects.all()[:3])
     specialties = list(Specialty.objects.all()[:3])
     departments = list(Department.objects.all()[:2])
     members = [
-        factories.member(factories.OrganisationFactory(department=department)).organisation
+        factories.create_member(factories.OrganisationFactory(department=department)).organisation
         for department in (*departments, None)
     ]
     site = factories.OrganisationFactory(kind="site", parent=members[0], department=departments[1])
-    groups = [factories.working_group(name=name) for name in ("Thorax", "Sein")]
+    groups = [factories.create_working_group(name=name) for name in ("Thorax", "Sein")]
     for number in range(8):
-        person = factories.person()
+        person = factories.create_person()
         person.professions.set(professions[: number % 3])
         person.specialties.set(specialties[number % 4 :])
         if number % 4 != 3:
             end = date(2023, 1, 1) if number == 6 else None
             organisation = (*members, site)[number % 4]
-            factories.affiliation(person, organisation, end_on=end)
+            factories.create_affiliation(person, organisation, end_on=end)
         if number % 2:
-            factories.group_role(groups[number % 4 // 2], person, ("member", "lead", "guest")[number % 3])
+            factories.create_group_role(
+                groups[number % 4 // 2], person, ("member", "lead", "guest")[number % 3]
+            )
     return {code: [value for value, _ in CRITERIA_BY_CODE[code].choices()][:4] for code in LEAVES}
 
 
@@ -78,8 +80,8 @@ def trees(values):
 
 @few_examples
 @given(data=st.data())
-def test_query_matches_plain_evaluation(world, data):
-    tree = data.draw(trees(world))
+def test_query_matches_plain_evaluation(criterion_values, data):
+    tree = data.draw(trees(criterion_values))
     facts = get_criteria_values(Person.objects.values("pk"))
     expected = {person.pk for person in Person.objects.all() if matches_tree(tree, facts[person.pk])}
     assert set(Person.objects.filter(build_segment_filter(tree)).values_list("pk", flat=True)) == expected
@@ -132,27 +134,29 @@ def test_condition_tree_is_described_in_text():
 
 
 def test_person_who_left_member_is_excluded_from_its_college(db):
-    membership = factories.member()
-    left = factories.person()
-    stayed = factories.person()
-    factories.affiliation(left, membership.organisation, end_on=date(2023, 1, 1))
-    factories.affiliation(stayed, membership.organisation)
+    membership = factories.create_member()
+    left = factories.create_person()
+    stayed = factories.create_person()
+    factories.create_affiliation(left, membership.organisation, end_on=date(2023, 1, 1))
+    factories.create_affiliation(stayed, membership.organisation)
     college = str(membership.college_periods.get().college_id)
     selected = Person.objects.filter(build_segment_filter({"is": "college", "of": [college]}))
     assert list(selected) == [stayed]
     assert set(get_criteria_values(Person.objects.values("pk"), ["college"])) == {stayed.pk}
 
 
-def test_segment_with_many_conditions_runs_one_query(world, django_assert_num_queries):
-    tree = build_condition_tree([line("and", code, *values) for code, values in world.items() if values])
+def test_segment_with_many_conditions_runs_one_query(criterion_values, django_assert_num_queries):
+    tree = build_condition_tree(
+        [line("and", code, *values) for code, values in criterion_values.items() if values]
+    )
     with django_assert_num_queries(1):
         list(Person.objects.filter(build_segment_filter(tree)))
 
 
 def test_segment_that_excludes_a_deleted_group_selects_nobody_and_says_why():
-    group = factories.working_group()
+    group = factories.create_working_group()
     nurse = Profession.objects.first()
-    factories.person(email="eva@chu.invalid").professions.add(nurse)
+    factories.create_person(email="eva@chu.invalid").professions.add(nurse)
     lines = [
         {"join": "and", "is": "profession", "of": [str(nurse.pk)]},
         {"join": "except", "is": "group", "of": [str(group.pk)]},

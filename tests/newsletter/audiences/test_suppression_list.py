@@ -14,7 +14,7 @@ from newsletter.audiences.services.suppression_list import (
     suppress_all,
     unsuppress,
 )
-from tests.newsletter.audiences.choosing import choose, consent, person
+from tests.newsletter.audiences.factories import create_consent, create_person, create_preference
 
 pytestmark = pytest.mark.django_db
 ANNE = "anne@chu.invalid"
@@ -50,18 +50,20 @@ def test_missing_key_stops_additions_and_counts_everybody_as_opted_out():
     suppress_all({})
     suppress_dead_address(ANNE)
     assert Suppression.objects.count() == 1
-    assert get_opted_out_addresses({ANNE: person("anne")}) == {ANNE}
+    assert get_opted_out_addresses({ANNE: create_person("anne")}) == {ANNE}
 
 
 def test_other_emails_skip_suppressed_addresses_and_people_who_refuse_all_newsletters(newsletter):
-    people = {name: person(name) for name in ("suppressed", "all", "consent", "one", "surveys", "returned")}
+    people = {
+        name: create_person(name) for name in ("suppressed", "all", "consent", "one", "surveys", "returned")
+    }
     for address in ("suppressed@chu.invalid", LOU):
         suppress(address=address, reason="objection")
-    choose(people["all"], None, False)
-    consent(people["consent"], False)
-    choose(people["one"], newsletter, False)
-    consent(people["surveys"], False, purpose="surveys")
-    choose(people["returned"], None, False)
-    consent(people["returned"], True, at=1)
+    create_preference(people["all"], None, False)
+    create_consent(people["consent"], False)
+    create_preference(people["one"], newsletter, False)
+    create_consent(people["surveys"], False, purpose="surveys")
+    create_preference(people["returned"], None, False)
+    create_consent(people["returned"], True, at=1)
     addresses = get_opted_out_addresses({f"{name}@chu.invalid": row for name, row in people.items()})
     assert addresses == {"suppressed@chu.invalid", "all@chu.invalid", "consent@chu.invalid"}

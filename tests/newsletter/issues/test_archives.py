@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from newsletter.issues.feed import get_issue_feed_items
 from newsletter.issues.models import IssuePage, Newsletter
-from tests.public_site import add
+from tests.public_site import add_page
 
 
 def test_only_live_unrestricted_issues_are_listed_and_a_stopped_newsletter_keeps_its_archive(
@@ -16,7 +16,7 @@ def test_only_live_unrestricted_issues_are_listed_and_a_stopped_newsletter_keeps
         page = IssuePage(
             title=slug, slug=slug, newsletter=newsletter, first_published_at=timezone.now(), **fields
         )
-        return add(index, page)
+        return add_page(index, page)
 
     index = site.newsletter_index
     request = rf.get("/")

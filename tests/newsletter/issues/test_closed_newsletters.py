@@ -34,9 +34,9 @@ def outcome(newsletter, *segments):
 
 @pytest.mark.parametrize("to_confirm", ["identity", "work"])
 def test_self_declared_post_qualifies_only_for_open_newsletter(newsletter, to_confirm):
-    person = factories.person(email="paul@exemple.invalid", to_confirm=to_confirm)
-    segment = naming("organisation", factories.affiliation(person).organisation)
-    everybody_else = naming("group", factories.working_group(), join="except")
+    person = factories.create_person(email="paul@exemple.invalid", to_confirm=to_confirm)
+    segment = naming("organisation", factories.create_affiliation(person).organisation)
+    everybody_else = naming("group", factories.create_working_group(), join="except")
     assert outcome(newsletter, segment) == ["oui"]
     newsletter.has_public_form = False
     assert (
@@ -45,8 +45,10 @@ def test_self_declared_post_qualifies_only_for_open_newsletter(newsletter, to_co
 
 
 def test_pending_confirmation_does_not_remove_group_newsletter(closed):
-    group = factories.working_group()
-    factories.group_role(group, factories.person(email="eva@chu.invalid", to_confirm="work"), "member")
+    group = factories.create_working_group()
+    factories.create_group_role(
+        group, factories.create_person(email="eva@chu.invalid", to_confirm="work"), "member"
+    )
     assert outcome(closed, naming("group", group)) == ["oui"]
 
 
@@ -59,8 +61,8 @@ def tick_again(subscriber, newsletter):
 
 
 def test_rechecking_lifts_opt_out_without_subscribing(client, site, closed):
-    person = factories.person(email="eva@chu.invalid")
-    segment = naming("organisation", factories.affiliation(person).organisation)
+    person = factories.create_person(email="eva@chu.invalid")
+    segment = naming("organisation", factories.create_affiliation(person).organisation)
     link = reverse("newsletter_preferences", args=[make_recipient_token(person, closed)])
     client.post(link)
     client.post(link, {"newsletters": [closed.pk]})
@@ -70,7 +72,7 @@ def test_rechecking_lifts_opt_out_without_subscribing(client, site, closed):
 
 
 def test_person_added_by_staff_can_resubscribe_until_staff_remove_them(closed):
-    person = factories.person(email="eva@chu.invalid")
+    person = factories.create_person(email="eva@chu.invalid")
     for is_subscribed, expected in ((True, ["oui"]), (False, [])):
         record_preference(
             subscriber=person,
@@ -83,15 +85,15 @@ def test_person_added_by_staff_can_resubscribe_until_staff_remove_them(closed):
 
 
 def test_staff_can_remove_person_who_just_unsubscribed(closed):
-    person = factories.person(email="eva@chu.invalid")
+    person = factories.create_person(email="eva@chu.invalid")
     for is_subscribed, source in ((True, "staff"), (False, "link"), (False, "staff"), (True, "link")):
         record_preference(subscriber=person, newsletter=closed, is_subscribed=is_subscribed, source=source)
     assert outcome(closed) == []
 
 
 def test_link_sent_to_unverified_address_expires_after_merge(newsletter):
-    unverified = factories.person()
-    verified = factories.person(email="eva@chu.invalid")
+    unverified = factories.create_person()
+    verified = factories.create_person(email="eva@chu.invalid")
     PersonEmail.objects.create(
         person=unverified, address="autre@chu.invalid", source=PersonEmail.FROM_TRAINING
     )
@@ -113,7 +115,7 @@ def test_contact_link_expires_when_address_changes(newsletter):
 
 
 def test_global_opt_out_recorded_by_staff_removes_from_closed_newsletter(closed):
-    person = factories.person(email="eva@chu.invalid")
+    person = factories.create_person(email="eva@chu.invalid")
     record_preference(
         subscriber=person, newsletter=closed, is_subscribed=True, source=SubscriptionPreference.Source.STAFF
     )

@@ -20,10 +20,10 @@ from newsletter.issues.issue_content import build_issue_sections
 from newsletter.issues.models import IssuePage
 from newsletter.issues.preflight import run_preflight_checks
 from tests.factories import UserFactory
-from tests.knowledge import making as knowledge
-from tests.newsletter.conftest import add_news, pick
+from tests.knowledge import factories as knowledge_factories
+from tests.newsletter.conftest import add_news, build_page_item
 from tests.public_site import publish
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue.models import CataloguePage
 
 pytestmark = pytest.mark.django_db
@@ -137,7 +137,9 @@ def test_issues_are_numbered_per_newsletter(site, newsletter, issue):
 
 def test_new_content_is_added_to_draft_and_suggested_once(site, newsletter, issue):
     fresh = add_news(site, "Un nouveau scanner")
-    knowledge.publication.withdraw(lifecycle=knowledge.published(site), reason="Publié par erreur")
+    knowledge_factories.publication.withdraw(
+        lifecycle=knowledge_factories.create_published_guideline(site), reason="Publié par erreur"
+    )
     issue = services.create_issue(newsletter=newsletter, title="Avril")
     new_content = whats_new.find_new_content(issue)
     assert [page.title for page in new_content.pages] == ["Un nouveau scanner"]
@@ -152,7 +154,7 @@ def test_new_content_is_added_to_draft_and_suggested_once(site, newsletter, issu
 
 
 def test_new_guideline_version_is_suggested_again(site, newsletter, issue):
-    status = knowledge.published(site)
+    status = knowledge_factories.create_published_guideline(site)
     following = services.create_issue(newsletter=newsletter, title="Avril")
 
     def get_problems():
@@ -164,7 +166,7 @@ def test_new_guideline_version_is_suggested_again(site, newsletter, issue):
     issue.get_latest_revision_as_object().save_revision().publish()
     assert get_problems() == []
     IssuePage.objects.filter(pk=issue.pk).update(first_published_at=timezone.now())
-    knowledge.next_version(status)
+    knowledge_factories.publish_next_version(status)
     assert get_problems() == [status.page_id]
 
 
@@ -186,7 +188,7 @@ def test_issue_flags_cancelled_item(site, newsletter):
     events = publish(site.home, EventIndexPage(title="Agenda", slug="agenda"))
     event = EventPage(title="Journée", starts_at=soon, ends_at=soon + timedelta(hours=2), cancelled=True)
     issue = IssuePage(title="X", slug="x", newsletter=newsletter, preheader="y")
-    issue.body = [("picks", {"title": "À lire", "picks": [pick(publish(events, event))]})]
+    issue.body = [("picks", {"title": "À lire", "picks": [build_page_item(publish(events, event))]})]
     assert any(
         "la newsletter indiquera « Annulé »" in finding.text for finding in run_preflight_checks(issue)
     )
@@ -223,7 +225,7 @@ def test_search_indexes_public_version_of_issue(issue):
 
 def test_picked_item_can_override_text(site, newsletter, news):
     issue = IssuePage(title="X", slug="x", newsletter=newsletter, preheader="y")
-    issue.body = [("picks", {"title": "À lire", "picks": [pick(news, title="Autrement dit")]})]
+    issue.body = [("picks", {"title": "À lire", "picks": [build_page_item(news, title="Autrement dit")]})]
     html = render_issue_email(issue).html
     assert "Autrement dit" in html
     assert "Le service déménage" not in html
@@ -231,9 +233,9 @@ def test_picked_item_can_override_text(site, newsletter, news):
 
 def test_picked_training_accepts_custom_text_and_is_not_suggested_twice(site, newsletter, issue):
     publish(site.home, CataloguePage(title="Formations", slug="formations"))
-    course = making.course("Annoncer une maladie grave")
-    making.online(course)
-    making.session(course, days=20)
+    course = training_factories.create_course("Annoncer une maladie grave")
+    training_factories.publish_with_charter(course)
+    training_factories.create_session(course, days=20)
     staff_member = UserFactory()
     with pytest.raises(BusinessRuleError, match="Rien n’est coché"):
         whats_new.add_content(issue=issue, pages=[], courses=[], user=staff_member)
@@ -251,13 +253,13 @@ def test_picked_training_accepts_custom_text_and_is_not_suggested_twice(site, ne
 
 
 def test_course_that_has_no_date_to_come_is_not_suggested(issue):
-    making.session(making.published_course(), days=-2)
+    training_factories.create_session(training_factories.create_published_course(), days=-2)
     assert whats_new.find_new_content(issue).courses == []
 
 
-def test_no_course_is_suggested_while_training_is_off(issue, switch_off):
-    course = making.published_course()
-    making.session(course, days=20)
+def test_no_course_is_suggested_while_training_is_off(issue, disable_modules):
+    course = training_factories.create_published_course()
+    training_factories.create_session(course, days=20)
     assert whats_new.find_new_content(issue).courses == [course]
-    switch_off(Module.TRAINING)
+    disable_modules(Module.TRAINING)
     assert whats_new.find_new_content(issue).courses == []

@@ -17,8 +17,13 @@ from newsletter.sending.services.past_campaigns import (
 )
 from newsletter.sending.services.preparing import prepare_campaign
 from tests.factories import UserFactory
-from tests.newsletter.conftest import add_news, approved, journalists, pick
-from tests.public_site import picture, publish
+from tests.newsletter.conftest import (
+    add_news,
+    build_page_item,
+    create_approved_mailing,
+    create_press_contacts,
+)
+from tests.public_site import create_image, publish
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -27,7 +32,7 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def press(press):
     """Create the press segment with five contacts."""
-    journalists(*(f"p{number}@presse.invalid" for number in range(5)))
+    create_press_contacts(*(f"p{number}@presse.invalid" for number in range(5)))
     return press
 
 
@@ -39,7 +44,7 @@ def partners():
 
 
 def sent(issue, *segments):
-    campaign = approved(prepare_campaign(issue=issue, segments=segments))
+    campaign = create_approved_mailing(prepare_campaign(issue=issue, segments=segments))
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == "sent"
@@ -50,12 +55,12 @@ def issue_about(site, newsletter, title, *pages):
     issue = IssuePage(title=title, newsletter=newsletter, preheader="À lire", slug=title.lower())
     issue.body = [("editorial", {"title": "", "text": "<p>Bonjour.</p>", "signature": ""})]
     if pages:
-        issue.body.append(("picks", {"title": "À lire", "picks": [pick(page) for page in pages]}))
+        issue.body.append(("picks", {"title": "À lire", "picks": [build_page_item(page) for page in pages]}))
     return publish(site.newsletter_index, issue)
 
 
 def test_news_stays_suggested_until_sent_to_the_chosen_audience(
-    site, newsletter, issue, press, partners, sink, manager
+    site, newsletter, issue, press, partners, sink, manager_client
 ):
     sent(issue, press)
     scanner = add_news(site, "Un nouveau scanner")
@@ -68,7 +73,7 @@ def test_news_stays_suggested_until_sent_to_the_chosen_audience(
     url = reverse("issue_new_content", args=[april.pk])
     may = services.create_issue(newsletter=newsletter, title="Mai")
     services.add_content(issue=may, pages=[scanner], courses=[], user=UserFactory())
-    text = manager.get(url).text
+    text = manager_client.get(url).text
     assert "Un appel à projets (paru dans" in text
     assert "Un nouveau scanner (déjà dans le brouillon" in text
     to_partners = next(
@@ -76,21 +81,21 @@ def test_news_stays_suggested_until_sent_to_the_chosen_audience(
         for campaign in get_latest_campaign_per_audience(newsletter)
         if campaign.audience == "Partenaires"
     )
-    for_partners = manager.get(url, {"lecteurs": to_partners.pk}).text
+    for_partners = manager_client.get(url, {"lecteurs": to_partners.pk}).text
     assert "Un appel à projets" not in for_partners
-    since_2020 = manager.get(url, {"depuis": "2020-01-01"}).text
+    since_2020 = manager_client.get(url, {"depuis": "2020-01-01"}).text
     assert "Un nouveau scanner" in since_2020
     assert "Le service déménage" not in since_2020, "these readers had it"
 
 
-def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partners, sink, manager):
+def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partners, sink, manager_client):
     sent(issue, press)
     with pytest.raises(BusinessRuleError, match="ont déjà reçu ce numéro"):
         prepare_campaign(issue=issue, segments=[press])
-    journalists("nouvelle@presse.invalid")
+    create_press_contacts("nouvelle@presse.invalid")
     url = reverse("issue_send", args=[issue.pk], query={"recipients": [press.pk, partners.pk]})
-    assert "Exclus, numéro déjà reçu" in manager.get(url).text
-    response = manager.post(url, follow=True)
+    assert "Exclus, numéro déjà reçu" in manager_client.get(url).text
+    response = manager_client.post(url, follow=True)
     campaign = issue.campaigns.first()
     queued = campaign.deliveries.filter(state="queued").values_list("address", flat=True)
     assert set(queued) == {"nouvelle@presse.invalid", "ars@exemple.invalid"}
@@ -105,10 +110,10 @@ def test_previous_recipient_count_comes_from_same_audience(site, newsletter, iss
     assert count_previous_recipients(april, [press], ["subscribers"]) == 0
 
 
-def test_duplicated_issue_flags_content_already_sent(manager, issue):
+def test_duplicated_issue_flags_content_already_sent(manager_client, issue):
     url = reverse("issue_duplicate", args=[issue.pk])
-    assert url in manager.get(reverse("wagtailadmin_pages:edit", args=[issue.pk])).text
-    manager.post(url, {"title": "Tout change en avril", "keeps_featured": "on"})
+    assert url in manager_client.get(reverse("wagtailadmin_pages:edit", args=[issue.pk])).text
+    manager_client.post(url, {"title": "Tout change en avril", "keeps_featured": "on"})
     copy = IssuePage.objects.get(title="Tout change en avril")
     assert (copy.live, copy.number, copy.preheader) == (False, issue.number + 1, "")
     assert [block.block_type for block in copy.body] == ["editorial", "picks"]
@@ -120,20 +125,20 @@ def test_duplicated_issue_flags_content_already_sent(manager, issue):
     assert "« Le service déménage » était déjà dans « Tout change en mars »." in findings
 
 
-def test_next_issue_starts_from_template_and_inserts_news_in_place(manager, site, newsletter, issue):
+def test_next_issue_starts_from_template_and_inserts_news_in_place(manager_client, site, newsletter, issue):
     blocks = [*issue.body.raw_data, {"type": "divider", "value": None}]
     issue.body = issue.body.stream_block.to_python(blocks)
     issue.save_revision().publish()
-    manager.post(reverse("issue_save_as_template", args=[issue.pk]))
+    manager_client.post(reverse("issue_save_as_template", args=[issue.pk]))
     fresh = add_news(site, "Un nouveau scanner")
-    detail_page = manager.get(newsletter.get_backoffice_url()).text
+    detail_page = manager_client.get(newsletter.get_backoffice_url()).text
     create_url = f"{reverse('issue_create')}?lettre={newsletter.pk}"
     assert create_url in detail_page
     wagtail_add_url = reverse(
         "wagtailadmin_pages:add", args=["issues", "issuepage", site.newsletter_index.pk]
     )
-    assert manager.get(wagtail_add_url).url == reverse("issue_create")
-    manager.post(create_url, {"newsletter": newsletter.pk, "title": "Avril"})
+    assert manager_client.get(wagtail_add_url).url == reverse("issue_create")
+    manager_client.post(create_url, {"newsletter": newsletter.pk, "title": "Avril"})
     april = IssuePage.objects.get(title="Avril")
     services.add_content(issue=april, pages=[fresh], courses=[], user=None)
     greeting, picks, divider = IssuePage.objects.get(pk=april.pk).get_latest_revision_as_object().body
@@ -155,9 +160,9 @@ def test_autosave_does_not_increment_issue_number(newsletter, issue):
     assert (issue.number, april.number) == (1, 2)
 
 
-def test_preheader_is_required_to_publish_but_not_to_save_draft(manager, issue):
+def test_preheader_is_required_to_publish_but_not_to_save_draft(manager_client, issue):
     IssuePage.objects.filter(pk=issue.pk).update(preheader="")
-    form = manager.get(reverse("wagtailadmin_pages:edit", args=[issue.pk])).context["form"]
+    form = manager_client.get(reverse("wagtailadmin_pages:edit", args=[issue.pk])).context["form"]
     data = {"title": "Mars", "preheader": "", "body-count": "0"}
     bound = type(form)(data, instance=issue, for_user=form.for_user)
     assert "Il manque le texte d’aperçu" in str(bound.errors["preheader"])
@@ -167,7 +172,7 @@ def test_preheader_is_required_to_publish_but_not_to_save_draft(manager, issue):
 
 
 def test_issue_uses_pattern_colour_and_image_of_its_newsletter(newsletter, issue):
-    newsletter.picture = picture("Le port au matin")
+    newsletter.picture = create_image("Le port au matin")
     newsletter.save()
     issue.refresh_from_db()
     html = render_issue_email(issue).html

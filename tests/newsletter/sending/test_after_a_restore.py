@@ -16,7 +16,7 @@ from newsletter.sending.services.campaign_actions import apply_campaign_action
 from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.services.uncertain_messages import resolve_uncertain_deliveries
 from newsletter.sending.tasks import start_scheduled_campaigns
-from tests.newsletter.conftest import approved, journalists
+from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -24,11 +24,11 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def campaign(issue, press):
-    journalists("anne@chu.invalid", "luc@chu.invalid")
+    create_press_contacts("anne@chu.invalid", "luc@chu.invalid")
     return prepare_campaign(issue=issue, segments=[press])
 
 
-def restored():
+def simulate_restore():
     """Run the SQL statements that follow the restore of a backup."""
     with connection.cursor() as cursor:
         for statement in post_restore_statements:
@@ -44,10 +44,10 @@ def test_possibly_sent_mailing_does_not_resume_automatically(campaign, sink, was
     if was == "due":
         scheduled(campaign, timezone.now() - timedelta(minutes=1))
     else:
-        approved(campaign)
+        create_approved_mailing(campaign)
     if was == "paused":
         apply_campaign_action(campaign=campaign, action=CampaignAction.PAUSE)
-    restored()
+    simulate_restore()
     start_scheduled_campaigns()
     send_messages()
     assert sink.taken == []
@@ -61,7 +61,7 @@ def test_possibly_sent_mailing_does_not_resume_automatically(campaign, sink, was
 
 def test_future_mailing_stays_scheduled_after_restore(campaign, sink):
     scheduled(campaign, timezone.now() + timedelta(days=1))
-    restored()
+    simulate_restore()
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.SCHEDULED
     assert set(campaign.deliveries.values_list("state", flat=True)) == {"queued"}

@@ -25,8 +25,16 @@ from newsletter.sending.models import Bounce, Delivery
 from newsletter.sending.services.bounce_suppression import record_delivery_bounce
 from newsletter.sending.services.preparing import prepare_campaign
 from tests.cms.mail import imap_server
-from tests.cms.mail.bounce_samples import absence, complaint, exim, microsoft_365, qmail, report, yahoo
-from tests.newsletter.conftest import approved, journalists
+from tests.cms.mail.bounce_samples import (
+    build_auto_reply,
+    build_complaint,
+    build_delivery_report,
+    build_exim_bounce,
+    build_microsoft_365_bounce,
+    build_qmail_bounce,
+    build_yahoo_bounce,
+)
+from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
 
 pytestmark = pytest.mark.django_db
 
@@ -34,15 +42,15 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def sent(issue, press, sink):
     """Return a delivery sent to a journalist."""
-    journalists("anne@chu.invalid")
-    approved(prepare_campaign(issue=issue, segments=[press]))
+    create_press_contacts("anne@chu.invalid")
+    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     drain(newsletter_queue)
     return Delivery.objects.get()
 
 
 @pytest.fixture
 def box(settings):
-    with imap_server.mailbox() as server:
+    with imap_server.run_imap_server() as server:
         port = server.server_address[1]
         settings.NEWSLETTER_BOUNCE_MAILBOX = (
             f"imap://retours%40reseau.invalid:s%3Acret@127.0.0.1:{port}/INBOX"
@@ -69,7 +77,7 @@ def test_message_has_its_own_return_path(sent, sink):
 
 
 def test_hard_bounce_suppresses_address_and_deletes_report(sent, box, newsletter, press):
-    box.receive(report(back(sent)))
+    box.receive(build_delivery_report(back(sent)))
     assert bounces.read_mailbox() == (1, 0)
     assert box.messages == {}
     assert Suppression.objects.get().reason == "gone"
@@ -88,7 +96,7 @@ def test_hard_bounce_suppresses_address_and_deletes_report(sent, box, newsletter
     ],
 )
 def test_soft_bounce_policy_rejection_or_delay_suppresses_nothing(sent, box, status, action, kinds):
-    box.receive(report(back(sent), status=status, action=action))
+    box.receive(build_delivery_report(back(sent), status=status, action=action))
     bounces.read_mailbox()
     assert [bounce.kind for bounce in Bounce.objects.all()] == kinds
     assert not Suppression.objects.exists()
@@ -104,17 +112,17 @@ MICROSOFT = {
 @pytest.mark.parametrize(
     ("written", "answer", "kind"),
     [
-        (qmail, {}, "gone"),
-        (qmail, {"diagnostic": "Sorry, no mailbox here by that name. (#5.1.1)"}, "gone"),
-        (qmail, {"diagnostic": "550 Mailbox quota exceeded"}, "full"),
-        (exim, {}, "gone"),
-        (exim, {"diagnostic": "550-5.1.1 The account does not exist"}, "gone"),
-        (exim, {"diagnostic": "552 5.2.2 Mailbox full"}, "full"),
-        (exim, {"diagnostic": "554 5.7.1 Spam"}, "policy"),
-        (microsoft_365, {}, "gone"),
-        (yahoo, {}, "gone"),
-        (report, MICROSOFT, "gone"),
-        (report, {"status": "5.4.1", "diagnostic": "550 5.4.1 no answer from host"}, "full"),
+        (build_qmail_bounce, {}, "gone"),
+        (build_qmail_bounce, {"diagnostic": "Sorry, no mailbox here by that name. (#5.1.1)"}, "gone"),
+        (build_qmail_bounce, {"diagnostic": "550 Mailbox quota exceeded"}, "full"),
+        (build_exim_bounce, {}, "gone"),
+        (build_exim_bounce, {"diagnostic": "550-5.1.1 The account does not exist"}, "gone"),
+        (build_exim_bounce, {"diagnostic": "552 5.2.2 Mailbox full"}, "full"),
+        (build_exim_bounce, {"diagnostic": "554 5.7.1 Spam"}, "policy"),
+        (build_microsoft_365_bounce, {}, "gone"),
+        (build_yahoo_bounce, {}, "gone"),
+        (build_delivery_report, MICROSOFT, "gone"),
+        (build_delivery_report, {"status": "5.4.1", "diagnostic": "550 5.4.1 no answer from host"}, "full"),
     ],
 )
 @pytest.mark.slow
@@ -126,7 +134,7 @@ def test_bounce_formats_of_each_mail_server_are_classified(sent, box, written, a
 
 
 def test_slow_mailbox_poll_leaves_remainder_to_next_run(sent, box, monkeypatch):
-    box.receive(report(back(sent)))
+    box.receive(build_delivery_report(back(sent)))
     with monkeypatch.context() as patch:
         patch.setattr(bounces, "MAX_SECONDS", -1)
         assert bounces.read_mailbox() == (0, 0)
@@ -134,13 +142,13 @@ def test_slow_mailbox_poll_leaves_remainder_to_next_run(sent, box, monkeypatch):
 
 
 def test_spam_complaint_suppresses_address(sent, box):
-    box.receive(complaint(back(sent)))
+    box.receive(build_complaint(back(sent)))
     bounces.read_mailbox()
     assert Suppression.objects.get().reason == "complaint"
 
 
 def test_human_reply_stays_in_mailbox(sent, box):
-    key = box.receive(absence(back(sent)))
+    key = box.receive(build_auto_reply(back(sent)))
     assert bounces.read_mailbox() == (0, 1)
     assert box.flags[key] == {r"\Seen"}
     assert bounces.read_mailbox() == (0, 0)
@@ -148,7 +156,7 @@ def test_human_reply_stays_in_mailbox(sent, box):
 
 def test_forged_bounce_suppresses_nothing(sent, box):
     forged = back(sent).replace(f".{sent.pk}.", f".{sent.pk + 1}.")
-    box.receive(report(forged))
+    box.receive(build_delivery_report(forged))
     assert bounces.read_mailbox() == (0, 1)
     assert not Bounce.objects.exists()
 
@@ -162,7 +170,7 @@ NESTED = b"".join(
 @pytest.mark.parametrize("unreadable", [b"Content-Type: text/plain; charset*\r\n\r\nBonjour", NESTED])
 def test_unparsable_message_does_not_stop_processing(sent, box, unreadable):
     box.receive(unreadable)
-    box.receive(report(back(sent)))
+    box.receive(build_delivery_report(back(sent)))
     assert bounces.read_mailbox() == (1, 1)
 
 
@@ -172,12 +180,14 @@ def test_hostile_mail_to_return_path_does_not_stop_bounce_processing(sent, box):
     status = b"Content-Type: message/delivery-status\r\n\r\nAction: failed\x0cX: y\r\n--b--"
     box.receive(to + report_header + status)
     box.receive(to + b'Content-Type: multipart/mixed; a="' + b";" * 700_000 + b"\r\n\r\nBonjour")
-    box.receive(report(back(sent)))
+    box.receive(build_delivery_report(back(sent)))
     assert sum(bounces.read_mailbox()) == 3 and Bounce.objects.exists()
 
 
 def test_dashboard_names_the_domain_that_blocks_the_sender(sent):
-    bounces.record_report(report(back(sent), status="5.0.0", diagnostic="554 Your host is on a block list"))
+    bounces.record_report(
+        build_delivery_report(back(sent), status="5.0.0", diagnostic="554 Your host is on a block list")
+    )
     assert dashboard.refusing_domains(None).lines == [
         ("chu.invalid : 1 refus", sent.campaign.get_backoffice_url())
     ]
@@ -185,7 +195,7 @@ def test_dashboard_names_the_domain_that_blocks_the_sender(sent):
 
 def test_duplicate_bounce_is_counted_once(sent, box):
     for _ in range(2):
-        box.receive(report(back(sent), status="5.2.2"))
+        box.receive(build_delivery_report(back(sent), status="5.2.2"))
     bounces.read_mailbox()
     assert Bounce.objects.count() == 1
 

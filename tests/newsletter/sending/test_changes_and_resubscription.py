@@ -26,9 +26,9 @@ from newsletter.sending.services.bounce_suppression import record_delivery_bounc
 from newsletter.sending.services.campaign_actions import apply_campaign_action
 from newsletter.sending.services.preparing import prepare_campaign
 from tests import factories
-from tests.cms.backoffice.forms import edit_data
-from tests.cms.mail.reading import link_in, mailed
-from tests.newsletter.conftest import approved, journalists
+from tests.cms.backoffice.helpers import get_edit_data
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
 
 pytestmark = pytest.mark.django_db
 
@@ -36,7 +36,7 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def press(press):
     """Create the press segment with three contacts."""
-    journalists(*(f"p{number}@chu.invalid" for number in range(3)))
+    create_press_contacts(*(f"p{number}@chu.invalid" for number in range(3)))
     return press
 
 
@@ -46,14 +46,14 @@ def outs(campaign):
 
 
 def test_stopped_mailing_is_resent_only_to_remaining_recipients(issue, press, sink):
-    first = approved(prepare_campaign(issue=issue, segments=[press]))
+    first = create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     delivered = first.deliveries.order_by("pk").first()
     Delivery.objects.filter(pk=delivered.pk).update(state="accepted")
     apply_campaign_action(campaign=first, action=CampaignAction.CANCEL)
     Contact.objects.filter(pk=delivered.contact_id).update(address="ailleurs@chu.invalid")
     second = prepare_campaign(issue=issue, segments=[press])
     assert outs(second) == {"ailleurs@chu.invalid": "numéro déjà reçu"}
-    approved(second)
+    create_approved_mailing(second)
     assert drain(newsletter_queue) == 2
 
 
@@ -69,29 +69,30 @@ def test_mailing_can_be_rescheduled(issue, press):
     assert (campaign.state, campaign.scheduled_at) == ("scheduled", scheduled_at)
 
 
-def test_office_hours_mailing_shows_when_it_resumes(issue, press, manager):
+def test_office_hours_mailing_shows_when_it_resumes(issue, press, manager_client):
     Newsletter.objects.update(sending_hours=Newsletter.SendingHours.OFFICE)
-    campaign = approved(prepare_campaign(issue=issue, segments=[press]))
+    campaign = create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     Campaign.objects.update(remaining_start_at=campaign.approved_at)
     friday_evening = timezone.localtime().replace(year=2027, month=1, day=8, hour=20)
     with time_machine.travel(friday_evening):
-        manager.force_login(
+        manager_client.force_login(
             factories.UserFactory(is_superuser=True)
         )  # The first session has expired by then.
         assert (
-            "L’envoi reprendra lundi 11 janvier 2027, à 8" in manager.get(campaign.get_backoffice_url()).text
+            "L’envoi reprendra lundi 11 janvier 2027, à 8"
+            in manager_client.get(campaign.get_backoffice_url()).text
         )
 
 
 def test_address_unknown_to_server_is_suppressed_immediately(issue, press, sink):
-    approved(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     sink.script_replies("rcpt", "550 5.1.1 <p@chu.invalid> unknown", "550 5.7.1 blocked")
     drain(newsletter_queue)
     assert Suppression.objects.get().reason == "gone"
 
 
 def test_periodic_jobs_send_when_no_sender_runs(issue, press, sink):
-    approved(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     sender = Worker.objects.create(kind=Worker.Kind.WORKER, host="a", pid=1)
     send_messages()
     assert sink.taken == []
@@ -120,7 +121,7 @@ def test_opted_out_person_must_confirm_by_email(client, newsletter, reader):
     assert "checked" not in client.get(url).text
     assert "cliquez sur son lien" in client.post(url, {"newsletters": [newsletter.pk]}, follow=True).text
     assert Suppression.objects.exists()
-    client.post(link_in(mailed("anne@exemple.invalid")[-1], "/lettre/confirmer/"))
+    client.post(extract_link(get_emails_to("anne@exemple.invalid")[-1], "/lettre/confirmer/"))
     assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [""]
 
 
@@ -170,7 +171,9 @@ def test_opt_out_by_unverified_claimant_does_not_revoke_links(newsletter, reader
 def test_consent_based_newsletter_reaches_people_with_global_opt_in(newsletter, reader):
     Newsletter.objects.update(legal_basis="consent")
     newsletter.refresh_from_db()
-    willing, unwilling = (factories.person(email=f"{name}@exemple.invalid") for name in ("paul", "lou"))
+    willing, unwilling = (
+        factories.create_person(email=f"{name}@exemple.invalid") for name in ("paul", "lou")
+    )
     for person, given in ((willing, True), (unwilling, False)):
         record_consent(person=person, purpose="newsletters", given=given, source="space")
     reasons = {
@@ -183,11 +186,11 @@ def test_consent_based_newsletter_reaches_people_with_global_opt_in(newsletter, 
     }
 
 
-def test_person_detail_page_shows_bounces_and_preferences(client, staff, issue, reader, sink):
-    campaign = approved(prepare_campaign(issue=issue))
+def test_person_detail_page_shows_bounces_and_preferences(client, create_staff_user, issue, reader, sink):
+    campaign = create_approved_mailing(prepare_campaign(issue=issue))
     drain(newsletter_queue)
     record_delivery_bounce(delivery=Delivery.objects.get().pk, kind="full", status="5.2.2")
-    client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
+    client.force_login(create_staff_user(Role.NETWORK_ADMINISTRATOR))
     page = client.get(reader.get_backoffice_url()).text
     assert "Tout change en mars" in page
     assert "Abonnements aux newsletters" in page
@@ -196,7 +199,7 @@ def test_person_detail_page_shows_bounces_and_preferences(client, staff, issue, 
 
 
 def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, press, sink, monkeypatch):
-    campaign = approved(prepare_campaign(issue=issue, segments=[press]))
+    campaign = create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     with monkeypatch.context() as patched:
         patched.setattr(CampaignEmailBuilder, "message", lambda *_: len(None))
         drain(newsletter_queue)
@@ -206,7 +209,7 @@ def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, pres
 
 
 def test_message_that_keeps_failing_does_not_pause_the_mailing_again(issue, press, sink, monkeypatch):
-    campaign = approved(prepare_campaign(issue=issue, segments=[press]))
+    campaign = create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     broken = Delivery.objects.first()
     compose = CampaignEmailBuilder.message
     Delivery.objects.filter(pk=broken.pk).update(attempts=1)
@@ -222,7 +225,7 @@ def test_message_that_keeps_failing_does_not_pause_the_mailing_again(issue, pres
 
 
 def test_mailing_with_invalid_return_address_is_paused(issue, press, sink, settings):
-    campaign = approved(prepare_campaign(issue=issue, segments=[press]))
+    campaign = create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     settings.NEWSLETTER_BOUNCE_ADDRESS = "pas une adresse"
     drain(newsletter_queue)
     campaign.refresh_from_db()
@@ -232,7 +235,7 @@ def test_mailing_with_invalid_return_address_is_paused(issue, press, sink, setti
 
 def test_accented_sender_domain_is_encoded_as_punycode(issue, press, sink, settings):
     settings.NEWSLETTER_FROM_EMAIL = settings.NEWSLETTER_BOUNCE_ADDRESS = "lettres@réseau.invalid"
-    approved(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     assert drain(newsletter_queue) == 3
     assert b"lettres@xn--rseau-bsa.invalid" in sink.taken[0]
 
@@ -241,7 +244,7 @@ def test_dead_sender_is_recovered_during_large_mailing(issue, press, sink, monke
     settings.NEWSLETTER_SMTP_CONNECTIONS = 1
     monkeypatch.setattr("cms.mail.sender.BATCH_SIZE", 1)
     monkeypatch.setattr("cms.mail.sender.HOUSEKEEPING_SECONDS", -1)
-    approved(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
     newsletter_queue.claim("dead", 1)
 
     def its_lease_ends(campaigns):
@@ -263,7 +266,7 @@ def test_contact_email_cannot_change_after_opt_out_by_link(staff_client, source,
     )
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     url = reverse("contact:edit", args=[contact.pk])
-    client.post(url, edit_data(client, url, address="apres@presse.invalid"))
+    client.post(url, get_edit_data(client, url, address="apres@presse.invalid"))
     assert Contact.objects.filter(address="apres@presse.invalid").exists() is changes
 
 

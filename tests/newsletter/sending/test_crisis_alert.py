@@ -23,12 +23,12 @@ ANNOUNCEMENT["audiences"] = ["people", "reader", "press"]
 def everybody(newsletter):
     """Create recipients with each kind of subscription preference."""
     opt_out = {"source": SubscriptionPreference.Source.LINK, "is_subscribed": False}
-    factories.person(email="personne-muette@exemple.invalid")
-    unsubscribed = factories.person(email="sans-la-lettre@exemple.invalid")
+    factories.create_person(email="personne-muette@exemple.invalid")
+    unsubscribed = factories.create_person(email="sans-la-lettre@exemple.invalid")
     record_preference(subscriber=unsubscribed, newsletter=newsletter, **opt_out)
     record_consent(person=unsubscribed, purpose="newsletters", given=False, source="space")
     record_preference(
-        subscriber=factories.person(email="sans-aucune@exemple.invalid"), newsletter=None, **opt_out
+        subscriber=factories.create_person(email="sans-aucune@exemple.invalid"), newsletter=None, **opt_out
     )
     for name, kind in (("presse", "press"), ("abonne", "reader"), ("parti", "reader")):
         contact = Contact.objects.create(address=f"{name}@exemple.invalid", kind=kind, source="Site")

@@ -8,7 +8,7 @@ from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import record_result
 from newsletter.sending.backoffice.domain import check_mail_settings
 from newsletter.sending.services import dns
-from tests.newsletter.dns_server import resolver
+from tests.newsletter.dns_server import local_resolver
 
 GOOD = {
     ("reseau.fr", "TXT"): ['"v=spf1 include:relais.fr -all"'],
@@ -19,7 +19,7 @@ GOOD = {
 
 
 def states(records):
-    with resolver(records) as dns_resolver:
+    with local_resolver(records) as dns_resolver:
         checks = dns.check_sending_domain("lettres.reseau.fr", "k1", "retours@reseau.fr", dns_resolver)
     return [check.state for check in checks], checks
 
@@ -44,18 +44,18 @@ def test_domain_authorizing_no_sender_fails():
 @pytest.mark.slow
 def test_unresponsive_dns_gives_only_warnings(monkeypatch):
     monkeypatch.setattr(dns, "DNS_TIMEOUT_SECONDS", 0.2)
-    with resolver(GOOD) as dns_resolver:
+    with local_resolver(GOOD) as dns_resolver:
         dns_resolver.port = 9  # Nothing listens on this port.
         checks = dns.check_sending_domain("lettres.reseau.fr", "k1", "retours@reseau.fr", dns_resolver)
     assert {check.state for check in checks} == {"warning"}
 
 
 @pytest.mark.django_db
-def test_page_reports_missing_settings(client, staff, settings):
+def test_page_reports_missing_settings(client, create_staff_user, settings):
     settings.OUTBOX_TRANSPORT = "smtp"
     settings.SMTP_HOST = "relais.invalid"
     settings.SMTP_USE_TLS = True
-    client.force_login(staff(Role.NEWSLETTER_MANAGER))
+    client.force_login(create_staff_user(Role.NEWSLETTER_MANAGER))
     page = client.get(reverse("newsletter_domain")).text
     assert "connexion chiffrée" in page
     assert "Les rebonds ne sont pas traités" in page

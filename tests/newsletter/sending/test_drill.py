@@ -19,7 +19,7 @@ RECIPIENTS = os.environ.get("DRILL_MESSAGES", "800")
 def test_killed_senders_lose_and_duplicate_no_message(tmp_path):
     """The drill uses one sender on SQLite and three on PostgreSQL."""
     url = os.environ.get("DATABASE_URL") or f"sqlite:///{tmp_path}/site.sqlite3"
-    environment = scratch.environment(tmp_path, url)
+    environment = scratch.build_environment(tmp_path, url)
     options = ("--recipients", RECIPIENTS, "--kills", KILLS)
-    drill = scratch.python("-m", "benchmarks.mailing_drill", *options, env=environment)
+    drill = scratch.start_python("-m", "benchmarks.mailing_drill", *options, env=environment)
     assert drill.wait(timeout=1800) == 0

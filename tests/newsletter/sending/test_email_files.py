@@ -8,16 +8,16 @@ from cms.site.pages.files.signed_urls import has_valid_signature
 from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.services.preview_emails import send_test_issue
 from tests.factories import UserFactory
-from tests.newsletter.conftest import approved
-from tests.public_site import document, get_exposure, picture
+from tests.newsletter.conftest import create_approved_mailing
+from tests.public_site import create_document, create_image, get_exposure
 from tests.shared_fixtures import shared_fixture
 
 
 @shared_fixture
 def files(issue):
     """The picture and the document of a draft of the issue."""
-    file = document()
-    issue.picture = picture()
+    file = create_document()
+    issue.picture = create_image()
     issue.body = [("documents", {"title": "À lire", "documents": [file]})]
     issue.save_revision()
     return [issue.picture, file]
@@ -34,13 +34,13 @@ def test_test_email_opens_its_files_without_making_them_public(issue, files, rf)
 def test_files_are_public_once_sent_even_if_the_page_is_withdrawn(issue, files, reader):
     campaign = prepare_campaign(issue=issue)
     assert {get_exposure(file) for file in files} == {"private"}
-    approved(campaign)
+    create_approved_mailing(campaign)
     issue.unpublish()
     assert {get_exposure(file) for file in files} == {"unlisted"}
 
 
 def test_default_picture_is_public_while_it_heads_a_live_issue(issue, newsletter):
-    newsletter.picture = picture()
+    newsletter.picture = create_image()
     newsletter.save()
     assert get_exposure(newsletter.picture) == "unlisted"
     issue.unpublish()

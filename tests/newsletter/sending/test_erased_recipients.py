@@ -13,8 +13,8 @@ from newsletter.audiences.models import Contact
 from newsletter.sending.models import Delivery
 from newsletter.sending.services import preparing
 from tests import factories
-from tests.newsletter.conftest import journalists
-from tests.racing import run_concurrently
+from tests.concurrency import run_concurrently
+from tests.newsletter.conftest import create_press_contacts
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -25,7 +25,7 @@ HER = Subject(names=(tuple(NAME.values()),))
 
 @shared_fixture
 def received(issue, press):
-    journalists("avant@presse.invalid")
+    create_press_contacts("avant@presse.invalid")
     Contact.objects.update(name="Lucie Armand")
     preparing.prepare_campaign(issue=issue, segments=[press])
     assert "sending.Delivery" in find_remaining_mentions(HER)
@@ -33,12 +33,12 @@ def received(issue, press):
 
 def test_erasure_removes_former_address_of_contact(received):
     Contact.objects.update(address="apres@presse.invalid")
-    erase_person(person=factories.person(email="apres@presse.invalid", **NAME))
+    erase_person(person=factories.create_person(email="apres@presse.invalid", **NAME))
     assert list(Delivery.objects.values_list("address", "values")) == [("", {})]
 
 
 def test_erasure_removes_name_stored_with_unlinked_address(received):
-    erase_person(person=factories.person(**NAME))
+    erase_person(person=factories.create_person(**NAME))
     assert "sending.Delivery" not in find_remaining_mentions(HER)
     assert Delivery.objects.get().address == "avant@presse.invalid"
 
@@ -47,8 +47,8 @@ def test_erasure_removes_name_stored_with_unlinked_address(received):
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("waits", [True, False], ids=["as it is", "without the lock"])
 def test_mailing_prepared_during_erasure_does_not_restore_name(issue, press, waits):
-    journalists("lucie@presse.invalid", "autre@presse.invalid")
-    person = factories.person(email="lucie@presse.invalid", **NAME)
+    create_press_contacts("lucie@presse.invalid", "autre@presse.invalid")
+    person = factories.create_person(email="lucie@presse.invalid", **NAME)
     has_read = Event()
     has_erased = Event()
     create_campaign = preparing._create_campaign

@@ -35,12 +35,12 @@ from newsletter.sending.services.campaign_actions import (
 )
 from newsletter.sending.templatetags.issue_sending import issue_sending
 from newsletter.sending.tracked_links import get_links_with_clicks
-from tests.cms.backoffice.forms import shown
-from tests.cms.forms.pages import read_form
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.forms.helpers import read_form
 from tests.cms.site.traffic.conftest import FIREFOX
-from tests.newsletter.audiences.choosing import choose, contact
-from tests.newsletter.conftest import journalists
-from tests.public_site import picture
+from tests.newsletter.audiences.factories import create_contact, create_preference
+from tests.newsletter.conftest import create_press_contacts
+from tests.public_site import create_image
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
@@ -48,7 +48,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
 
 @shared_fixture
 def draft(issue):
-    journalists("lea@presse.invalid", "luc@presse.invalid")
+    create_press_contacts("lea@presse.invalid", "luc@presse.invalid")
     return correct(duplicate_issue(issue=issue, title="Avril", keeps_featured=True), preheader="À lire")
 
 
@@ -113,9 +113,9 @@ def test_unexpected_error_at_departure_pauses_the_campaign(scheduled, monkeypatc
     assert not IssuePage.objects.get(pk=scheduled.issue_id).live
 
 
-def test_issue_locked_by_a_colleague_is_not_sent(draft, press, staff):
+def test_issue_locked_by_a_colleague_is_not_sent(draft, press, create_staff_user):
     draft.locked = True
-    draft.locked_by = staff(Role.COMMUNICATION_OFFICER)
+    draft.locked_by = create_staff_user(Role.COMMUNICATION_OFFICER)
     with pytest.raises(BusinessRuleError, match="verrouillé"):
         send_issue(issue=draft, segments=[press])
 
@@ -129,9 +129,9 @@ def test_new_schedule_replaces_the_earlier_one_unless_it_fails(draft, scheduled,
 
 
 def test_editor_who_may_not_send_can_neither_send_nor_change_a_scheduled_issue(
-    client, staff, issue, draft, scheduled, news
+    client, create_staff_user, issue, draft, scheduled, news
 ):
-    client.force_login(officer := staff(Role.EDITOR_IN_CHIEF))
+    client.force_login(officer := create_staff_user(Role.EDITOR_IN_CHIEF))
     assert "est programmé" in press_button(client, draft, "", title="Détourné").text
     assert not IssuePage.objects.filter(draft_title="Détourné").exists()
     with pytest.raises(BusinessRuleError, match="est programmé"):
@@ -153,25 +153,27 @@ def test_communication_officer_tests_sends_and_cancels_without_seeing_addresses(
 
 
 @pytest.mark.parametrize("url_name", [action.url_name for action in EDITOR_ACTIONS])
-def test_action_button_saves_draft_then_opens_its_screen(manager, draft, url_name):
-    editor = manager.get(reverse("wagtailadmin_pages:edit", args=[draft.pk])).text
+def test_action_button_saves_draft_then_opens_its_screen(manager_client, draft, url_name):
+    editor = manager_client.get(reverse("wagtailadmin_pages:edit", args=[draft.pk])).text
     assert f'name="editor_action" value="{url_name}"' in editor
-    response = press_button(manager, draft, "", editor_action=url_name, preheader="Tout juste saisi")
+    response = press_button(manager_client, draft, "", editor_action=url_name, preheader="Tout juste saisi")
     assert response.redirect_chain == [(reverse(url_name, args=[draft.pk]), 302)]
     assert IssuePage.objects.get(pk=draft.pk).get_latest_revision_as_object().preheader == "Tout juste saisi"
 
 
-def test_action_buttons_of_published_or_locked_issue_are_links(manager, issue, draft):
+def test_action_buttons_of_published_or_locked_issue_are_links(manager_client, issue, draft):
     IssuePage.objects.filter(pk=draft.pk).update(locked=True)
     for page in (issue, draft):
-        editor = manager.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).text
+        editor = manager_client.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).text
         assert f'href="{reverse("issue_duplicate", args=[page.pk])}"' in editor
 
 
-def test_test_email_shows_unsaved_changes_and_keeps_the_audience(manager, draft, press):
-    assert "n’est pas une adresse" in press_button(manager, draft, "test", test_to="la directrice").text
+def test_test_email_shows_unsaved_changes_and_keeps_the_audience(manager_client, draft, press):
+    assert (
+        "n’est pas une adresse" in press_button(manager_client, draft, "test", test_to="la directrice").text
+    )
     page = press_button(
-        manager,
+        manager_client,
         draft,
         "test",
         test_to="a@exemple.invalid; b@exemple.invalid",
@@ -185,25 +187,27 @@ def test_test_email_shows_unsaved_changes_and_keeps_the_audience(manager, draft,
     assert not re.search(r'value="subscribers"[^>]* checked', page)
 
 
-def test_sending_is_confirmed_once_after_the_checks(manager, draft, press):
-    choose(contact("subscriber", kind="reader"), draft.newsletter, True)
-    unfinished = press_button(manager, draft, "send", preheader="", recipients=press.pk)
+def test_sending_is_confirmed_once_after_the_checks(manager_client, draft, press):
+    create_preference(create_contact("subscriber", kind="reader"), draft.newsletter, True)
+    unfinished = press_button(manager_client, draft, "send", preheader="", recipients=press.pk)
     assert "ne peut pas encore partir" in unfinished.text
-    assert "à venir" in press_button(manager, draft, "send", scheduled_at="2020-01-01T09:00").text
-    assert "Cochez au moins une case" in shown(manager.post(reverse("issue_send", args=[draft.pk])))
-    confirmation = press_button(manager, draft, "send", recipients=press.pk)
-    assert "2 personnes recevront" in shown(confirmation)
+    assert "à venir" in press_button(manager_client, draft, "send", scheduled_at="2020-01-01T09:00").text
+    assert "Cochez au moins une case" in get_html(manager_client.post(reverse("issue_send", args=[draft.pk])))
+    confirmation = press_button(manager_client, draft, "send", recipients=press.pk)
+    assert "2 personnes recevront" in get_html(confirmation)
     assert not Campaign.objects.exists()
     for _ in range(2):
-        manager.post(confirmation.redirect_chain[-1][0])
+        manager_client.post(confirmation.redirect_chain[-1][0])
     assert Campaign.objects.get().state == "sending"
     assert Campaign.objects.get().audience == press.name
     assert Campaign.objects.get().deliveries.count() == 2
 
 
-def test_boxes_start_from_the_schedule_and_offer_only_the_lists_of_the_newsletter(draft, press, rf, staff):
+def test_boxes_start_from_the_schedule_and_offer_only_the_lists_of_the_newsletter(
+    draft, press, rf, create_staff_user
+):
     request = rf.get("/")
-    request.user = staff(Role.NEWSLETTER_MANAGER)
+    request.user = create_staff_user(Role.NEWSLETTER_MANAGER)
     assert issue_sending(draft, request)["form"].initial["recipients"] == ["subscribers"]
     tomorrow = timezone.now() + timedelta(days=1)
     for lists in ([], ["subscribers"]):
@@ -268,7 +272,7 @@ def test_crisis_alert_has_direct_links_and_ignores_withdrawn_consent(issue, read
 
 
 def test_picture_block_is_in_the_email_and_on_the_page(client, issue):
-    issue.body = [("picture", {"image": picture("Le port au matin"), "caption": "Sète, en mars"})]
+    issue.body = [("picture", {"image": create_image("Le port au matin"), "caption": "Sète, en mars"})]
     issue.save_revision().publish()
     for html in (render_issue_email(issue).html, client.get(issue.url).text):
         assert "Le port au matin" in html and "Sète, en mars" in html

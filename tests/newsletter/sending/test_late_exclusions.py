@@ -15,8 +15,15 @@ from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.models import Bounce, Campaign
 from newsletter.sending.services.address_changes import follow_address_changes
 from newsletter.sending.services.preparing import build_delivery, exclude_previous_recipients
-from tests.newsletter.audiences.choosing import choose, consent, contact, moment, other_newsletter, person
-from tests.public_site import add
+from tests.newsletter.audiences.factories import (
+    create_consent,
+    create_contact,
+    create_other_newsletter,
+    create_person,
+    create_preference,
+    get_past_time,
+)
+from tests.public_site import add_page
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
@@ -26,8 +33,8 @@ AFTER = 2
 
 
 def add_campaign(site, newsletter, slug):
-    issue = add(site.newsletter_index, IssuePage(title=slug, slug=slug, newsletter=newsletter))
-    return Campaign.objects.create(issue=issue, state="sending", prepared_at=moment(PREPARED))
+    issue = add_page(site.newsletter_index, IssuePage(title=slug, slug=slug, newsletter=newsletter))
+    return Campaign.objects.create(issue=issue, state="sending", prepared_at=get_past_time(PREPARED))
 
 
 @shared_fixture
@@ -59,16 +66,16 @@ def start_sending(campaign):
 @pytest.mark.parametrize("kind", ["person", "contact", "contact who became a person"])
 def test_opt_out_or_suppression_since_preparation_stops_the_email(campaign, newsletter, kind):
     def claim(name):
-        subscriber = person(name) if kind == "person" else contact(name)
+        subscriber = create_person(name) if kind == "person" else create_contact(name)
         add_delivery(campaign, subscriber)
-        return person(name) if kind == "contact who became a person" else subscriber
+        return create_person(name) if kind == "contact who became a person" else subscriber
 
     claim("silent")
-    choose(claim("earlier"), newsletter, False, at=BEFORE)
-    choose(claim("other"), other_newsletter(), False, at=AFTER)
-    choose(claim("renewed"), newsletter, True, at=AFTER)
-    choose(claim("this"), newsletter, False, at=AFTER)
-    choose(claim("all"), None, False, at=AFTER)
+    create_preference(claim("earlier"), newsletter, False, at=BEFORE)
+    create_preference(claim("other"), create_other_newsletter(), False, at=AFTER)
+    create_preference(claim("renewed"), newsletter, True, at=AFTER)
+    create_preference(claim("this"), newsletter, False, at=AFTER)
+    create_preference(claim("all"), None, False, at=AFTER)
     claim("suppressed")
     suppress(address="suppressed@chu.invalid", reason="objection")
     assert start_sending(campaign) == {"silent", "earlier", "other", "renewed"}
@@ -76,30 +83,30 @@ def test_opt_out_or_suppression_since_preparation_stops_the_email(campaign, news
 
 def test_opt_out_of_a_colleague_who_shares_the_mailbox_stops_the_email(campaign, newsletter):
     for name, at in (("earlier", BEFORE), ("shared", AFTER)):
-        add_delivery(campaign, person(name))
-        choose(person(name), newsletter, False, at=at)
+        add_delivery(campaign, create_person(name))
+        create_preference(create_person(name), newsletter, False, at=at)
     assert start_sending(campaign) == {"earlier"}
 
 
 def test_opt_out_of_somebody_who_only_claims_the_address_of_a_contact_stops_nothing(campaign):
-    for name, verified_at in (("claimed", None), ("verified", moment(BEFORE))):
-        add_delivery(campaign, contact(name))
-        claimant = person(name)
+    for name, verified_at in (("claimed", None), ("verified", get_past_time(BEFORE))):
+        add_delivery(campaign, create_contact(name))
+        claimant = create_person(name)
         claimant.emails.update(source=PersonEmail.FROM_SPACE, verified_at=verified_at)
-        choose(claimant, None, False, at=AFTER)
+        create_preference(claimant, None, False, at=AFTER)
     assert start_sending(campaign) == {"claimed"}
 
 
 @pytest.mark.parametrize(("is_for_crises", "also_sent"), [(False, set()), (True, {"withdrew"})])
 def test_consent_withdrawn_since_preparation_stops_all_but_a_crisis_alert(campaign, is_for_crises, also_sent):
     Newsletter.objects.update(is_for_crises=is_for_crises)
-    people = {name: person(name) for name in ("withdrew", "earlier", "given", "surveys")}
+    people = {name: create_person(name) for name in ("withdrew", "earlier", "given", "surveys")}
     for row in people.values():
         add_delivery(campaign, row)
-    consent(people["withdrew"], False, at=AFTER)
-    consent(people["earlier"], False, at=BEFORE)
-    consent(people["given"], True, at=AFTER)
-    consent(people["surveys"], False, at=AFTER, purpose="surveys")
+    create_consent(people["withdrew"], False, at=AFTER)
+    create_consent(people["earlier"], False, at=BEFORE)
+    create_consent(people["given"], True, at=AFTER)
+    create_consent(people["surveys"], False, at=AFTER, purpose="surveys")
     assert start_sending(campaign) == {"earlier", "given", "surveys"} | also_sent
 
 
@@ -113,16 +120,16 @@ def test_excluded_candidate_is_stored_with_the_reason_and_never_queued(campaign)
 
 def test_issue_is_not_sent_again_to_a_person_or_an_address_that_may_have_received_it(campaign, site):
     names = ("moved", "shared", "complained", "uncertain", "bounced", "cancelled", "other-issue", "refuses")
-    people = {name: person(name) for name in names}
+    people = {name: create_person(name) for name in names}
     for name in ("moved", "shared", "refuses"):
         add_delivery(campaign, people[name], "accepted")
     for name, kind in (("complained", Bounce.Kind.COMPLAINT), ("bounced", Bounce.Kind.FULL)):
-        add_delivery(campaign, people[name], "accepted").bounces.create(kind=kind, at=moment(AFTER))
+        add_delivery(campaign, people[name], "accepted").bounces.create(kind=kind, at=get_past_time(AFTER))
     for name in ("uncertain", "cancelled"):
         add_delivery(campaign, people[name], name)
     add_delivery(add_campaign(site, campaign.issue.newsletter, "avril"), people["other-issue"], "accepted")
     people["moved"].emails.update(address="nouvelle@chu.invalid")
-    people["shared"] = person("shared")
+    people["shared"] = create_person("shared")
     candidates = [
         as_recipient(row, exclusion_reason=OPTED_OUT if name == "refuses" else "")
         for name, row in people.items()
@@ -132,20 +139,20 @@ def test_issue_is_not_sent_again_to_a_person_or_an_address_that_may_have_receive
 
 
 def test_preparation_is_refused_if_nobody_is_left_or_an_email_is_still_being_sent(campaign):
-    served = person("served")
-    refuses = as_recipient(person("refuses"), exclusion_reason=OPTED_OUT)
+    served = create_person("served")
+    refuses = as_recipient(create_person("refuses"), exclusion_reason=OPTED_OUT)
     add_delivery(campaign, served, "accepted")
     with pytest.raises(BusinessRuleError, match="Personne ne recevrait"):
         exclude_previous_recipients(campaign.issue, [refuses])
     with pytest.raises(BusinessRuleError, match="ont déjà reçu"):
         exclude_previous_recipients(campaign.issue, [refuses, as_recipient(served)])
-    add_delivery(campaign, person("in-flight"), "sending")
+    add_delivery(campaign, create_person("in-flight"), "sending")
     with pytest.raises(BusinessRuleError, match="encore en cours"):
-        exclude_previous_recipients(campaign.issue, [as_recipient(person("new"))])
+        exclude_previous_recipients(campaign.issue, [as_recipient(create_person("new"))])
 
 
 def test_campaign_has_started_once_approved_unless_it_is_scheduled_or_was_cancelled_before(campaign):
-    hour = moment(AFTER)
+    hour = get_past_time(AFTER)
     second = timedelta(seconds=1)
     for state, approved_at, ended_at, expected in (
         ("prepared", None, None, False),
@@ -161,8 +168,8 @@ def test_campaign_has_started_once_approved_unless_it_is_scheduled_or_was_cancel
 def test_new_address_is_followed_and_checked_like_the_first(campaign, newsletter):
     blocked = recipients.SUPPRESSED_EMAIL_REASONS["gone"]
     suppress(address="dead@chu.invalid", reason="gone")
-    choose(person("refuses"), newsletter, False)
-    served = add_delivery(campaign, person("served"), "accepted")
+    create_preference(create_person("refuses"), newsletter, False)
+    served = add_delivery(campaign, create_person("served"), "accepted")
     served.person.emails.update(address="too-late@chu.invalid")
     expected = {served.pk: ("served@chu.invalid", "accepted", "")}
     for name, exclusion, new_address, new_exclusion in [
@@ -178,7 +185,7 @@ def test_new_address_is_followed_and_checked_like_the_first(campaign, newsletter
         ("d", "", "served@chu.invalid", "numéro déjà reçu"),
         ("e", "", "", recipients.NO_ADDRESS),
     ]:
-        delivery = build_delivery(campaign, as_recipient(person(name), exclusion_reason=exclusion))
+        delivery = build_delivery(campaign, as_recipient(create_person(name), exclusion_reason=exclusion))
         delivery.save()
         if new_address:
             delivery.person.emails.update(address=new_address)
@@ -192,7 +199,7 @@ def test_new_address_is_followed_and_checked_like_the_first(campaign, newsletter
 
 
 def test_new_address_does_not_lift_the_exclusion_of_a_person(campaign):
-    reader = person("reader")
+    reader = create_person("reader")
     build_delivery(campaign, as_recipient(reader, exclusion_reason=recipients.NOT_SUBSCRIBED)).save()
     reader.emails.update(address="new@chu.invalid")
     follow_address_changes(campaign=campaign)

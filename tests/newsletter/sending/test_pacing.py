@@ -29,7 +29,7 @@ from newsletter.sending.services.campaign_actions import (
 from newsletter.sending.services.past_campaigns import get_latest_campaign_per_audience
 from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.services.progress import get_campaign_progress
-from tests.newsletter.conftest import approved, journalists
+from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -40,8 +40,8 @@ def mailing(issue, press):
     """Return a factory of running mailings to contacts in the given domains."""
 
     def make(*domains, user=None):
-        journalists(*(f"p{number}@{domain}" for number, domain in enumerate(domains)))
-        return approved(prepare_campaign(issue=issue, segments=[press]), user)
+        create_press_contacts(*(f"p{number}@{domain}" for number, domain in enumerate(domains)))
+        return create_approved_mailing(prepare_campaign(issue=issue, segments=[press]), user)
 
     return make
 
@@ -49,7 +49,7 @@ def mailing(issue, press):
 @shared_fixture
 def scheduled(issue, press):
     """Return a mailing scheduled to start in two hours."""
-    journalists("p@chu.invalid")
+    create_press_contacts("p@chu.invalid")
     campaign = prepare_campaign(issue=issue, segments=[press])
     later = timezone.now() + timedelta(hours=2)
     return apply_campaign_action(
@@ -130,8 +130,8 @@ def test_office_hours_mailing_waits_for_monday(mailing, newsletter):
         assert taken() == ["chu.invalid"]
 
 
-def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, staff):
-    officer = staff(Role.NEWSLETTER_MANAGER)
+def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, create_staff_user):
+    officer = create_staff_user(Role.NEWSLETTER_MANAGER)
     campaign = mailing(*["chu.invalid"] * 200, user=officer)
     sink.script_replies("rcpt", *["550 5.7.1 blocked"] * 200)
     drain(newsletter_queue)
@@ -196,16 +196,16 @@ def test_scheduled_mailing_is_sent_on_time(scheduled, sink):
 
 @pytest.mark.parametrize("is_running", [False, True])
 def test_switching_newsletters_off_pauses_mailing(
-    scheduled, sink, switch_off, django_capture_on_commit_callbacks, is_running
+    scheduled, sink, disable_modules, django_capture_on_commit_callbacks, is_running
 ):
-    state = approved(scheduled).state if is_running else scheduled.state
+    state = create_approved_mailing(scheduled).state if is_running else scheduled.state
     with django_capture_on_commit_callbacks(execute=True):
-        switch_off(Module.TRAINING)
+        disable_modules(Module.TRAINING)
     assert Campaign.objects.get().state == state
     with django_capture_on_commit_callbacks(execute=True):
-        switch_off(Module.NEWSLETTERS)
+        disable_modules(Module.NEWSLETTERS)
     assert taken() == []  # This ends the loop of a sender that is already running.
-    switch_off()
+    disable_modules()
     with time_machine.travel(scheduled.scheduled_at + timedelta(minutes=1)):
         assert (start_due_campaigns(), drain(newsletter_queue)) == (0, 0)
     assert "a été désactivé" in Campaign.objects.get().pause_reason
@@ -217,7 +217,7 @@ def test_mailing_of_unpublished_issue_is_not_sent(issue, scheduled, sink):
     issue.first_published_at = timezone.now()
     issue.unpublish()
     with pytest.raises(BusinessRuleError, match="n’est plus publié"):
-        approved(scheduled)
+        create_approved_mailing(scheduled)
     with time_machine.travel(scheduled.scheduled_at + timedelta(minutes=1)):
         assert (start_due_campaigns(), drain(newsletter_queue)) == (1, 0)
     scheduled.refresh_from_db()
@@ -236,8 +236,8 @@ def test_remaining_time_is_estimated_from_recent_rate(mailing, sink):
     assert get_campaign_progress(campaign, now).minutes_left == 2
 
 
-def test_mailing_cancelled_before_schedule_counts_as_never_sent(manager, scheduled, issue):
+def test_mailing_cancelled_before_schedule_counts_as_never_sent(manager_client, scheduled, issue):
     assert list(Campaign.objects.started()) == []
     apply_campaign_action(campaign=scheduled, action=CampaignAction.CANCEL)
     assert get_latest_campaign_per_audience(issue.newsletter) == []
-    assert scheduled.subject not in manager.get(reverse("newsletter_results")).text
+    assert scheduled.subject not in manager_client.get(reverse("newsletter_results")).text

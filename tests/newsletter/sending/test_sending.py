@@ -28,7 +28,7 @@ from newsletter.sending.services import preparing
 from newsletter.sending.services.campaign_actions import apply_campaign_action
 from newsletter.sending.services.preparing import prepare_campaign
 from tests import factories
-from tests.newsletter.conftest import approved, journalists
+from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
@@ -39,7 +39,7 @@ def readers():
     profession = Profession.objects.get(code="10")
     people = []
     for number in range(5):
-        person = factories.person(
+        person = factories.create_person(
             title="dr", first_name="Éva", last_name=f"Noël{number}", email=f"pro{number}@exemple.invalid"
         )
         person.professions.add(profession)
@@ -59,7 +59,7 @@ def campaign(issue, segment):
 
 
 def send(campaign):
-    approved(campaign)
+    create_approved_mailing(campaign)
     return drain(newsletter_queue)
 
 
@@ -108,9 +108,9 @@ def test_opt_out_between_preparation_and_sending_prevents_delivery(campaign, sin
 
 
 def test_opt_out_of_contact_who_became_a_person_since_preparation_prevents_delivery(issue, press, sink):
-    journalists("lea@presse.invalid")
+    create_press_contacts("lea@presse.invalid")
     campaign = prepare_campaign(issue=issue, segments=[press])
-    person = factories.person(email="lea@presse.invalid")
+    person = factories.create_person(email="lea@presse.invalid")
     record_preference(subscriber=person, newsletter=None, is_subscribed=False, source="link")
     send(campaign)
     assert states(campaign) == {"lea": "excluded"}
@@ -145,7 +145,7 @@ def test_headers_preserve_accents(issue, segment, sink):
 
 
 def test_database_failure_during_sending_loses_no_message(campaign, sink, monkeypatch):
-    approved(campaign)
+    create_approved_mailing(campaign)
     with monkeypatch.context() as broken, QueueSender(newsletter_queue) as sender:
         broken.setattr("cms.mail.transports.SmtpTransport.send", Mock(side_effect=OperationalError))
         with pytest.raises(OperationalError):
@@ -169,7 +169,7 @@ def test_retention_rule_also_anonymizes_excluded_recipients(campaign, sink, read
 
 
 def test_paused_or_cancelled_mailing_sends_nothing(campaign, sink):
-    approved(campaign)
+    create_approved_mailing(campaign)
     apply_campaign_action(campaign=campaign, action=CampaignAction.PAUSE)
     assert drain(newsletter_queue) == 0
     apply_campaign_action(campaign=campaign, action=CampaignAction.RESUME)
@@ -180,7 +180,7 @@ def test_paused_or_cancelled_mailing_sends_nothing(campaign, sink):
 
 
 def test_message_deferred_after_cancellation_stays_cancelled(campaign, sink):
-    approved(campaign)
+    create_approved_mailing(campaign)
     [delivery] = newsletter_queue.claim("somebody", 1)
     newsletter_queue.mark_sending("somebody", [delivery.pk])
     apply_campaign_action(campaign=campaign, action=CampaignAction.CANCEL)
@@ -200,7 +200,7 @@ def test_missing_reply_marks_message_uncertain_without_retry(campaign, sink):
 
 
 def test_unresponsive_server_does_not_consume_attempts(campaign, sink):
-    approved(campaign)
+    create_approved_mailing(campaign)
     sink.script_replies("banner", *["421 busy"] * 8)
     with pytest.raises(ServerUnreachableError):
         drain(newsletter_queue)
@@ -241,7 +241,7 @@ def test_deferred_message_is_requeued_and_refused_one_is_rejected(campaign, sink
 def test_in_flight_message_of_dead_sender_is_uncertain(campaign, settings):
     settings.OUTBOX_CLAIM_LEASE = -1
     settings.OUTBOX_REPLY_TIMEOUT = -70
-    approved(campaign)
+    create_approved_mailing(campaign)
     claimed = newsletter_queue.claim("elsewhere", 3)
     assert newsletter_queue.mark_sending("elsewhere", [claimed[0].pk]) == {claimed[0].pk}
     newsletter_queue.recover_abandoned()
@@ -263,10 +263,10 @@ def test_issue_with_unfinished_mailing_cannot_be_prepared_again(issue, segment, 
 # The back office.
 
 
-def test_staff_resolve_uncertain_messages(manager, campaign, sink):
+def test_staff_resolve_uncertain_messages(manager_client, campaign, sink):
     sink.script_replies("dot", "take, drop")
     send(campaign)
-    manager.post(reverse("campaign:regler", args=[campaign.pk]), {"resend": "non"})
+    manager_client.post(reverse("campaign:regler", args=[campaign.pk]), {"resend": "non"})
     campaign.refresh_from_db()
     assert (campaign.state, set(states(campaign).values())) == ("sent", {"accepted"})
 
@@ -281,7 +281,7 @@ def test_messages_go_to_local_mailbox_when_sending_is_disabled(campaign, setting
 
 
 def test_name_cannot_inject_header_or_html(issue, sink):
-    person = factories.person(
+    person = factories.create_person(
         first_name="Éva\r\nBcc: voleur@exemple.invalid", last_name="<b>Noël</b>", email="eva@exemple.invalid"
     )
     record_preference(
@@ -306,7 +306,7 @@ def test_addresses_are_deduplicated_case_insensitively(issue, sink):
         "hôpital@exemple.invalid",
         "a@hôpital.invalid",
     ):
-        person = factories.person(email=address)
+        person = factories.create_person(email=address)
         record_preference(
             subscriber=person,
             newsletter=issue.newsletter,

@@ -9,11 +9,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.core.modules import Module
-from tests.cms.documents.reading import read
-from tests.cms.mail.reading import link_in, mailed
-from tests.training import making
-from tests.training.billing.selling import employer, register_employees
-from tests.training.registration.writing import professional, signed_up
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.training import factories as training_factories
+from tests.training.billing.helpers import create_employer, register_employees
+from tests.training.registration.helpers import create_professional, register_people
 from training.billing.backoffice.detail_sections import get_billing_statuses, get_fee_section
 from training.billing.models import Fee
 from training.billing.services.fees import correct_fee
@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 
 
 def get_last_email(number=1):
-    return mailed(f"pro{number}@exemple.invalid")[-1]
+    return get_emails_to(f"pro{number}@exemple.invalid")[-1]
 
 
 def notify_changes():
@@ -33,59 +33,61 @@ def notify_changes():
 
 
 def test_catalogue_change_is_not_announced_to_registered_people(session):
-    signed_up(session, professional())
+    register_people(session, create_professional())
     Course.objects.update(price=450, hours=14)
     assert notify_changes() == 0
 
 
 def test_corrected_price_is_announced_to_that_person_only(session):
-    first, _ = signed_up(session, professional(1), professional(2))
+    first, _ = register_people(session, create_professional(1), create_professional(2))
     correct_fee(fee=first.fee, price=Decimal(150))
     assert notify_changes() == 1
     assert "150,00 €, au lieu de 180,00 €" in get_last_email().text
 
 
 def test_own_pages_show_the_agreed_price(session, client):
-    person = professional()
-    [registration] = signed_up(session, person)
+    person = create_professional()
+    [registration] = register_people(session, person)
     Course.objects.update(price=450, price_note="400 € pour les adhérents")
     client.force_login(person.user)
     for url in (
-        link_in(get_last_email(), "/inscription/"),
+        extract_link(get_last_email(), "/inscription/"),
         reverse("espace_registration", args=[registration.pk]),
     ):
         assert "<dd>180&nbsp;€</dd>" in client.get(url).text
 
 
 def test_seat_free_of_charge_at_sign_up_stays_free(site, client):
-    signed_up(making.session(making.published_course()), professional())
+    register_people(
+        training_factories.create_session(training_factories.create_published_course()), create_professional()
+    )
     Course.objects.update(price=450)
-    assert "<dd>Gratuit</dd>" in client.get(link_in(get_last_email(), "/inscription/")).text
+    assert "<dd>Gratuit</dd>" in client.get(extract_link(get_last_email(), "/inscription/")).text
 
 
 def test_offer_and_confirmation_emails_state_the_price_of_the_sign_up(session):
     CourseSession.objects.update(capacity=1)
-    first, second = signed_up(session, professional(1), professional(2))
+    first, second = register_people(session, create_professional(1), create_professional(2))
     Course.objects.update(price=450)
     cancelling.cancel(registration=first, reason="work")
     cancelling.accept(registration=second)
-    _, offer, confirmation = mailed("pro2@exemple.invalid")
+    _, offer, confirmation = get_emails_to("pro2@exemple.invalid")
     assert "180 €" in offer.text and "180 €" in confirmation.text
 
 
 def test_auditor_files_state_the_agreed_price_and_the_hours_of_the_session(session):
-    signed_up(session, professional())
+    register_people(session, create_professional())
     Course.objects.update(price=450, hours=14)
     session = CourseSession.objects.get()
     convocations, programme = (
-        read(render_session_document(session, name)[1]).words for name in ("convocations", "programme")
+        parse_pdf(render_session_document(session, name)[1]).words for name in ("convocations", "programme")
     )
     assert "180,00" in convocations and "450,00" not in convocations
     assert "7heures" in "".join(programme.split())
 
 
 def test_sign_up_asks_again_if_the_price_changed_while_the_form_was_open(session, client):
-    person = professional()
+    person = create_professional()
     url = reverse("session_sign_up", args=[session.pk])
     client.force_login(person.user)
     answers = {"profession": person.professions.get().pk, "payer": "person", "billed_to": "1 rue X\nAlbi"}
@@ -104,16 +106,16 @@ def test_sign_up_asks_again_if_the_price_changed_while_the_form_was_open(session
     assert Fee.objects.get().price == 450
 
 
-def test_staff_see_no_price_while_billing_is_off(session, switch_off):
-    (registration,) = register_employees(employer()[0], session)
+def test_staff_see_no_price_while_billing_is_off(session, disable_modules):
+    (registration,) = register_employees(create_employer()[0], session)
     assert get_fee_section(registration).rows and get_billing_statuses(session)
-    switch_off(Module.BILLING)
+    disable_modules(Module.BILLING)
     assert (get_fee_section(registration).rows, get_billing_statuses(session)) == ([], {})
 
 
-def test_sign_up_does_not_ask_who_pays_while_billing_is_off(session, client, switch_off):
-    switch_off(Module.BILLING)
-    person = professional()
+def test_sign_up_does_not_ask_who_pays_while_billing_is_off(session, client, disable_modules):
+    disable_modules(Module.BILLING)
+    person = create_professional()
     url = reverse("session_sign_up", args=[session.pk])
     client.force_login(person.user)
     assert "Qui paie" not in client.get(url).text

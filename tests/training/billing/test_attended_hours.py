@@ -14,9 +14,9 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from tests import factories
 from tests.clock import advance_clock
-from tests.cms.documents.reading import read
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
-from tests.training.billing.selling import employer, register_employees
+from tests.training.billing.helpers import create_employer, register_employees
 from training.billing.documents import render_billing_pdf
 from training.billing.services.fees import correct_fee, fees_to_invoice, get_outdated_invoice_lines
 from training.billing.services.issuing import issue
@@ -54,7 +54,7 @@ def note(registration, slot, present):
 
 def hold(session, *patterns):
     """Run a session with one person per pattern: "1100" attends the first two half-days out of four."""
-    registrations = register_employees(employer()[0], session, len(patterns))
+    registrations = register_employees(create_employer()[0], session, len(patterns))
     advance_clock(session.ends_at + timedelta(hours=1))
     for index, slot in enumerate(session.slots.all()):
         for registration, pattern in zip(registrations, patterns, strict=True):
@@ -64,7 +64,7 @@ def hold(session, *patterns):
     return registrations
 
 
-def make(session, kind):
+def issue_document(session, kind):
     [payer] = get_session_payers(session)
     return issue(session=session, payer=payer.key, kind=kind, send=False)
 
@@ -75,7 +75,7 @@ def squeeze(text):
 
 def get_text(document):
     return squeeze(
-        read(
+        parse_pdf(
             render_invoice(document) if isinstance(document, Invoice) else render_billing_pdf(document)
         ).words
     )
@@ -101,8 +101,8 @@ def test_certificate_does_not_span_a_missed_half_day(session):
 
 def test_invoice_charges_and_states_the_hours_attended(two_days):
     hold(two_days, "1100", "1111")
-    assert make(two_days, "agreement").total == 360
-    invoice = make(two_days, "invoice")
+    assert issue_document(two_days, "agreement").total == 360
+    invoice = issue_document(two_days, "invoice")
     assert sorted(line.total for line in invoice.lines.all()) == [90, 180]
     text = get_text(invoice)
     assert squeeze("7 heures suivies sur 14, au prorata du prix convenu de 180,00 €") in text
@@ -114,16 +114,16 @@ def test_invoice_charges_and_states_the_hours_attended(two_days):
 def test_short_session_of_a_long_course_states_its_own_hours(session, kind):
     Course.objects.update(hours=14)
     hold(session, "11")
-    document = make(CourseSession.objects.get(), kind)
+    document = issue_document(CourseSession.objects.get(), kind)
     assert document.total == 180
     assert "7heures" in get_text(document) and "14heures" not in get_text(document)
 
 
 def test_ten_hours_are_not_printed_in_scientific_notation(session):
     Course.objects.update(hours=10)
-    register_employees(employer()[0], session)
+    register_employees(create_employer()[0], session)
     session.slots.all().delete()
-    assert "10heures" in get_text(make(update_session_dates(session), "quote"))
+    assert "10heures" in get_text(issue_document(update_session_dates(session), "quote"))
 
 
 def test_manager_is_warned_of_partial_attendance_before_invoicing(two_days, staff_client):
@@ -143,14 +143,14 @@ def test_invoice_is_refused_if_attendance_changed_since_the_page_was_displayed(s
 
 def test_attendance_corrected_after_invoicing_needs_credit_note_and_new_invoice(session, staff_client):
     [registration] = hold(session, "11")
-    invoice = make(session, "invoice")
+    invoice = issue_document(session, "invoice")
     client = staff_client(Role.TRAINING_MANAGER)
     assert "créer un avoir" not in client.get(session.get_backoffice_url()).text
     note(registration, session.slots.last(), False)
     assert "90,00 € dus d’après les présences" in client.get(session.get_backoffice_url()).text
     issue_credit_note(invoice=invoice, reason="Présence corrigée")
     assert fees_to_invoice().count() == 1
-    invoice = make(session, "invoice")
+    invoice = issue_document(session, "invoice")
     issue_credit_note(invoice=invoice, reason="Offert")
     assert (invoice.total, fees_to_invoice().count()) == (90, 0)
 
@@ -178,7 +178,7 @@ def test_yearly_report_keeps_invoice_under_its_original_payer(session):
 
 def test_yearly_report_names_the_invoiced_employers_of_unknown_sector(session):
     [registration] = hold(session, "11")
-    year = make(session, "invoice").issued_on.year
+    year = issue_document(session, "invoice").issued_on.year
     employer = registration.organisation
     for sector, expected in (("unknown", [employer]), ("public", [])):
         employer.sector = sector
@@ -188,7 +188,7 @@ def test_yearly_report_names_the_invoiced_employers_of_unknown_sector(session):
 
 def test_partial_credit_note_is_enough_to_correct_attendance(session):
     [registration] = hold(session, "11")
-    invoice = make(session, "invoice")
+    invoice = issue_document(session, "invoice")
     note(registration, session.slots.last(), False)
     assert get_outdated_invoice_lines(session)
     issue_credit_note(invoice=invoice, amount=Decimal(100), reason="Présence corrigée et remise")
@@ -198,6 +198,6 @@ def test_partial_credit_note_is_enough_to_correct_attendance(session):
 def test_paid_options_are_not_prorated(session):
     [registration] = hold(session, "10")
     correct_fee(fee=registration.fee, price=Decimal(205), options_price=Decimal(25))
-    invoice = make(session, "invoice")
+    invoice = issue_document(session, "invoice")
     assert invoice.total == 90 + 25
     assert squeeze("prix convenu de 180,00 € (options : 25,00 € en sus)") in get_text(invoice)

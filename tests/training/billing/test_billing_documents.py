@@ -18,12 +18,12 @@ from cms.mail.sender import drain
 from cms.site.pages.models import NetworkSettings
 from tests import factories
 from tests.association.finance.factories import pay, set_finance_settings
-from tests.cms.documents.reading import read
-from tests.cms.mail.reading import mailed
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.mail.helpers import get_emails_to
 from tests.queries import count_page_queries
-from tests.training.billing.selling import employer, mark_attended, register_employees
+from tests.training.billing.helpers import create_employer, mark_attended, register_employees
 from tests.training.registration.congress import make_congress
-from tests.training.registration.writing import professional
+from tests.training.registration.helpers import create_professional
 from training.billing.documents import render_billing_pdf
 from training.billing.espace import certificates_for
 from training.billing.models import BillingDocument, Fee
@@ -39,7 +39,7 @@ from training.registration.services.registering import register
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
-def make(session, kind):
+def issue_document(session, kind):
     """Issue a billing document of the given kind for the session's only payer."""
     [payer] = get_session_payers(session)
     return issue(session=session, payer=payer.key, kind=kind)
@@ -48,13 +48,13 @@ def make(session, kind):
 @pytest.fixture
 def invoice(session):
     """An invoice for two people whose employer pays."""
-    organisation, _ = employer()
+    organisation, _ = create_employer()
     mark_attended(*register_employees(organisation, session, 2))
-    return make(session, "invoice")
+    return issue_document(session, "invoice")
 
 
 def test_quote_to_payment_workflow_through_views(staff_client, session):
-    organisation, _ = employer()
+    organisation, _ = create_employer()
     registrations = register_employees(organisation, session, 2)
     client = staff_client(Role.TRAINING_MANAGER)
     url = reverse("billingdocument:session", args=[session.pk])
@@ -73,7 +73,7 @@ def test_quote_to_payment_workflow_through_views(staff_client, session):
     (quote, agreement) = BillingDocument.objects.order_by("pk")
     invoice = Invoice.objects.get()
     assert [document.number[0] for document in (quote, agreement, invoice)] == ["D", "C", "F"]
-    assert [document.attachments.get().name for document in mailed("direction@exemple.invalid")] == [
+    assert [document.attachments.get().name for document in get_emails_to("direction@exemple.invalid")] == [
         f"{document.number}.pdf" for document in (quote, agreement, invoice)
     ]
     assert session.get_backoffice_url() in client.get(invoice.get_backoffice_url()).text
@@ -84,26 +84,26 @@ def test_quote_to_payment_workflow_through_views(staff_client, session):
 
 
 def test_person_is_quoted_only_once_unless_fee_changes(session):
-    organisation, _ = employer()
+    organisation, _ = create_employer()
     first = register_employees(organisation, session)
-    make(session, "quote")
+    issue_document(session, "quote")
     with pytest.raises(BusinessRuleError, match="figurent déjà sur"):
-        make(session, "quote")
+        issue_document(session, "quote")
     [late] = register_employees(organisation, session, first=2)
-    assert [line.registration for line in make(session, "quote").lines.all()] == [late]
+    assert [line.registration for line in issue_document(session, "quote").lines.all()] == [late]
     correct_fee(fee=first[0].fee, price=Decimal(90))
-    assert make(session, "quote").total == 90
+    assert issue_document(session, "quote").total == 90
 
 
 def test_only_attendees_are_invoiced_and_only_once(session):
-    organisation, _ = employer()
+    organisation, _ = create_employer()
     first, _ = register_employees(organisation, session, 2)
     with pytest.raises(BusinessRuleError, match="seules les personnes présentes sont facturées"):
-        make(session, "invoice")
+        issue_document(session, "invoice")
     mark_attended(first)
-    assert make(session, "invoice").total == 180
+    assert issue_document(session, "invoice").total == 180
     with pytest.raises(BusinessRuleError, match="figurent déjà sur un document de ce type"):
-        make(session, "invoice")
+        issue_document(session, "invoice")
     with pytest.raises(BusinessRuleError, match="déjà facturée"):
         correct_fee(fee=first.fee, price=Decimal(0))
 
@@ -111,7 +111,7 @@ def test_only_attendees_are_invoiced_and_only_once(session):
 def test_numbering_has_no_gap_after_refused_operations(session):
     self_paid = {"payer": "person", "billed_to": "1 rue X\n31000 Toulouse"}
     for number in range(1, 4):
-        register(session=session, person=professional(number), fee=self_paid)
+        register(session=session, person=create_professional(number), fee=self_paid)
     keys = [session_payer.key for session_payer in get_session_payers(session)]
     result = issue_all(session=session, payers=[keys[0], "nobody", *keys[1:]], kind="quote")
     assert result.startswith("3 devis. Le payeur a été modifié")
@@ -126,7 +126,7 @@ def test_credited_line_can_be_invoiced_again(invoice, session):
     line = invoice.lines.first()
     issue_credit_note(invoice=invoice, line_amounts={line.pk: line.total}, reason="Prix des adhérents")
     correct_fee(fee=line.seat.registration.fee, price=Decimal(100))
-    assert make(session, "invoice").total == 100
+    assert issue_document(session, "invoice").total == 100
 
 
 def test_credited_person_is_not_auto_invoiced_and_documents_are_shown(invoice, session, staff_client):
@@ -137,25 +137,25 @@ def test_credited_person_is_not_auto_invoiced_and_documents_are_shown(invoice, s
     assert page.context["form"]["kind"].value() == "agreement", "the forgotten agreement comes next"
     assert invoice.number in page.text and credit_note.number in page.text
     assert not fees_to_invoice().exists()
-    make(session, "agreement")
+    issue_document(session, "agreement")
     assert not client.get(url).context["form"]["payers"].value()
     correct_fee(fee=session.registrations.first().fee, price=Decimal(90))
     assert fees_to_invoice().count() == 1
 
 
 def test_event_has_no_agreement_and_does_not_claim_the_exemption_of_training(session):
-    mark_attended(*register_employees(employer()[0], session))
+    mark_attended(*register_employees(create_employer()[0], session))
     session.course.kind = Course.Kind.EVENT
     assert not get_session_payers(session)[0].can_be_issued("agreement")
     with pytest.raises(BusinessRuleError, match="pas de convention"):
-        make(session, "agreement")
-    invoice = make(session, "invoice")
+        issue_document(session, "agreement")
+    invoice = issue_document(session, "invoice")
     assert invoice.vat_regime == VatRegime.SMALL
-    assert "formation" not in read(render_invoice(invoice)).words.replace(invoice.subject, "")
+    assert "formation" not in parse_pdf(render_invoice(invoice)).words.replace(invoice.subject, "")
 
 
 def test_invoice_takes_the_references_of_the_employer_but_not_for_its_fund(session):
-    hospital, _ = employer(service_code="FORM", order_number="EJ-1")
+    hospital, _ = create_employer(service_code="FORM", order_number="EJ-1")
     first, second = register_employees(hospital, session, 2)
     correct_fee(fee=second.fee, payer="fund", fund="OPCO Exemple\n75000 Paris")
     mark_attended(first, second)
@@ -167,32 +167,36 @@ def test_invoice_takes_the_references_of_the_employer_but_not_for_its_fund(sessi
 
 
 def test_self_payer_is_mailed_a_contract(session):
-    register(session=session, person=professional(1), fee={"payer": "person", "billed_to": "1 rue X\nAlbi"})
+    register(
+        session=session, person=create_professional(1), fee={"payer": "person", "billed_to": "1 rue X\nAlbi"}
+    )
     [payer] = get_session_payers(session)
     assert "contrat" in issue_all(session=session, payers=[payer.key], kind="agreement")
-    email = mailed("pro1@exemple.invalid")[-1]
+    email = get_emails_to("pro1@exemple.invalid")[-1]
     assert email.subject.startswith("Contrat ")
     assert "convention" not in email.text.lower()
 
 
 def test_agreement_pdf_renders_for_self_payer_and_for_fund(session):
-    register(session=session, person=professional(1), fee={"payer": "person", "billed_to": "1 rue X\nAlbi"})
+    register(
+        session=session, person=create_professional(1), fee={"payer": "person", "billed_to": "1 rue X\nAlbi"}
+    )
     fund = {"payer": "fund", "fund": "OPCO Exemple\n75000 Paris", "billed_to": "Clinique\nAlbi"}
-    register(session=session, person=professional(2), fee=fund)
+    register(session=session, person=create_professional(2), fee=fund)
     for payer in get_session_payers(session):
         document = issue(session=session, payer=payer.key, kind="agreement")
-        assert session.course.provider.signatory in read(render_billing_pdf(document)).words
+        assert session.course.provider.signatory in parse_pdf(render_billing_pdf(document)).words
 
 
 def test_quote_is_refused_when_network_has_no_siren(session):
-    register_employees(employer()[0], session)
+    register_employees(create_employer()[0], session)
     NetworkSettings.objects.update(siren="")
     with pytest.raises(BusinessRuleError, match="SIREN"):
-        make(session, "quote")
+        issue_document(session, "quote")
 
 
 def test_invoice_without_payment_instructions_is_refused_after_a_warning(staff_client, session):
-    mark_attended(*register_employees(employer()[0], session))
+    mark_attended(*register_employees(create_employer()[0], session))
     client = staff_client(Role.TRAINING_MANAGER)
     url = reverse("billingdocument:session", args=[session.pk])
     warning = "Une facture doit dire comment payer"
@@ -200,18 +204,18 @@ def test_invoice_without_payment_instructions_is_refused_after_a_warning(staff_c
     set_finance_settings(iban="")
     assert warning in client.get(url).text
     with pytest.raises(BusinessRuleError, match="comment payer"):
-        make(session, "invoice")
+        issue_document(session, "invoice")
 
 
 def test_only_employer_can_view_and_accept_its_documents(client, session):
-    organisation, representative = employer()
+    organisation, representative = create_employer()
     register_employees(organisation, session)
-    quote = make(session, "quote")
-    agreement = make(session, "agreement")
+    quote = issue_document(session, "quote")
+    agreement = issue_document(session, "agreement")
     with pytest.raises(BusinessRuleError, match="plus valable"):
         accept_document(document=quote, by="Claude Petit", on=quote.due_on + timedelta(days=1))
     url = reverse("espace_billing_document", args=[agreement.pk])
-    client.force_login(professional(7).user)
+    client.force_login(create_professional(7).user)
     assert client.get(url).status_code == 404
     client.force_login(representative.user)
     assert "Devis et conventions" in client.get(reverse("espace_organisation"), follow=True).text
@@ -227,9 +231,9 @@ def test_only_employer_can_view_and_accept_its_documents(client, session):
 
 def test_paid_option_cannot_be_added_to_an_invoiced_seat(session):
     lunch = make_congress(session.course).lunch
-    invoiced, other = register_employees(employer()[0], session, 2)
+    invoiced, other = register_employees(create_employer()[0], session, 2)
     mark_attended(invoiced)
-    make(session, "invoice")
+    issue_document(session, "invoice")
     Registration.objects.update(state="confirmed")
     change_choices(registration=other, options=[lunch], answers=[])
     with pytest.raises(BusinessRuleError, match="déjà facturée"):
@@ -237,13 +241,13 @@ def test_paid_option_cannot_be_added_to_an_invoiced_seat(session):
 
 
 def test_employer_sees_only_valid_certificates_of_trainees_invoiced_to_it(session):
-    organisation, representative = employer()
+    organisation, representative = create_employer()
     invoiced, revoked, erased, credited, not_invoiced = register_employees(organisation, session, 5)
     mark_attended(credited)
-    issue_credit_note(invoice=make(session, "invoice"), reason="Erreur")
+    issue_credit_note(invoice=issue_document(session, "invoice"), reason="Erreur")
     Registration.objects.filter(pk=credited.pk).update(state="absent")
     mark_attended(invoiced, revoked, erased)
-    make(session, "invoice")
+    issue_document(session, "invoice")
     certificates = [
         Certificate.objects.create(
             registration=row, code=row.pk, content={}, revoked_at=factories.now() if row == revoked else None
@@ -252,24 +256,24 @@ def test_employer_sees_only_valid_certificates_of_trainees_invoiced_to_it(sessio
     ]
     Registration.objects.filter(pk=erased.pk).update(person=None)
     assert list(certificates_for(representative.user)) == certificates[:1]
-    assert not certificates_for(factories.representative(professional(7)).person.user)
+    assert not certificates_for(factories.create_representative(create_professional(7)).person.user)
 
 
 def test_query_count_is_independent_of_number_of_payers(staff_client, session):
     client = staff_client(Role.TRAINING_MANAGER)
     self_paid = {"payer": "person", "billed_to": "1 rue X\n31000 Toulouse"}
-    register(session=session, person=professional(1), fee=self_paid)
+    register(session=session, person=create_professional(1), fee=self_paid)
     baseline = count_page_queries(client, reverse("billingdocument:session", args=[session.pk]))
     for number in range(2, 11):
-        register(session=session, person=professional(number), fee=self_paid)
+        register(session=session, person=create_professional(number), fee=self_paid)
     assert count_page_queries(client, reverse("billingdocument:session", args=[session.pk])) == baseline <= 30
 
 
 def test_stranger_using_hospital_siret_is_billed_separately_from_its_staff(session):
     """Anyone can type the hospital's SIRET, and the billing e-mail address is then their own."""
-    hospital, _ = employer()
+    hospital, _ = create_employer()
     staff = register_employees(hospital, session, 2)
-    stranger = professional(7, last_name="Abadie")
+    stranger = create_professional(7, last_name="Abadie")
     payer_data = {"payer": "employer", "siret": hospital.siret, "billing_email": "ailleurs@exemple.invalid"}
     register(session=session, person=stranger, fee=payer_data)
     people = {
@@ -282,15 +286,15 @@ def test_stranger_using_hospital_siret_is_billed_separately_from_its_staff(sessi
 
 
 def test_same_siret_with_different_billing_emails_gives_separate_payers(session):
-    hospital, _ = employer()
+    hospital, _ = create_employer()
     for index, email in enumerate(("compta@ch-exemple.invalid", "compta.ch@exemple.invalid")):
         payer_data = {"payer": "employer", "siret": hospital.siret, "billing_email": email}
-        register(session=session, person=professional(index + 1), fee=payer_data)
+        register(session=session, person=create_professional(index + 1), fee=payer_data)
     assert [len(payer.fees) for payer in get_session_payers(session)] == [1, 1]
 
 
 def test_typed_hospital_name_and_number_are_not_grouped_with_its_staff(session):
-    hospital, _ = employer()
+    hospital, _ = create_employer()
     register_employees(hospital, session, 2)
     [hospital_payer] = get_session_payers(session)
     hospital.siret = None
@@ -301,7 +305,7 @@ def test_typed_hospital_name_and_number_are_not_grouped_with_its_staff(session):
         "billed_to": "\n".join(hospital_payer.lines),
         "order_number": str(hospital.pk),
     }
-    register(session=session, person=professional(7, last_name="Aaa"), fee=payer_data)
+    register(session=session, person=create_professional(7, last_name="Aaa"), fee=payer_data)
     payers_by_organisation = {payer.organisation: payer for payer in get_session_payers(session)}
     assert {organisation: len(payer.fees) for organisation, payer in payers_by_organisation.items()} == {
         hospital: 2,
@@ -312,9 +316,9 @@ def test_typed_hospital_name_and_number_are_not_grouped_with_its_staff(session):
 
 
 def test_acceptance_recorded_by_staff_is_labelled_and_payer_notified(staff_client, session):
-    organisation, representative = employer()
+    organisation, representative = create_employer()
     register_employees(organisation, session)
-    document = make(session, "agreement")
+    document = issue_document(session, "agreement")
     manager = staff_client(Role.TRAINING_MANAGER)
     url = f"/admin/billingdocument/accord/{document.pk}/"
     assert (
@@ -324,16 +328,16 @@ def test_acceptance_recorded_by_staff_is_labelled_and_payer_notified(staff_clien
     manager.post(url, {"by": "M. Petit", "on": f"{document.issued_on:%d/%m/%Y}"})
     document.refresh_from_db()
     assert document.agreed_by == "M. Petit (enregistré par le réseau)"
-    assert mailed(representative.preferred_email)[-1].subject.startswith("Votre accord est enregistré")
+    assert get_emails_to(representative.preferred_email)[-1].subject.startswith("Votre accord est enregistré")
 
 
 def test_bounced_quote_is_flagged_until_it_is_sent_again(staff_client, session):
-    register_employees(employer()[0], session)
-    quote = make(session, "quote")
+    register_employees(create_employer()[0], session)
+    quote = issue_document(session, "quote")
     client = staff_client(Role.TRAINING_MANAGER)
     pages = (reverse("billingdocument:index"), reverse("billingdocument:inspect", args=[quote.pk]))
     drain(message_queue)
-    message_queue.record_bounce(mailed("direction@exemple.invalid")[-1].pk, BounceKind.FULL)
+    message_queue.record_bounce(get_emails_to("direction@exemple.invalid")[-1].pk, BounceKind.FULL)
     assert all("Non distribué" in client.get(url).text for url in pages)
     send_again(document=quote)
     assert not any("Non distribué" in client.get(url).text for url in pages)

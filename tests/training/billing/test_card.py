@@ -15,12 +15,19 @@ from association.finance.tasks import read_open_checkouts
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.factories import IBAN, set_finance_settings
 from tests.clock import advance_clock
-from tests.cms.documents.reading import read
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
-from tests.training.billing.selling import SIRET, employer
-from tests.training.registration.test_orders import FEE, OFFICE, details, place, states, verified
-from tests.training.registration.writing import professional
+from tests.training.billing.helpers import SIRET, create_employer
+from tests.training.registration.helpers import create_professional
+from tests.training.registration.test_orders import (
+    FEE,
+    OFFICE,
+    build_details,
+    create_confirmed_order,
+    get_states,
+    verify_email,
+)
 from training.billing.backoffice.detail_sections import PricePart, get_billing_statuses
 from training.billing.models import Fee
 from training.billing.services import card
@@ -49,7 +56,7 @@ def event(session):
 
 
 def sign_up(session, number=1, fee=BY_CARD):
-    return register(session=session, person=professional(number), fee=fee)[0]
+    return register(session=session, person=create_professional(number), fee=fee)[0]
 
 
 def start(fee):
@@ -105,7 +112,7 @@ def test_unpaid_seat_goes_to_the_waiting_list_and_late_money_is_a_refund(helloas
     start(late.fee)
     assert after(70) == ["confirmed", "waiting"]  # Somebody on HelloAsso's page has 15 more minutes.
     assert after(86) == ["cancelled", "offered"]
-    assert "pas été effectué à temps" in mailed("pro1@exemple.invalid")[-1].text
+    assert "pas été effectué à temps" in get_emails_to("pro1@exemple.invalid")[-1].text
     helloasso.pay()
     assert after(102) == ["cancelled", "offered"]
     assert (get_refunds(), Invoice.objects.count()) == ([(late.person, 180)], 0)
@@ -121,9 +128,11 @@ def test_hold_lasts_an_hour_and_only_for_who_chose_the_card(helloasso, event):
 
 @pytest.mark.parametrize("address", ["blanc@chu.invalid", OFFICE])
 def test_author_of_an_unpaid_order_is_notified_once(helloasso, event, address):
-    place(event, "Aubry", details("Blanc", address), fee=FEE | {"by_card": True})
+    create_confirmed_order(event, "Aubry", build_details("Blanc", address), fee=FEE | {"by_card": True})
     assert after(61) == ["cancelled"] * 2
-    assert sum("libérée" in message.text and "à temps" in message.text for message in mailed(OFFICE)) == 1
+    assert (
+        sum("libérée" in message.text and "à temps" in message.text for message in get_emails_to(OFFICE)) == 1
+    )
 
 
 def test_seat_is_not_released_before_helloasso_has_answered(helloasso, event):
@@ -163,8 +172,10 @@ def test_giving_up_a_held_seat_after_the_cancellation_deadline_costs_nothing(hel
 
 
 def test_order_is_one_payment_and_one_invoice_for_the_seats_it_still_has(helloasso, event):
-    order = place(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
-    other = place(event, "Hugy", "Vidy", email="autre@chu.invalid", fee=FEE | {"by_card": True})
+    order = create_confirmed_order(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
+    other = create_confirmed_order(
+        event, "Hugy", "Vidy", email="autre@chu.invalid", fee=FEE | {"by_card": True}
+    )
     first = order.registrations.earliest("pk")
     assert how_to_pay(first) is None
     start(how_to_pay(order=order)["link"].target)
@@ -172,7 +183,10 @@ def test_order_is_one_payment_and_one_invoice_for_the_seats_it_still_has(helloas
     assert after(61, card.release_unpaid_seats)[1:3] == ["confirmed"] * 2
     helloasso.pay()
     after(80)
-    assert (states(order), states(other)) == (["cancelled", "confirmed", "confirmed"], ["cancelled"] * 2)
+    assert (get_states(order), get_states(other)) == (
+        ["cancelled", "confirmed", "confirmed"],
+        ["cancelled"] * 2,
+    )
     invoice = Invoice.objects.with_balance().get()
     assert (Payment.objects.get().amount, invoice.paid, invoice.lines.count()) == (540, 360, 2)
     assert get_refunds() == [(None, 180)]
@@ -180,9 +194,9 @@ def test_order_is_one_payment_and_one_invoice_for_the_seats_it_still_has(helloas
 
 @pytest.mark.parametrize("is_representative", [False, True])
 def test_only_its_representative_pays_on_the_account_of_a_hospital(helloasso, event, is_representative):
-    hospital, director = employer(order_number="MARCHE-7", service_code="SVC-9")
-    verified(director.user, OFFICE if is_representative else "direction@exemple.invalid")
-    order = place(event, "Barault", organisation=hospital, fee={"payer": "employer"})
+    hospital, director = create_employer(order_number="MARCHE-7", service_code="SVC-9")
+    verify_email(director.user, OFFICE if is_representative else "direction@exemple.invalid")
+    order = create_confirmed_order(event, "Barault", organisation=hospital, fee={"payer": "employer"})
     start(how_to_pay(order=order)["link"].target)
     helloasso.pay()
     read_open_checkouts()
@@ -195,7 +209,7 @@ def test_only_its_representative_pays_on_the_account_of_a_hospital(helloasso, ev
 
 
 def test_who_pays_for_herself_in_an_order_is_a_purchase_of_her_own(helloasso, event):
-    order = place(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
+    order = create_confirmed_order(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
     own = order.registrations.earliest("pk")
     correct_fee(fee=own.fee, payer="person", billed_to="3 rue Privée\n81000 Albi")
     assert (how_to_pay(order=order)["amount_due"], how_to_pay(own)["amount_due"]) == (360, 180)
@@ -209,14 +223,14 @@ def test_who_pays_for_herself_in_an_order_is_a_purchase_of_her_own(helloasso, ev
 
 
 def test_payer_does_not_change_during_a_checkout(helloasso, event):
-    fee = how_to_pay(order=place(event, "Barault", "Costier", fee=FEE))["link"].target
+    fee = how_to_pay(order=create_confirmed_order(event, "Barault", "Costier", fee=FEE))["link"].target
     start(fee)
     with pytest.raises(BusinessRuleError, match="paiement par carte est en cours"):
         correct_fee(fee=fee, payer="person")
 
 
 def test_credited_seat_is_neither_offered_nor_invoiced_again(helloasso, event):
-    order = place(event, "Barault", "Costier", fee=FEE)
+    order = create_confirmed_order(event, "Barault", "Costier", fee=FEE)
     invoice = invoice_by_staff(event)
     issue_credit_note(invoice=invoice, reason="Places offertes", send=False)
     assert how_to_pay(order=order)["amount_due"] == 0
@@ -235,7 +249,7 @@ def test_unpaid_person_who_has_checked_in_keeps_her_seat_and_blocks_nobody(hello
 
 def test_order_pays_for_its_seats_then_for_the_one_that_was_waiting(helloasso, event):
     CourseSession.objects.update(capacity=2)
-    order = place(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
+    order = create_confirmed_order(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
     start(how_to_pay(order=order)["link"].target)
     helloasso.pay()
     assert after(120) == ["confirmed", "confirmed", "waiting"]
@@ -254,7 +268,7 @@ def test_payments_on_both_sides_of_midnight_settle_their_own_invoices(helloasso,
     eve = timezone.localdate() + timedelta(days=1)
     advance_clock(timezone.make_aware(datetime.combine(eve, time(23, 58))))
     CourseSession.objects.update(capacity=2)
-    order = place(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
+    order = create_confirmed_order(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
 
     def pay():
         start(how_to_pay(order=order)["link"].target)
@@ -273,7 +287,7 @@ def test_transferred_seat_is_not_paid_again_and_hides_the_first_invoice(helloass
     registration = sign_up(event)
     invoice_by_staff(event)
     assert len(how_to_pay(registration)["invoices"]) == 1
-    payment = how_to_pay(replace(registration=registration, person=professional(2)))
+    payment = how_to_pay(replace(registration=registration, person=create_professional(2)))
     assert (payment["invoices"], payment["amount_due"]) == ([], 0)
 
 
@@ -281,7 +295,7 @@ def test_confirmation_leads_to_a_page_that_names_nobody_and_can_switch_to_an_inv
     helloasso, event, client
 ):
     registration = sign_up(event)
-    url = link_in(mailed("pro1@exemple.invalid")[0], "/paiement/")
+    url = extract_link(get_emails_to("pro1@exemple.invalid")[0], "/paiement/")
     page = client.get(url).text
     assert registration.person.last_name not in page
     assert event.course.title not in page
@@ -291,9 +305,9 @@ def test_confirmation_leads_to_a_page_that_names_nobody_and_can_switch_to_an_inv
 
 def test_without_keys_pages_and_confirmation_say_when_and_how_to_pay(event, client):
     registration = sign_up(event, fee={"payer": "person"})
-    order = place(event, "Barault", fee=FEE)
+    order = create_confirmed_order(event, "Barault", fee=FEE)
     pages = [client.get(link.path).text for link in (RegistrationLink(registration), OrderLink(order))]
-    for text in (*pages, mailed("pro1@exemple.invalid")[0].text):
+    for text in (*pages, get_emails_to("pro1@exemple.invalid")[0].text):
         assert "à régler sous 30" in text
         assert IBAN in text.replace("\u00a0", " ")
         assert "par carte" not in text
@@ -308,11 +322,11 @@ def test_card_is_neither_offered_nor_awaited_while_the_network_cannot_invoice(he
 
 
 def test_invoice_issued_for_a_card_payment_is_receipted_and_not_to_deposit(helloasso, event):
-    order = place(event, "Barault", fee=FEE | {"by_card": True, "siret": "26810001300013"})
+    order = create_confirmed_order(event, "Barault", fee=FEE | {"by_card": True, "siret": "26810001300013"})
     start(how_to_pay(order=order)["link"].target)
     helloasso.pay()
     read_open_checkouts()
-    text = " ".join(read(get_invoice_pdf(Invoice.objects.get())).text.split())
+    text = " ".join(parse_pdf(get_invoice_pdf(Invoice.objects.get())).text.split())
     assert "Facture acquittée : 180,00 € payés par carte bancaire le" in text
     assert "au plus tard" not in text and "Comment payer" not in text
     assert not Invoice.objects.to_deposit()

@@ -5,10 +5,10 @@ import pytest
 from association.finance.services.files import get_invoice_pdf
 from association.organisations.models import Region, TerritorySettings
 from cms.core.errors import BusinessRuleError
-from tests.cms.documents.reading import read
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
-from tests.training.billing.selling import mark_attended
-from tests.training.registration.writing import professional
+from tests.training.billing.helpers import mark_attended
+from tests.training.registration.helpers import create_professional
 from training.billing.content import describe_activity_declaration
 from training.billing.documents import render_billing_pdf
 from training.billing.services.issuing import issue
@@ -23,21 +23,21 @@ pytestmark = pytest.mark.django_db
 def trainee(session):
     TrainingProvider.objects.update(nda_number="76 81 00000 81")
     fee = {"payer": "person", "billed_to": "1 rue X\nAlbi"}
-    return register(session=session, person=professional(), fee=fee)[0]
+    return register(session=session, person=create_professional(), fee=fee)[0]
 
 
-def make(kind):
+def issue_document(kind):
     session = CourseSession.objects.get()
     return issue(session=session, payer=get_session_payers(session)[0].key, kind=kind, send=False)
 
 
 def says(pdf, sentence):
-    return "".join(sentence.split()) in "".join(read(pdf).words.split())
+    return "".join(sentence.split()) in "".join(parse_pdf(pdf).words.split())
 
 
 def test_contract_states_each_item_of_article_l6353_4(trainee):
     CourseSession.objects.update(modality="remote")
-    pdf = render_billing_pdf(make("agreement"))
+    pdf = render_billing_pdf(issue_document("agreement"))
     sentences = (
         *("action de formation", "7 heures", "Mises en situation", "Choisir ses mots", "20 stagiaires"),  # 1°
         "Prérequis : aucun",  # 2°
@@ -53,18 +53,18 @@ def test_contract_that_would_be_void_under_article_l6353_4_is_refused(trainee):
     trainee.session.course.team.all().delete()
     missing = "les objectifs, le programme, les méthodes pédagogiques, l’évaluation et les intervenants"
     with pytest.raises(BusinessRuleError, match=missing):
-        make("agreement")
-    assert make("quote")
+        issue_document("agreement")
+    assert issue_document("quote")
 
 
 def test_quote_contract_and_invoice_state_the_number_as_article_r6351_6_requires(trainee):
-    pdfs = [render_billing_pdf(make(kind)) for kind in ("quote", "agreement")]
+    pdfs = [render_billing_pdf(issue_document(kind)) for kind in ("quote", "agreement")]
     mark_attended(trainee)
     sentence = (
         "Déclaration d’activité enregistrée sous le numéro 76 81 00000 81 auprès du préfet de région "
         "d’Occitanie"
     )
-    assert all(says(pdf, sentence) for pdf in [*pdfs, get_invoice_pdf(make("invoice"))])
+    assert all(says(pdf, sentence) for pdf in [*pdfs, get_invoice_pdf(issue_document("invoice"))])
 
 
 def test_number_from_a_former_region_names_the_region_of_the_network():
@@ -84,7 +84,7 @@ def test_course_page_advertises_the_number_as_article_l6352_12_requires(trainee,
 
 
 def test_agreement_of_version_1_0_does_not_gain_the_new_wording(trainee):
-    document = make("agreement")
+    document = issue_document("agreement")
     content = document.content
     del content["conditions"], content["replaces"], content["is_flat"], content["seller"]["declaration"]
     content["seller"]["activity_number"] = "76 81 00000 81"

@@ -9,10 +9,10 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.french import euros
 from tests import factories
-from tests.cms.mail.reading import mailed
-from tests.training import making
-from tests.training.billing.selling import SIRET, employer, register_employees
-from tests.training.registration.writing import professional
+from tests.cms.mail.helpers import get_emails_to
+from tests.training import factories as training_factories
+from tests.training.billing.helpers import SIRET, create_employer, register_employees
+from tests.training.registration.helpers import create_professional
 from training.billing.models import Fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_payer_warnings, get_session_payers
@@ -30,10 +30,10 @@ def sign_up(client, session, person, **answers):
 
 
 def test_free_course_does_not_ask_for_payer(client, site):
-    course = making.course()
-    making.online(course)
-    session = making.session(course)
-    person = professional()
+    course = training_factories.create_course()
+    training_factories.publish_with_charter(course)
+    session = training_factories.create_session(course)
+    person = create_professional()
     client.force_login(person.user)
     assert "Qui paie" not in client.get(reverse("session_sign_up", args=[session.pk])).text
     assert "Votre place est réservée" in sign_up(client, session, person)
@@ -41,7 +41,7 @@ def test_free_course_does_not_ask_for_payer(client, site):
 
 
 def test_sign_up_stores_payer_and_current_price(client, session):
-    person = professional()
+    person = create_professional()
     assert "Qui paie les 180,00" in sign_up(client, session, person)
     assert "Indiquez votre adresse" in sign_up(client, session, person, payer="person")
     assert "14 chiffres" in sign_up(client, session, person, payer="employer", siret="123")
@@ -65,16 +65,16 @@ def test_sign_up_stores_payer_and_current_price(client, session):
 
 
 def test_known_employer_needs_no_address(client, session):
-    organisation, _ = employer()
-    person = professional()
-    factories.affiliation(person, organisation, main=True)
+    organisation, _ = create_employer()
+    person = create_professional()
+    factories.create_affiliation(person, organisation, main=True)
     sign_up(client, session, person, payer="employer", organisation=organisation.pk, fund="oublié")
     assert Fee.objects.get().fund == ""
 
 
 def test_staff_can_complete_payer_later(staff_client, session):
     client = staff_client(Role.TRAINING_MANAGER)
-    person = professional()
+    person = create_professional()
     client.post(reverse("registration:sign_up", args=[session.pk]), {"person": person.pk})
     registration = Registration.objects.get()
     page = client.get(reverse("billingdocument:session", args=[session.pk])).text
@@ -87,7 +87,7 @@ def test_staff_can_complete_payer_later(staff_client, session):
 
 
 def test_session_list_shows_payer(staff_client, session):
-    register_employees(employer()[0], session)
+    register_employees(create_employer()[0], session)
     page = (
         staff_client(Role.TRAINING_MANAGER)
         .get(reverse("registration:index", query={"session": session.pk}))
@@ -97,7 +97,7 @@ def test_session_list_shows_payer(staff_client, session):
 
 
 def test_seats_sold_leave_out_the_waiting_list(staff_client, session):
-    waiting = register_employees(employer()[0], session, number=3)[-1]
+    waiting = register_employees(create_employer()[0], session, number=3)[-1]
     Registration.objects.filter(pk=waiting.pk).update(state="waiting", seat=None)
     sections = staff_client(Role.TRAINING_MANAGER).get(session.get_backoffice_url()).context["sections"]
     [billing] = [section for section in sections if section.heading == "Facturation"]
@@ -105,38 +105,41 @@ def test_seats_sold_leave_out_the_waiting_list(staff_client, session):
 
 
 def test_employer_pays_for_substitute_colleague(session):
-    organisation, _ = employer()
+    organisation, _ = create_employer()
     (first,) = register_employees(organisation, session)
     Fee.objects.update(price=150)
-    colleague = replace(registration=first, person=professional(2), organisation=organisation)
+    colleague = replace(registration=first, person=create_professional(2), organisation=organisation)
     assert (colleague.fee.price, colleague.fee.payer, colleague.fee.siret) == (150, "employer", SIRET)
 
 
 @pytest.mark.parametrize("to_confirm", ["identity", "work"])
 def test_payer_typed_by_unverified_account_does_not_pass_to_substitute(session, to_confirm):
-    organisation, _ = employer()
+    organisation, _ = create_employer()
     (first,) = register_employees(organisation, session)
     Person.objects.filter(pk=first.person_id).update(to_confirm=to_confirm)
     Fee.objects.update(billed_to="Un inconnu\n81000 Albi")
     first = Registration.objects.get(pk=first.pk)
-    assert replace(registration=first, person=professional(2), organisation=organisation).fee.billed_to == ""
+    assert (
+        replace(registration=first, person=create_professional(2), organisation=organisation).fee.billed_to
+        == ""
+    )
 
 
-def test_staff_are_warned_before_invoicing_hospital_for_unknown_person(client, session, staff):
-    hospital, _ = employer()
-    person = professional()
+def test_staff_are_warned_before_invoicing_hospital_for_unknown_person(client, session, create_staff_user):
+    hospital, _ = create_employer()
+    person = create_professional()
     sign_up(client, session, person, payer="employer", siret=SIRET)
-    client.force_login(staff(Role.TRAINING_MANAGER))
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     billing_url = reverse("billingdocument:session", args=[session.pk])
     assert "Payeur à vérifier" in client.get(billing_url).text
-    factories.affiliation(person, hospital)
+    factories.create_affiliation(person, hospital)
     assert "Payeur à vérifier" not in client.get(billing_url).text
 
 
-def test_hospital_named_by_unverified_account_is_not_preselected(client, session, staff):
-    (registration,) = register_employees(employer()[0], session)
-    factories.affiliation(registration.person, registration.organisation)
-    client.force_login(staff(Role.TRAINING_MANAGER))
+def test_hospital_named_by_unverified_account_is_not_preselected(client, session, create_staff_user):
+    (registration,) = register_employees(create_employer()[0], session)
+    factories.create_affiliation(registration.person, registration.organisation)
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     for to_confirm, is_ticked in (("", True), ("identity", False)):
         Person.objects.filter(pk=registration.person_id).update(to_confirm=to_confirm)
         (row,) = client.get(reverse("billingdocument:session", args=[session.pk])).context["rows"]
@@ -145,7 +148,7 @@ def test_hospital_named_by_unverified_account_is_not_preselected(client, session
 
 
 def test_payer_with_other_billing_name_is_not_linked_to_organisation(session):
-    hospital, _ = employer()
+    hospital, _ = create_employer()
     register_employees(hospital, session)
     type(hospital).objects.update(siret=None)
     assert get_session_payers(session)[0].organisation == hospital
@@ -154,29 +157,29 @@ def test_payer_with_other_billing_name_is_not_linked_to_organisation(session):
 
 
 def test_person_is_notified_when_somebody_registers_them_as_self_payer(session):
-    person = professional()
+    person = create_professional()
     register(session=session, person=person, fee={"payer": "person"}, user=factories.UserFactory())
-    (notification,) = mailed(person.preferred_email)
+    (notification,) = get_emails_to(person.preferred_email)
     assert "a indiqué que vous payez vous-même" in " ".join(notification.text.split())
 
 
-def test_typed_payer_name_must_be_checked_by_staff(client, session, staff):
-    register_employees(employer()[0], session)
+def test_typed_payer_name_must_be_checked_by_staff(client, session, create_staff_user):
+    register_employees(create_employer()[0], session)
     Fee.objects.update(siret="", billed_to="CHU de Toulouse\n31000 Toulouse")
-    client.force_login(staff(Role.TRAINING_MANAGER))
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     page = client.get(reverse("billingdocument:session", args=[session.pk]))
     assert "Payeur à vérifier" in page.text
     assert [row["ticked"] for row in page.context["rows"]] == [False]
 
 
 def test_self_payer_own_name_comes_first_whatever_was_typed(session):
-    person = factories.person(last_name="Toulouse")
+    person = factories.create_person(last_name="Toulouse")
     register(session=session, person=person, fee={"payer": "person", "billed_to": "CHU de Toulouse\nPurpan"})
     assert get_session_payers(session)[0].lines[0] == person.formal_name
 
 
 def test_document_is_refused_if_payer_name_changed_since_display(session):
-    person = professional(1)
+    person = create_professional(1)
     register(session=session, person=person, fee={"payer": "person", "billed_to": "1 rue X\nAlbi"})
     [displayed_payer] = get_session_payers(session)
     Person.objects.filter(pk=person.pk).update(last_name="CHU de Toulouse")
@@ -185,54 +188,58 @@ def test_document_is_refused_if_payer_name_changed_since_display(session):
 
 
 def test_free_seat_and_fund_do_not_pass_to_substitute(session):
-    organisation, _ = employer()
+    organisation, _ = create_employer()
     (first,) = register_employees(organisation, session)
     Fee.objects.update(price=0, payer="fund", fund="OPCO Santé", order_number="Dossier 12")
-    fee = replace(registration=first, person=professional(2), organisation=organisation).fee
+    fee = replace(registration=first, person=create_professional(2), organisation=organisation).fee
     assert (fee.price, fee.payer, fee.fund, fee.order_number) == (180, "", "", "")
 
 
 def test_erasing_accountant_keeps_payer_of_other_registrations(session):
-    register_employees(employer()[0], session)
+    register_employees(create_employer()[0], session)
     Fee.objects.update(billing_email="compta@chu.invalid", order_number="BC 12")
-    erase_person(person=factories.person(email="compta@chu.invalid"))
+    erase_person(person=factories.create_person(email="compta@chu.invalid"))
     assert list(Fee.objects.values_list("billing_email", "order_number")) == [("", "BC 12")]
 
 
 def test_self_payer_agreed_price_does_not_pass_to_substitute(session):
-    organisation, _ = employer()
+    organisation, _ = create_employer()
     (first,) = register_employees(organisation, session)
     Fee.objects.update(price=1, payer="person")
-    assert replace(registration=first, person=professional(2), organisation=organisation).fee.price == 180
+    assert (
+        replace(registration=first, person=create_professional(2), organisation=organisation).fee.price == 180
+    )
 
 
 def test_other_hospital_as_payer_is_flagged_and_not_passed_to_substitute(session):
-    sender = employer()[0]
+    sender = create_employer()[0]
     other = factories.OrganisationFactory(siret="35600000000048")
     (first,) = register_employees(sender, session)
-    factories.affiliation(first.person, other)
+    factories.create_affiliation(first.person, other)
     Fee.objects.update(siret=other.siret, billed_to="", order_number="BC-1")
     assert list(get_payer_warnings(get_session_payers(session)).values()) == [
         "inscription faite au nom d’une autre organisation"
     ]
-    assert replace(registration=first, person=professional(2), organisation=sender).fee.order_number == ""
+    assert (
+        replace(registration=first, person=create_professional(2), organisation=sender).fee.order_number == ""
+    )
 
 
 def test_payer_key_changes_when_participant_name_changes(session):
-    (first,) = register_employees(employer()[0], session)
+    (first,) = register_employees(create_employer()[0], session)
     displayed_key = get_session_payers(session)[0].key
     Person.objects.filter(pk=first.person_id).update(last_name="Directeur")
     assert get_session_payers(session)[0].key != displayed_key
 
 
 def test_person_cannot_be_own_substitute(session):
-    (first,) = register_employees(employer()[0], session)
+    (first,) = register_employees(create_employer()[0], session)
     with pytest.raises(BusinessRuleError, match="déjà cette place"):
         replace(registration=first, person=first.person)
 
 
 def test_document_is_refused_if_price_changed_since_display(session):
-    register_employees(employer()[0], session)
+    register_employees(create_employer()[0], session)
     [displayed_payer] = get_session_payers(session)
     Fee.objects.update(price=1)
     with pytest.raises(BusinessRuleError, match="Le payeur a été modifié"):
@@ -241,16 +248,18 @@ def test_document_is_refused_if_price_changed_since_display(session):
 
 @pytest.mark.parametrize("is_own", [True, False])
 def test_person_who_transfers_seat_is_not_sent_its_invoice(session, is_own):
-    organisation, _ = employer()
+    organisation, _ = create_employer()
     (first,) = register_employees(organisation, session)
     email = first.person.preferred_email if is_own else "compta@chu.invalid"
     Fee.objects.update(billing_email=email)
-    fee = replace(registration=first, person=professional(2), organisation=organisation).fee
+    fee = replace(registration=first, person=create_professional(2), organisation=organisation).fee
     assert fee.billing_email == ("" if is_own else email)
 
 
 def test_self_payer_registered_by_someone_else_is_flagged(session):
-    register(session=session, person=factories.person(), fee={"payer": "person", "billed_to": "1 rue X"})
+    register(
+        session=session, person=factories.create_person(), fee={"payer": "person", "billed_to": "1 rue X"}
+    )
     assert not get_payer_warnings(get_session_payers(session))
     Registration.objects.update(asked_by=factories.UserFactory())
     assert get_payer_warnings(get_session_payers(session))
@@ -258,5 +267,7 @@ def test_self_payer_registered_by_someone_else_is_flagged(session):
 
 def test_order_number_that_looks_like_a_bank_account_is_accepted(client, session):
     order_number = "20041 01005 0500013M026 06"
-    sign_up(client, session, professional(), payer="employer", billed_to="CH", order_number=order_number)
+    sign_up(
+        client, session, create_professional(), payer="employer", billed_to="CH", order_number=order_number
+    )
     assert Fee.objects.get().order_number == order_number

@@ -10,11 +10,11 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
-from tests.cms.documents.reading import read
-from tests.cms.mail.reading import mailed
-from tests.training.billing.selling import employer, register_employees
-from tests.training.registration.test_orders import FEE, OFFICE, place
-from tests.training.registration.writing import professional
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.mail.helpers import get_emails_to
+from tests.training.billing.helpers import create_employer, register_employees
+from tests.training.registration.helpers import create_professional
+from tests.training.registration.test_orders import FEE, OFFICE, create_confirmed_order
 from training.billing.documents import get_billing_pdf
 from training.billing.models import BillingDocument
 from training.billing.services.issuing import accept_document, issue
@@ -39,7 +39,7 @@ def issue_to_all(kind="agreement", **options):
     return [issue(session=session, payer=payer.key, kind=kind, **options) for payer in payers]
 
 
-def move(session, days):
+def move_session(session, days):
     session.slots.update(day=session.slots.first().day + timedelta(days=days))
     update_session_dates(CourseSession.objects.get())
 
@@ -47,7 +47,7 @@ def move(session, days):
 def count_notices():
     notify_all_session_changes(timezone.now() + timedelta(hours=1))
     return [
-        sum(message.kind == "billing.session_changed" for message in mailed(address))
+        sum(message.kind == "billing.session_changed" for message in get_emails_to(address))
         for address in (HOSPITAL, FUND, SELF_PAYER)
     ]
 
@@ -55,34 +55,36 @@ def count_notices():
 @pytest.fixture
 def agreements(session):
     """The agreements of a hospital that sends two people, of a fund and of somebody who pays."""
-    register_employees(employer()[0], session, 2)
+    register_employees(create_employer()[0], session, 2)
     fund = {"payer": "fund", "fund": "OPCO\nParis", "billed_to": "Clinique\nAlbi", "billing_email": FUND}
-    register(session=session, person=professional(7), fee=fund)
-    register(session=session, person=professional(8), fee={"payer": "person", "billed_to": "1 rue X\nAlbi"})
+    register(session=session, person=create_professional(7), fee=fund)
+    register(
+        session=session, person=create_professional(8), fee={"payer": "person", "billed_to": "1 rue X\nAlbi"}
+    )
     return issue_to_all()
 
 
 def test_payers_are_notified_once_per_move_even_back_to_the_first_date(session, agreements):
     assert count_notices() == [0, 0, 0]
-    move(session, 7)
+    move_session(session, 7)
     assert count_notices() == count_notices() == [1, 1, 0]
-    assert agreements[0].content["session"]["when"] in mailed(FUND)[-1].text.replace("\n", " ")
-    move(session, -7)
+    assert agreements[0].content["session"]["when"] in get_emails_to(FUND)[-1].text.replace("\n", " ")
+    move_session(session, -7)
     assert count_notices() == [2, 2, 0] and not issue_to_all()
 
 
 def test_payer_without_a_document_is_not_notified(session):
-    register_employees(employer()[0], session)
-    move(session, 7)
+    register_employees(create_employer()[0], session)
+    move_session(session, 7)
     assert count_notices() == [0, 0, 0]
 
 
 def test_manager_notifies_participants_and_whoever_ordered_at_once_and_only_once(session, staff_client):
-    place(session, "Barault", "Costier", fee=FEE)
+    create_confirmed_order(session, "Barault", "Costier", fee=FEE)
     manager = staff_client(Role.TRAINING_MANAGER)
     url = reverse("registration:notify_changes", args=[session.pk])
     assert url not in manager.get(session.get_backoffice_url()).text
-    move(session, 7)
+    move_session(session, 7)
     assert url in manager.get(session.get_backoffice_url()).text
     before = Message.objects.count()
     manager.post(url)
@@ -93,13 +95,13 @@ def test_manager_notifies_participants_and_whoever_ordered_at_once_and_only_once
 
 
 def test_amended_agreement_names_and_closes_the_previous_one(session):
-    register_employees(employer()[0], session)
+    register_employees(create_employer()[0], session)
     [first] = issue_to_all()
     CourseSession.objects.update(city="Rodez")
     [second] = issue_to_all()
     CourseSession.objects.update(city="Albi")
     [third] = issue_to_all()
-    words = read(get_billing_pdf(third)).words
+    words = parse_pdf(get_billing_pdf(third)).words
     assert "annule et remplace" in words and second.number in words and first.number not in words
     assert not issue_to_all()
     with pytest.raises(BusinessRuleError, match="document remplacé"):
@@ -108,11 +110,11 @@ def test_amended_agreement_names_and_closes_the_previous_one(session):
 
 @pytest.mark.parametrize("is_accepted", [True, False])
 def test_agreement_replaces_a_quote_that_is_outdated_or_unanswered(session, is_accepted):
-    register_employees(employer()[0], session)
+    register_employees(create_employer()[0], session)
     [quote] = issue_to_all("quote")
     if is_accepted:
         accept_document(document=quote, by="Claude Petit")
-        move(session, 7)
+        move_session(session, 7)
     [agreement] = issue_to_all()
     assert BillingDocument.objects.get(kind="quote").replaced_by == agreement
     assert not get_session_payers(session)[0].outdated_documents
@@ -120,7 +122,7 @@ def test_agreement_replaces_a_quote_that_is_outdated_or_unanswered(session, is_a
 
 def test_cancellation_notifies_payers_and_closes_their_documents(session, agreements):
     cancel_session(session=session, reason="Grève")
-    assert count_notices() == [1, 1, 0] and "Grève" in mailed(FUND)[-1].text
+    assert count_notices() == [1, 1, 0] and "Grève" in get_emails_to(FUND)[-1].text
     for document in BillingDocument.objects.all():
         assert document.status_display == "Session annulée"
         with pytest.raises(BusinessRuleError, match="session annulée"):
@@ -128,13 +130,13 @@ def test_cancellation_notifies_payers_and_closes_their_documents(session, agreem
 
 
 def test_only_payers_with_an_account_are_sent_to_mon_espace(agreements):
-    assert "Mon espace" in mailed(HOSPITAL)[-1].text
-    assert "/espace/" not in mailed(FUND)[-1].text and mailed(FUND)[-1].attachments.count() == 1
+    assert "Mon espace" in get_emails_to(HOSPITAL)[-1].text
+    assert "/espace/" not in get_emails_to(FUND)[-1].text and get_emails_to(FUND)[-1].attachments.count() == 1
 
 
 @pytest.mark.parametrize("send", [True, False])
 def test_document_stays_as_it_left(session, send):
-    register_employees(employer()[0], session)
+    register_employees(create_employer()[0], session)
     issue_to_all(send=send)
     if not send:
         store_missing_files()

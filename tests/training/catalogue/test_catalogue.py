@@ -8,9 +8,9 @@ from django.utils import timezone
 from association.people.models import Profession
 from cms.site.pages.models import EventIndexPage
 from cms.site.search import index_rebuild
-from tests.public_site import add
+from tests.public_site import add_page
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue import services
 from training.catalogue.models import Course
 from training.charter.services.versions import update_charter
@@ -22,15 +22,15 @@ pytestmark = pytest.mark.django_db
 def offer(site):
     """Two published courses in two towns, and one course with an unsigned charter."""
     nurse = Profession.objects.get(code="60")
-    on_site_course = making.course()
+    on_site_course = training_factories.create_course()
     on_site_course.professions = [nurse]
     on_site_course.save()
-    making.online(on_site_course)
-    making.session(on_site_course, days=40, city="Albi")
-    remote_course = making.course("Traitements oraux", themes=("medicaments",), team=True)
-    making.online(remote_course)
-    making.session(remote_course, days=80, city="Nîmes", modality="remote")
-    making.course("Secrète")
+    training_factories.publish_with_charter(on_site_course)
+    training_factories.create_session(on_site_course, days=40, city="Albi")
+    remote_course = training_factories.create_course("Traitements oraux", themes=("medicaments",), team=True)
+    training_factories.publish_with_charter(remote_course)
+    training_factories.create_session(remote_course, days=80, city="Nîmes", modality="remote")
+    training_factories.create_course("Secrète")
     return site
 
 
@@ -62,8 +62,8 @@ def test_course_page_shows_trainers_and_funders(offer, client):
 
 @pytest.mark.search_index
 def test_remote_session_link_is_never_public(site, client):
-    course = making.published_course("À distance")
-    session = making.session(course, remote_link="https://visio.invalid/secret")
+    course = training_factories.create_published_course("À distance")
+    session = training_factories.create_session(course, remote_link="https://visio.invalid/secret")
     for path in (
         "/formations/", f"/formations/{course.slug}/", f"/formations/session-{session.pk}.ics",
         "/formations/formations.ics", "/recherche/?q=distance",
@@ -72,8 +72,8 @@ def test_remote_session_link_is_never_public(site, client):
 
 
 def test_cancelled_session_shows_reason(site, client):
-    course = making.published_course("Annulable")
-    session = making.session(course)
+    course = training_factories.create_published_course("Annulable")
+    session = training_factories.create_session(course)
     services.cancel_session(session=session, reason="Salle inondée")
     text = client.get(f"/formations/{course.slug}/").text
     assert "Annulée" in text and "Salle inondée" in text
@@ -82,11 +82,11 @@ def test_cancelled_session_shows_reason(site, client):
 
 
 def test_each_session_shows_available_action(site, client):
-    course = making.published_course("Quatre dates")
-    making.session(course, external_seats_taken=20)
-    making.session(course, external_seats_taken=18)
-    making.session(course, opens_at=timezone.now() + timedelta(days=9))
-    making.session(course, closes_at=timezone.now() - timedelta(days=1))
+    course = training_factories.create_published_course("Quatre dates")
+    training_factories.create_session(course, external_seats_taken=20)
+    training_factories.create_session(course, external_seats_taken=18)
+    training_factories.create_session(course, opens_at=timezone.now() + timedelta(days=9))
+    training_factories.create_session(course, closes_at=timezone.now() - timedelta(days=1))
     text = client.get(f"/formations/{course.slug}/").text
     for expected_text in ("Complète", "2 places", "Ouvre le", "Inscriptions closes"):
         assert expected_text in text
@@ -94,15 +94,15 @@ def test_each_session_shows_available_action(site, client):
 
 @pytest.mark.parametrize(("taken", "is_said"), [((20, 3), True), ((20, 20), False), ((3, 3), False)])
 def test_catalogue_names_a_later_date_with_places_when_the_first_is_full(site, client, taken, is_said):
-    course = making.published_course("Deux dates")
+    course = training_factories.create_published_course("Deux dates")
     for days, seats in zip((30, 60), taken, strict=True):
-        making.session(course, days=days, external_seats_taken=seats)
+        training_factories.create_session(course, days=days, external_seats_taken=seats)
     assert ("Des places le" in client.get("/formations/").text) == is_said
 
 
 @pytest.mark.search_index
 def test_sessions_appear_in_agenda_and_search(offer, client):
-    add(offer.home, EventIndexPage(title="Agenda", slug="agenda"))
+    add_page(offer.home, EventIndexPage(title="Agenda", slug="agenda"))
     index_rebuild.rebuild()
     course = Course.objects.get(title="Annoncer une maladie grave")
     course.title = "Pas encore signé"
@@ -117,10 +117,10 @@ def test_sessions_appear_in_agenda_and_search(offer, client):
 
 def test_course_list_is_loaded_in_bulk(offer, client):
     """One query per course would trigger the guard in tests/guards.py."""
-    payer = making.funder()
+    payer = training_factories.create_funder()
     for number in range(6):
-        course = making.course(f"Formation {number}")
-        making.online(course, payers=[payer])
-        making.session(course)
+        course = training_factories.create_course(f"Formation {number}")
+        training_factories.publish_with_charter(course, payers=[payer])
+        training_factories.create_session(course)
     assert "8 formations" in client.get("/formations/").text
     assert client.get("/financements/").status_code == 200

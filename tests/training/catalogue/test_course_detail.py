@@ -11,9 +11,9 @@ from cms.backoffice.roles import Role
 from cms.core.dated import today
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.services import publication
-from tests.cms.backoffice.forms import shown
-from tests.knowledge.making import published
-from tests.training import making
+from tests.cms.backoffice.helpers import get_html
+from tests.knowledge.factories import create_published_guideline
+from tests.training import factories as training_factories
 from training.charter.backoffice.missing_items import MISSING_ITEM_MESSAGES, get_missing_item_url
 from training.charter.rules.completeness import UnmetRequirement
 from training.charter.services.content import latest_charter
@@ -27,8 +27,8 @@ def manager(staff_client):
 
 
 def test_course_shows_status_of_its_guidelines(site, manager):
-    course = making.course()
-    guideline_status = published(site, on=today() - timedelta(days=700))
+    course = training_factories.create_course()
+    guideline_status = create_published_guideline(site, on=today() - timedelta(days=700))
     course.guidelines = [guideline_status.page]
     course.save()
 
@@ -43,19 +43,19 @@ def test_course_shows_status_of_its_guidelines(site, manager):
 
 
 def test_selected_choices_come_first_in_long_list(manager):
-    course = making.course()
+    course = training_factories.create_course()
     (first, *_, last) = Profession.objects.filter(in_use=True)
     course.professions = [last]
     course.save()
-    page = shown(manager.get(reverse("course:edit", args=[course.pk])))
+    page = get_html(manager.get(reverse("course:edit", args=[course.pk])))
     _, choices = page.split('id="id_professions"')
     assert choices.index(escape(str(last))) < choices.index(escape(str(first)))
 
 
 def test_every_missing_item_links_to_existing_field(manager):
     """Missing items of child rows (funder, funding line, speaker) are tested in test_second_person.py."""
-    making.adopted_text()
-    charter = latest_charter(making.course())
+    training_factories.get_or_adopt_text()
+    charter = latest_charter(training_factories.create_course())
     pages = {}
     for requirement, (_, screen, field) in MISSING_ITEM_MESSAGES.items():
         if screen in ("course", "budget"):

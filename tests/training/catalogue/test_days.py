@@ -14,29 +14,29 @@ from association.organisations.models import Department
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.site.pages.models import EventIndexPage
-from tests.cms.backoffice.forms import shown
-from tests.public_site import add
+from tests.cms.backoffice.helpers import get_html
+from tests.public_site import add_page
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue import services
 from training.catalogue.models import CourseSession, CourseTrainer, SessionSlot
 from training.catalogue.timetable import format_sitting_days, group_into_sittings
 
 pytestmark = pytest.mark.django_db
-SATURDAY = making.change_of_hour() - timedelta(days=1)
-SUNDAY = making.change_of_hour()
+SATURDAY = training_factories.get_dst_start() - timedelta(days=1)
+SUNDAY = training_factories.get_dst_start()
 
 
 @shared_fixture
 def course(site):
-    published_course = making.course()
-    making.online(published_course)
+    published_course = training_factories.create_course()
+    training_factories.publish_with_charter(published_course)
     return published_course
 
 
 @shared_fixture
 def session(course):
-    return making.two_days(course)
+    return training_factories.create_two_day_session(course)
 
 
 def events(client, path):
@@ -50,12 +50,12 @@ def events(client, path):
 
 
 def test_site_shows_each_day_with_its_venue(session, client):
-    text = shown(client.get(f"/formations/{session.course.slug}/"))
+    text = get_html(client.get(f"/formations/{session.course.slug}/"))
     assert f"samedi {SATURDAY.day} mars {SATURDAY.year}, de 9 h à 17 h : Salle Garonne, Albi" in text
     assert f"dimanche {SUNDAY.day} mars {SUNDAY.year}, de 9 h à 12 h" in text
     assert "Hôpital d’essai, Rodez" in text
     assert '"subEvent"' in text
-    text = shown(client.get("/formations/"))
+    text = get_html(client.get("/formations/"))
     assert f"{SATURDAY.day} et {SUNDAY.day} mars {SUNDAY.year}" in text
     assert "Albi, Rodez" in text
 
@@ -71,8 +71,8 @@ def test_calendar_events_exclude_nights_and_follow_daylight_saving(session, clie
 
 
 def test_agenda_lists_each_day(session, client, site):
-    add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
-    text = shown(client.get("/agenda/"))
+    add_page(site.home, EventIndexPage(title="Agenda", slug="agenda"))
+    text = get_html(client.get("/agenda/"))
     assert "samedi, 9 h – 17 h (Salle Garonne, Albi), puis dimanche" in text
     assert "9 h – 12 h (Hôpital d’essai, Rodez)" in text
 
@@ -82,10 +82,10 @@ def test_a_course_is_found_in_each_of_its_departments(session, client):
     aveyron = Department.objects.get(pk="12")
     CourseSession.objects.update(department=tarn)
     SessionSlot.objects.filter(day=SUNDAY).update(department=aveyron)
-    making.online(other := making.course("Ailleurs"))
-    making.session(other, department=tarn)
+    training_factories.publish_with_charter(other := training_factories.create_course("Ailleurs"))
+    training_factories.create_session(other, department=tarn)
     for code, expected_text in (("81", "2 formations"), ("12", "1 formation ")):
-        assert expected_text in shown(client.get(f"/formations/?departement={code}"))
+        assert expected_text in get_html(client.get(f"/formations/?departement={code}"))
 
 
 def test_repeated_session_copies_days_and_venues(session):
@@ -99,14 +99,16 @@ def test_repeated_session_copies_days_and_venues(session):
 
 def test_removed_trainer_is_assigned_to_no_half_day(session):
     session.course.team.all().delete()
-    CourseTrainer.objects.create(course=session.course, trainer=making.trainer(email="autre@exemple.invalid"))
+    CourseTrainer.objects.create(
+        course=session.course, trainer=training_factories.create_trainer(email="autre@exemple.invalid")
+    )
     services.unassign_former_trainers(session.course)
     assert session.sittings[1].trainers == []
 
 
 def test_trainer_records_can_be_merged_and_unmerged(session):
     slot_trainer = session.slots.last().trainers.get()
-    survivor = making.trainer(email="autre@exemple.invalid")
+    survivor = training_factories.create_trainer(email="autre@exemple.invalid")
     merge_record = merge(
         model="people.Person", survivor_id=survivor.person_id, absorbed_id=slot_trainer.person_id, user=None
     )
@@ -171,14 +173,14 @@ def test_dates_that_gave_no_half_days_are_refused_and_kept(course, staff_client)
 def test_unusual_schedule_is_saved_with_warnings(course, staff_client):
     manager = staff_client(Role.TRAINING_MANAGER)
     year = today().year + 1
-    other = making.course("Au même moment", team=False)
+    other = training_factories.create_course("Au même moment", team=False)
     CourseTrainer.objects.create(course=other, trainer=course.team.get().trainer)
     holiday = date(year, 5, 1)
-    other_session = making.session(other, city="Nîmes")
+    other_session = training_factories.create_session(other, city="Nîmes")
     other_session.slots.update(day=holiday)
     form_data = build_form_data(course, morning(holiday), capacity=20, room_seats=12)
     page = manager.post(reverse("coursesession:add"), form_data, follow=True)
-    text = shown(page)
+    text = get_html(page)
     assert f"1er mai {year} est férié" in text
     assert "la salle compte 12 places, alors que la session en prévoit 20" in text
     assert "intervient au même moment ailleurs : Au même moment, Nîmes" in text
@@ -188,11 +190,11 @@ def test_unusual_schedule_is_saved_with_warnings(course, staff_client):
 def test_room_entered_for_half_day_applies_only_to_it(course, staff_client):
     manager = staff_client(Role.TRAINING_MANAGER)
     day = date(today().year + 1, 3, 9)
-    other = making.trainer(email="autre@exemple.invalid", last_name="Durand")
+    other = training_factories.create_trainer(email="autre@exemple.invalid", last_name="Durand")
     CourseTrainer.objects.create(course=course, trainer=other)
     other_venue = {"place": "Hôpital", "city": "Rodez", "trainers": [other.pk]}
     second_morning = morning(day + timedelta(days=1), **other_venue)
-    stranger = making.trainer(email="inconnu@exemple.invalid")
+    stranger = training_factories.create_trainer(email="inconnu@exemple.invalid")
     refused = manager.post(
         reverse("coursesession:add"), build_form_data(course, second_morning | {"trainers": [stranger.pk]})
     )

@@ -10,8 +10,8 @@ from cms.core.dated import today
 from cms.site.pages.agenda import AgendaQuery
 from cms.site.pages.models import Theme
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
-from tests.training.making import bare_session
+from tests.training import factories as training_factories
+from tests.training.factories import create_bare_session
 from training.catalogue.agenda_source import get_session_entries
 from training.catalogue.models import Course
 from training.catalogue.offer import CourseSearch, OfferedCourse, get_offered_course
@@ -27,14 +27,17 @@ WORKSHOP = "Atelier sommeil"
 @shared_fixture
 def courses(site):
     """Two published courses, a published event for patients and an unsigned course, by title."""
-    nursing = making.course(NURSING)
+    nursing = training_factories.create_course(NURSING)
     nursing.professions = [Profession.objects.get(code="60")]
     nursing.save()
-    drugs = making.course(DRUGS, themes=("medicaments",))
-    workshop = making.course(WORKSHOP, kind="event", audience="patients")
+    drugs = training_factories.create_course(DRUGS, themes=("medicaments",))
+    workshop = training_factories.create_course(WORKSHOP, kind="event", audience="patients")
     for course in (nursing, drugs, workshop):
-        making.online(course)
-    return {course.title: course for course in (nursing, drugs, workshop, making.course("Secrète"))}
+        training_factories.publish_with_charter(course)
+    return {
+        course.title: course
+        for course in (nursing, drugs, workshop, training_factories.create_course("Secrète"))
+    }
 
 
 def get_agenda(**criteria):
@@ -42,9 +45,9 @@ def get_agenda(**criteria):
 
 
 def test_catalogue_lists_published_professional_courses_that_match_by_next_session(courses, now):
-    bare_session(courses[DRUGS], modality="remote")
-    bare_session(courses[NURSING], days=1, modality="remote", cancelled_on=today())
-    bare_session(courses["Secrète"])
+    create_bare_session(courses[DRUGS], modality="remote")
+    create_bare_session(courses[NURSING], days=1, modality="remote", cancelled_on=today())
+    create_bare_session(courses["Secrète"])
     for query, expected in (
         ({}, [DRUGS, NURSING]),
         ({"theme": "x", "mois": "13", "organisme": "-1"}, []),
@@ -62,12 +65,12 @@ def test_catalogue_lists_published_professional_courses_that_match_by_next_sessi
 def test_course_page_shows_the_sessions_of_a_published_course_since_a_year_ago(courses, now):
     course = courses[NURSING]
     year_ago = now - timedelta(days=365)
-    bare_session(course, days=-366, ends_at=year_ago)
-    old = bare_session(course, days=-366, ends_at=year_ago + SECOND)
-    cancelled = bare_session(course, days=1, cancelled_on=today())
-    planned = making.session(course)
-    bare_session(course, days=None)
-    bare_session(courses[DRUGS])
+    create_bare_session(course, days=-366, ends_at=year_ago)
+    old = create_bare_session(course, days=-366, ends_at=year_ago + SECOND)
+    cancelled = create_bare_session(course, days=1, cancelled_on=today())
+    planned = training_factories.create_session(course)
+    create_bare_session(course, days=None)
+    create_bare_session(courses[DRUGS])
     offered = get_offered_course(course.slug, now)
     assert [row.pk for row in offered.past_sessions] == [old.pk]
     assert [row.pk for row in offered.upcoming_sessions] == [cancelled.pk, planned.pk]
@@ -82,18 +85,18 @@ def test_half_days_name_only_the_signed_team_and_only_if_it_has_several_members(
 
 
 def test_agenda_lists_dated_sessions_of_published_courses_under_their_signed_title(courses, now):
-    bare_session(courses[NURSING], days=-1, ends_at=now)
-    bare_session(courses[NURSING], days=None)
-    bare_session(courses[DRUGS], days=-1, ends_at=now - SECOND)
+    create_bare_session(courses[NURSING], days=-1, ends_at=now)
+    create_bare_session(courses[NURSING], days=None)
+    create_bare_session(courses[DRUGS], days=-1, ends_at=now - SECOND)
     for days in (-2, 2):
-        bare_session(courses["Secrète"], days=days)
+        create_bare_session(courses["Secrète"], days=days)
     Course.objects.filter(title=NURSING).update(title="Pas encore signé")
     assert (get_agenda(), get_agenda(past=True)) == ([NURSING], [DRUGS])
 
 
 def test_agenda_filters_sessions_by_kind_audience_and_signed_theme(courses):
     for days, title in enumerate((NURSING, DRUGS, WORKSHOP)):
-        bare_session(courses[title], days=days)
+        create_bare_session(courses[title], days=days)
     assert get_agenda(with_training=False) == [WORKSHOP]
     assert get_agenda(audiences=("professionals",)) == [NURSING, DRUGS]
     assert get_agenda(theme=Theme.objects.get(slug="medicaments").pk) == [DRUGS]
@@ -106,6 +109,6 @@ def test_search_indexes_only_the_requested_courses_that_are_published(courses):
 
 
 def test_restricted_catalogue_adds_nothing_to_the_agenda_or_the_search(courses, site):
-    bare_session(courses[DRUGS])
+    create_bare_session(courses[DRUGS])
     site.catalogue.view_restrictions.create(restriction_type="login")
     assert get_agenda() == list(get_course_entries([courses[DRUGS].pk])) == []

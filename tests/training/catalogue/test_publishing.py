@@ -13,7 +13,7 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
 from tests.factories import UserFactory
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue import publishing, rules
 from training.catalogue.models import CataloguePage, Course, TrainingProvider
 from training.charter.services import interests
@@ -34,9 +34,9 @@ def test_any_hours_split_into_valid_half_days(hours):
 
 
 @pytest.fixture
-def submit(client, staff, site):
+def submit(client, create_staff_user, site):
     """Return submit(**fields), which posts the form of a one-day course and returns the next page's text."""
-    client.force_login(staff(Role.TRAINING_MANAGER))
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     data = {
         "kind": "training", "title": "La douleur", "summary": "Le point.", "price": 0, "city": "Albi",
         "day": today() + timedelta(days=500), "start": "09:00", "end": "17:00", "funding": "none",
@@ -85,8 +85,8 @@ def test_form_proposes_an_event_which_stays_out_of_qualiopi(submit, client):
     assert Course.objects.count() == 1 and not Course.objects.training()
 
 
-def test_communication_officer_publishes_only_events(submit, client, staff):
-    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+def test_communication_officer_publishes_only_events(submit, client, create_staff_user):
+    client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
     submit(kind="training", audience="everyone")
     course = Course.objects.online().get()
     assert (course.kind, course.audience) == ("event", "everyone")
@@ -100,21 +100,21 @@ def test_invalid_form_saves_nothing(submit):
 
 @pytest.mark.parametrize("fields", [{"funding": "review"}, {"summary": "Offert par Laboratoire Exemple."}])
 def test_course_with_a_company_is_saved_but_not_published(submit, fields):
-    making.funder()
+    training_factories.create_funder()
     assert "doit être relu et signé" in submit(**fields)
     assert Course.objects.exists() and not Course.objects.online().exists()
     with pytest.raises(BusinessRuleError, match="doit être relu et signé"):
         publish_on_declaration(charter=latest_charter(Course.objects.get()), user=UserFactory())
 
 
-def test_event_that_needs_a_review_is_emailed_to_the_training_manager(submit, client, staff):
-    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+def test_event_that_needs_a_review_is_emailed_to_the_training_manager(submit, client, create_staff_user):
+    client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
     submit(audience="everyone", funding="review")
     assert Message.objects.filter(subject__contains="à compléter").count() == 1
 
 
 def test_company_named_in_an_option_requires_a_review(db):
-    course = making.course("Congrès")
+    course = training_factories.create_course("Congrès")
     question = Question.objects.create(terms=SignUpTerms.objects.create(course=course), label="Repas")
     Option.objects.create(question=question, label="Déjeuner offert par Laboratoires Fictiva")
     with pytest.raises(BusinessRuleError, match="Fictiva"):
@@ -122,9 +122,9 @@ def test_company_named_in_an_option_requires_a_review(db):
 
 
 def test_funding_or_declared_interest_requires_a_review(db):
-    funded = making.course("Financée")
-    linked = making.course("Liée")
-    making.line(funded, making.funder())
+    funded = training_factories.create_course("Financée")
+    linked = training_factories.create_course("Liée")
+    training_factories.add_funding_line(funded, training_factories.create_funder())
     link = {"company": "Fictiva", "nature": "speaking", "start_on": today()}
     interests.answer_by_link(
         interest=latest_charter(linked).interests.get(), nothing_to_declare=False, links=[link]
@@ -145,9 +145,9 @@ def test_corrected_title_is_published_by_one_person(submit, client):
 
 
 def test_duplicate_has_team_questions_and_session_but_no_funding(db):
-    course = making.course()
-    making.session(course)
-    making.online(course, payers=[making.funder()])
+    course = training_factories.create_course()
+    training_factories.create_session(course)
+    training_factories.publish_with_charter(course, payers=[training_factories.create_funder()])
     question = Question.objects.create(terms=SignUpTerms.objects.create(course=course), label="Atelier")
     Option.objects.create(question=question, label="Hypnose", capacity=12)
     day = today() + timedelta(days=90)

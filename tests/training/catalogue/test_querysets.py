@@ -5,9 +5,9 @@ from datetime import time, timedelta
 import pytest
 
 from cms.core.dated import today
-from tests.training import making
-from tests.training.making import bare_session
-from tests.training.registration.writing import stored
+from tests.training import factories as training_factories
+from tests.training.factories import create_bare_session
+from tests.training.registration.helpers import create_registration
 from training.catalogue.models import Course, CourseSession, CourseTrainer, SessionSlot
 from training.charter.models import FundingCharter
 from training.registration.models import SlotSignature
@@ -18,7 +18,7 @@ SECOND = timedelta(seconds=1)
 
 
 def draft(title="Brouillon", **fields):
-    return making.course(title, team=False, **fields)
+    return training_factories.create_course(title, team=False, **fields)
 
 
 def add_slot(session, **fields):
@@ -26,10 +26,10 @@ def add_slot(session, **fields):
 
 
 def test_course_and_its_sessions_are_online_while_a_published_charter_is_valid():
-    course = making.published_course()
-    session = bare_session(course)
+    course = training_factories.create_published_course()
+    session = create_bare_session(course)
     charter = course.charters.get()
-    bare_session(draft())
+    create_bare_session(draft())
 
     def get_online(on=None):
         models = (Course.objects.online, CourseSession.objects.online, FundingCharter.objects.in_force)
@@ -43,37 +43,40 @@ def test_course_and_its_sessions_are_online_while_a_published_charter_is_valid()
 
 
 def test_next_session_is_the_first_of_the_course_that_is_neither_started_nor_cancelled():
-    course = making.published_course()
+    course = training_factories.create_published_course()
     other = draft()
-    bare_session(course, days=9)
-    first = bare_session(course, days=5)
-    bare_session(course, days=0)
-    bare_session(course, days=1, cancelled_on=today())
+    create_bare_session(course, days=9)
+    first = create_bare_session(course, days=5)
+    create_bare_session(course, days=0)
+    create_bare_session(course, days=1, cancelled_on=today())
     rows = Course.objects.with_next_session().values_list("pk", "is_online", "next_at", "upcoming_count")
     assert set(rows) == {(course.pk, True, first.starts_at, 2), (other.pk, False, None, 0)}
 
 
 def test_training_leaves_out_events_and_network_training_also_partners():
     own = draft()
-    partner = draft("Partenaire", provider=making.provider(name="Partenaire"))
-    session, *_ = (bare_session(course) for course in (own, partner, draft("Soirée", kind="event")))
+    partner = draft("Partenaire", provider=training_factories.create_provider(name="Partenaire"))
+    session, *_ = (create_bare_session(course) for course in (own, partner, draft("Soirée", kind="event")))
     assert set(Course.objects.training()) == {own, partner}
     assert list(CourseSession.objects.network_training()) == [session]
 
 
 def test_week_has_the_sessions_in_progress_or_starting_within_seven_days(now):
     course = draft()
-    expected = {bare_session(course, days=-1, ends_at=now + SECOND), bare_session(course, days=7)}
-    bare_session(course, days=-1, ends_at=now)
-    bare_session(course, days=7.01)
-    bare_session(course, days=1, cancelled_on=today())
+    expected = {
+        create_bare_session(course, days=-1, ends_at=now + SECOND),
+        create_bare_session(course, days=7),
+    }
+    create_bare_session(course, days=-1, ends_at=now)
+    create_bare_session(course, days=7.01)
+    create_bare_session(course, days=1, cancelled_on=today())
     assert set(CourseSession.objects.this_week()) == expected
 
 
 def test_other_venue_flag_needs_a_half_day_of_that_session_with_its_own_venue():
     course = draft()
-    moved = bare_session(course)
-    plain = bare_session(course)
+    moved = create_bare_session(course)
+    plain = create_bare_session(course)
     add_slot(moved, modality="remote")
     add_slot(plain)
     rows = CourseSession.objects.with_other_venue_flag().values_list("pk", "has_other_venue")
@@ -82,17 +85,17 @@ def test_other_venue_flag_needs_a_half_day_of_that_session_with_its_own_venue():
 
 def test_professional_session_is_to_conclude_once_ended_with_a_named_confirmed_seat(now):
     def make(course, state="confirmed", **fields):
-        session = bare_session(course, **{"days": -1, "ends_at": now} | fields)
-        stored(session, state)
+        session = create_bare_session(course, **{"days": -1, "ends_at": now} | fields)
+        create_registration(session, state)
         return session
 
     course = draft()
     unsigned = make(course)
     signed = make(course)
-    stored(unsigned)
+    create_registration(unsigned)
     add_slot(unsigned)
     SlotSignature.objects.create(slot=add_slot(signed), signatory="Dr Martin", present=1)
-    stored(make(course, "attended"), person=None)
+    create_registration(make(course, "attended"), person=None)
     make(course, ends_at=now + SECOND)
     make(course, cancelled_on=today())
     make(draft("Atelier", kind="event", audience="patients"))
@@ -102,7 +105,7 @@ def test_professional_session_is_to_conclude_once_ended_with_a_named_confirmed_s
 
 def test_teaching_team_leaves_out_reviewers():
     course = draft()
-    trainer = making.trainer()
+    trainer = training_factories.create_trainer()
     for role in CourseTrainer.Role:
         CourseTrainer.objects.create(course=course, trainer=trainer, role=role)
     assert set(CourseTrainer.objects.teaching().values_list("role", flat=True)) == {"speaker", "lead"}

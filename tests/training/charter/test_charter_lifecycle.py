@@ -9,10 +9,10 @@ from association.people.models import InterestDeclaration
 from association.people.services.declarations import declare_interests
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
+from tests.training import factories as training_factories
 from training.charter.models import FundingCharter, FundingLine, IndependenceThresholds
 from training.charter.rules.checksum import compute_checksum
 from training.charter.services import approval, funding, interests, texts
@@ -30,16 +30,16 @@ LINK = {
 
 
 def test_funder_must_sign_charter_before_funding():
-    course = making.course()
-    payer = making.funder(signed=False)
-    making.adopted_text()
+    course = training_factories.create_course()
+    payer = training_factories.create_funder(signed=False)
+    training_factories.get_or_adopt_text()
     with pytest.raises(BusinessRuleError, match="n’a pas signé la version 1"):
-        making.line(course, payer)
+        training_factories.add_funding_line(course, payer)
     assert not FundingLine.objects.exists()
 
 
 def test_text_changed_since_display_is_not_adopted():
-    making.adopted_text()
+    training_factories.get_or_adopt_text()
     text = texts.prepare()
     fingerprint = texts.hash_text(text)
     text.commitments.update(sentence="Le financeur choisit les orateurs.")
@@ -48,22 +48,22 @@ def test_text_changed_since_display_is_not_adopted():
 
 
 def test_new_charter_text_requires_new_signature():
-    payer = making.funder()
-    course = making.course()
+    payer = training_factories.create_funder()
+    course = training_factories.create_course()
     text = texts.prepare()
     texts.adopt(text=text, on=today(), decision="CA, n° 9")
     with pytest.raises(BusinessRuleError, match="version 2"):
-        making.line(course, payer)
+        training_factories.add_funding_line(course, payer)
 
 
 @shared_fixture
 def course():
-    return making.course()
+    return training_factories.create_course()
 
 
 def test_no_funding_statement_conflicts_with_company_funding(course):
-    making.ready(course)
-    making.line(course, making.funder())
+    training_factories.complete_charter(course)
+    training_factories.add_funding_line(course, training_factories.create_funder())
     charter = latest_charter(course)
     assert not charter.nothing_received, "it is taken back"
     with pytest.raises(BusinessRuleError, match="Une entreprise finance"):
@@ -71,7 +71,7 @@ def test_no_funding_statement_conflicts_with_company_funding(course):
 
 
 def test_title_change_requires_new_review(course):
-    approval.review(charter=making.ready(course), user=UserFactory())
+    approval.review(charter=training_factories.complete_charter(course), user=UserFactory())
     course.title = "Autre titre"
     course.save()
     assert update_charter(course=course).state == "draft"
@@ -79,13 +79,13 @@ def test_title_change_requires_new_review(course):
 
 def test_speaker_declares_interests_through_email_link(course, client, site):
     interests.request_missing_declarations(charter=latest_charter(course))
-    link = link_in(mailed("intervenante@exemple.invalid")[0], "/interets/")
+    link = extract_link(get_emails_to("intervenante@exemple.invalid")[0], "/interets/")
     assert "Vos liens d’intérêts" in client.get(link).text
     assert not InterestDeclaration.objects.exists(), "opening it declares nothing"
     client.post(link, {"nothing": "on", "liens-TOTAL_FORMS": "0", "liens-INITIAL_FORMS": "0"})
     assert latest_charter(course).interests.get().declaration.nothing_to_declare
     assert "Merci" in client.get(link).text
-    making.signed(course)
+    training_factories.complete_and_sign_charter(course)
     assert client.get(link).status_code == 404, "it dies with the signature"
 
 
@@ -106,7 +106,7 @@ def test_only_paper_declaration_can_be_reused_and_its_reading_is_logged(course):
 
 
 def test_link_replaced_during_submission_records_no_declaration():
-    charter = latest_charter(making.course())
+    charter = latest_charter(training_factories.create_course())
     stale_interest = charter.interests.get()
     charter.interests.update(email="autre@exemple.invalid", asked_at=timezone.now())
     with pytest.raises(BusinessRuleError, match="vient d’être remplacé"):
@@ -128,17 +128,19 @@ def test_interest_related_to_subject_requires_mitigation(course):
 
 def test_blocking_board_threshold_prevents_submission():
     IndependenceThresholds.objects.create(start_on="2020-01-01", decision="CA", course_blocking=10)
-    course = making.course()
+    course = training_factories.create_course()
     with pytest.raises(BusinessRuleError, match="Il manque encore 1 élément"):
-        making.ready(course, payers=[making.funder()], budget=5000)
+        training_factories.complete_charter(course, payers=[training_factories.create_funder()], budget=5000)
 
 
 def test_threshold_set_after_the_review_prevents_signature():
-    charter = making.ready(making.course(), payers=[making.funder()], budget=5000)
+    charter = training_factories.complete_charter(
+        training_factories.create_course(), payers=[training_factories.create_funder()], budget=5000
+    )
     approval.review(charter=charter, user=UserFactory())
     IndependenceThresholds.objects.create(start_on="2020-01-01", decision="CA", course_blocking=10)
     with pytest.raises(BusinessRuleError, match="Il manque encore 1 élément"):
-        approval.sign(charter=charter, user=UserFactory(), signatory=making.president())
+        approval.sign(charter=charter, user=UserFactory(), signatory=training_factories.get_president_pk())
 
 
 def test_amendment_replaces_previous_version_and_lists_changes(
@@ -148,11 +150,11 @@ def test_amendment_replaces_previous_version_and_lists_changes(
     monkeypatch.setattr(
         notifications, "notify_of_programme", lambda course, news: notified_changes.append(news)
     )
-    course = making.course()
-    making.online(course)
-    making.line(course, making.funder())
+    course = training_factories.create_course()
+    training_factories.publish_with_charter(course)
+    training_factories.add_funding_line(course, training_factories.create_funder())
     with django_capture_on_commit_callbacks(execute=True):
-        making.published_again(course)
+        training_factories.publish_next_charter(course)
     assert notified_changes == [["Laboratoire Exemple finance désormais cette formation."]]
     assert sorted(FundingCharter.objects.values_list("version", "state")) == [
         (1, "amended"),
@@ -161,7 +163,7 @@ def test_amendment_replaces_previous_version_and_lists_changes(
 
 
 def test_unsigned_amendment_can_be_abandoned(course):
-    making.online(course)
+    training_factories.publish_with_charter(course)
     amendment = open_version(course=course)
     assert abandon(charter=amendment).version == 1
     with pytest.raises(BusinessRuleError, match="ne peut pas être abandonnée"):
@@ -169,7 +171,7 @@ def test_unsigned_amendment_can_be_abandoned(course):
 
 
 def test_signed_version_is_immutable(course):
-    making.online(course, payers=[making.funder()])
+    training_factories.publish_with_charter(course, payers=[training_factories.create_funder()])
     line = FundingLine.objects.get()
     line.amount = 1
     with pytest.raises(Exception, match="[Cc]réez un avenant"):
@@ -177,7 +179,7 @@ def test_signed_version_is_immutable(course):
 
 
 def test_review_is_refused_if_content_changed_since_display(course):
-    charter = making.ready(course)
+    charter = training_factories.complete_charter(course)
     displayed_checksum = compute_checksum(build_content_to_sign(charter))
     course.title = "Un titre que personne n’a relu"
     course.save()
@@ -188,20 +190,24 @@ def test_review_is_refused_if_content_changed_since_display(course):
 
 
 def test_change_after_review_requires_new_review_before_signature():
-    course = making.course()
+    course = training_factories.create_course()
     officer = UserFactory()
-    approval.review(charter=making.ready(course), user=UserFactory())
+    approval.review(charter=training_factories.complete_charter(course), user=UserFactory())
     course.title = "Un autre titre"
     course.save()
     with pytest.raises(BusinessRuleError, match="a été modifié depuis la relecture"):
-        approval.sign(charter=latest_charter(course), user=officer, signatory=making.president())
+        approval.sign(
+            charter=latest_charter(course), user=officer, signatory=training_factories.get_president_pk()
+        )
     approval.review(charter=latest_charter(course), user=UserFactory())
-    signed = approval.sign(charter=latest_charter(course), user=officer, signatory=making.president())
+    signed = approval.sign(
+        charter=latest_charter(course), user=officer, signatory=training_factories.get_president_pk()
+    )
     assert signed.signed_at
 
 
 def test_speaker_cannot_review_or_sign_charter():
-    charter = making.ready(making.course())
+    charter = training_factories.complete_charter(training_factories.create_course())
     speaker = charter.interests.get().person
     speaker.user = UserFactory()
     speaker.save()
@@ -209,41 +215,43 @@ def test_speaker_cannot_review_or_sign_charter():
         approval.review(charter=charter, user=speaker.user)
     approval.review(charter=charter, user=UserFactory())
     with pytest.raises(BusinessRuleError, match="Vous intervenez"):
-        approval.sign(charter=charter, user=speaker.user, signatory=making.president())
+        approval.sign(charter=charter, user=speaker.user, signatory=training_factories.get_president_pk())
 
 
 def test_charter_expires_with_its_declarations_of_interest():
-    charter = making.ready(making.course())
+    charter = training_factories.complete_charter(training_factories.create_course())
     declaration = charter.interests.get().declaration
     declaration.valid_until = today() + timedelta(days=40)
     declaration.save()
-    charter = making.reviewed_and_signed(charter)
+    charter = training_factories.review_and_sign(charter)
     assert charter.valid_until == today() + timedelta(days=40)
 
 
 def test_lowered_threshold_blocks_previously_signed_charter():
-    charter = making.signed(making.course(), payers=[making.funder()], budget=5000)
+    charter = training_factories.complete_and_sign_charter(
+        training_factories.create_course(), payers=[training_factories.create_funder()], budget=5000
+    )
     IndependenceThresholds.objects.create(start_on="2020-01-01", decision="CA", course_blocking=10)
     with pytest.raises(BusinessRuleError, match="dépasse un seuil"):
         approval.publish(charter=charter)
 
 
 def test_gift_payment_date_is_recorded_without_amendment(course):
-    making.online(course, payers=[making.funder()])
+    training_factories.publish_with_charter(course, payers=[training_factories.create_funder()])
     funding.change_line(line=FundingLine.objects.get(), given_on=today(), status="received")
     assert FundingLine.objects.get().given_on == today()
     assert latest_charter(course).version == 1
 
 
 def test_two_years_cannot_be_prepared_at_once(course):
-    making.online(course)
+    training_factories.publish_with_charter(course)
     open_version(course=course, year=today().year + 1)
     with pytest.raises(BusinessRuleError, match="est en préparation"):
         open_version(course=course, year=today().year)
 
 
 def test_version_published_meanwhile_cannot_be_closed():
-    stale_charter = making.signed(making.course())
+    stale_charter = training_factories.complete_and_sign_charter(training_factories.create_course())
     approval.publish(charter=FundingCharter.objects.get(pk=stale_charter.pk))
     with pytest.raises(BusinessRuleError, match="vient d’être mise en ligne"):
         approval.close(charter=stale_charter)

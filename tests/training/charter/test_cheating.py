@@ -19,8 +19,8 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail import kinds
 from tests import factories
-from tests.cms.mail.reading import mailed
-from tests.training import making
+from tests.cms.mail.helpers import get_emails_to
+from tests.training import factories as training_factories
 from training.charter import register
 from training.charter.backoffice.funder_kind import FunderForm
 from training.charter.backoffice.funders import funders as screens
@@ -39,7 +39,7 @@ BUDGET = 10_000
 
 def amended(scene, **values):
     funding.change_line(line=scene.line, user=scene.author, **values)
-    making.published_again(scene.course)
+    training_factories.publish_next_charter(scene.course)
 
 
 def withdrawn(scene):
@@ -78,7 +78,7 @@ def renamed(scene):
     bound_form = form_class(form_data | {"products": ""}, instance=scene.payer)
     assert bound_form.is_valid(), bound_form.errors
     bound_form.save()
-    making.published_again(scene.course)
+    training_factories.publish_next_charter(scene.course)
 
 
 def of_another_nature(scene, second):
@@ -90,20 +90,22 @@ def of_another_nature(scene, second):
         expected_checksum=compute_checksum(funders.get_kind_change_request(funder)),
         user=second,
     )
-    making.published_again(scene.course)
+    training_factories.publish_next_charter(scene.course)
 
 
 def changed_while_read(scene):
-    charter = making.ready_again(scene.course)
+    charter = training_factories.complete_next_charter(scene.course)
     displayed_checksum = compute_checksum(build_content_to_sign(charter))
     FundingLine.objects.filter(charter=charter).update(amount=1)
     approval.review(charter=charter, expected_checksum=displayed_checksum, user=scene.reader)
 
 
 def signed_by(scene, *, officer=None, signatory=None):
-    charter = approval.review(charter=making.ready_again(scene.course), user=scene.reader)
+    charter = approval.review(
+        charter=training_factories.complete_next_charter(scene.course), user=scene.reader
+    )
     officer = officer or factories.UserFactory()
-    approval.sign(charter=charter, signatory=signatory or making.president(), user=officer)
+    approval.sign(charter=charter, signatory=signatory or training_factories.get_president_pk(), user=officer)
 
 
 def signed_for_a_speaker(scene):
@@ -113,16 +115,16 @@ def signed_for_a_speaker(scene):
 
 
 def signed_after_the_mandate(scene):
-    key = making.president()
+    key = training_factories.get_president_pk()
     Mandate.objects.update(end_on=today())
     signed_by(scene, signatory=key)
 
 
 def of_a_partner(scene):
-    scene.course.provider = making.provider(name="Organisme complice")
+    scene.course.provider = training_factories.create_provider(name="Organisme complice")
     scene.course.save()
     update_charter(course=scene.course, user=scene.author)
-    making.published_again(scene.course)
+    training_factories.publish_next_charter(scene.course)
     assert register.get_online_dossier(scene.course).is_network_course, (
         "its money stays in the year of the network"
     )
@@ -130,18 +132,20 @@ def of_a_partner(scene):
 
 def under_the_charter_of_next_year(scene):
     charter = open_version(course=scene.course, year=today().year + 1, user=scene.author)
-    text = making.adopted_text()
+    text = training_factories.get_or_adopt_text()
     funding.declare_budget(
         charter=charter, budget=Decimal(10), nothing_received=True,
         commitments=[commitment.sentence for commitment in text.commitments.all()],
     )  # fmt: skip
-    making.published_again(scene.course)
+    training_factories.publish_next_charter(scene.course)
 
 
 def one_company_after_another(scene):
     """Replace the company by another: each pays less than the limit, but together they exceed it."""
     withdrawn(scene)
-    making.line(scene.course, making.funder("Deuxième laboratoire"), GIVEN)
+    training_factories.add_funding_line(
+        scene.course, training_factories.create_funder("Deuxième laboratoire"), GIVEN
+    )
     [share] = [
         missing_item.subject
         for missing_item in get_unmet_requirements(latest_charter(scene.course))
@@ -173,14 +177,19 @@ TRIED = {
         "motif de la modification",
     ),
     "receive more than was said": (lambda scene: record_received(scene, 20_000), ""),
-    "drop the line": (lambda scene: withdrawn(scene) and making.published_again(scene.course), ""),
+    "drop the line": (
+        lambda scene: withdrawn(scene) and training_factories.publish_next_charter(scene.course),
+        "",
+    ),
     "drop the line, then declare that no company pays": (
         lambda scene: withdrawn(scene) and next_version(scene, nothing_received=True),
         "a financé cette formation en cours d’année",
     ),
     "lower the amount to one euro": (lambda scene: amended(scene, amount=Decimal(1)), ""),
     "put the line under the name of an association": (
-        lambda scene: amended(scene, funder=making.funder("Association amie", "foundation")),
+        lambda scene: amended(
+            scene, funder=training_factories.create_funder("Association amie", "foundation")
+        ),
         "signé au nom des Laboratoires Fictiva",
     ),
     "change the nature of the company alone": (
@@ -193,7 +202,7 @@ TRIED = {
         "doivent être relus par une autre personne",
     ),
     "forget in the next version what was received": (
-        lambda scene: record_received(scene, 4500) or making.published_again(scene.course),
+        lambda scene: record_received(scene, 4500) or training_factories.publish_next_charter(scene.course),
         "",
     ),
     "empty the budget, to type another": (
@@ -229,11 +238,11 @@ def is_funding_visible(course):
 @pytest.mark.django_db
 @pytest.mark.slow
 def test_no_manipulation_hides_company_funding():
-    course = making.course()
-    payer = making.funder(COMPANY)
+    course = training_factories.create_course()
+    payer = training_factories.create_funder(COMPANY)
     author = factories.UserFactory()
     reader = factories.UserFactory()
-    making.online(course, payers=[payer], given=GIVEN, budget=BUDGET, by=author)
+    training_factories.publish_with_charter(course, payers=[payer], given=GIVEN, budget=BUDGET, by=author)
     IndependenceThresholds.objects.create(start_on="2020-01-01", decision="CA", course_blocking=50)
     failures = []
     for name, (cheat, expected_error) in TRIED.items():
@@ -263,8 +272,10 @@ def test_no_manipulation_hides_company_funding():
 
 @pytest.mark.django_db
 def test_charter_signed_on_behalf_is_emailed_to_signatory():
-    making.signed(making.course(), payers=[making.funder()])
-    [message] = mailed("presidente@exemple.invalid")
+    training_factories.complete_and_sign_charter(
+        training_factories.create_course(), payers=[training_factories.create_funder()]
+    )
+    [message] = get_emails_to("presidente@exemple.invalid")
     assert "signé en votre nom" in message.subject
     assert message.kind in kinds.get_warning_codes(), "nobody cancels it"
     assert (
@@ -274,12 +285,15 @@ def test_charter_signed_on_behalf_is_emailed_to_signatory():
 
 @pytest.mark.django_db
 def test_signatory_who_signs_in_person_gets_no_email():
-    charter = approval.review(charter=making.ready(making.course()), user=factories.UserFactory())
-    signatory = making.president()
+    charter = approval.review(
+        charter=training_factories.complete_charter(training_factories.create_course()),
+        user=factories.UserFactory(),
+    )
+    signatory = training_factories.get_president_pk()
     account = factories.UserFactory()
     Person.objects.filter(pk=signatory).update(user=account)
     approval.sign(charter=charter, signatory=signatory, user=account)
-    assert not mailed("presidente@exemple.invalid")
+    assert not get_emails_to("presidente@exemple.invalid")
 
 
 references = st.sampled_from(["FI00001", "FI00002", "FI00003"])

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue.models import CourseSession
 from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.models import LegalFigure
@@ -32,37 +32,46 @@ def test_limits_match_ministerial_order():
     ("amount", "word"), [(1000, "Déclaration avant le"), (1001, "Autorisation avant le")]
 )
 def test_filing_description_depends_on_gift_amount(amount, word):
-    line = making.line(making.course(), making.funder(), amount, given_on=date(2030, 6, 28))
+    line = training_factories.add_funding_line(
+        training_factories.create_course(),
+        training_factories.create_funder(),
+        amount,
+        given_on=date(2030, 6, 28),
+    )
     [(_, filing)] = get_required_filings([line])
     assert describe_legal_route(line, filing).startswith(word)
 
 
 def test_gifts_from_one_company_are_summed():
-    course = making.course()
-    payer = making.funder()
-    making.line(course, payer, 900, given_on=date(2030, 6, 28))
-    making.line(course, payer, 900, given_on=date(2030, 6, 28))
+    course = training_factories.create_course()
+    payer = training_factories.create_funder()
+    training_factories.add_funding_line(course, payer, 900, given_on=date(2030, 6, 28))
+    training_factories.add_funding_line(course, payer, 900, given_on=date(2030, 6, 28))
     filings = get_required_filings(list(latest_charter(course).lines.all()))
     assert {filing.regime for _, filing in filings} == {"authorisation"}
 
 
 def test_undated_session_gives_no_filing_deadline():
-    course = making.course()
+    course = training_factories.create_course()
     CourseSession.objects.create(course=course)
-    line = making.line(course, making.funder(), 100, given_on=None)
+    line = training_factories.add_funding_line(course, training_factories.create_funder(), 100, given_on=None)
     assert get_required_filings([line])[0][1].deadline is None
 
 
 def test_public_body_needs_no_filing():
-    making.adopted_text()
-    line = making.line(making.course(), making.funder("Agence", "public", signed=False))
+    training_factories.get_or_adopt_text()
+    line = training_factories.add_funding_line(
+        training_factories.create_course(), training_factories.create_funder("Agence", "public", signed=False)
+    )
     assert get_required_filings([line])[0][1].regime == "none"
 
 
 @pytest.mark.parametrize("days_ahead", [30, -30])
 @pytest.mark.parametrize(("department", "deadline"), [("31", date(2030, 4, 15)), ("68", date(2030, 4, 12))])
 def test_declaration_deadline_skips_good_friday_for_a_session_in_alsace(department, deadline, days_ahead):
-    course = making.course()
-    making.session(course, days=days_ahead, department_id=department)
-    line = making.line(course, making.funder(), 100, given_on=date(2030, 4, 26))
+    course = training_factories.create_course()
+    training_factories.create_session(course, days=days_ahead, department_id=department)
+    line = training_factories.add_funding_line(
+        course, training_factories.create_funder(), 100, given_on=date(2030, 4, 26)
+    )
     assert get_required_filings([line])[0][1].deadline == deadline

@@ -17,7 +17,7 @@ from cms.core.errors import BusinessRuleError
 from tests.examples import few_examples
 from tests.factories import UserFactory
 from tests.public_site import make_site, publish
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue import offer
 from training.catalogue.models import CataloguePage, Course, CourseTrainer
 from training.charter.models import FundingCharter
@@ -52,11 +52,11 @@ ACTIONS = {
     "review by its author": lambda charter, actors: approval.review(charter=charter, user=actors[0]),
     "send back": lambda charter, actors: approval.send_back(charter=charter, note="Non", user=actors[1]),
     "sign": lambda charter, actors: approval.sign(
-        charter=charter, signatory=making.president(), user=actors[-1]
+        charter=charter, signatory=training_factories.get_president_pk(), user=actors[-1]
     ),
     "publish": lambda charter, actors: approval.publish(charter=charter, user=actors[0]),
     "sign by its reviewer": lambda charter, actors: approval.sign(
-        charter=charter, signatory=making.president(), user=actors[1]
+        charter=charter, signatory=training_factories.get_president_pk(), user=actors[1]
     ),
     "close": lambda charter, actors: approval.close(charter=charter, user=actors[0]),
     "amend": lambda charter, actors: versions.open_version(course=charter.course, user=actors[0]),
@@ -66,9 +66,11 @@ ACTIONS = {
     "shell: save": lambda charter, actors: _saved_as_published(charter),
     "shell: title": lambda charter, actors: Course.objects.update(title="Promotion"),
     "review by who declared": lambda charter, actors: approval.review(charter=charter, user=actors[2]),
-    "money": lambda charter, actors: making.line(charter.course, actors[3], user=actors[2]),
+    "money": lambda charter, actors: training_factories.add_funding_line(
+        charter.course, actors[3], user=actors[2]
+    ),
     "a year later": lambda charter, actors: _forced(charter, valid_until=today() - timedelta(days=1)),
-}  # fmt: skip
+}
 
 
 def _forced(charter, **values):
@@ -82,7 +84,7 @@ def _retitled(course):
 
 
 def _with_another_trainer(course):
-    trainer = making.trainer(email=None, last_name=f"Petit {course.team.count()}")
+    trainer = training_factories.create_trainer(email=None, last_name=f"Petit {course.team.count()}")
     CourseTrainer.objects.create(course=course, trainer=trainer)
     versions.update_charter(course=course)
 
@@ -97,9 +99,15 @@ def _saved_as_published(charter):
 @given(st.lists(st.sampled_from(sorted(ACTIONS)), min_size=3, max_size=14))
 def test_no_action_sequence_publishes_unsigned_course(history):
     with transaction.atomic():
-        actors = UserFactory(), UserFactory(), UserFactory(), making.funder(), UserFactory()
-        course = making.course()
-        making.ready(course, by=actors[0])
+        actors = (
+            UserFactory(),
+            UserFactory(),
+            UserFactory(),
+            training_factories.create_funder(),
+            UserFactory(),
+        )
+        course = training_factories.create_course()
+        training_factories.complete_charter(course, by=actors[0])
         FundingCharter.objects.update(opened_by=actors[0])
         for action in history:
             try:
@@ -115,10 +123,12 @@ def test_charter_author_or_preparer_cannot_review_it():
     opener = UserFactory()
     author = UserFactory()
     colleague = UserFactory()
-    course = making.course()
+    course = training_factories.create_course()
     FundingCharter.objects.update(opened_by=opener)
-    making.line(course, making.funder("Métropole Exemple", "public"), user=colleague)
-    making.ready(course, by=author)
+    training_factories.add_funding_line(
+        course, training_factories.create_funder("Métropole Exemple", "public"), user=colleague
+    )
+    training_factories.complete_charter(course, by=author)
     for user in (opener, author, colleague):
         assert not approval.exclude_own_charters(FundingCharter.objects, user).exists()
         with pytest.raises(BusinessRuleError, match="une autre personne"):
@@ -131,8 +141,8 @@ def test_normal_workflow_publishes_course():
     author = UserFactory()
     reader = UserFactory()
     officer = UserFactory()
-    course = making.course()
-    making.ready(course, by=author)
+    course = training_factories.create_course()
+    training_factories.complete_charter(course, by=author)
     for action in ("review", "sign", "publish"):
         assert not Course.objects.online().exists()
         ACTIONS[action](latest_charter(course), (author, reader, officer))
@@ -141,7 +151,7 @@ def test_normal_workflow_publishes_course():
 
 def test_publishing_catalogue_page_publishes_no_course(client):
     site = make_site()
-    course = making.course()
+    course = training_factories.create_course()
     page = publish(site.home, CataloguePage(title="Formations", slug="formations"))
     page.go_live_at = timezone.now() - timedelta(minutes=1)
     page.save_revision().publish()
@@ -151,8 +161,8 @@ def test_publishing_catalogue_page_publishes_no_course(client):
 
 def test_link_to_a_course_that_left_the_catalogue_says_so(client):
     publish(make_site().home, CataloguePage(title="Formations", slug="formations"))
-    course = making.published_course()
-    draft = making.course("Secrète")
+    course = training_factories.create_published_course()
+    draft = training_factories.create_course("Secrète")
     with time_machine.travel(timezone.now() + timedelta(days=800)):
         page = client.get(f"/formations/{course.slug}/")
         assert "retirée du catalogue" not in client.get(f"/formations/{draft.slug}/").text
@@ -160,7 +170,7 @@ def test_link_to_a_course_that_left_the_catalogue_says_so(client):
 
 
 def test_no_form_field_publishes_course(staff_client):
-    course = making.course()
+    course = training_factories.create_course()
     form_data = {
         "online": "on",
         "is_online": "on",
@@ -174,7 +184,7 @@ def test_no_form_field_publishes_course(staff_client):
 
 @pytest.mark.parametrize("what", ["content", "end", "document"])
 def test_change_after_signature_is_detected(what, capsys):
-    charter = making.online(making.course())
+    charter = training_factories.publish_with_charter(training_factories.create_course())
     assert verify_signed_charters() == ([], 1)
     if what == "content":
         FundingCharter.objects.filter(pk=charter.pk).update(content=charter.content | {"title": "Promotion"})

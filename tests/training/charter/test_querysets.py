@@ -6,7 +6,7 @@ import pytest
 
 from association.people.models import InterestDeclaration
 from cms.core.dated import today
-from tests.training import making
+from tests.training import factories as training_factories
 from training.charter.models import CharterText, Funder, IndependenceThresholds, LegalFigure
 from training.charter.public import DeclareInterestsView
 
@@ -27,13 +27,13 @@ def test_text_is_in_force_from_its_adoption_until_the_next_one():
 
 
 def test_signature_counts_only_for_its_funder_and_its_text():
-    signatory = making.funder()
-    other = making.funder("Autre", signed=False)
+    signatory = training_factories.create_funder()
+    other = training_factories.create_funder("Autre", signed=False)
 
     def get_signed(text):
         return dict(Funder.objects.with_signature(text).values_list("pk", "signed"))
 
-    assert get_signed(making.adopted_text()) == {signatory.pk: True, other.pk: False}
+    assert get_signed(training_factories.get_or_adopt_text()) == {signatory.pk: True, other.pk: False}
     assert get_signed(add_text(10, today())) == {signatory.pk: False, other.pk: False}
 
 
@@ -58,7 +58,7 @@ def test_checks_use_only_active_legal_figures_that_are_not_merely_displayed():
 
 def test_link_shows_only_declarations_made_under_the_address_it_was_sent_to():
     view = DeclareInterestsView()
-    view.interest = making.published_course().charters.get().interests.get()
+    view.interest = training_factories.create_published_course().charters.get().interests.get()
     view.interest.email = "intervenante@exemple.invalid"
     assert list(view.get_accessible_declarations()) == [InterestDeclaration.objects.get()]
     view.interest.email = "autre@exemple.invalid"

@@ -9,7 +9,7 @@ from django.utils.html import strip_tags
 
 from cms.site.search import index_rebuild
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
+from tests.training import factories as training_factories
 from training.charter import register
 from training.charter.models import FundingLine
 from training.charter.services import funding
@@ -19,11 +19,16 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def funded(site):
-    course = making.course()
-    making.online(
-        course, payers=[making.funder(), making.funder("Agence", "public", signed=False)], budget=10_000
+    course = training_factories.create_course()
+    training_factories.publish_with_charter(
+        course,
+        payers=[
+            training_factories.create_funder(),
+            training_factories.create_funder("Agence", "public", signed=False),
+        ],
+        budget=10_000,
     )
-    making.online(making.course("Sans industrie"))
+    training_factories.publish_with_charter(training_factories.create_course("Sans industrie"))
     return course
 
 
@@ -53,7 +58,7 @@ def test_register_is_linked_from_catalogue_courses_and_search(funded, client):
 
 
 def test_never_published_charter_is_hidden(site, client):
-    charter = making.signed(making.course())
+    charter = training_factories.complete_and_sign_charter(training_factories.create_course())
     assert client.get(f"/financements/charte-{charter.pk}.pdf").status_code == 404
 
 
@@ -62,7 +67,7 @@ def test_entry_keeps_its_url_and_shows_corrections(funded, client):
     url = f"/financements/{line.reference.lower()}/"
     funding.change_line(line=line, amount=1500)
     assert "1\u202f500" not in client.get(url).text, "nobody signed it yet"
-    making.published_again(funded)
+    training_factories.publish_next_charter(funded)
     text = client.get(url).text
     assert "1\u202f500" in text
     assert "Corrections" in text and "1\u202f000" in text
@@ -71,7 +76,7 @@ def test_entry_keeps_its_url_and_shows_corrections(funded, client):
 def test_withdrawn_entry_is_marked_as_withdrawn(funded, client):
     line = FundingLine.objects.get(funder__name="Agence")
     funding.remove_line(line=line)
-    making.published_again(funded)
+    training_factories.publish_next_charter(funded)
     assert "a été retiré" in client.get(f"/financements/{line.reference.lower()}/").text
     assert "Financement retiré" in client.get("/financements/?financeur=Agence").text
 
@@ -87,7 +92,7 @@ def test_export_uses_open_schema_columns(funded, client):
 
 def test_the_charter_is_public_once_adopted(site, client):
     assert client.get("/financements/charte/").status_code == 404
-    making.adopted_text()
+    training_factories.get_or_adopt_text()
     assert "Le réseau choisit seul les thèmes" in client.get("/financements/charte/").text
 
 
@@ -97,11 +102,11 @@ def test_yearly_share_is_computed_from_budgets(funded):
 
 
 def test_course_page_keeps_the_signed_funding_until_the_amendment_is_published(site, client):
-    course = making.course()
-    making.online(course)
-    making.line(course, making.funder(), 4000)
+    course = training_factories.create_course()
+    training_factories.publish_with_charter(course)
+    training_factories.add_funding_line(course, training_factories.create_funder(), 4000)
     assert "Aucun financement industriel." in client.get(f"/formations/{course.slug}/").text
-    making.published_again(course)
+    training_factories.publish_next_charter(course)
     page = strip_tags(client.get(f"/formations/{course.slug}/").text)
     assert "financent cette formation à hauteur de 40" in page
     assert "Lire le dossier de financement signé" in page

@@ -4,7 +4,7 @@ import pytest
 
 from cms.core.query_filters import UnknownChoiceError
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
+from tests.training import factories as training_factories
 from training.charter import register
 from training.charter.models import Funder, FundingCharter, FundingLine
 from training.charter.search import get_funder_entries
@@ -18,11 +18,19 @@ SECRET = "Fondation secrète"
 @shared_fixture
 def courses(site):
     """A published course with two funders, one with none, and a funded course that is only signed."""
-    funded = making.course()
-    unpublished = making.course("Non publiée")
-    making.online(funded, payers=[making.funder(LAB), making.funder(AGENCY, "public", signed=False)])
-    making.signed(unpublished, payers=[making.funder(SECRET, "public", signed=False)])
-    return funded, making.published_course("Sans industrie"), unpublished
+    funded = training_factories.create_course()
+    unpublished = training_factories.create_course("Non publiée")
+    training_factories.publish_with_charter(
+        funded,
+        payers=[
+            training_factories.create_funder(LAB),
+            training_factories.create_funder(AGENCY, "public", signed=False),
+        ],
+    )
+    training_factories.complete_and_sign_charter(
+        unpublished, payers=[training_factories.create_funder(SECRET, "public", signed=False)]
+    )
+    return funded, training_factories.create_published_course("Sans industrie"), unpublished
 
 
 def get_line(payer):
@@ -72,9 +80,9 @@ def test_history_of_a_line_has_its_published_changes_and_its_latest_version(cour
 
     funding.change_line(line=get_line(LAB), amount=1500)
     assert get_history(LAB) == [(1, 1000)]
-    making.published_again(courses[0])
+    training_factories.publish_next_charter(courses[0])
     funding.change_line(line=FundingLine.objects.filter(funder__name=LAB).latest("pk"), amount=1800)
-    making.published_again(courses[0])
+    training_factories.publish_next_charter(courses[0])
     assert get_history(LAB) == [(3, 1800), (2, 1500), (1, 1000)]
     assert get_history(AGENCY) == [(3, 1000), (1, 1000)]
 

@@ -7,7 +7,7 @@ from django.urls import reverse
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue.models import Trainer
 from training.charter.backoffice.missing_items import render_missing_item_link
 from training.charter.models import Funder, FundingLine
@@ -18,18 +18,20 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def manager(staff):
-    return staff(Role.TRAINING_MANAGER)
+def manager(create_staff_user):
+    return create_staff_user(Role.TRAINING_MANAGER)
 
 
 @pytest.fixture
-def secretary(staff):
-    return staff(Role.GOVERNANCE_SECRETARY)
+def secretary(create_staff_user):
+    return create_staff_user(Role.GOVERNANCE_SECRETARY)
 
 
 @shared_fixture
 def line(site):
-    making.online(making.course(), payers=[making.funder()])
+    training_factories.publish_with_charter(
+        training_factories.create_course(), payers=[training_factories.create_funder()]
+    )
     return FundingLine.objects.get()
 
 
@@ -87,7 +89,7 @@ def test_reviewer_sees_changes_and_items_to_check(line, client, secretary):
         reason="Deux journées",
         commitments=list(charter.commitments),
     )
-    making.ready_again(charter.course)
+    training_factories.complete_next_charter(charter.course)
     client.force_login(secretary)
     detail_html = client.get(reverse("fundingcharter:inspect", args=[charter.pk])).text
     assert f"Ce dossier doit être relu. Personnes habilitées : {secretary}." in detail_html
@@ -104,8 +106,8 @@ def test_reviewer_sees_changes_and_items_to_check(line, client, secretary):
 
 
 def test_missing_item_links_to_its_field(site, client, manager):
-    course = making.course()
-    line = making.line(course, making.funder(), agreement="")
+    course = training_factories.create_course()
+    line = training_factories.add_funding_line(course, training_factories.create_funder(), agreement="")
     charter = latest_charter(course)
     links = {
         missing_item.requirement: render_missing_item_link(missing_item, charter)
@@ -120,9 +122,12 @@ def test_missing_item_links_to_its_field(site, client, manager):
 
 
 def test_trainer_cannot_be_changed_to_another_person(client, manager):
-    trainer = Trainer.objects.create(person=factories.person())
+    trainer = Trainer.objects.create(person=factories.create_person())
     client.force_login(manager)
     url = reverse("trainer:edit", args=[trainer.pk])
     form_data = {"qualifications": "Oncologue"}
-    assert "ne peut pas être changée" in client.post(url, form_data | {"person": factories.person().pk}).text
+    assert (
+        "ne peut pas être changée"
+        in client.post(url, form_data | {"person": factories.create_person().pk}).text
+    )
     assert client.post(url, form_data | {"person": trainer.person_id}).status_code == 302

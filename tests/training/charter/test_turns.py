@@ -11,9 +11,9 @@ from association.people.services.declarations import declare_interests
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
-from tests.training import making
+from tests.training import factories as training_factories
 from tests.training.charter.test_charter_lifecycle import LINK
 from training.catalogue.models import CourseTrainer
 from training.charter.services import approval, interests
@@ -31,14 +31,14 @@ def staff_member(role=Role.TRAINING_MANAGER):
 
 
 def get_subjects(user):
-    return [message.subject.split(":")[0].strip() for message in mailed(user.email)]
+    return [message.subject.split(":")[0].strip() for message in get_emails_to(user.email)]
 
 
 def with_same_speaker(course, *, days=30):
     """Return the charter of a new course that has the same speaker, and a session some days ahead."""
-    other = making.course(f"Autre formation à {days} jours", team=False)
+    other = training_factories.create_course(f"Autre formation à {days} jours", team=False)
     CourseTrainer.objects.create(course=other, trainer=course.team.get().trainer)
-    making.session(other, days=days)
+    training_factories.create_session(other, days=days)
     return update_charter(course=other)
 
 
@@ -50,15 +50,17 @@ def test_each_person_is_emailed_in_turn_and_signature_publishes():
     author = staff_member()
     reviewer = staff_member()
     officer = staff_member(Role.GOVERNANCE_SECRETARY)
-    charter = making.ready(making.course(), by=author)
-    assert link_in(mailed(reviewer.email)[0], reverse("fundingcharter:relire", args=[charter.pk]))
+    charter = training_factories.complete_charter(training_factories.create_course(), by=author)
+    assert extract_link(get_emails_to(reviewer.email)[0], reverse("fundingcharter:relire", args=[charter.pk]))
     approval.send_back(charter=charter, note="Budget incomplet", user=reviewer)
-    assert "Budget incomplet" in mailed(author.email)[0].text
+    assert "Budget incomplet" in get_emails_to(author.email)[0].text
     approval.submit(charter=charter, user=author)
     for _click in range(2):
         approval.review(charter=charter, user=reviewer)
-    assert link_in(mailed(officer.email)[0], reverse("fundingcharter:signer", args=[charter.pk]))
-    charter = approval.sign_and_publish(charter=charter, signatory=making.president(), user=officer)
+    assert extract_link(get_emails_to(officer.email)[0], reverse("fundingcharter:signer", args=[charter.pk]))
+    charter = approval.sign_and_publish(
+        charter=charter, signatory=training_factories.get_president_pk(), user=officer
+    )
     assert charter.state == "published"
     assert get_subjects(author) == ["Dossier de financement à corriger", "Formation en ligne"]
     assert get_subjects(reviewer) == ["Dossier de financement à relire"] * 2
@@ -66,27 +68,27 @@ def test_each_person_is_emailed_in_turn_and_signature_publishes():
 
 
 def test_declaration_serves_for_courses_held_within_its_year():
-    course = making.course()
-    making.declared(latest_charter(course))
+    course = training_factories.create_course()
+    training_factories.declare_team_interests(latest_charter(course))
     InterestDeclaration.objects.update(valid_until=today() + timedelta(days=40))
     assert count_requests(with_same_speaker(course, days=30)) == 0
     assert count_requests(with_same_speaker(course, days=50)) == 1
 
 
 def test_private_declaration_is_not_reused():
-    course = making.course()
-    making.declared(latest_charter(course))
+    course = training_factories.create_course()
+    training_factories.declare_team_interests(latest_charter(course))
     declare_interests(person=course.team.get().trainer.person, nothing_to_declare=True, source="space")
     assert with_same_speaker(course).interests.get().declaration is None
 
 
 def test_one_answer_serves_every_waiting_course_and_notifies_once():
     manager = staff_member()
-    course = making.course()
+    course = training_factories.create_course()
     other = with_same_speaker(course)
     assert count_requests(other) == 1
     for _click in range(2):
-        making.declared(latest_charter(course))
+        training_factories.declare_team_interests(latest_charter(course))
     assert count_requests(other) == 0
     assert get_subjects(manager) == ["Déclarations d’intérêts reçues"]
 
@@ -94,9 +96,12 @@ def test_one_answer_serves_every_waiting_course_and_notifies_once():
 @pytest.mark.parametrize("links", [[], [LINK]])
 def test_interest_declared_after_self_declaration_requires_review(client, site, links):
     manager = staff_member()
-    course = making.course()
+    course = training_factories.create_course()
     charter = publish_on_declaration(charter=latest_charter(course), user=manager)
-    assert client.get(link_in(mailed("intervenante@exemple.invalid")[0], "/interets/")).status_code == 200
+    assert (
+        client.get(extract_link(get_emails_to("intervenante@exemple.invalid")[0], "/interets/")).status_code
+        == 200
+    )
     interests.answer_by_link(interest=charter.interests.get(), nothing_to_declare=not links, links=links)
     page = client.get(f"/formations/{course.slug}/").text
     assert (LINK["company"] if links else "Aucun lien d’intérêts déclaré") in page

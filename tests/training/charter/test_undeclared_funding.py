@@ -11,9 +11,9 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests.factories import UserFactory
-from tests.training import making
-from tests.training.billing.selling import SIRET, configure_invoicing
-from tests.training.registration.writing import professional
+from tests.training import factories as training_factories
+from tests.training.billing.helpers import SIRET, configure_invoicing
+from tests.training.registration.helpers import create_professional
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.charter import register as funding_register
@@ -79,9 +79,9 @@ def test_course_counts_in_a_year_when_it_takes_place(years):
 
 
 def test_company_named_after_signature_is_shown_until_reviewed(site, client):
-    making.funder(COMPANY)
-    course = making.course()
-    making.online(course)
+    training_factories.create_funder(COMPANY)
+    course = training_factories.create_course()
+    training_factories.publish_with_charter(course)
     course.programme = "<p>Accueil</p><p>Buffet <b>Ficti</b>va</p>"
     course.save()
     for url in (f"/formations/{course.slug}/", "/financements/"):
@@ -91,14 +91,14 @@ def test_company_named_after_signature_is_shown_until_reviewed(site, client):
 
     [point] = get_points_to_check(update_charter(course=course))
     assert f"cite {COMPANY}" in point
-    making.published_again(course)
+    training_factories.publish_next_charter(course)
     assert not funding_register.RegisterSearch({}).under_review
     assert update_charter(course=course) is None
 
 
 @pytest.mark.django_db
 def test_one_person_cannot_publish_text_that_names_an_unknown_company():
-    course = making.course(price_note="Soirée offerte par les Laboratoires Inconnua")
+    course = training_factories.create_course(price_note="Soirée offerte par les Laboratoires Inconnua")
     assert "Inconnua" in get_review_reason(latest_charter(course))
 
 
@@ -106,19 +106,19 @@ def test_one_person_cannot_publish_text_that_names_an_unknown_company():
 @pytest.mark.parametrize(("payer", "field"), [("fund", "fund"), ("employer", "billed_to")])
 def test_company_that_pays_a_seat_is_reported_and_gets_no_document(payer, field):
     configure_invoicing()
-    company = making.funder(COMPANY)
-    course = making.course(price=390)
-    session = making.session(course)
-    charter = making.online(course)
+    company = training_factories.create_funder(COMPANY)
+    course = training_factories.create_course(price=390)
+    session = training_factories.create_session(course)
+    charter = training_factories.publish_with_charter(course)
     fee = {"payer": payer, "billed_to": "CH d’essai\nAlbi"} | {field: "fictiva\n1 rue Haute, Paris"}
-    register(session=session, person=professional(1), fee=fee)
+    register(session=session, person=create_professional(1), fee=fee)
     with pytest.raises(BusinessRuleError, match="entreprise de produits de santé"):
         issue(session=session, payer=get_session_payers(session)[0].key, kind="agreement")
     assert f"{COMPANY} paie 1" in get_warnings_since_signature(charter)[0]
     assert undeclared_companies_panel(UserFactory()).count == 1
 
-    making.line(course, company, 390, category="registration")
-    assert not get_warnings_since_signature(making.published_again(course))
+    training_factories.add_funding_line(course, company, 390, category="registration")
+    assert not get_warnings_since_signature(training_factories.publish_next_charter(course))
     assert undeclared_companies_panel(UserFactory()).count == 0
     assert get_session_payers(session)[0].can_be_issued("agreement") == (payer == "employer")
 
@@ -127,27 +127,34 @@ def test_company_that_pays_a_seat_is_reported_and_gets_no_document(payer, field)
 @pytest.mark.parametrize(("siren", "warnings"), [(None, 1), (SIRET[:9], 1), ("130008048", 0)])
 def test_public_body_without_public_siren_is_put_before_reviewer(siren, warnings):
     institute = Funder.objects.create(name="Institut pour la santé", kind="public", siren=siren)
-    points = get_points_to_check(making.ready(making.course(), payers=[institute]))
+    points = get_points_to_check(
+        training_factories.complete_charter(training_factories.create_course(), payers=[institute])
+    )
     assert len([point for point in points if "SIREN" in point]) == warnings
 
 
 @pytest.mark.django_db
 @pytest.mark.parametrize(("seats", "warnings"), [(20, 1), (350, 0)])
 def test_budget_is_compared_with_hours_and_seats(seats, warnings):
-    course = making.course()
-    making.session(course, capacity=seats)
-    assert len(get_points_to_check(making.ready(course, budget=Decimal(90_000)))) == warnings
+    course = training_factories.create_course()
+    training_factories.create_session(course, capacity=seats)
+    assert (
+        len(get_points_to_check(training_factories.complete_charter(course, budget=Decimal(90_000))))
+        == warnings
+    )
 
 
 def add_session_next_year(course):
-    return making.session(course, days=(date(today().year + 1, 3, 12) - today()).days)
+    return training_factories.create_session(course, days=(date(today().year + 1, 3, 12) - today()).days)
 
 
 @pytest.mark.django_db
 def test_course_prepared_for_next_year_is_published_now_and_counts_then():
-    course = making.course()
+    course = training_factories.create_course()
     add_session_next_year(course)
-    charter = making.signed(course, payers=[making.funder()])
+    charter = training_factories.complete_and_sign_charter(
+        course, payers=[training_factories.create_funder()]
+    )
     assert charters_to_publish_panel(UserFactory()).count == 1
     approval.publish(charter=charter)
     assert [dossier.year for dossier in funding_register.get_dossiers()] == [today().year + 1]
@@ -155,8 +162,8 @@ def test_course_prepared_for_next_year_is_published_now_and_counts_then():
 
 @pytest.mark.django_db
 def test_session_outside_signed_year_asks_for_another_charter():
-    course = making.course()
-    making.online(course)
+    course = training_factories.create_course()
+    training_factories.publish_with_charter(course)
     add_session_next_year(course)
     [warning] = get_warnings_since_signature(latest_charter(course))
     assert "Préparer une autre année" in warning
@@ -164,9 +171,9 @@ def test_session_outside_signed_year_asks_for_another_charter():
 
 @pytest.mark.django_db
 def test_speaker_title_and_sign_up_link_are_read():
-    making.funder(COMPANY)
-    course = making.course()
-    making.session(course, registration_url="https://evenements.pfizer.invalid/soiree")
+    training_factories.create_funder(COMPANY)
+    course = training_factories.create_course()
+    training_factories.create_session(course, registration_url="https://evenements.pfizer.invalid/soiree")
     trainer = course.team.first().trainer
     trainer.qualifications = f"Directeur médical, {COMPANY}"
     trainer.save()
@@ -175,8 +182,10 @@ def test_speaker_title_and_sign_up_link_are_read():
 
 @pytest.mark.django_db
 def test_funder_is_recognised_under_its_usual_name():
-    course = making.course(price_note="Avec le soutien de MSD")
-    charter = making.online(course, payers=[making.funder("MSD France SAS")])
+    course = training_factories.create_course(price_note="Avec le soutien de MSD")
+    charter = training_factories.publish_with_charter(
+        course, payers=[training_factories.create_funder("MSD France SAS")]
+    )
     assert not [point for point in get_points_to_check(charter) if "cite" in point]
     assert not get_warnings_since_signature(charter)
 
@@ -184,11 +193,11 @@ def test_funder_is_recognised_under_its_usual_name():
 @pytest.mark.django_db
 def test_agency_cannot_have_documents_sent_to_a_company():
     configure_invoicing()
-    course = making.course(price=390)
-    session = making.session(course)
-    making.online(course)
+    course = training_factories.create_course(price=390)
+    session = training_factories.create_session(course)
+    training_factories.publish_with_charter(course)
     fee = {"payer": "employer", "billed_to": "Agence Congrès\nParis", "billing_email": "a@novartis.invalid"}
-    register(session=session, person=professional(1), fee=fee)
+    register(session=session, person=create_professional(1), fee=fee)
     with pytest.raises(BusinessRuleError, match=r"Novartis est une entreprise.*ne doit pas recevoir le nom"):
         issue(session=session, payer=get_session_payers(session)[0].key, kind="agreement")
 
@@ -196,11 +205,11 @@ def test_agency_cannot_have_documents_sent_to_a_company():
 @pytest.mark.django_db
 def test_excess_share_stops_the_submission_and_a_raised_budget_is_shown_to_the_reviewer():
     IndependenceThresholds.objects.create(start_on="2020-01-01", decision="CA", year_blocking=20)
-    course = making.course()
-    charter = making.ready(course, budget=Decimal(12_000))
+    course = training_factories.create_course()
+    charter = training_factories.complete_charter(course, budget=Decimal(12_000))
     arguments = {"nothing_received": False, "commitments": list(charter.commitments)}
     funding.declare_budget(charter=charter, budget=Decimal(12_000), **arguments)
-    making.line(course, making.funder(), 3000)
+    training_factories.add_funding_line(course, training_factories.create_funder(), 3000)
     assert "des formations de l’année" in describe_obstacles(latest_charter(course))[0]
     with pytest.raises(BusinessRuleError, match="Il manque encore"):
         approval.submit(charter=charter)
@@ -211,16 +220,18 @@ def test_excess_share_stops_the_submission_and_a_raised_budget_is_shown_to_the_r
 
 @pytest.mark.django_db
 def test_declaration_of_one_person_covers_promotion():
-    charter = publish_on_declaration(charter=latest_charter(making.course()), user=UserFactory())
+    charter = publish_on_declaration(
+        charter=latest_charter(training_factories.create_course()), user=UserFactory()
+    )
     assert "aucune promotion" in charter.signed_content["commitments"][0][0]
 
 
 @pytest.mark.django_db
 def test_email_that_names_an_undeclared_company_must_be_confirmed():
-    course = making.course()
-    session = making.session(course)
-    making.online(course, payers=[making.funder("Roche SAS")])
-    register(session=session, person=professional(1))
+    course = training_factories.create_course()
+    session = training_factories.create_session(course)
+    training_factories.publish_with_charter(course, payers=[training_factories.create_funder("Roche SAS")])
+    register(session=session, person=create_professional(1))
     message = {"registration": session.registrations.get(), "subject": "Dîner"}
     emails = Message.objects.filter(kind="registration.letter")
     send_message(text="Merci à Roche", **message)

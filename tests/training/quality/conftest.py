@@ -8,5 +8,5 @@ from tests.training.registration.conftest import immediate_notifications as imme
 
 
 @pytest.fixture
-def manager(staff_client):
+def manager_client(staff_client):
     return staff_client(Role.TRAINING_MANAGER)

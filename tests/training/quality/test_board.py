@@ -6,9 +6,9 @@ from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as some
 
-from tests.cms.backoffice.forms import edit_data
+from tests.cms.backoffice.helpers import get_edit_data
 from tests.queries import CapturedQueries
-from tests.training import making
+from tests.training import factories as training_factories
 from training.quality import board
 from training.quality.models import AddedProof, WelcomeDocument
 from training.quality.national_reference import CRITERION_TITLES, get_indicators
@@ -48,13 +48,13 @@ def test_indicator_is_unproven_with_defect_or_without_evidence(
 
 
 @pytest.mark.django_db
-def test_each_defect_links_to_its_fix_and_clears_once_fixed(manager, site, course):
+def test_each_defect_links_to_its_fix_and_clears_once_fixed(manager_client, site, course):
     for path in [
         url
         for board_row in board.get_indicator_rows(get_past_year_proofs())
         for _, url in board_row.gaps + board_row.evidence.links
     ]:
-        assert manager.get(path.partition("#")[0]).status_code == 200, path
+        assert manager_client.get(path.partition("#")[0]).status_code == 200, path
     sentence, url = line(6).gaps[0]
     assert "n’a pas de programme" in sentence and url.endswith("#id_programme")
     type(course).objects.update(programme="<p>Une journée</p>")
@@ -62,22 +62,22 @@ def test_each_defect_links_to_its_fix_and_clears_once_fixed(manager, site, cours
 
 
 @pytest.mark.django_db
-def test_manual_evidence_counts_until_its_review_date(manager, site, course):
+def test_manual_evidence_counts_until_its_review_date(manager_client, site, course):
     assert line(23).status == IndicatorStatus.TO_DOCUMENT
-    page = manager.get(reverse("training_quality"), {"voir": "manque"}).text
+    page = manager_client.get(reverse("training_quality"), {"voir": "manque"}).text
     assert "Ajoutez vos sources" in page
     url = reverse("addedproof:add", query={"indicateur": 23})
-    assert '<option value="23" selected>' in manager.get(url).text
+    assert '<option value="23" selected>' in manager_client.get(url).text
     form_data = {"indicator": 23, "title": "Veille de mars", "added_on": "2026-03-02", "link": "", "note": ""}
-    assert "Ajoutez une description" in manager.post(url, form_data).text
+    assert "Ajoutez une description" in manager_client.post(url, form_data).text
     invalid_data = form_data | {"file": SimpleUploadedFile("veille.pdf", b"MZ not a PDF")}
-    assert "Ce fichier n’est ni un PDF" in manager.post(url, invalid_data).text
-    manager.post(url, form_data | {"file": SimpleUploadedFile("veille.pdf", b"%PDF-1.4 veille")})
+    assert "Ce fichier n’est ni un PDF" in manager_client.post(url, invalid_data).text
+    manager_client.post(url, form_data | {"file": SimpleUploadedFile("veille.pdf", b"%PDF-1.4 veille")})
     proof = AddedProof.objects.get()
     assert line(23).status == IndicatorStatus.PROVED
-    detail_html = manager.get(proof.get_backoffice_url()).text
+    detail_html = manager_client.get(proof.get_backoffice_url()).text
     assert "23. Veille légale" in detail_html and ", all, " not in detail_html
-    file = manager.get(reverse("addedproof:file", args=[proof.pk]))
+    file = manager_client.get(reverse("addedproof:file", args=[proof.pk]))
     assert b"".join(file.streaming_content) == b"%PDF-1.4 veille"
     AddedProof.objects.update(review_on="2026-06-01")
     assert line(23).gaps[0][0] == "« Veille de mars » est à revoir"
@@ -85,7 +85,7 @@ def test_manual_evidence_counts_until_its_review_date(manager, site, course):
 
 @pytest.mark.django_db
 def test_evaluations_are_counted_once_wherever_shown(site, course):
-    session = making.session(course)
+    session = training_factories.create_session(course)
     FeedbackAnswer.objects.bulk_create(
         FeedbackAnswer(session=session, stage=stage, useful=5)
         for stage in ("pre", "hot", "cold")
@@ -96,34 +96,34 @@ def test_evaluations_are_counted_once_wherever_shown(site, course):
 
 
 @pytest.mark.django_db
-def test_trainer_needs_cv(manager, site, course):
+def test_trainer_needs_cv(manager_client, site, course):
     [url] = [url for label, url in line(21).gaps if "ni CV ni diplôme" in label]
-    trainer = manager.get(url).context["form"].instance.trainer
+    trainer = manager_client.get(url).context["form"].instance.trainer
     document_data = {"trainer": trainer.pk, "kind": "cv", "title": "CV", "dated_on": "2026-01-05"}
-    manager.post(url, document_data | {"file": SimpleUploadedFile("cv.pdf", b"%PDF-1.4 cv")})
+    manager_client.post(url, document_data | {"file": SimpleUploadedFile("cv.pdf", b"%PDF-1.4 cv")})
     assert not any("ni CV ni diplôme" in label for label, _ in line(21).gaps)
-    assert "Télécharger" in manager.get(reverse("trainer:inspect", args=[trainer.pk])).text
+    assert "Télécharger" in manager_client.get(reverse("trainer:inspect", args=[trainer.pk])).text
 
 
 @pytest.mark.django_db
-def test_board_stays_within_query_budget_and_can_be_exported(manager, site, course):
-    manager.get(reverse("training_quality"))
+def test_board_stays_within_query_budget_and_can_be_exported(manager_client, site, course):
+    manager_client.get(reverse("training_quality"))
     with CapturedQueries() as queries:
-        page = manager.get(reverse("training_quality")).text
+        page = manager_client.get(reverse("training_quality")).text
     assert len(queries) <= MAX_QUERIES
     assert "indicateurs justifiés sur 23" in page and "décret n° 2026-728" in page
-    csv_text = manager.get(reverse("training_quality"), {"export": "csv"}).text
+    csv_text = manager_client.get(reverse("training_quality"), {"export": "csv"}).text
     assert "Réclamations et aléas" in csv_text and "Non applicable" in csv_text
 
 
 @pytest.mark.django_db
-def test_missing_house_rules_are_added_from_the_board(manager, site, course):
+def test_missing_house_rules_are_added_from_the_board(manager_client, site, course):
     def get_links():
         return [url for sentence, url in line(9).gaps if "Aucun règlement intérieur" in sentence]
 
     [url] = get_links()
     file = SimpleUploadedFile("reglement.pdf", b"%PDF-1.4 reglement")
-    manager.post(url, edit_data(manager, url, title="Règlement intérieur", file=file))
+    manager_client.post(url, get_edit_data(manager_client, url, title="Règlement intérieur", file=file))
     assert get_links() == []
 
 

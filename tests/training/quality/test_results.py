@@ -10,9 +10,9 @@ from hypothesis import given
 from hypothesis import strategies as some
 
 from tests import factories
-from tests.cms.mail.reading import link_in, mailed
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import CourseSession
 from training.quality import services
 from training.quality.models import PartnerOpinion
@@ -42,12 +42,12 @@ def test_average_needs_enough_responses_and_lies_within_their_range(before, afte
 def test_participant_self_assesses_and_course_page_shows_progress(
     client, site, course, immediate_notifications
 ):
-    session = making.session(course, days=3)
-    signed_up(session, *map(professional, range(1, 6)))
+    session = training_factories.create_session(course, days=3)
+    register_people(session, *map(create_professional, range(1, 6)))
     assert [feedback.send_pre_session_questionnaires(), feedback.send_pre_session_questionnaires()] == [5, 0]
     course_url = f"{site.catalogue.url}{course.slug}/"
     for number in range(1, 6):
-        link = link_in(mailed(f"pro{number}@exemple.invalid")[-1], "/avis-formation/")
+        link = extract_link(get_emails_to(f"pro{number}@exemple.invalid")[-1], "/avis-formation/")
         page = client.get(link).text
         assert "Je sais : Choisir ses mots" in page and "influence" not in page
         assert "Merci" in client.post(link, {"objective_0": 2, "objective_1": 1, "comment": ""}).text
@@ -63,11 +63,11 @@ def test_participant_self_assesses_and_course_page_shows_progress(
 
 @pytest.mark.django_db
 def test_trainer_is_surveyed_next_day_and_employer_after_three_months(
-    client, manager, site, course, immediate_notifications
+    client, manager_client, site, course, immediate_notifications
 ):
     employer = factories.OrganisationFactory(email="direction@exemple.invalid")
-    session = making.session(course)
-    (registration,) = signed_up(session, professional())
+    session = training_factories.create_session(course)
+    (registration,) = register_people(session, create_professional())
     Registration.objects.filter(pk=registration.pk).update(state="attended", organisation=employer)
 
     def ended(days):
@@ -78,10 +78,10 @@ def test_trainer_is_surveyed_next_day_and_employer_after_three_months(
     assert [services.request_partner_opinions(), services.request_partner_opinions()] == [1, 0]
     ended(91)
     assert services.request_partner_opinions() == 1
-    link = link_in(mailed("direction@exemple.invalid")[0], "/avis-partenaire/")
+    link = extract_link(get_emails_to("direction@exemple.invalid")[0], "/avis-partenaire/")
     assert "dans votre établissement" in client.get(link).text
     assert "Merci" in client.post(link, {"mark": 4, "comment": "Une suite l’an prochain"}).text
     assert "Merci" in client.post(link, {"mark": 1}).text
     assert "Le réseau lira votre avis" in client.get(link).text
     assert PartnerOpinion.objects.get(organisation=employer).mark == Decimal(4)
-    assert "Une suite l’an prochain" in manager.get(reverse("training_partner_opinions")).text
+    assert "Une suite l’an prochain" in manager_client.get(reverse("training_partner_opinions")).text

@@ -14,9 +14,9 @@ from hypothesis import strategies as some
 
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.training import making
-from tests.training.billing.selling import configure_invoicing
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.billing.helpers import configure_invoicing
+from tests.training.registration.helpers import create_professional, register_people
 from training.billing.models import BillingDocument, Fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
@@ -48,9 +48,9 @@ def test_attachment_does_not_replace_unrecorded_names_or_attendance(evidence):
 def forgotten(site):
     """A session held two days ago, for which only a count of three seats was recorded."""
     configure_invoicing()
-    course = making.course(price=Decimal(180), **making.AGREEMENT_DETAILS)
-    making.online(course)
-    session = making.session(course, external_seats_taken=3)
+    course = training_factories.create_course(price=Decimal(180), **training_factories.AGREEMENT_DETAILS)
+    training_factories.publish_with_charter(course)
+    session = training_factories.create_session(course, external_seats_taken=3)
     with time_machine.travel(session.ends_at + timedelta(days=2), tick=False):
         yield session
 
@@ -78,8 +78,8 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     )
     assert "Saisir les noms des participants" in manager.get(forgotten.get_backoffice_url()).text
 
-    first = professional(1)
-    second = professional(2)
+    first = create_professional(1)
+    second = create_professional(2)
     walk_in_data = {"person": first.pk, "person_2": second.pk, "slots": [slot.pk for slot in slots]}
     url = reverse("registration:walk_in", args=url_args)
     page = manager.post(url, walk_in_data | {"reason": "Leur signature sur la feuille"}, follow=True)
@@ -165,7 +165,7 @@ def test_session_archive_has_certificate_and_agreement_per_attendee(staff_client
     slots = list(forgotten.slots.all())
     user = factories.UserFactory()
     for number in range(7):
-        person = factories.person(email=f"pro{number}@exemple.invalid")
+        person = factories.create_person(email=f"pro{number}@exemple.invalid")
         add_walk_in(session=forgotten, person=person, slots=slots, reason="Sa signature", user=user)
     self_paid = {"payer": "person", "billed_to": "1 rue X\n31000 Toulouse"}
     Fee.objects.update(**self_paid)
@@ -185,7 +185,9 @@ def test_session_page_file_and_board_report_same_missing_items(staff_client, for
     manager = staff_client(Role.TRAINING_MANAGER)
     user = factories.UserFactory()
     slots = list(forgotten.slots.all())
-    add_walk_in(session=forgotten, person=professional(), slots=slots, reason="Sa signature", user=user)
+    add_walk_in(
+        session=forgotten, person=create_professional(), slots=slots, reason="Sa signature", user=user
+    )
     Complaint.objects.create(session=forgotten, subject="Convocation reçue trop tard")
     [proofs] = get_past_year_proofs()
     page = manager.get(forgotten.get_backoffice_url()).text
@@ -203,10 +205,10 @@ def test_session_page_file_and_board_report_same_missing_items(staff_client, for
 
 @pytest.mark.django_db
 def test_convocation_method_is_recorded_and_missing_ones_reported(site):
-    course = making.course()
-    making.online(course)
-    session = making.session(course)
-    emailed, phoned, _ = signed_up(session, *map(professional, (1, 2, 3)))
+    course = training_factories.create_course()
+    training_factories.publish_with_charter(course)
+    session = training_factories.create_session(course)
+    emailed, phoned, _ = register_people(session, *map(create_professional, (1, 2, 3)))
     session.registrations.update(needs_notification=True, convened_at=None)
     notify(emailed.pk)
     mark_as_notified(registration=phoned)

@@ -12,9 +12,9 @@ from hypothesis import given
 from hypothesis import strategies as some
 
 from association.people.models import Person
-from tests.training import making
-from tests.training.billing.selling import configure_invoicing, employer, register_employees
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.billing.helpers import configure_invoicing, create_employer, register_employees
+from tests.training.registration.helpers import create_professional, register_people
 from training.billing.models import Fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
@@ -49,10 +49,10 @@ def held(site, course, immediate_notifications):
     """A past session with two attendees: one invoiced to a public hospital, one with an unknown status."""
     Course.objects.update(price=180, dpc_action="99 12 345")
     configure_invoicing()
-    session = making.session(Course.objects.get(pk=course.pk))
-    hospital, _ = employer(sector="public")
+    session = training_factories.create_session(Course.objects.get(pk=course.pk))
+    hospital, _ = create_employer(sector="public")
     (known,) = register_employees(hospital, session)
-    (unknown,) = signed_up(session, professional(2))
+    (unknown,) = register_people(session, create_professional(2))
     Person.objects.filter(pk=known.person_id).update(rpps="10001234565")
     for registration in (known, unknown):
         sync_certificate(registration=registration, slots=list(session.slots.all()))
@@ -70,32 +70,32 @@ def held(site, course, immediate_notifications):
 
 
 @pytest.mark.django_db
-def test_report_lists_hours_by_status_and_links_to_fixes(manager, held):
+def test_report_lists_hours_by_status_and_links_to_fixes(manager_client, held):
     year = held.starts_at.year
     report_url = reverse("training_yearly", query={"annee": year})
-    page = manager.get(report_url)
+    page = manager_client.get(report_url)
     assert "1 stagiaire sans statut" in page.text
     statuses_url = reverse("training_statuses", args=[year])
-    (field,) = manager.get(statuses_url).context["form"].fields
-    manager.post(statuses_url, {field: "employee"})
-    page = manager.get(report_url)
+    (field,) = manager_client.get(statuses_url).context["form"].fields
+    manager_client.post(statuses_url, {field: "employee"})
+    page = manager_client.get(report_url)
     assert "sans statut" not in page.text
     lines = {label: rest for _, part_rows in page.context["parts"] for label, *rest in part_rows}
     assert lines[TraineeCategory.EMPLOYEE.label] == lines[TraineeCategory.OTHER.label] == [1, 7, None]
     assert lines["Total"] == lines["331. Santé"] == [2, 14, None]
     assert lines["3. Pouvoirs publics, pour la formation de leurs agents"] == [None, None, 180]
     assert lines["Personnes extérieures, en sous-traitance"] == [1, 7, None]
-    assert "331. Santé" in manager.get(report_url + "&export=csv").text
+    assert "331. Santé" in manager_client.get(report_url + "&export=csv").text
 
 
 @pytest.mark.django_db
-def test_self_payer_counts_as_individual_in_trainees_and_revenue(manager, held):
+def test_self_payer_counts_as_individual_in_trainees_and_revenue(manager_client, held):
     """Regression: a self-paying clinic employee was counted among employees, but their payment was not."""
     registration = held.registrations.get(organisation=None)
     Fee.objects.filter(registration=registration).update(payer="person", billed_to="1 rue X\n31000 Toulouse")
     [payer] = [session_payer.key for session_payer in get_session_payers(held) if session_payer.person]
     issue(session=held, payer=payer, kind="invoice", on=timezone.localdate(held.starts_at))
-    page = manager.get(reverse("training_yearly", query={"annee": held.starts_at.year}))
+    page = manager_client.get(reverse("training_yearly", query={"annee": held.starts_at.year}))
     lines = {label: rest for _, part_rows in page.context["parts"] for label, *rest in part_rows}
     assert lines[TraineeCategory.INDIVIDUAL.label] == [1, 7, None]
     assert lines[RevenueSource.INDIVIDUALS.label] == [None, None, 180]
@@ -114,40 +114,40 @@ def test_revenue_source_and_trainee_status_agree_on_self_payers(mode, sector):
 
 
 @pytest.mark.django_db
-def test_credit_notes_that_exceed_the_invoices_of_a_year_lower_its_total(manager, monkeypatch):
+def test_credit_notes_that_exceed_the_invoices_of_a_year_lower_its_total(manager_client, monkeypatch):
     fees = {RevenueSource.EMPLOYERS: Decimal(500), RevenueSource.INDIVIDUALS: Decimal(-180)}
     monkeypatch.setattr("training.quality.backoffice.yearly.get_invoiced_fees", lambda year: fees)
-    _, revenue = manager.get(reverse("training_yearly")).context["parts"][0]
+    _, revenue = manager_client.get(reverse("training_yearly")).context["parts"][0]
     assert [line[-1] for line in revenue] == [500, -180, 320]
 
 
 @pytest.mark.django_db
-def test_report_warns_of_seats_without_named_attendee(manager, held):
+def test_report_warns_of_seats_without_named_attendee(manager_client, held):
     url = reverse("training_yearly", query={"annee": held.starts_at.year})
-    assert "incomplet" not in manager.get(url).text
+    assert "incomplet" not in manager_client.get(url).text
     CourseSession.objects.update(external_seats_taken=12)
-    assert "12 places sans nom" in manager.get(url).text
+    assert "12 places sans nom" in manager_client.get(url).text
 
 
 @pytest.mark.django_db
-def test_dpc_list_exports_rpps_numbers_and_flags_missing_ones(manager, held):
+def test_dpc_list_exports_rpps_numbers_and_flags_missing_ones(manager_client, held):
     url = reverse("training_dpc", args=[held.pk])
-    assert url in manager.get(held.get_backoffice_url()).text
-    assert "RPPS manquant" in manager.get(url).text
-    assert "Identité à confirmer" not in manager.get(url).text
+    assert url in manager_client.get(held.get_backoffice_url()).text
+    assert "RPPS manquant" in manager_client.get(url).text
+    assert "Identité à confirmer" not in manager_client.get(url).text
     Person.objects.update(to_confirm="identity")
-    assert "Identité à confirmer" in manager.get(url).text
-    manager.post(url, {"number": "26.001"})
-    csv_text = manager.get(url, {"export": "csv"}).text
+    assert "Identité à confirmer" in manager_client.get(url).text
+    manager_client.post(url, {"number": "26.001"})
+    csv_text = manager_client.get(url, {"export": "csv"}).text
     assert "99 12 345;26.001;10001234565" in csv_text
 
 
 @pytest.mark.django_db
 def test_session_across_new_year_counts_its_hours_in_the_year_they_were_given(site, course):
     """The report covers the hours of one financial year (Code du travail, R6352-22)."""
-    session = making.session(course)
+    session = training_factories.create_session(course)
     year = timezone.localdate().year + 1
-    whole, december_only = signed_up(session, professional(1), professional(2))
+    whole, december_only = register_people(session, create_professional(1), create_professional(2))
     december, january = session.slots.all()
     session.slots.filter(pk=december.pk).update(day=date(year, 12, 30))
     session.slots.filter(pk=january.pk).update(day=date(year + 1, 1, 4), end=time(15, 30))

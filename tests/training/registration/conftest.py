@@ -5,19 +5,19 @@ from contextlib import nullcontext, suppress
 import pytest
 
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
-from tests.training.registration.writing import without_a_worker
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import run_notifications_inline
 
 
 @shared_fixture
 def course():
-    return making.published_course()
+    return training_factories.create_published_course()
 
 
 @pytest.fixture
 def immediate_notifications(monkeypatch):
     """Send notifications immediately, because the test transaction never commits."""
-    without_a_worker(monkeypatch)
+    run_notifications_inline(monkeypatch)
 
     def at_once(callback, using=None, robust=False):
         with suppress(Exception) if robust else nullcontext():

@@ -3,7 +3,7 @@
 from decimal import Decimal
 from types import SimpleNamespace
 
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue.models import Course
 from training.registration.models import Option, Question, SignUpTerms
 
@@ -15,7 +15,7 @@ def make_congress(course: Course) -> SimpleNamespace:
     workshop = Question.objects.create(terms=terms, label="Atelier de 14 h", kind="one", sort_order=0)
     meal = Question.objects.create(terms=terms, label="Repas", kind="many", required=False, sort_order=1)
     return SimpleNamespace(
-        session=making.session(Course.objects.get(pk=course.pk), capacity=350),
+        session=training_factories.create_session(Course.objects.get(pk=course.pk), capacity=350),
         pain=Option.objects.create(question=workshop, label="Douleur", capacity=1, sort_order=0),
         food=Option.objects.create(question=workshop, label="Nutrition", capacity=2, sort_order=1),
         lunch=Option.objects.create(question=meal, label="Déjeuner", price=Decimal(25)),

@@ -19,10 +19,10 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
 from tests.clock import advance_clock
-from tests.cms.documents.reading import read
-from tests.cms.mail.reading import link_in, mailed
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import Course, CourseSession, TrainingProvider
 from training.catalogue.services import cancel_session as cancel_session
 from training.quality.session_folder import MANIFEST_FILE_NAME, build_session_zip
@@ -45,8 +45,8 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 @pytest.fixture
 def session(site, course):
     """A one-day session, from 9:00 to 17:00, with two registered people."""
-    new_session = making.session(course)
-    signed_up(new_session, professional(1), professional(2))
+    new_session = training_factories.create_session(course)
+    register_people(new_session, create_professional(1), create_professional(2))
     return new_session
 
 
@@ -62,7 +62,7 @@ def at_the_end(session, rank=0):
     return time_machine.travel(end + timedelta(minutes=10), tick=False)
 
 
-def after(session, **span):
+def travel_after(session, **span):
     return time_machine.travel(session.ends_at + timedelta(**span or {"hours": 1}), tick=False)
 
 
@@ -112,9 +112,9 @@ def test_revoked_link_cannot_scan_badge(client, session):
 
 def test_attendance_sheet_closes_one_week_after_session(client, session):
     url = get_attendance_sheet_url(session)
-    with after(session, days=6):
+    with travel_after(session, days=6):
         assert client.get(url).status_code == 200
-    with after(session, days=8):
+    with travel_after(session, days=8):
         assert client.get(url).status_code == 404
 
 
@@ -175,7 +175,7 @@ def test_half_day_is_signed_only_when_attendance_is_complete(client, session):
 
 
 def test_correction_after_signature_requires_reason(session):
-    with after(session):
+    with travel_after(session):
         complete_session(session, True, True)
         row = attendance.get_expected_registrations(session)[0]
         slot = session.slots.first()
@@ -191,42 +191,44 @@ def test_correction_after_signature_requires_reason(session):
     certificates = Certificate.objects.filter(registration=row).order_by("pk")
     in_force = [(issued.content["hours"], issued.revoked_at is None) for issued in certificates]
     assert in_force == [("7", False), ("3.5", True)]
-    assert "Certificat corrigé" in mailed("pro1@exemple.invalid")[-1].subject
+    assert "Certificat corrigé" in get_emails_to("pro1@exemple.invalid")[-1].subject
 
 
 def test_attendance_correction_is_notified_once_a_day(session):
     def correct(present, **later):
-        with after(session, **later):
+        with travel_after(session, **later):
             row = attendance.get_expected_registrations(session)[1]
             for slot in session.slots.all():
                 correction = {"present": present, "method": "paper", "reason": "Homonyme", "user": user}
                 attendance.record_attendance(registration=row, slot=slot, **correction)
         subjects = [
-            email.subject for email in mailed("pro2@exemple.invalid") if "Certificat corrigé" in email.subject
+            email.subject
+            for email in get_emails_to("pro2@exemple.invalid")
+            if "Certificat corrigé" in email.subject
         ]
         return len(subjects), Certificate.objects.filter(registration=row, revoked_at=None).count()
 
     user = factories.UserFactory()
-    with after(session):
+    with travel_after(session):
         complete_session(session, True, True)
     assert correct(False) == (1, 0)
     assert correct(True, days=2) == (2, 1)
 
 
 def test_only_attendees_get_certificate(client, session):
-    with after(session):
+    with travel_after(session):
         assert complete_session(session, True, False) == 1
     states = session.registrations.order_by("person").values_list("state", flat=True)
     assert list(states) == ["attended", "absent"]
     assert Certificate.objects.get().content["hours"] == "7"
-    assert "Votre certificat" in mailed("pro1@exemple.invalid")[-1].subject
-    link = link_in(mailed("pro1@exemple.invalid")[0], "/inscription/")
+    assert "Votre certificat" in get_emails_to("pro1@exemple.invalid")[-1].subject
+    link = extract_link(get_emails_to("pro1@exemple.invalid")[0], "/inscription/")
     assert client.get(f"{link}certificat.pdf").content.startswith(b"%PDF")
-    assert len(mailed("pro2@exemple.invalid")) == 1
+    assert len(get_emails_to("pro2@exemple.invalid")) == 1
 
 
-def test_certificate_carries_signatory_stamp_and_employer(client, staff, session):
-    client.force_login(staff(Role.TRAINING_MANAGER))
+def test_certificate_carries_signatory_stamp_and_employer(client, create_staff_user, session):
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     provider = session.course.provider
     stamp = io.BytesIO()
     Image.new("CMYK", (1200, 600), "blue").save(stamp, "JPEG")
@@ -246,7 +248,7 @@ def test_certificate_carries_signatory_stamp_and_employer(client, staff, session
     advance_clock(session.ends_at + timedelta(hours=1))
     complete_session(CourseSession.objects.get(pk=session.pk), True, False)
     document = certificate_pdf(Certificate.objects.get())
-    words = read(document).words
+    words = parse_pdf(document).words
     assert all(
         text in words for text in ("Léa Roux, présidente", str(employer), "Albi", "action de formation")
     )
@@ -255,7 +257,7 @@ def test_certificate_carries_signatory_stamp_and_employer(client, staff, session
     client.logout()
     client.force_login(factories.UserFactory(is_superuser=True))  # The first sign-in has expired by now.
     client.post(url, data | {"signatory": "Paul Blanc, président"})
-    assert "duplicata" in read(certificate_pdf(Certificate.objects.get())).words
+    assert "duplicata" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
 
 
 def test_certificate_is_stored_once_it_has_a_signatory_and_then_stays_as_it_is(session):
@@ -266,9 +268,9 @@ def test_certificate_is_stored_once_it_has_a_signatory_and_then_stays_as_it_is(s
     TrainingProvider.objects.update(signatory="Léa Roux, présidente")
     store_certificates()
     TrainingProvider.objects.update(signatory="Paul Blanc, président")
-    assert "Léa Roux" in read(certificate_pdf(Certificate.objects.get())).words
+    assert "Léa Roux" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
     Certificate.objects.update(revoked_at=factories.now())
-    assert "Retiré le" in read(certificate_pdf(Certificate.objects.get())).words
+    assert "Retiré le" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
 
 
 def test_certificate_is_stored_even_if_its_holder_was_erased_in_the_meantime(session):
@@ -287,11 +289,11 @@ def test_certificate_is_stored_anew_once_its_declared_name_is_verified(session):
     advance_clock(session.ends_at + timedelta(hours=1))
     complete_session(session, True, False)
     store_certificates()
-    assert "déclarés" in read(certificate_pdf(Certificate.objects.get())).words
+    assert "déclarés" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
     confirm_identity(person=person)
     store_certificates()
     TrainingProvider.objects.update(signatory="Paul Blanc, président")
-    words = read(certificate_pdf(find_certificate(Certificate.objects.get().code))).words
+    words = parse_pdf(certificate_pdf(find_certificate(Certificate.objects.get().code))).words
     assert "Léa Roux" in words and "déclarés" not in words
 
 
@@ -299,7 +301,7 @@ def test_event_is_closed_without_signatures_once_each_half_day_is_marked(session
     Course.objects.update(kind=Course.Kind.EVENT)
     registration = session.registrations.first()
     user = factories.UserFactory()
-    with after(session):
+    with travel_after(session):
         for slot in session.slots.all():
             with pytest.raises(BusinessRuleError, match="Il manque les présences"):
                 attendance.close(session=session)
@@ -338,7 +340,7 @@ def test_certificate_is_reissued_after_name_correction(client, session):
     assert "Martin-Petit" in new.content["person"] and new.hours == former.hours
     assert "Martin-Petit" in client.get(reverse("certificate_check", args=[new.code])).text
     assert "Certificat authentique" not in client.get(reverse("certificate_check", args=[former.code])).text
-    assert "Certificat corrigé" in mailed("pro1@exemple.invalid")[-1].subject
+    assert "Certificat corrigé" in get_emails_to("pro1@exemple.invalid")[-1].subject
 
 
 def test_certificate_flags_unverified_name(client, session):
@@ -359,9 +361,9 @@ def test_certificate_flags_unverified_name(client, session):
 
 
 def test_evaluation_is_submitted_once_and_anonymous(client, session):
-    with after(session):
+    with travel_after(session):
         complete_session(session, True, True)
-        link = link_in(mailed("pro1@exemple.invalid")[-1], "/avis-formation/")
+        link = extract_link(get_emails_to("pro1@exemple.invalid")[-1], "/avis-formation/")
         ratings = {"useful": 5, "reached": 4, "organised": 5, "influence": "non"}
         ratings |= {f"objective_{index}": 4 for index in range(len(session.course.objectives.splitlines()))}
         assert "Merci" in client.post(link, ratings).text
@@ -385,14 +387,14 @@ def test_two_responses_show_no_statistics(session):
 
 
 def test_follow_up_survey_is_sent_once_after_three_months(session):
-    with after(session):
+    with travel_after(session):
         complete_session(session, True, False)
-    with after(session, days=91):
+    with travel_after(session, days=91):
         assert [feedback.send_follow_up_questionnaires(), feedback.send_follow_up_questionnaires()] == [1, 0]
 
 
 def test_session_archive_has_all_evidence_and_matching_checksums(session):
-    with after(session):
+    with travel_after(session):
         complete_session(session, True, False)
         document = add_session_document(
             session=session, kind="agreement", file=ContentFile(b"%PDF-1.4 signed", "x.pdf")
@@ -414,7 +416,7 @@ def test_session_archive_has_all_evidence_and_matching_checksums(session):
 
 
 def test_yearly_figures_match_certificates(session):
-    with after(session):
+    with travel_after(session):
         complete_session(session, True, True)
     rows = get_trainee_rows(session.starts_at.year)
     assert [str(row.hours) for row in rows] == ["7", "7"]
@@ -440,12 +442,12 @@ def test_video_link_stays_available_until_session_ends(client, session):
     with during(session, rank=1):
         client.force_login(person.user)
         assert "Rejoindre la visioconférence" in client.get(url).text
-    with after(session):
+    with travel_after(session):
         assert "Rejoindre la visioconférence" not in client.get(url).text
 
 
 def test_content_reviewer_is_not_sent_attendance_sheet_link(session):
-    reviewer = making.trainer(email="relit@exemple.invalid")
+    reviewer = training_factories.create_trainer(email="relit@exemple.invalid")
     session.course.team.model.objects.create(course=session.course, trainer=reviewer, role="reviewer")
     assert send_attendance_sheet_links(session=session)
-    assert mailed("relit@exemple.invalid") == []
+    assert get_emails_to("relit@exemple.invalid") == []

@@ -8,8 +8,8 @@ from django.urls import reverse
 
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.registration.models import AttendanceMark
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink, get_session_trainers
@@ -20,8 +20,8 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 @pytest.fixture
 def session(site, course):
     """A one-day session, from 9:00 to 17:00, with two registered people."""
-    new_session = making.session(course)
-    signed_up(new_session, professional(1), professional(2))
+    new_session = training_factories.create_session(course)
+    register_people(new_session, create_professional(1), create_professional(2))
     return new_session
 
 
@@ -61,8 +61,8 @@ def test_one_tap_marks_all_remaining_people_present(client, session, sheet):
     assert get_attendance_marks() == [(first.pk, False), (second.pk, True)]
 
 
-def test_staff_roll_call_does_not_overwrite_trainer_entries(client, staff, session):
-    manager = staff(Role.TRAINING_MANAGER)
+def test_staff_roll_call_does_not_overwrite_trainer_entries(client, create_staff_user, session):
+    manager = create_staff_user(Role.TRAINING_MANAGER)
     url = reverse("registration:roll", args=[session.pk])
     first, second = attendance.get_expected_registrations(session)
     slot = session.slots.first()
@@ -83,7 +83,9 @@ def test_staff_roll_call_does_not_overwrite_trainer_entries(client, staff, sessi
 
 
 def test_person_of_another_session_cannot_be_marked(client, session, sheet):
-    [stranger] = signed_up(making.session(session.course, days=31), professional(3))
+    [stranger] = register_people(
+        training_factories.create_session(session.course, days=31), create_professional(3)
+    )
     with morning(session, minutes=5):
         assert "n’est pas inscrite à cette session" in client.post(sheet, {"present": stranger.pk}).text
     assert get_attendance_marks() == []

@@ -8,11 +8,11 @@ from django.utils import timezone
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.helpers import get_emails_to
 from tests.queries import count_page_queries
-from tests.training import making
+from tests.training import factories as training_factories
 from tests.training.registration.congress import make_congress
-from tests.training.registration.writing import professional, signed_up, stored
+from tests.training.registration.helpers import create_professional, create_registration, register_people
 from training.catalogue.models import Course
 from training.registration.models import SignUpTerms
 from training.registration.services.registering import register
@@ -29,15 +29,15 @@ def manager(staff_client):
 def asking(site, course):
     """A two-seat session of a moderated course, with three pending requests."""
     SignUpTerms.objects.create(course=course, is_moderated=True)
-    session = making.session(course, capacity=2)
-    signed_up(session, *map(professional, (1, 2, 3)))
+    session = training_factories.create_session(course, capacity=2)
+    register_people(session, *map(create_professional, (1, 2, 3)))
     return session
 
 
 def test_list_of_a_session_follows_its_waiting_list(manager, site, course):
-    session = making.session(course, capacity=1)
-    seated, first, favoured = signed_up(session, *map(professional, (1, 2, 3)))
-    signed_up(making.session(course, days=40), professional(4))
+    session = training_factories.create_session(course, capacity=1)
+    seated, first, favoured = register_people(session, *map(create_professional, (1, 2, 3)))
+    register_people(training_factories.create_session(course, days=40), create_professional(4))
     session.registrations.filter(pk=favoured.pk).update(priority=1)
     page = manager.get(reverse("registration:index"), {"session": session.pk})
     assert list(page.context["object_list"]) == [seated, favoured, first]
@@ -64,8 +64,8 @@ def test_approval_from_the_list_reports_who_is_on_the_waiting_list(manager, aski
 
 
 def test_seat_added_for_person_bypasses_waiting_list(manager, site, course):
-    session = making.session(course, capacity=1)
-    *_, last = signed_up(session, *map(professional, (1, 2, 3)))
+    session = training_factories.create_session(course, capacity=1)
+    *_, last = register_people(session, *map(create_professional, (1, 2, 3)))
     url = reverse("registration:placer", args=[last.pk])
     assert "Ajouter une place si" in manager.get(url).text
     assert "Aucune place n’est libre" in manager.post(url).text
@@ -81,20 +81,20 @@ def test_message_is_sent_to_selected_people(manager, asking):
     url = reverse("registration:write", query={"selected": first.pk})
     assert manager.post(url).context["form"].errors
     manager.post(url, {"subject": "Venir en train", "text": "La gare est à dix minutes."})
-    assert mailed("pro1@exemple.invalid")[-1].subject == "Venir en train"
+    assert get_emails_to("pro1@exemple.invalid")[-1].subject == "Venir en train"
     assert AuditEntry.objects.get(action="registration.write").user
-    assert len(mailed("pro2@exemple.invalid")) == 1
+    assert len(get_emails_to("pro2@exemple.invalid")) == 1
 
 
 def test_message_reaches_a_status_and_a_workshop_once(manager, site, course):
     congress = make_congress(course)
     for person, state, option in (
-        (professional(1), "confirmed", congress.food),
-        (professional(2), "waiting", congress.food),
-        (professional(3), "confirmed", congress.pain),
-        (factories.person(email=None, last_name="Sansadresse"), "confirmed", congress.food),
+        (create_professional(1), "confirmed", congress.food),
+        (create_professional(2), "waiting", congress.food),
+        (create_professional(3), "confirmed", congress.pain),
+        (factories.create_person(email=None, last_name="Sansadresse"), "confirmed", congress.food),
     ):
-        stored(congress.session, state, person=person).options.add(option)
+        create_registration(congress.session, state, person=person).options.add(option)
     query = {"session": congress.session.pk, "state": "confirmed", "options": congress.food.pk}
     url = reverse("registration:write", query=query)
     count, unreachable, *_ = manager.get(url).context["consequences"]
@@ -102,7 +102,7 @@ def test_message_reaches_a_status_and_a_workshop_once(manager, site, course):
     for minutes in (0, 1):
         with time_machine.travel(timezone.localtime().replace(hour=12, minute=minutes)):
             manager.post(url, {"subject": "Salle", "text": "Au premier étage."})
-    assert [len(mailed(f"pro{number}@exemple.invalid")) for number in (1, 2, 3)] == [1, 0, 0]
+    assert [len(get_emails_to(f"pro{number}@exemple.invalid")) for number in (1, 2, 3)] == [1, 0, 0]
 
 
 def test_message_is_not_sent_if_its_filter_fails(manager, asking):
@@ -129,13 +129,13 @@ def test_list_export_and_message_form_make_constant_queries(manager, site, cours
     write = reverse("registration:write") + query
     for numbers in (range(2), range(2, 6)):
         for number in numbers:
-            register(session=congress.session, person=professional(number), options=[congress.lunch])
+            register(session=congress.session, person=create_professional(number), options=[congress.lunch])
         counts.append([count_page_queries(manager, url) for url in (index, f"{index}&export=xlsx", write)])
     assert counts[0] == counts[1]
 
 
 def test_staff_registration_skips_moderation_and_rejects_duplicate(manager, asking):
-    person = factories.person(email="tel@exemple.invalid")
+    person = factories.create_person(email="tel@exemple.invalid")
     url = reverse("registration:sign_up", args=[asking.pk])
     manager.post(url, {"person": person.pk})
     assert person.registrations.get().state == "confirmed"

@@ -11,10 +11,10 @@ import pytest
 from django.db import connection, transaction
 
 from cms.core.models import AuditEntry
-from tests.racing import run_concurrently, run_race, without_locks
-from tests.training import making
+from tests.concurrency import run_concurrently, run_race, without_locks
+from tests.training import factories as training_factories
 from tests.training.registration.congress import make_congress
-from tests.training.registration.writing import professional, signed_up
+from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import CourseSession
 from training.registration.models import Registration
 from training.registration.services import cancelling, options, registering, seats
@@ -26,9 +26,9 @@ READ = [(seats, "compute_next_seat")]
 
 @pytest.fixture
 def session(transactional_db):
-    course = making.course()
-    making.online(course)
-    return making.session(course, capacity=1)
+    course = training_factories.create_course()
+    training_factories.publish_with_charter(course)
+    return training_factories.create_session(course, capacity=1)
 
 
 def signing_up(session, *people):
@@ -36,7 +36,7 @@ def signing_up(session, *people):
 
 
 def create_people(number):
-    return [professional(rank, user=None) for rank in range(number)]
+    return [create_professional(rank, user=None) for rank in range(number)]
 
 
 def count_held_seats(session):
@@ -76,7 +76,7 @@ def test_with_lock_and_seat_numbers_second_person_waits(session):
 @pytest.mark.parametrize(("locking", "places_given"), [(without_locks, 2), (nullcontext, 1)])
 def test_last_workshop_place_is_given_once_only_with_lock(session, locking, places_given):
     congress = make_congress(session.course)
-    registrations = signed_up(congress.session, *create_people(2))
+    registrations = register_people(congress.session, *create_people(2))
     choices = [
         partial(options.change_choices, registration=row, options=[congress.pain], answers=[])
         for row in registrations
@@ -103,7 +103,7 @@ def test_fifty_concurrent_requests_register_person_once(session):
 
 def test_seat_freed_during_sign_up_is_assigned_once(session):
     *people, third = create_people(3)
-    first, second = signed_up(session, *people)
+    first, second = register_people(session, *people)
     cancel_first = partial(cancelling.cancel, registration=first, reason="work")
     assert run_concurrently(cancel_first, *signing_up(session, third)) == ["done", "done"]
     assert count_held_seats(session) == 1
@@ -112,7 +112,7 @@ def test_seat_freed_during_sign_up_is_assigned_once(session):
 
 
 def test_two_staff_members_assign_last_seat_once(session):
-    _, *others = signed_up(session, *create_people(3))
+    _, *others = register_people(session, *create_people(3))
     CourseSession.objects.update(capacity=2)
     assert run_concurrently(*(partial(registering.place, registration=row) for row in others)) == [
         "done",
@@ -123,7 +123,7 @@ def test_two_staff_members_assign_last_seat_once(session):
 
 def race_acceptance_against_expiry(session):
     """Return the outcomes, the transitions logged and the final state of an offer that gets both at once."""
-    first, offer = signed_up(session, *create_people(2))
+    first, offer = register_people(session, *create_people(2))
     cancelling.cancel(registration=first, reason="work")
     # This second missed offer cancels the registration, so the seat is not offered to it again.
     Registration.objects.filter(pk=offer.pk).update(missed_offer_count=1)
@@ -154,9 +154,9 @@ def test_offer_is_accepted_or_expires_but_not_both(session):
 
 def test_seat_freed_day_before_goes_to_one_waiting_person(session):
     """Two acceptances and a new sign-up arrive at the same instant."""
-    tomorrow = making.session(session.course, days=1, capacity=1)
+    tomorrow = training_factories.create_session(session.course, days=1, capacity=1)
     *people, newcomer = create_people(4)
-    leaving, *waiting = signed_up(tomorrow, *people)
+    leaving, *waiting = register_people(tomorrow, *people)
     cancelling.cancel(registration=leaving, reason="work", by_staff=True)
     claims = [partial(registering.claim_seat, registration=row) for row in waiting]
     assert run_concurrently(*claims, *signing_up(tomorrow, newcomer)) == ["done", "done", "refused"]
@@ -167,7 +167,7 @@ def test_seat_freed_day_before_goes_to_one_waiting_person(session):
 def test_seat_count_stays_consistent_if_capacity_is_lowered_during_sign_up(session):
     CourseSession.objects.update(capacity=2)
     first, second = create_people(2)
-    signed_up(session, first)
+    register_people(session, first)
 
     @transaction.atomic
     def lower():

@@ -129,8 +129,8 @@ TOTALS = "Annonce;29/01/2027 09:00;29/01/2027 12:30\nNom;Minutes;"
 @pytest.fixture
 def read():
     """Return a function that reads a log for Anne Martin and Zoé Durand, from 9:00 to 12:30."""
-    factories.person(first_name="Anne", last_name="Martin")
-    factories.person(first_name="Zoé", last_name="Durand", email="durand@exemple.invalid")
+    factories.create_person(first_name="Anne", last_name="Martin")
+    factories.create_person(first_name="Zoé", last_name="Durand", email="durand@exemple.invalid")
     registrations = [Registration(pk=person.pk, person=person) for person in Person.objects.all()]
 
     def read(*lines, encoding="utf-8", day=date(2027, 1, 29), zone=None):

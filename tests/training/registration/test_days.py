@@ -9,10 +9,10 @@ from icalendar import Calendar
 
 from tests import factories
 from tests.clock import advance_clock
-from tests.cms.backoffice.forms import shown
-from tests.cms.mail.reading import mailed
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.mail.helpers import get_emails_to
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import CourseTrainer
 from training.catalogue.services import update_session_dates
 from training.registration.documents import attendance_pdf, certificate_pdf
@@ -25,8 +25,10 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def session(site, course, immediate_notifications):
-    CourseTrainer.objects.create(course=course, trainer=making.trainer(email="autre@exemple.invalid"))
-    return making.two_days(course)
+    CourseTrainer.objects.create(
+        course=course, trainer=training_factories.create_trainer(email="autre@exemple.invalid")
+    )
+    return training_factories.create_two_day_session(course)
 
 
 def appointments(message):
@@ -37,11 +39,11 @@ def appointments(message):
 
 
 def test_each_email_lists_days_and_venues(session):
-    [registration] = signed_up(session, professional())
+    [registration] = register_people(session, create_professional())
     first, second = session.sittings
     advance_clock(session.starts_at - timedelta(days=1))
     notifications.send_session_reminders()
-    for message in mailed("pro1@exemple.invalid"):
+    for message in get_emails_to("pro1@exemple.invalid"):
         text = " ".join(message.text.split())
         assert "de 9 h à 17 h : Salle Garonne, Albi" in text
         assert "de 9 h à 12 h" in text and "Hôpital d’essai, Rodez" in text
@@ -56,23 +58,23 @@ def test_each_email_lists_days_and_venues(session):
     session.slots.last().delete()
     session = update_session_dates(session)
     assert changes.notify_session_changes(session=session) == 1
-    events = list(appointments(mailed("pro1@exemple.invalid")[-1]))
+    events = list(appointments(get_emails_to("pro1@exemple.invalid")[-1]))
     assert [cancelled for *_, cancelled in events] == [False, True]
     assert not changes.get_unnotified_changes(session)
 
 
 def test_venue_change_of_one_day_is_notified(session):
-    signed_up(session, professional())
+    register_people(session, create_professional())
     session.slots.filter(pk=session.slots.last().pk).update(city="Millau")
     [(_, [change])] = changes.get_unnotified_changes(session)
     assert "de 9 h à 12 h (Hôpital d’essai, Millau), au lieu de" in change.replace("\u00a0", " ")
 
 
 def test_attendance_sheets_and_certificates_list_each_day(session, client):
-    [registration] = signed_up(session, professional())
+    [registration] = register_people(session, create_professional())
     trainer = session.slots.last().trainers.get().person
     assert len(get_session_trainers(session)) == 2, "the first day is run by the whole team"
-    text = shown(client.get(AttendanceSheetLink(session, trainer).path))
+    text = get_html(client.get(AttendanceSheetLink(session, trainer).path))
     assert "Salle Garonne, Albi" in text and "Hôpital d’essai, Rodez" in text
     assert attendance_pdf(session).startswith(b"%PDF")
     manager = factories.UserFactory()
@@ -97,10 +99,10 @@ def test_each_half_day_has_its_own_video_link(session, client):
     )
     session.remote_link = "https://visio.invalid/samedi"
     session.save()
-    [registration] = signed_up(session, professional())
+    [registration] = register_people(session, create_professional())
     client.force_login(registration.person.user)
-    text = shown(client.get(reverse("espace_registration", args=[registration.pk])))
+    text = get_html(client.get(reverse("espace_registration", args=[registration.pk])))
     for day in ("samedi", "dimanche"):
         assert f'{day}" rel="external">Rejoindre la visioconférence du {day}' in text
-    text = shown(client.get(reverse("espace_trainings")))
+    text = get_html(client.get(reverse("espace_trainings")))
     assert "À distance" in text

@@ -13,8 +13,8 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.registration.models import Certificate, Registration
 from training.registration.services import attendance, cancelling, orders, registering
 from training.registration.services.registering import register
@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 
 @shared_fixture
 def session(site, course):
-    return making.session(course, capacity=1)
+    return training_factories.create_session(course, capacity=1)
 
 
 def anne(address):
@@ -35,7 +35,7 @@ def anne(address):
 
 
 def test_stale_tab_does_not_cancel_seat_taken_since(session):
-    [registration] = signed_up(session, professional())
+    [registration] = register_people(session, create_professional())
     with pytest.raises(BusinessRuleError, match="Aucune place ne vous est proposée"):
         cancelling.decline(registration=registration)
     registration.refresh_from_db()
@@ -43,7 +43,7 @@ def test_stale_tab_does_not_cancel_seat_taken_since(session):
 
 
 def test_finished_session_seat_cannot_be_taken(session):
-    _, waiting = signed_up(session, professional(1), professional(2))
+    _, waiting = register_people(session, create_professional(1), create_professional(2))
     type(session).objects.update(capacity=2)
     with (
         time_machine.travel(session.ends_at + timedelta(hours=1)),
@@ -52,20 +52,22 @@ def test_finished_session_seat_cannot_be_taken(session):
         registering.claim_seat(registration=waiting)
 
 
-def test_waiting_person_without_email_gets_freed_seat_and_is_flagged(session, client, staff):
-    first, without_email = signed_up(session, professional(), factories.person(last_name="Sans-Adresse"))
+def test_waiting_person_without_email_gets_freed_seat_and_is_flagged(session, client, create_staff_user):
+    first, without_email = register_people(
+        session, create_professional(), factories.create_person(last_name="Sans-Adresse")
+    )
     cancelling.cancel(registration=first, reason="work")
     without_email.refresh_from_db()
     assert without_email.state == "confirmed"
-    client.force_login(staff(Role.TRAINING_MANAGER))
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     assert "à prévenir autrement" in client.get(session.get_backoffice_url()).text
 
 
 def test_seat_transfers_by_email_link_are_limited_per_day(session, monkeypatch):
     monkeypatch.setattr(orders, "MAX_PEOPLE_PER_DAY", 2)
-    person = professional()
+    person = create_professional()
     organisation = factories.OrganisationFactory()
-    factories.affiliation(person, organisation)
+    factories.create_affiliation(person, organisation)
     type(session).objects.update(capacity=5)
 
     def give_to(number, session):
@@ -76,13 +78,13 @@ def test_seat_transfers_by_email_link_are_limited_per_day(session, monkeypatch):
     give_to(1, session)
     with pytest.raises(BusinessRuleError, match="déjà transféré une place"):
         give_to(2, session)
-    give_to(2, making.session(session.course))
+    give_to(2, training_factories.create_session(session.course))
     with pytest.raises(BusinessRuleError, match="Continuez demain"):
-        give_to(3, making.session(session.course))
+        give_to(3, training_factories.create_session(session.course))
 
 
 def test_participant_can_state_needs_later(session, client):
-    [registration] = signed_up(session, professional())
+    [registration] = register_people(session, create_professional())
     client.force_login(registration.person.user)
     url = reverse("espace_registration", args=[registration.pk])
     client.post(url, {"operation": "say", "needs": "Boucle magnétique"})
@@ -92,30 +94,30 @@ def test_participant_can_state_needs_later(session, client):
 
 
 def test_only_consenting_participants_are_listed_to_others(site, course, client):
-    session = making.session(course)
-    register(session=session, person=professional(1, last_name="Visible"), shares_name=True)
-    register(session=session, person=professional(2, last_name="Discrète"))
-    [registration] = signed_up(session, professional(3))
+    session = training_factories.create_session(course)
+    register(session=session, person=create_professional(1, last_name="Visible"), shares_name=True)
+    register(session=session, person=create_professional(2, last_name="Discrète"))
+    [registration] = register_people(session, create_professional(3))
     client.force_login(registration.person.user)
     page = client.get(reverse("espace_registration", args=[registration.pk])).text
     assert "Visible" in page
     assert "Discrète" not in page
 
 
-def test_export_handles_erased_participant(session, client, staff):
-    signed_up(session, professional())
+def test_export_handles_erased_participant(session, client, create_staff_user):
+    register_people(session, create_professional())
     Registration.objects.update(person=None)
-    client.force_login(staff(Role.TRAINING_MANAGER))
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     for kind in ("csv", "xlsx"):
         response = client.get(reverse("registration:index"), {"export": kind})
         assert b"Annoncer" in response.getvalue() or kind == "xlsx"
 
 
 def test_duplicate_attendee_records_are_merged(site, course):
-    session = making.session(course)
-    survivor, absorbed = (professional(number, user=None) for number in (1, 2))
+    session = training_factories.create_session(course)
+    survivor, absorbed = (create_professional(number, user=None) for number in (1, 2))
     user = factories.UserFactory()
-    rows = signed_up(session, survivor, absorbed)
+    rows = register_people(session, survivor, absorbed)
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
         for slot in session.slots.all():
             for row in rows:
@@ -129,8 +131,8 @@ def test_duplicate_attendee_records_are_merged(site, course):
 
 
 def test_attendance_evidence_survives_erasure(site, course):
-    session = making.session(course)
-    [registration] = signed_up(session, professional())
+    session = training_factories.create_session(course)
+    [registration] = register_people(session, create_professional())
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
         for slot in session.slots.all():
             attendance.record_attendance(

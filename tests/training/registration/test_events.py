@@ -17,8 +17,8 @@ from cms.site.pages.agenda import AgendaQuery
 from cms.site.pages.audiences import Audience
 from tests import factories
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue import agenda_source
 from training.catalogue.models import Course, CourseSession, Trainer
 from training.catalogue.offer import CourseSearch
@@ -33,7 +33,9 @@ from training.registration.services.replay import share_replay
 @shared_fixture
 def workshop():
     """The session of a patients' workshop."""
-    return making.session(making.published_course("Atelier sommeil", kind="event", audience="patients"))
+    return training_factories.create_session(
+        training_factories.create_published_course("Atelier sommeil", kind="event", audience="patients")
+    )
 
 
 def move_to_past(session, days=2):
@@ -59,8 +61,8 @@ def test_event_is_in_the_agenda_of_its_audience_and_in_the_catalogue_only_for_pr
 @pytest.mark.parametrize(("kind", "count"), [("training", 1), ("event", 0)])
 def test_only_training_counts_for_qualiopi_and_the_yearly_declaration(course, kind, count):
     Course.objects.update(kind=kind)
-    session = making.session(course, external_seats_taken=1)
-    [registration] = signed_up(session, professional())
+    session = training_factories.create_session(course, external_seats_taken=1)
+    [registration] = register_people(session, create_professional())
     session = move_to_past(session)
     registration = Registration.objects.get()
     year = timezone.localdate(session.starts_at).year
@@ -81,9 +83,9 @@ def test_only_training_counts_for_qualiopi_and_the_yearly_declaration(course, ki
 
 def test_communication_officer_reaches_events_but_not_training(course, workshop, staff_client):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
-    lesson = making.session(course)
+    lesson = training_factories.create_session(course)
     for session, status in ((workshop, 200), (lesson, 404)):
-        [registration] = signed_up(session, professional(session.pk))
+        [registration] = register_people(session, create_professional(session.pk))
         for url_names, pk in (
             ("course:inspect course:edit", session.course_id),
             ("coursesession:inspect coursesession:edit", session.pk),
@@ -105,16 +107,18 @@ def test_communication_officer_reaches_events_but_not_training(course, workshop,
 
 
 def test_communication_officer_chooses_speakers_from_a_list_of_names(workshop, staff_client):
-    speaker = Trainer.objects.create(person=factories.person(), qualifications="Oncologue")
+    speaker = Trainer.objects.create(person=factories.create_person(), qualifications="Oncologue")
     page = staff_client(Role.COMMUNICATION_OFFICER).get(reverse("course:edit", args=[workshop.course_id]))
     assert f'<option value="{speaker.pk}">{escape(speaker)}</option>' in page.text
     assert reverse("trainer_chooser:choose") not in page.text
 
 
-def test_reading_training_through_another_role_does_not_let_the_officer_change_it(course, client, staff):
-    user = staff(Role.COMMUNICATION_OFFICER)
-    session = making.session(course)
-    user.groups.add(*staff(Role.NEWSLETTER_MANAGER).groups.all())
+def test_reading_training_through_another_role_does_not_let_the_officer_change_it(
+    course, client, create_staff_user
+):
+    user = create_staff_user(Role.COMMUNICATION_OFFICER)
+    session = training_factories.create_session(course)
+    user.groups.add(*create_staff_user(Role.NEWSLETTER_MANAGER).groups.all())
     client.force_login(user)
     assert client.get(session.get_backoffice_url()).status_code == 200
     for url_name in ("coursesession:edit", "coursesession:annuler"):
@@ -122,9 +126,9 @@ def test_reading_training_through_another_role_does_not_let_the_officer_change_i
 
 
 def test_public_event_forgets_its_participants_after_three_months(workshop):
-    patient = factories.person(source=Person.GENERAL_PUBLIC)
-    nurse = professional()
-    signed_up(workshop, patient, nurse)
+    patient = factories.create_person(source=Person.GENERAL_PUBLIC)
+    nurse = create_professional()
+    register_people(workshop, patient, nurse)
     assert not Person.objects.in_address_book().contains(patient)
     long_ago = timezone.now() - timedelta(days=130)
     Person.objects.update(created_at=long_ago, updated_at=long_ago)
@@ -137,13 +141,17 @@ def test_public_event_forgets_its_participants_after_three_months(workshop):
 
 
 def test_member_of_the_public_who_registers_for_training_joins_the_address_book(course):
-    [registration] = signed_up(making.session(course), factories.person(source=Person.GENERAL_PUBLIC))
+    [registration] = register_people(
+        training_factories.create_session(course), factories.create_person(source=Person.GENERAL_PUBLIC)
+    )
     assert Person.objects.in_address_book().contains(registration.person)
 
 
 def test_check_in_finds_a_person_by_name_or_badge_and_records_the_arrival(workshop, staff_client):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
-    helene, _ = signed_up(workshop, professional(1, last_name="Hélène"), professional(2, last_name="Zola"))
+    helene, _ = register_people(
+        workshop, create_professional(1, last_name="Hélène"), create_professional(2, last_name="Zola")
+    )
     url = reverse("registration:check_in", args=[move_to_past(workshop).pk])
     badge_url = reverse("training_badge", args=[attendance.make_badge_code(helene)])
     for response in (officer.get(url, {"q": "hele"}), officer.get(badge_url, follow=True)):
@@ -154,7 +162,7 @@ def test_check_in_finds_a_person_by_name_or_badge_and_records_the_arrival(worksh
 
 
 def test_replay_is_announced_once_and_shown_only_to_those_who_had_a_seat(workshop, site, client):
-    seated, cancelled = signed_up(workshop, professional(1), professional(2))
+    seated, cancelled = register_people(workshop, create_professional(1), create_professional(2))
     cancelling.cancel(registration=cancelled, reason="personal")
     with pytest.raises(BusinessRuleError, match="n’a pas eu lieu"):
         share_replay(session=workshop, replay_url="https://video.invalid/1")

@@ -10,11 +10,11 @@ from django.utils import timezone
 
 from association.people.models import Person, Profession
 from cms.core.errors import BusinessRuleError
-from tests.association.people.accounts.doing import sign_up
-from tests.cms.mail.reading import link_in, mailed
+from tests.association.people.accounts.helpers import sign_up
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import Course, CourseSession
 from training.registration.models import Registration, SignUpRequest, SignUpTerms
 from training.registration.rules.seats import HOLD_DURATION
@@ -26,7 +26,7 @@ EMAIL = "anne@chu.invalid"
 
 @shared_fixture
 def session(site, course):
-    return making.session(course, capacity=4)
+    return training_factories.create_session(course, capacity=4)
 
 
 def ask(session, email=EMAIL, name="Martin"):
@@ -55,8 +55,8 @@ def test_guest_is_registered_only_by_posting_to_the_emailed_link(client, session
     people = Person.objects.count()
     for _ in range(2):
         assert "retenue pendant 30 minutes" in submit(Client(enforce_csrf_checks=True), session).text
-    [email] = mailed(EMAIL)
-    link = link_in(email, "/inscription/confirmer/")
+    [email] = get_emails_to(EMAIL)
+    link = extract_link(email, "/inscription/confirmer/")
     assert "Cabinet du Tarn" in client.get(link).text
     assert (Person.objects.count(), Registration.objects.count()) == (people, 0)
     assert "Votre place est réservée" in client.post(link, follow=True).text
@@ -93,9 +93,9 @@ def test_first_name_is_required_for_the_certificate(client, session):
 
 
 def test_home_page_shows_the_next_session_however_far(client, session):
-    person = professional()
-    later = making.session(session.course, days=90)
-    registrations = [*signed_up(session, person), *signed_up(later, person)]
+    person = create_professional()
+    later = training_factories.create_session(session.course, days=90)
+    registrations = [*register_people(session, person), *register_people(later, person)]
     client.force_login(person.user)
     home = client.get("/espace/").text
     assert [reverse("espace_registration", args=[row.pk]) in home for row in registrations] == [True, False]
@@ -109,7 +109,7 @@ def test_course_page_with_guest_form_can_be_cached(client, session):
 
 def test_signed_in_form_requires_csrf_token(session):
     client = Client(enforce_csrf_checks=True)
-    person = professional()
+    person = create_professional()
     client.force_login(person.user)
     url = reverse("session_sign_up", args=[session.pk])
     assert client.post(url, {"profession": person.professions.get().pk}).status_code == 403
@@ -118,7 +118,9 @@ def test_signed_in_form_requires_csrf_token(session):
 def test_price_change_before_confirmation_is_put_to_the_guest(client, session):
     submit(client, session, displayed_price="0.00")
     Course.objects.update(price=90)
-    assert "Le prix vient de changer" in client.post(link_in(mailed(EMAIL)[0], "/inscription/")).text
+    assert (
+        "Le prix vient de changer" in client.post(extract_link(get_emails_to(EMAIL)[0], "/inscription/")).text
+    )
     assert not Registration.objects.exists()
 
 
@@ -128,7 +130,7 @@ def test_filled_honeypot_sends_nothing(client, session):
 
 
 def test_known_person_is_matched_and_record_is_unchanged(session):
-    person = professional(last_name="Martin", first_name="Anne")
+    person = create_professional(last_name="Martin", first_name="Anne")
     other_profession = Profession.objects.exclude(code="10").first()
     registration = confirm(ask(session, "pro1@exemple.invalid"), "MARTIN", profession=other_profession)
     assert (registration.person, registration.profession) == (person, other_profession)
@@ -137,7 +139,7 @@ def test_known_person_is_matched_and_record_is_unchanged(session):
 
 @pytest.mark.parametrize("name", [("Durand", "Éva"), ("Martin", "Paul"), ("Durand", "Anne")])
 def test_colleague_on_shared_mailbox_gets_own_record(session, name):
-    person = professional(last_name=name[0], first_name=name[1])
+    person = create_professional(last_name=name[0], first_name=name[1])
     colleague = confirm(ask(session, "pro1@exemple.invalid")).person
     assert colleague != person and not colleague.emails.reliable().exists()
 
@@ -146,14 +148,14 @@ def test_second_guest_of_a_mailbox_is_linked_to_own_record(client, session):
     confirm(ask(session, name="Durand"), "Durand", "Éva")
     secretary = confirm(ask(session)).person
     sign_up(client, EMAIL, last_name="Martin", first_name="Anne")
-    client.post(link_in(mailed(EMAIL)[-1], "/compte/confirm-email/"))
+    client.post(extract_link(get_emails_to(EMAIL)[-1], "/compte/confirm-email/"))
     assert Person.objects.get(user__email=EMAIL) == secretary
 
 
 def test_guest_is_answered_at_the_confirmed_address(session):
-    professional(last_name="Martin", first_name="Anne").emails.create(address=EMAIL)
+    create_professional(last_name="Martin", first_name="Anne").emails.create(address=EMAIL)
     confirm(ask(session))
-    assert (len(mailed(EMAIL)), len(mailed("pro1@exemple.invalid"))) == (2, 0)
+    assert (len(get_emails_to(EMAIL)), len(get_emails_to("pro1@exemple.invalid"))) == (2, 0)
 
 
 def test_lost_email_is_sent_again_after_a_while(session):
@@ -171,7 +173,7 @@ def test_hold_outlasts_the_closing_date(session):
 def test_holds_take_at_most_half_of_the_seats_and_are_honoured(session):
     requests = [ask(session, f"invite{number}@chu.invalid") for number in range(6)]
     assert [request.held_until is not None for request in requests] == [True] * 2 + [False] * 4
-    others = signed_up(session, *map(professional, (1, 2, 3)))
+    others = register_people(session, *map(create_professional, (1, 2, 3)))
     assert [registration.state for registration in others] == ["confirmed", "confirmed", "waiting"]
     cancelling.expire_overdue_offers()
     assert not Registration.objects.filter(state="offered").exists()
@@ -186,7 +188,7 @@ def test_site_does_not_offer_held_seats(client, session):
     course_url = f"/formations/{session.course.slug}/"
     request = ask(session)
     assert "3&nbsp;places disponibles" in client.get(course_url).text
-    signed_up(session, *map(professional, (1, 2, 3)))
+    register_people(session, *map(create_professional, (1, 2, 3)))
     for url in ("/formations/", course_url):
         assert "Complète" in client.get(url).text
     assert "· Complet" not in client.get(guests.SignUpLink(request).path).text
@@ -195,11 +197,11 @@ def test_site_does_not_offer_held_seats(client, session):
 
 
 def test_seat_is_held_once_per_mailbox_and_never_for_a_moderated_course(session):
-    session = making.session(session.course)
+    session = training_factories.create_session(session.course)
     first = ask(session)
     second = ask(session, name="Autre")
     assert (first.holds_seat(timezone.now()), second.held_until) == (True, None)
-    assert ask(making.session(session.course)).held_until
+    assert ask(training_factories.create_session(session.course)).held_until
     SignUpTerms.objects.create(course=session.course, is_moderated=True)
     assert ask(CourseSession.objects.get(pk=session.pk), "lou@chu.invalid").held_until is None
 
@@ -229,11 +231,11 @@ def test_stranger_gets_a_bounded_number_of_emails_and_a_confirmation_renews_them
     with pytest.raises(BusinessRuleError, match="dans cinq minutes"):
         ask(session)
     confirm(requests[0])
-    ask(making.session(session.course))
+    ask(training_factories.create_session(session.course))
 
 
 def test_secretary_signs_up_eight_doctors_from_one_mailbox(site, course, monkeypatch):
-    session = making.session(course, capacity=20)
+    session = training_factories.create_session(course, capacity=20)
     names = ["Aubry", "Blanc", "Costes", "Delmas", "Escande", "Fabre", "Gayraud", "Hugon"]
     requests = [ask(session, name=name) for name in names]
     after_commit = []
@@ -244,7 +246,7 @@ def test_secretary_signs_up_eight_doctors_from_one_mailbox(site, course, monkeyp
     for callback in after_commit:
         callback()
     assert len({registration.person for registration in registrations if registration.holds_seat}) == 8
-    assert [message.state for message in mailed(EMAIL)] == ["queued"] * 16
+    assert [message.state for message in get_emails_to(EMAIL)] == ["queued"] * 16
 
 
 def test_only_unconfirmed_requests_count_against_an_ip_address(session, monkeypatch):
@@ -285,7 +287,7 @@ def test_general_public_gives_only_a_name_and_stays_out_of_the_address_book(clie
     page = client.get(reverse("session_sign_up", args=[session.pk])).text
     assert not any(f'name="{name}"' in page for name in ("profession", "organisation", "needs"))
     submit(client, session)
-    client.post(link_in(mailed(EMAIL)[0], "/inscription/"))
+    client.post(extract_link(get_emails_to(EMAIL)[0], "/inscription/"))
     assert Registration.objects.get().person == Person.objects.general_public().get()
 
 

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.examples import few_examples
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue.models import CourseSession
 from training.catalogue.services import update_session_dates
 from training.registration.models import Registration
@@ -29,10 +29,10 @@ class History:
     """A two-seat session, six people, and a clock that only moves forward."""
 
     def __init__(self):
-        course = making.course()
-        making.online(course)
-        self.session = making.session(course, days=365, capacity=2)
-        self.people = [factories.person(email=f"pro{rank}@exemple.invalid") for rank in range(PEOPLE)]
+        course = training_factories.create_course()
+        training_factories.publish_with_charter(course)
+        self.session = training_factories.create_session(course, days=365, capacity=2)
+        self.people = [factories.create_person(email=f"pro{rank}@exemple.invalid") for rank in range(PEOPLE)]
         self.now = timezone.now()
 
     def of(self, number):

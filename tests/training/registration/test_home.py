@@ -9,11 +9,11 @@ from django.urls import reverse
 from association.people.models import PersonEmail
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.cms.backoffice.forms import shown
-from tests.cms.mail.reading import mailed
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.mail.helpers import get_emails_to
 from tests.queries import count_page_queries
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.registration.models import Registration
 from training.registration.services import attendance
 from training.registration.services.changes import notify_session_changes
@@ -51,11 +51,11 @@ def get_panel_tasks(manager, title):
 
 def test_sessions_of_week_show_remaining_preparation(manager, course):
     title = "Sessions de la semaine"
-    making.session(course, days=9)
+    training_factories.create_session(course, days=9)
     assert get_panel(manager, title) is None
-    session = making.session(course, days=3)
+    session = training_factories.create_session(course, days=3)
     assert list(get_panel_tasks(manager, title)) == ["Annuler la session (aucun inscrit)"]
-    signed_up(session, professional())
+    register_people(session, create_professional())
     tasks = get_panel_tasks(manager, title)
     assert list(tasks) == [
         "Envoyer la feuille de présence aux intervenants",
@@ -70,8 +70,8 @@ def test_sessions_of_week_show_remaining_preparation(manager, course):
 
 def test_past_session_is_listed_until_attendance_is_closed(staff_client, course):
     title = "Présences à clôturer"
-    session = making.session(course, days=3)
-    signed_up(session, professional())
+    session = training_factories.create_session(course, days=3)
+    register_people(session, create_professional())
 
     def at(screen):
         return reverse(f"registration:{screen}", args=[session.pk])
@@ -90,9 +90,9 @@ def test_past_session_is_listed_until_attendance_is_closed(staff_client, course)
 
 def test_person_without_email_is_listed_to_call_again_after_change(manager, course):
     title = "Personnes à prévenir par téléphone"
-    session = making.session(course)
-    person = factories.person(last_name="Petit", phone="05 61 00 00 00")
-    _, registration = signed_up(session, professional(), person)
+    session = training_factories.create_session(course)
+    person = factories.create_person(last_name="Petit", phone="05 61 00 00 00")
+    _, registration = register_people(session, create_professional(), person)
     [(label, url)] = get_panel(manager, title).lines
     assert "Petit" in label and "05 61 00 00 00" in label
     assert "confirmée" in manager.get(url).text
@@ -108,16 +108,18 @@ def test_person_without_email_is_listed_to_call_again_after_change(manager, cour
     assert get_panel(manager, title) is None
     Registration.objects.update(changed_at=factories.now() - timedelta(hours=1))
     assert send_missed_notifications() == 1
-    assert "Rodez" in mailed("petit@exemple.invalid")[0].text
+    assert "Rodez" in get_emails_to("petit@exemple.invalid")[0].text
 
 
 def test_query_count_is_independent_of_session_count(manager, course):
     def more(sessions):
         for days in range(sessions):
-            signed_up(making.session(course, days=1 + days % 6), professional(days))
+            register_people(
+                training_factories.create_session(course, days=1 + days % 6), create_professional(days)
+            )
 
     more(4)
     baseline = count_page_queries(manager, HOME)
     more(8)
     assert count_page_queries(manager, HOME) == baseline
-    assert reverse("coursesession:index") in shown(manager.get(HOME))
+    assert reverse("coursesession:index") in get_html(manager.get(HOME))

@@ -13,11 +13,11 @@ from cms.imports.confirmation import StaleRowsError, confirm
 from cms.imports.models import ImportBatch
 from cms.imports.undo import ImportUndoBlockedError, undo
 from tests import factories
-from tests.cms.imports import files
-from tests.cms.imports.files import states, texts
-from tests.cms.mail.reading import mailed
+from tests.cms.imports import helpers
+from tests.cms.imports.helpers import count_states, get_row_messages
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
+from tests.training import factories as training_factories
 from training.catalogue.models import CourseSession
 from training.catalogue.services import cancel_session
 from training.registration.models import Registration
@@ -25,19 +25,19 @@ from training.registration.services import cancelling
 from training.registration.services.registering import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
-staged = partial(files.staged, "registrations")
-imported = partial(files.imported, "registrations")
+staged = partial(helpers.stage_rows, "registrations")
+imported = partial(helpers.run_import, "registrations")
 
 
 @shared_fixture
 def session(site, course):
-    return making.session(course, capacity=2)
+    return training_factories.create_session(course, capacity=2)
 
 
 @shared_fixture
 def people():
     return [
-        factories.person(last_name=name, email=f"{name.lower()}@exemple.invalid")
+        factories.create_person(last_name=name, email=f"{name.lower()}@exemple.invalid")
         for name in ("Anne", "Bea", "Cleo")
     ]
 
@@ -57,11 +57,11 @@ def signed_up():
 
 def test_people_are_registered_in_row_order_and_notified(session, people):
     batch = staged(*(line(session, person) for person in people))
-    assert states(batch) == {"new": 3}
+    assert count_states(batch) == {"new": 3}
     assert signed_up() == []
     confirm(batch=batch, user=None)
     assert signed_up() == [("Anne", "confirmed"), ("Bea", "confirmed"), ("Cleo", "waiting")]
-    assert all(mailed(person.preferred_email) for person in people)
+    assert all(get_emails_to(person.preferred_email) for person in people)
 
 
 def test_special_needs_are_also_purged_from_imported_file(session, people):
@@ -88,7 +88,7 @@ def test_special_needs_are_purged_after_undated_session_is_cancelled(session, pe
 def test_existing_registration_is_kept(session, people):
     register(session=session, person=people[0], needs="Accès de plain-pied")
     batch = imported(*(line(session, person, Aménagement="Boucle magnétique") for person in people[:2]))
-    assert states(batch) == {"unchanged": 1, "new": 1}
+    assert count_states(batch) == {"unchanged": 1, "new": 1}
     assert [row.needs for row in Registration.objects.order_by("pk")] == [
         "Accès de plain-pied",
         "Boucle magnétique",
@@ -107,8 +107,8 @@ def test_existing_registration_is_kept(session, people):
 )
 def test_row_with_unknown_reference_is_reported(session, people, cells, message):
     batch = staged(line(session, people[0], **cells), line(session, people[1]))
-    assert states(batch) == {"refused": 1, "new": 1}
-    assert message in texts(batch.rows.get(state="refused"))[0]
+    assert count_states(batch) == {"refused": 1, "new": 1}
+    assert message in get_row_messages(batch.rows.get(state="refused"))[0]
 
 
 def test_session_cancelled_since_preview_registers_nobody(session, people):
@@ -117,11 +117,11 @@ def test_session_cancelled_since_preview_registers_nobody(session, people):
     with pytest.raises(StaleRowsError, match="les lignes 2, 3 ont été actualisées"):
         confirm(batch=batch, user=None)
     assert signed_up() == []
-    assert texts(batch.rows.first()) == ["Cette session est annulée."]
+    assert get_row_messages(batch.rows.first()) == ["Cette session est annulée."]
 
 
 def test_undo_cancels_imported_registrations(session, people):
-    waiting = factories.person(last_name="Dora", email="dora@exemple.invalid")
+    waiting = factories.create_person(last_name="Dora", email="dora@exemple.invalid")
     batch = imported(*(line(session, person) for person in people))
     register(session=session, person=waiting)
     undo(batch=batch, user=None)
@@ -146,7 +146,7 @@ def test_attendees_imported_afterwards_are_counted_once(session, people):
         undo(batch=batch, user=None)
         session.refresh_from_db()
         assert (session.external_seats_taken, session.registered_seats) == (2, 0)
-    assert not any(mailed(person.preferred_email) for person in people)
+    assert not any(get_emails_to(person.preferred_email) for person in people)
 
 
 def test_undo_is_refused_after_attendance(session, people):

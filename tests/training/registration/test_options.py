@@ -14,9 +14,9 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
+from tests.training import factories as training_factories
 from tests.training.registration.congress import make_congress
-from tests.training.registration.writing import professional
+from tests.training.registration.helpers import create_professional
 from training.billing.content import describe_options
 from training.billing.models import Fee
 from training.catalogue.models import CourseSession
@@ -37,7 +37,7 @@ def congress(course):
 
 
 def choose(congress, number, *options, **fields):
-    person = professional(number, user=None)
+    person = create_professional(number, user=None)
     return register(session=congress.session, person=person, options=options, **fields)[0]
 
 
@@ -68,7 +68,7 @@ def test_paid_option_can_be_added_but_not_removed_after_the_cancellation_deadlin
 
 def test_workshop_places_are_counted_per_session(congress):
     choose(congress, 1, congress.pain)
-    congress.session = making.session(congress.session.course, days=60)
+    congress.session = training_factories.create_session(congress.session.course, days=60)
     assert choose(congress, 2, congress.pain).holds_seat
 
 
@@ -85,16 +85,16 @@ def test_waiting_person_keeps_workshop_place_and_is_counted_apart(congress):
 
 
 def test_price_depends_on_membership_and_options(congress):
-    member = factories.member().organisation
+    member = factories.create_member().organisation
     assert choose(congress, 1, congress.lunch, organisation=member).agreed_price == 75
     assert choose(congress, 2, organisation=factories.OrganisationFactory()).agreed_price == 80
 
 
 def test_members_price_on_an_unconfirmed_post_is_pointed_out(congress, staff_client):
     manager = staff_client(Role.TRAINING_MANAGER)
-    member = factories.member().organisation
+    member = factories.create_member().organisation
     choose(congress, 1, congress.lunch, organisation=member)
-    factories.affiliation(choose(congress, 2, organisation=member).person, member)
+    factories.create_affiliation(choose(congress, 2, organisation=member).person, member)
     choose(congress, 3, organisation=factories.OrganisationFactory())
     url = reverse("registration:index")
     for query, text in (
@@ -119,7 +119,7 @@ def test_changing_choices_moves_place_and_adjusts_fee(congress):
 
 def test_replacement_takes_over_options_and_their_price(congress):
     registration = choose(congress, 1, congress.pain, congress.lunch)
-    replacement = replacing.replace(registration=registration, person=professional(2))
+    replacement = replacing.replace(registration=registration, person=create_professional(2))
     assert set(replacement.options.all()) == {congress.pain, congress.lunch}
     assert replacement.agreed_price == 105
 
@@ -163,7 +163,7 @@ def test_new_settings_are_saved_with_their_options_and_can_be_copied(course):
     form = form_class(nested_form_data(data))
     assert form.is_valid()
     copy, _ = form.save().copy_cluster(exclude_fields=["id", "course"])
-    copy.course = making.course("Deuxième édition")
+    copy.course = training_factories.create_course("Deuxième édition")
     copy.save()
     assert Option.objects.values("question__terms").distinct().count() == 2
 

@@ -15,12 +15,12 @@ from association.people.models import Person, Profession
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
-from tests.training.billing.selling import configure_invoicing, employer
+from tests.training import factories as training_factories
+from tests.training.billing.helpers import configure_invoicing, create_employer
 from tests.training.registration.congress import make_congress
-from tests.training.registration.writing import professional, signed_up, stored
+from tests.training.registration.helpers import create_professional, create_registration, register_people
 from training.billing.services.fees import get_order_documents
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
@@ -45,7 +45,7 @@ FEE = {"payer": "employer", "billed_to": "Clinique du Parc\n81000 Albi", "order_
 
 @shared_fixture
 def session(site, course):
-    return making.session(course, capacity=40)
+    return training_factories.create_session(course, capacity=40)
 
 
 @shared_fixture
@@ -54,30 +54,32 @@ def congress(site, course):
     return make_congress(course)
 
 
-def details(name, email=None):
+def build_details(name, email=None):
     email = f"{name.lower()}@chu.invalid" if email is None else email
     return {"first_name": "Anne", "last_name": name, "email": email, "profession": None}
 
 
-def place(session, *people, email=OFFICE, choices=None, **values):
+def create_confirmed_order(session, *people, email=OFFICE, choices=None, **values):
     """Confirm an order for some last names or details, and return it."""
     order = SignUpRequest.objects.create(session=session, email=email, ordered_by="Claude Petit")
-    lines = [(details(person) if isinstance(person, str) else person, choices or {}) for person in people]
+    lines = [
+        (build_details(person) if isinstance(person, str) else person, choices or {}) for person in people
+    ]
     orders.confirm_order(order=order, lines=lines, **values)
     order.refresh_from_db()
     return order
 
 
-def states(order):
+def get_states(order):
     return list(order.registrations.order_by("pk").values_list("state", flat=True))
 
 
-def fill(*people, **answers):
+def build_order_data(*people, **answers):
     """Return the POST data of an order for people given as their own answers."""
     data = {"ordered_by": "Claude Petit", "orderer_email": OFFICE, "organisation": "Clinique du Parc"}
     profession = Profession.objects.get(code="10").pk
     for key, (name, person) in enumerate(zip(NAMES, people, strict=False), 1):
-        values = details(name) | {"profession": profession} | person
+        values = build_details(name) | {"profession": profession} | person
         data |= {f"p{key}-{field}".removeprefix("p1-"): value for field, value in values.items()}
     return data | {"line_keys": [str(key) for key in range(1, len(people) + 1)]} | answers
 
@@ -87,7 +89,7 @@ def build_form(session, data):
     return OrderForm(MultiValueDict(lists), session=session)
 
 
-def verified(user, email):
+def verify_email(user, email):
     EmailAddress.objects.update_or_create(user=user, email=email, defaults={"verified": True})
     return user
 
@@ -116,7 +118,7 @@ def test_adding_a_person_keeps_what_was_typed_and_shows_no_error(client, session
 
 
 def test_whoever_orders_can_leave_the_list_and_an_order_has_thirty_people_at_most(session):
-    form = build_form(session, fill({}, {}, {}, remove="1"))
+    form = build_form(session, build_order_data({}, {}, {}, remove="1"))
     assert [line["last_name"].value() for line in form.lines] == NAMES[1:3]
     assert len(build_form(session, {"line_keys": [*map(str, range(1, 99)), "²"], "add": ""}).lines) == 30
 
@@ -125,44 +127,50 @@ def test_each_person_needs_a_workshop_that_the_previous_ones_left(congress):
     name = f"question_{congress.pain.question_id}"
     pain = {name: congress.pain.pk}
     food = {name: congress.food.pk}
-    form = build_form(congress.session, fill(pain, pain, {}, food, **FEE))
+    form = build_form(congress.session, build_order_data(pain, pain, {}, food, **FEE))
     assert [list(line.errors) for line in form.lines] == [[], [name], [name], []]
     assert not form.is_valid()
-    assert build_form(congress.session, fill(pain, food, food, {}, **FEE)).is_valid(), "all are full"
+    assert build_form(congress.session, build_order_data(pain, food, food, {}, **FEE)).is_valid(), (
+        "all are full"
+    )
 
 
 def test_total_has_the_price_for_members_and_the_options_and_needs_a_payer(congress):
     food = {f"question_{congress.food.question_id}": congress.food.pk}
     people = food, food | {f"question_{congress.lunch.question_id}": [congress.lunch.pk]}
-    assert "185,00" in build_form(congress.session, fill(*people)).errors["payer"][0]
-    assert "payer" in build_form(congress.session, fill(*people, **FEE | {"payer": "person"})).errors
-    form = build_form(congress.session, fill(*people, organisation=str(employer()[0]), payer="employer"))
+    assert "185,00" in build_form(congress.session, build_order_data(*people)).errors["payer"][0]
+    assert (
+        "payer" in build_form(congress.session, build_order_data(*people, **FEE | {"payer": "person"})).errors
+    )
+    form = build_form(
+        congress.session, build_order_data(*people, organisation=str(create_employer()[0]), payer="employer")
+    )
     assert (form.is_valid(), form.get_total_price()) == (True, 125)
 
 
 @pytest.mark.parametrize(("email", "is_valid"), [("", True), (OFFICE, True), ("service@chu.invalid", False)])
 def test_only_the_address_of_the_order_can_serve_many_people(session, email, is_valid):
-    assert build_form(session, fill(*[{"email": email}] * 7)).is_valid() == is_valid
+    assert build_form(session, build_order_data(*[{"email": email}] * 7)).is_valid() == is_valid
 
 
 def test_order_is_placed_corrected_and_confirmed_once_by_its_link(client, site, course):
-    session = making.session(course, capacity=3)
+    session = training_factories.create_session(course, capacity=3)
     url = reverse("session_sign_up", args=[session.pk])
-    client.post(url, fill({}, {}))
+    client.post(url, build_order_data({}, {}))
     assert f'value="{NAMES[1]}"' in client.get(f"{url}?corriger=1").text
-    [email] = mailed(OFFICE)
-    link = link_in(email, "/inscription/commande/")
+    [email] = get_emails_to(OFFICE)
+    link = extract_link(email, "/inscription/commande/")
     assert NAMES[0] not in email.text and SignUpRequest.objects.get().held_until is None
     assert "Total pour 2 personnes" in client.get(link).text
-    page = client.post(link, fill({}, {}, {}, orderer_email="autre@chu.invalid"))
-    signed_up(session, professional())
+    page = client.post(link, build_order_data({}, {}, {}, orderer_email="autre@chu.invalid"))
+    register_people(session, create_professional())
     page = confirm(client, link, page)
     assert "viennent de changer" in page.text and "Il ne reste pas assez de places" in page.text
     assert "Votre commande est enregistrée" in confirm(client, link, page).text
     confirm(client, link, page)
     order = SignUpRequest.objects.get()
-    assert (states(order), order.email, order.form_data) == (["confirmed"] * 2 + ["waiting"], OFFICE, {})
-    own_link = link_in(mailed("barault@chu.invalid")[0], "/inscription/")
+    assert (get_states(order), order.email, order.form_data) == (["confirmed"] * 2 + ["waiting"], OFFICE, {})
+    own_link = extract_link(get_emails_to("barault@chu.invalid")[0], "/inscription/")
     page = Client().get(own_link).text
     assert "Claude Petit" in page and NAMES[1] not in page and "/commande/" not in page
 
@@ -171,27 +179,27 @@ def test_summary_shows_the_payer_and_the_total(client, congress):
     food = {f"question_{congress.food.question_id}": congress.food.pk}
     Option.objects.update(capacity=None)
     congress.food.refresh_from_db()
-    client.post(reverse("session_sign_up", args=[congress.session.pk]), fill(*[food] * 20, **FEE))
+    client.post(reverse("session_sign_up", args=[congress.session.pk]), build_order_data(*[food] * 20, **FEE))
     page = client.get(OrderLink(SignUpRequest.objects.get()).path).text
     assert all(text in page for text in ("BC-12", "81000 Albi", f"Facture envoyée à {OFFICE}", "600&nbsp;€"))
-    order = place(congress.session, *NAMES, fee=FEE, choices={"options": [congress.food]})
+    order = create_confirmed_order(congress.session, *NAMES, fee=FEE, choices={"options": [congress.food]})
     assert client.get(OrderLink(order).path).text.count("Remplacer ou annuler") == 20
 
 
 @pytest.mark.parametrize("is_own_address", [True, False])
 def test_signed_in_person_skips_the_email_only_for_their_own_address(client, session, is_own_address):
-    user = verified(professional().user, OFFICE if is_own_address else "moi@chu.invalid")
+    user = verify_email(create_professional().user, OFFICE if is_own_address else "moi@chu.invalid")
     client.force_login(user)
     url = reverse("session_sign_up", args=[session.pk])
     assert client.post(url, {"add": ""}).context["form"]["ordered_by"].value() == str(user.person)
-    assert ("/commande/" in client.post(url, fill({}, {})).url) == is_own_address
+    assert ("/commande/" in client.post(url, build_order_data({}, {})).url) == is_own_address
     assert ("/commande/" in client.get(reverse("espace_trainings")).text) == is_own_address
 
 
 def test_order_for_the_general_public_asks_only_names_and_stays_out_of_the_address_book(session):
     Course.objects.update(kind=Course.Kind.EVENT, audience="patients")
     session.course.refresh_from_db()
-    form = build_form(session, fill({"profession": ""}, {"profession": ""}, organisation=""))
+    form = build_form(session, build_order_data({"profession": ""}, {"profession": ""}, organisation=""))
     assert form.is_valid()
     order = SignUpRequest.objects.create(session=session, email=OFFICE, ordered_by="Claude Petit")
     orders.confirm_order(order=order, **form.get_order_values())
@@ -202,12 +210,12 @@ def test_order_for_the_general_public_asks_only_names_and_stays_out_of_the_addre
 
 
 def test_twenty_people_get_seats_and_their_emails_even_at_the_address_of_the_order(session):
-    order = place(session, *NAMES[:10], *(details(name, "") for name in NAMES[10:]))
-    assert states(order) == ["confirmed"] * 20
-    assert [message.state for message in mailed(OFFICE)] == ["queued"] * 10
-    assert "Claude Petit a effectué votre inscription" in mailed("barault@chu.invalid")[0].text
+    order = create_confirmed_order(session, *NAMES[:10], *(build_details(name, "") for name in NAMES[10:]))
+    assert get_states(order) == ["confirmed"] * 20
+    assert [message.state for message in get_emails_to(OFFICE)] == ["queued"] * 10
+    assert "Claude Petit a effectué votre inscription" in get_emails_to("barault@chu.invalid")[0].text
     assert not Person.objects.filter(emails__verified_at__isnull=False, emails__address=OFFICE).exists()
-    assert orders.confirm_order(order=order, lines=[(details("Roux"), {})]) == []
+    assert orders.confirm_order(order=order, lines=[(build_details("Roux"), {})]) == []
     assert order.registrations.count() == 20
 
 
@@ -218,19 +226,21 @@ def test_large_order_is_over_ten_people_and_half_of_the_seats_or_thirty(capacity
 
 
 def test_mailbox_that_would_take_the_session_waits_for_staff_unless_it_is_the_employer(site, course):
-    session = making.session(course, capacity=14)
-    (hospital, representative) = employer()
-    assert set(states(place(session, *NAMES[:8]))) == {"confirmed"}
-    user = verified(representative.user, OFFICE)
+    session = training_factories.create_session(course, capacity=14)
+    (hospital, representative) = create_employer()
+    assert set(get_states(create_confirmed_order(session, *NAMES[:8]))) == {"confirmed"}
+    user = verify_email(representative.user, OFFICE)
     values = {"organisation": hospital, "user": user}
-    assert set(states(place(session, *NAMES[8:11], email="formation+2@chu.invalid", **values))) == {"pending"}
-    assert set(states(place(session, *NAMES[11:14], **values))) == {"confirmed"}
+    assert set(
+        get_states(create_confirmed_order(session, *NAMES[8:11], email="formation+2@chu.invalid", **values))
+    ) == {"pending"}
+    assert set(get_states(create_confirmed_order(session, *NAMES[11:14], **values))) == {"confirmed"}
 
 
 def test_moderated_course_moderates_orders_and_their_replacements(session):
     SignUpTerms.objects.create(course=session.course, is_moderated=True)
-    order = place(session, "Aubry")
-    assert states(order) == ["pending"]
+    order = create_confirmed_order(session, "Aubry")
+    assert get_states(order) == ["pending"]
     order.registrations.update(state="confirmed", seat=1)
     with pytest.raises(BusinessRuleError, match="ne peut pas être transférée"):
         replacing.replace_by_colleague(registration=Registration.objects.get(), newcomer={}, order=order)
@@ -238,36 +248,42 @@ def test_moderated_course_moderates_orders_and_their_replacements(session):
 
 def test_full_workshop_or_closed_session_registers_nobody(congress):
     with pytest.raises(BusinessRuleError, match="plus de place"):
-        place(congress.session, "Aubry", "Blanc", choices={"options": [congress.pain]})
+        create_confirmed_order(congress.session, "Aubry", "Blanc", choices={"options": [congress.pain]})
     assert not Person.objects.filter(last_name="Aubry").exists()
-    known = signed_up(congress.session, factories.person(first_name="Anne", last_name="Roux", email=OFFICE))
+    known = register_people(
+        congress.session, factories.create_person(first_name="Anne", last_name="Roux", email=OFFICE)
+    )
     with (
         time_machine.travel(congress.session.ends_at + timedelta(days=1)),
         pytest.raises(BusinessRuleError, match="a eu lieu"),
     ):
-        place(congress.session, details("Roux", ""))
+        create_confirmed_order(congress.session, build_details("Roux", ""))
     assert list(Registration.objects.all()) == known
 
 
 def test_mailbox_names_a_limited_number_of_people_a_day(session, monkeypatch):
     monkeypatch.setattr(orders, "MAX_PEOPLE_PER_DAY", 2)
-    order = place(session, "Aubry", "Blanc")
+    order = create_confirmed_order(session, "Aubry", "Blanc")
     with pytest.raises(BusinessRuleError, match="Continuez demain"):
-        place(making.session(session.course), "Costes", email="formation+2@chu.invalid")
+        create_confirmed_order(
+            training_factories.create_session(session.course), "Costes", email="formation+2@chu.invalid"
+        )
     with pytest.raises(BusinessRuleError, match="Continuez demain"):
         replacing.replace_by_colleague(
-            registration=order.registrations.first(), newcomer=details("Costes"), order=order
+            registration=order.registrations.first(), newcomer=build_details("Costes"), order=order
         )
-    place(session, "Costes", email="autre@chu.invalid")
+    create_confirmed_order(session, "Costes", email="autre@chu.invalid")
     with time_machine.travel(timezone.now() + timedelta(hours=25)):
-        place(session, "Delmas")
+        create_confirmed_order(session, "Delmas")
 
 
 def test_only_the_employer_gives_priority_on_the_waiting_list(session):
     SignUpTerms.objects.create(course=session.course, priority="members")
-    hospital, representative = employer()
-    by_stranger = place(session, "Aubry", email="x@ailleurs.invalid", organisation=hospital)
-    by_employer = place(session, "Blanc", organisation=hospital, user=verified(representative.user, OFFICE))
+    hospital, representative = create_employer()
+    by_stranger = create_confirmed_order(session, "Aubry", email="x@ailleurs.invalid", organisation=hospital)
+    by_employer = create_confirmed_order(
+        session, "Blanc", organisation=hospital, user=verify_email(representative.user, OFFICE)
+    )
     assert [order.registrations.get().priority for order in (by_stranger, by_employer)] == [0, 1]
 
 
@@ -275,7 +291,7 @@ def test_unconfirmed_order_expires_and_is_not_opened_as_a_guest_form(session):
     unconfirmed = guests.request_sign_up(
         session=session, email=OFFICE, form_data={}, ip_key="", ordered_by="X"
     )
-    tokens = [OrderLink(order).token for order in (place(session, "Aubry"), unconfirmed)]
+    tokens = [OrderLink(order).token for order in (create_confirmed_order(session, "Aubry"), unconfirmed)]
     assert guests.SignUpLink.load(guests.SignUpLink(unconfirmed).token) is None
     with time_machine.travel(timezone.now() + guests.CONFIRMATION_DELAY):
         assert [bool(OrderLink.load(token)) for token in tokens] == [True, False]
@@ -284,44 +300,56 @@ def test_unconfirmed_order_expires_and_is_not_opened_as_a_guest_form(session):
 # Whom an order reaches.
 
 
-def test_stranger_neither_reads_nor_changes_a_known_person_and_staff_see_the_double(session, staff):
-    hospital, _ = employer()
-    known = factories.person(first_name="Anne", last_name="Martin", title="dr", email="martin@chu.invalid")
-    factories.affiliation(known, hospital)
-    [own] = signed_up(session, known)
-    order = place(
-        session, "Martin", "Inconnue", organisation=hospital, user=verified(factories.UserFactory(), OFFICE)
+def test_stranger_neither_reads_nor_changes_a_known_person_and_staff_see_the_double(
+    session, create_staff_user
+):
+    hospital, _ = create_employer()
+    known = factories.create_person(
+        first_name="Anne", last_name="Martin", title="dr", email="martin@chu.invalid"
     )
-    assert states(order) == ["confirmed", "confirmed"]
+    factories.create_affiliation(known, hospital)
+    [own] = register_people(session, known)
+    order = create_confirmed_order(
+        session,
+        "Martin",
+        "Inconnue",
+        organisation=hospital,
+        user=verify_email(factories.UserFactory(), OFFICE),
+    )
+    assert get_states(order) == ["confirmed", "confirmed"]
     assert list(known.registrations.all()) == [own]
     double = order.registrations.get(person__last_name="Martin").person
     assert not double.affiliations.exists() and not double.emails.reliable().exists()
-    [notice] = RegistrationsPart(session, staff(Role.TRAINING_MANAGER)).notices()
+    [notice] = RegistrationsPart(session, create_staff_user(Role.TRAINING_MANAGER)).notices()
     assert "Anne Martin et Anne Martin." in notice.text
     merge(model="people.Person", survivor_id=double.pk, absorbed_id=known.pk, user=None)
     assert Registration.objects.not_withdrawn().get(person=double) == own
 
 
-def test_near_names_are_pointed_out_but_not_relatives_or_cancelled_people(session, staff):
+def test_near_names_are_pointed_out_but_not_relatives_or_cancelled_people(session, create_staff_user):
     for first_name, last_name, state in (
         ("Hélène", "Fabre", "confirmed"),
         ("Helene", "Fabres", "waiting"),
         ("Paul", "Fabre", "confirmed"),
         ("Paul", "Fabre", "cancelled"),
     ):
-        stored(session, state, person=factories.person(first_name=first_name, last_name=last_name))
-    [pair] = RegistrationsPart(session, staff(Role.TRAINING_MANAGER)).get_likely_doubles()
+        create_registration(
+            session, state, person=factories.create_person(first_name=first_name, last_name=last_name)
+        )
+    [pair] = RegistrationsPart(session, create_staff_user(Role.TRAINING_MANAGER)).get_likely_doubles()
     assert set(pair.split(" et ")) == {"Hélène Fabre", "Helene Fabres"}
 
 
 def test_representative_reaches_their_staff_and_sees_their_registrations(client, session):
-    hospital, representative = employer()
-    nurse = factories.person(first_name="Anne", last_name="Martin", email="martin@chu.invalid")
-    factories.affiliation(nurse, hospital)
-    user = verified(representative.user, OFFICE)
-    lured = place(session, "Martin", email="x@ailleurs.invalid", organisation=hospital, user=user)
+    hospital, representative = create_employer()
+    nurse = factories.create_person(first_name="Anne", last_name="Martin", email="martin@chu.invalid")
+    factories.create_affiliation(nurse, hospital)
+    user = verify_email(representative.user, OFFICE)
+    lured = create_confirmed_order(
+        session, "Martin", email="x@ailleurs.invalid", organisation=hospital, user=user
+    )
     assert lured.registrations.get().person != nurse, "somebody else’s link, opened while signed in"
-    order = place(session, "Martin", "Nouvelle", organisation=hospital, user=user)
+    order = create_confirmed_order(session, "Martin", "Nouvelle", organisation=hospital, user=user)
     assert nurse.registrations.get().order == order
     assert Person.objects.working_at(hospital).filter(last_name="Nouvelle").exists()
     client.force_login(user)
@@ -329,23 +357,25 @@ def test_representative_reaches_their_staff_and_sees_their_registrations(client,
 
 
 def test_existing_registration_of_whoever_orders_is_left_out_of_the_order(session):
-    [own] = signed_up(session, factories.person(first_name="Anne", last_name="Roux", email=OFFICE))
+    [own] = register_people(
+        session, factories.create_person(first_name="Anne", last_name="Roux", email=OFFICE)
+    )
     order = SignUpRequest.objects.create(session=session, email=OFFICE, ordered_by="Anne Roux")
-    lines = [(details("Roux", OFFICE), {}), (details("Aubry", ""), {})]
+    lines = [(build_details("Roux", OFFICE), {}), (build_details("Aubry", ""), {})]
     assert orders.confirm_order(order=order, lines=lines) == [own]
     assert order.registrations.get().person.last_name == "Aubry"
 
 
 def test_next_order_reuses_its_own_people_until_they_act_for_themselves(session):
-    first = place(session, "Aubry", "Blanc", "Costes")
-    later = making.session(session.course)
+    first = create_confirmed_order(session, "Aubry", "Blanc", "Costes")
+    later = training_factories.create_session(session.course)
     person = Person.objects.get(last_name="Blanc")
-    signed_up(later, person)
+    register_people(later, person)
     Person.objects.filter(last_name="Costes").update(user=factories.UserFactory())
-    second = place(later, "Aubry", "Blanc", "Costes")
+    second = create_confirmed_order(later, "Aubry", "Blanc", "Costes")
     reused = Person.objects.filter(registrations__order=first).filter(registrations__order=second)
-    assert ([person.last_name for person in reused], len(states(second))) == (["Aubry"], 3)
-    assert states(place(later, "Aubry")) == [], "the same order sent twice"
+    assert ([person.last_name for person in reused], len(get_states(second))) == (["Aubry"], 3)
+    assert get_states(create_confirmed_order(later, "Aubry")) == [], "the same order sent twice"
 
 
 # The payer, and the page afterwards.
@@ -353,9 +383,11 @@ def test_next_order_reuses_its_own_people_until_they_act_for_themselves(session)
 
 def test_order_has_one_payer_whose_documents_go_to_its_author_and_name_nobody_else(client, congress):
     session = congress.session
-    vars(session.course).update(making.AGREEMENT_DETAILS)
-    order = place(session, *NAMES[:8], fee=FEE)
-    imitation = place(session, "Roux", email="x@ailleurs.invalid", fee=FEE | {"billing_email": OFFICE})
+    vars(session.course).update(training_factories.AGREEMENT_DETAILS)
+    order = create_confirmed_order(session, *NAMES[:8], fee=FEE)
+    imitation = create_confirmed_order(
+        session, "Roux", email="x@ailleurs.invalid", fee=FEE | {"billing_email": OFFICE}
+    )
     [payer] = [payer for payer in get_session_payers(session) if len(payer.fees) == 8]
     agreement = issue(session=session, payer=payer.key, kind="agreement")
     order.registrations.update(state="attended")
@@ -371,16 +403,18 @@ def test_order_has_one_payer_whose_documents_go_to_its_author_and_name_nobody_el
 @pytest.mark.parametrize("by_staff", [False, True])
 def test_replacement_stays_in_the_order_with_seat_price_payer_and_workshops(congress, by_staff):
     values = {"fee": FEE | {"payer": "fund", "fund": "ANFH\nToulouse"}, "workplace": "Clinique du Parc"}
-    order = place(
-        congress.session, details("Aubry", ""), "Blanc", choices={"options": [congress.food]}, **values
+    order = create_confirmed_order(
+        congress.session, build_details("Aubry", ""), "Blanc", choices={"options": [congress.food]}, **values
     )
     Course.objects.update(price=200)
     leaving = order.registrations.get(seat=1)
     if by_staff:
-        person = factories.affiliation(professional(), employer()[0], main=True).person
+        person = factories.create_affiliation(create_professional(), create_employer()[0], main=True).person
         new = replacing.replace(registration=leaving, person=person)
     else:
-        new = replacing.replace_by_colleague(registration=leaving, newcomer=details("Costes"), order=order)
+        new = replacing.replace_by_colleague(
+            registration=leaving, newcomer=build_details("Costes"), order=order
+        )
     assert (new.order, new.seat, new.fee.price, new.workplace) == (order, 1, 80, "Clinique du Parc")
     assert list(new.options.all()) == [congress.food]
     [payer] = get_session_payers(congress.session)
@@ -388,17 +422,17 @@ def test_replacement_stays_in_the_order_with_seat_price_payer_and_workshops(cong
 
 
 def test_link_replaces_and_cancels_only_the_people_of_its_order(client, session):
-    order = place(session, "Aubry", "Blanc")
-    other = place(session, "Roux", email="x@ailleurs.invalid")
+    order = create_confirmed_order(session, "Aubry", "Blanc")
+    other = create_confirmed_order(session, "Roux", email="x@ailleurs.invalid")
     first, second, stranger = Registration.objects.order_by("pk")
     link = OrderLink(order).path
-    newcomer = details("Costes") | {"profession": Profession.objects.get(code="10").pk}
+    newcomer = build_details("Costes") | {"profession": Profession.objects.get(code="10").pk}
     assert "Qui vient à sa place" in client.get(link, {"personne": first.pk}).text
     for _ in range(2):
         for row, data in ((first, newcomer), (second, {"cancel": ""}), (stranger, {"cancel": ""})):
             page = client.post(f"{link}?personne={row.pk}", data, follow=True).text
-    assert (states(order), states(other)) == (["cancelled", "cancelled", "confirmed"], ["confirmed"])
+    assert (get_states(order), get_states(other)) == (["cancelled", "cancelled", "confirmed"], ["confirmed"])
     assert "Costes" in page and "Aubry" not in page and "Roux" not in page
     assert "Annulée" in client.get(RegistrationLink(first).path).text
     with pytest.raises(BusinessRuleError, match="ne peut pas être transférée"):
-        replacing.replace_by_colleague(registration=stranger, newcomer=details("Delmas"), order=order)
+        replacing.replace_by_colleague(registration=stranger, newcomer=build_details("Delmas"), order=order)

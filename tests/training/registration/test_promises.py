@@ -9,10 +9,10 @@ from django.utils import timezone
 
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.billing.models import Fee
 from training.catalogue.backoffice.sessions import CANCELLATION_REASONS
 from training.catalogue.models import Course, CourseSession
@@ -31,11 +31,11 @@ def manager(staff_client):
 
 @shared_fixture
 def tomorrow(site, course):
-    return making.session(course, days=1, capacity=1)
+    return training_factories.create_session(course, days=1, capacity=1)
 
 
 def last_mail(number):
-    return mailed(f"pro{number}@exemple.invalid")[-1]
+    return get_emails_to(f"pro{number}@exemple.invalid")[-1]
 
 
 def later():
@@ -44,18 +44,18 @@ def later():
 
 
 def test_seat_freed_day_before_is_offered_to_whole_waiting_list_only(tomorrow, manager, client):
-    leaving, second, third = signed_up(tomorrow, *map(professional, (1, 2, 3)))
+    leaving, second, third = register_people(tomorrow, *map(create_professional, (1, 2, 3)))
     url = reverse("registration:annuler", args=[leaving.pk])
     assert "toute la liste d’attente" in manager.get(url).text
     manager.post(url)
     assert "proposée à la liste d’attente (2 personnes)" in manager.get(tomorrow.get_backoffice_url()).text
-    [newcomer] = signed_up(tomorrow, professional(4))
+    [newcomer] = register_people(tomorrow, create_professional(4))
     assert newcomer.state == "waiting"
     assert "En liste d’attente" in last_mail(4).subject, "those who waited before have the time to answer"
 
     client.force_login(second.person.user)
     assert "Une place vous est proposée" in client.get("/espace/").text
-    links = [link_in(last_mail(number), "/inscription/") for number in (2, 3)]
+    links = [extract_link(last_mail(number), "/inscription/") for number in (2, 3)]
     assert "à la première personne qui l’accepte" in client.get(links[1]).text
     assert "Votre place est réservée" in client.post(links[1], {"operation": "take"}, follow=True).text
     assert "Votre place est réservée" in client.post(links[1], {"operation": "take"}, follow=True).text, (
@@ -68,31 +68,31 @@ def test_seat_freed_day_before_is_offered_to_whole_waiting_list_only(tomorrow, m
 
 
 def test_staff_see_free_seat_when_waiting_list_is_empty(tomorrow, manager):
-    [leaving] = signed_up(tomorrow, professional())
+    [leaving] = register_people(tomorrow, create_professional())
     page = manager.get(reverse("registration:annuler", args=[leaving.pk]))
     assert "la place sera libérée" in page.text
 
 
 def test_offer_expires_without_email_once_session_has_started(site, course):
-    session = making.session(course, capacity=1)
-    leaving, offered = signed_up(session, professional(1), professional(2))
+    session = training_factories.create_session(course, capacity=1)
+    leaving, offered = register_people(session, create_professional(1), create_professional(2))
     cancelling.cancel(registration=leaving, reason="work")
     CourseSession.objects.filter(pk=session.pk).update(starts_at=timezone.now() - timedelta(hours=1))
     with pytest.raises(BusinessRuleError, match="a commencé"):
         cancelling.accept(registration=offered)
-    email_count = len(mailed("pro2@exemple.invalid"))
+    email_count = len(get_emails_to("pro2@exemple.invalid"))
     cancelling.expire_overdue_offers(timezone.now() + timedelta(days=20))
     offered.refresh_from_db()
     assert offered.state == "cancelled"
-    assert len(mailed("pro2@exemple.invalid")) == email_count
+    assert len(get_emails_to("pro2@exemple.invalid")) == email_count
 
 
 def test_change_is_notified_automatically_and_allows_late_cancellation(site, course, manager, client):
-    session = making.session(course)
-    [registration] = signed_up(session, professional())
+    session = training_factories.create_session(course)
+    [registration] = register_people(session, create_professional())
     Fee.objects.create(registration=registration, price=390)
     session.slots.last().delete()
-    session.slots.update(day=making.today() + timedelta(days=1))
+    session.slots.update(day=training_factories.today() + timedelta(days=1))
     session.place = "Salle Garonne"
     session.remote_link = "https://visio.exemple.invalid/1"
     session.save()
@@ -105,7 +105,7 @@ def test_change_is_notified_automatically_and_allows_late_cancellation(site, cou
     text = last_mail(1).text.replace("\u00a0", " ")
     for expected_text in ("Dates : ", "au lieu de ", "Salle Garonne", "3,5 heures", "Le lien de la visio"):
         assert expected_text in text
-    link = link_in(last_mail(1), "/inscription/")
+    link = extract_link(last_mail(1), "/inscription/")
     assert "vous pouvez annuler jusqu’à son début" in client.get(link).text
     assert (
         "est annulée" in client.post(link, {"operation": "cancel", "reason": "other_date"}, follow=True).text
@@ -113,8 +113,8 @@ def test_change_is_notified_automatically_and_allows_late_cancellation(site, cou
 
 
 def test_quickly_reverted_change_notifies_nobody(site, course):
-    session = making.session(course, place="Salle Garonne")
-    signed_up(session, professional())
+    session = training_factories.create_session(course, place="Salle Garonne")
+    register_people(session, create_professional())
     for place in ("Salle Garone", "Salle Garonne"):
         session.place = place
         session.save()
@@ -122,23 +122,23 @@ def test_quickly_reverted_change_notifies_nobody(site, course):
 
 
 def test_unpublishing_course_notifies_participants(site, course, manager, client):
-    session = making.session(course)
-    signed_up(session, professional())
+    session = training_factories.create_session(course)
+    register_people(session, create_professional())
     charter = FundingCharter.objects.get()
     page = manager.get(reverse("fundingcharter:clore", args=[charter.pk]))
     assert "aux personnes inscrites ou en attente" in page.text
     approval.close(charter=charter)
     assert changes.notify_all_session_changes(later()) == 1
     assert "La formation n’est plus sur le site" in last_mail(1).text
-    registration_html = client.get(link_in(last_mail(1), "/inscription/")).text
+    registration_html = client.get(extract_link(last_mail(1), "/inscription/")).text
     assert f"/formations/{course.slug}/" not in registration_html, "that page is gone"
 
 
 def test_cancellation_notice_lists_other_dates_and_no_health_data(site, course, manager):
     """The reason must come from a fixed list, so that it cannot reveal a trainer's health."""
-    session = making.session(course)
-    other = making.session(course, days=40, city="Rodez")
-    signed_up(session, professional())
+    session = training_factories.create_session(course)
+    other = training_factories.create_session(course, days=40, city="Rodez")
+    register_people(session, create_professional())
     url = reverse("coursesession:annuler", args=[session.pk])
     assert "Sélectionnez un choix valide" in manager.post(url, {"reason": "Intervenante souffrante"}).text
     manager.post(url, {"reason": CANCELLATION_REASONS[1]})
@@ -149,18 +149,18 @@ def test_cancellation_notice_lists_other_dates_and_no_health_data(site, course, 
 
 def test_price_is_shown_before_and_after_sign_up(site, course, client):
     Course.objects.filter(pk=course.pk).update(price=320)
-    session = making.session(course)
-    person = professional()
+    session = training_factories.create_session(course)
+    person = create_professional()
     client.force_login(person.user)
     assert "320&nbsp;€" in client.get(reverse("session_sign_up", args=[session.pk])).text
-    signed_up(session, person)
+    register_people(session, person)
     assert "320 €" in last_mail(1).text
 
 
 def test_offer_made_friday_evening_lasts_until_tuesday(site, course):
     with time_machine.travel("2027-03-05 18:00+01:00", tick=False):
-        session = making.session(course, days=30, capacity=1)
-        leaving, offered = signed_up(session, professional(1), professional(2))
+        session = training_factories.create_session(course, days=30, capacity=1)
+        leaving, offered = register_people(session, create_professional(1), create_professional(2))
         cancelling.cancel(registration=leaving, reason="work")
         offered.refresh_from_db()
         assert f"{timezone.localtime(offered.offered_until):%A %H:%M}" == "Tuesday 18:00"

@@ -9,8 +9,8 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.shared_fixtures import shared_fixture
-from tests.training.making import bare_session
-from tests.training.registration.writing import get_counts, get_seats, stored
+from tests.training.factories import create_bare_session
+from tests.training.registration.helpers import create_registration, get_counts, get_seats
 from training.registration.models import SignUpTerms
 from training.registration.rules.attendance import CHECK_IN_BEFORE_START
 from training.registration.services import replacing
@@ -24,47 +24,47 @@ def hospital():
 
 
 def seat_employee(session, hospital, **fields):
-    person = factories.affiliation(factories.person(**fields), hospital).person
-    return stored(session, person=person, organisation=hospital)
+    person = factories.create_affiliation(factories.create_person(**fields), hospital).person
+    return create_registration(session, person=person, organisation=hospital)
 
 
 def test_confirmed_seat_is_transferable_until_check_in_opens(course, now):
     opening = now + CHECK_IN_BEFORE_START
-    early = bare_session(course, starts_at=opening + timedelta(seconds=1))
+    early = create_bare_session(course, starts_at=opening + timedelta(seconds=1))
     registrations = (
-        stored(early),
-        stored(bare_session(course, days=None)),
-        stored(early, "offered"),
-        stored(bare_session(course, starts_at=opening)),
+        create_registration(early),
+        create_registration(create_bare_session(course, days=None)),
+        create_registration(early, "offered"),
+        create_registration(create_bare_session(course, starts_at=opening)),
     )
     assert [replacing.can_be_replaced(row) for row in registrations] == [True, True, False, False]
 
 
 def test_only_a_verified_employee_transfers_their_own_seat(course, hospital):
-    session = bare_session(course)
+    session = create_bare_session(course)
     assert replacing.can_transfer_own_seat(seat_employee(session, hospital))
     for registration in (
         seat_employee(session, hospital, to_confirm="work"),
-        stored(session, organisation=hospital),
-        seat_employee(bare_session(course, days=0), hospital),
+        create_registration(session, organisation=hospital),
+        seat_employee(create_bare_session(course, days=0), hospital),
     ):
         assert not replacing.can_transfer_own_seat(registration)
 
 
 def test_seat_without_employer_or_of_moderated_course_is_not_transferred_by_its_holder(course, hospital):
-    assert not replacing.can_transfer_own_seat(stored(bare_session(course)))
+    assert not replacing.can_transfer_own_seat(create_registration(create_bare_session(course)))
     SignUpTerms.objects.create(course=course, is_moderated=True)
-    assert not replacing.can_transfer_own_seat(seat_employee(bare_session(course), hospital))
+    assert not replacing.can_transfer_own_seat(seat_employee(create_bare_session(course), hospital))
 
 
 @pytest.mark.parametrize("state", ["waiting", "pending", "cancelled"])
 def test_replacement_takes_the_same_seat_ahead_of_the_waiting_list(
     course, state, django_capture_on_commit_callbacks
 ):
-    session = bare_session(course, capacity=1)
-    holder = stored(session)
-    _ = stored(session, "waiting")
-    colleague = stored(session, state)
+    session = create_bare_session(course, capacity=1)
+    holder = create_registration(session)
+    _ = create_registration(session, "waiting")
+    colleague = create_registration(session, state)
     with django_capture_on_commit_callbacks() as notifications:
         replacement = replacing.replace(registration=holder, person=colleague.person)
     assert (replacement.person, replacement.replaces) == (colleague.person, holder)
@@ -78,10 +78,10 @@ def test_replacement_takes_the_same_seat_ahead_of_the_waiting_list(
 
 
 def test_seat_is_not_transferred_after_check_in_or_to_somebody_seated_or_departed(course):
-    session = bare_session(course)
-    holder = stored(session)
-    offered = stored(session, "offered")
-    leaving = factories.person(departed_on=today() + timedelta(days=10), departure_reason="left")
+    session = create_bare_session(course)
+    holder = create_registration(session)
+    offered = create_registration(session, "offered")
+    leaving = factories.create_person(departed_on=today() + timedelta(days=10), departure_reason="left")
     for person, message in (
         (holder.person, "a déjà cette place"),
         (offered.person, "a déjà une place"),
@@ -90,25 +90,32 @@ def test_seat_is_not_transferred_after_check_in_or_to_somebody_seated_or_departe
         with pytest.raises(BusinessRuleError, match=message):
             replacing.replace(registration=holder, person=person)
     assert get_seats(session) == [("confirmed", 1), ("offered", 2)]
-    assert replacing.replace(registration=stored(bare_session(course, days=9)), person=leaving).holds_seat
+    assert replacing.replace(
+        registration=create_registration(create_bare_session(course, days=9)), person=leaving
+    ).holds_seat
     with pytest.raises(BusinessRuleError, match="ne participe plus"):
-        replacing.replace(registration=stored(bare_session(course, days=None)), person=leaving)
+        replacing.replace(
+            registration=create_registration(create_bare_session(course, days=None)), person=leaving
+        )
     with pytest.raises(BusinessRuleError, match="La session commence"):
-        replacing.replace(registration=stored(bare_session(course, days=0)), person=factories.person())
+        replacing.replace(
+            registration=create_registration(create_bare_session(course, days=0)),
+            person=factories.create_person(),
+        )
 
 
 def test_non_employee_cannot_transfer_their_seat(course, hospital):
-    registration = stored(bare_session(course), organisation=hospital)
+    registration = create_registration(create_bare_session(course), organisation=hospital)
     with pytest.raises(BusinessRuleError, match="ne peut pas être transférée en ligne"):
         replacing.replace_by_colleague(registration=registration, newcomer={})
 
 
 def test_participant_transfers_one_seat_per_session(course, hospital):
-    session = bare_session(course)
+    session = create_bare_session(course)
     first = seat_employee(session, hospital)
     newcomer = {"last_name": "Petit", "first_name": "Noé", "email": "noe@exemple.invalid"}
     newcomer["profession"] = Profession.objects.get(code="10")
     assert replacing.replace_by_colleague(registration=first, newcomer=newcomer).person.last_name == "Petit"
-    second = stored(session, person=first.person, organisation=hospital)
+    second = create_registration(session, person=first.person, organisation=hospital)
     with pytest.raises(BusinessRuleError, match="déjà transféré une place"):
         replacing.replace_by_colleague(registration=second, newcomer=newcomer)

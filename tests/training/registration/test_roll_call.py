@@ -11,8 +11,8 @@ from django.urls import reverse
 from association.people.services import emails
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.cms.backoffice.forms import edit_data
-from tests.training import making
+from tests.cms.backoffice.helpers import get_edit_data
+from tests.training import factories as training_factories
 from training.catalogue.models import CourseSession
 from training.registration.models import AttendanceMark
 from training.registration.rules.connection_durations import parse_duration_minutes
@@ -25,9 +25,9 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def session(site, course):
     """A remote session of a morning and an afternoon, with three participants."""
-    new_session = making.session(course, modality="remote")
+    new_session = training_factories.create_session(course, modality="remote")
     for first_name, last_name in (("Anne", "Martin"), ("Zoé", "Durand"), ("Léa", "Petit")):
-        person = factories.person(
+        person = factories.create_person(
             first_name=first_name, last_name=last_name, email=f"{last_name.lower()}@exemple.invalid"
         )
         register(session=new_session, person=person)
@@ -36,8 +36,8 @@ def session(site, course):
 
 
 @pytest.fixture
-def manager(client, staff, session):
-    client.force_login(staff(Role.TRAINING_MANAGER))
+def manager(client, create_staff_user, session):
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     return client
 
 
@@ -131,14 +131,14 @@ def test_half_day_with_attendance_cannot_be_changed(manager, session):
     rows = attendance.get_expected_registrations(session)
     manager.post(address(session), {f"came_{row.pk}": "oui" for row in rows})
     url = reverse("coursesession:edit", args=[session.pk])
-    data = edit_data(manager, url, external_seats_taken=0, **half_days(session))
+    data = get_edit_data(manager, url, external_seats_taken=0, **build_half_days_data(session))
     assert manager.post(url, data).status_code == 302
     page = manager.post(url, data | {"slots-0-end": "11:00"})
     assert "des présences y sont enregistrées" in page.text
     assert manager.post(url, data | {"slots-1-end": "16:30"}).status_code == 302
 
 
-def half_days(session):
+def build_half_days_data(session):
     """Return the formset data of a session's half-days."""
     slots = list(session.slots.all())
     data = {"slots-TOTAL_FORMS": len(slots), "slots-INITIAL_FORMS": len(slots)}

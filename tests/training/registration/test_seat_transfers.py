@@ -11,9 +11,9 @@ from django.urls import reverse
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.cms.mail.reading import link_in, mailed
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up, without_a_worker
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people, run_notifications_inline
 from training.quality.yearly_figures import get_trainee_rows
 from training.registration.models import Certificate, Registration
 from training.registration.services import attendance, replacing
@@ -24,20 +24,20 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def committed(monkeypatch, django_capture_on_commit_callbacks):
     """Send the notifications when each block ends, as a commit would."""
-    without_a_worker(monkeypatch)
+    run_notifications_inline(monkeypatch)
     return partial(django_capture_on_commit_callbacks, execute=True)
 
 
 @pytest.fixture
 def session(site, course, committed):
     """A one-seat session, held by a hospital employee, with one person on the waiting list."""
-    new_session = making.session(course, capacity=1)
+    new_session = training_factories.create_session(course, capacity=1)
     hospital = factories.OrganisationFactory(display_name="CH d’essai")
-    first = professional(1)
-    second = professional(2)
-    factories.affiliation(first, hospital, main=True)
+    first = create_professional(1)
+    second = create_professional(2)
+    factories.create_affiliation(first, hospital, main=True)
     with committed():
-        holder, _ = signed_up(new_session, first, second)
+        holder, _ = register_people(new_session, first, second)
     Registration.objects.filter(pk=holder.pk).update(organisation=hospital)
     return new_session
 
@@ -55,18 +55,22 @@ def signed_in(user):
 
 def build_form_data(address, **names):
     form_data = {"last_name": "Petit", "first_name": "Noé", "email": address} | names
-    return form_data | {"profession": professional(9).professions.get().pk}
+    return form_data | {"profession": create_professional(9).professions.get().pk}
 
 
-def test_walk_in_attendee_gets_certificate(session, committed, staff):
-    manager = staff(Role.TRAINING_MANAGER)
+def test_walk_in_attendee_gets_certificate(session, committed, create_staff_user):
+    manager = create_staff_user(Role.TRAINING_MANAGER)
     url = reverse("registration:walk_in", args=[session.pk])
     morning, afternoon = session.slots.all()
     assert url not in signed_in(manager).get(session.get_backoffice_url()).text
     with time_machine.travel(morning.starts_at + timedelta(minutes=5), tick=False):
         client = signed_in(manager)
         assert url in client.get(session.get_backoffice_url()).text
-        form_data = {"person": professional(3).pk, "slots": [morning.pk], "reason": "A signé la feuille"}
+        form_data = {
+            "person": create_professional(3).pk,
+            "slots": [morning.pk],
+            "reason": "A signé la feuille",
+        }
         assert "sa présence est enregistrée" in client.post(url, form_data, follow=True).text
         assert "a déjà une place" in client.post(url, form_data).text
     with time_machine.travel(session.ends_at + timedelta(hours=2), tick=False), committed():
@@ -87,21 +91,21 @@ def test_walk_in_attendee_gets_certificate(session, committed, staff):
         "7",
     ]
     assert len(get_trainee_rows(session.starts_at.year)) == 3
-    assert "Votre certificat" in mailed("pro2@exemple.invalid")[-1].subject
+    assert "Votre certificat" in get_emails_to("pro2@exemple.invalid")[-1].subject
     session.refresh_from_db()
     assert session.capacity == session.registered_seats == 3
 
 
 def test_participant_transfers_seat_to_colleague(client, session, committed):
-    link = link_in(mailed("pro1@exemple.invalid")[0], "/inscription/")
+    link = extract_link(get_emails_to("pro1@exemple.invalid")[0], "/inscription/")
     with committed():
         page = client.post(
             link, build_form_data("noe@exemple.invalid") | {"operation": "replace"}, follow=True
         )
     assert "Votre place a été transférée à Noé Petit" in page.text
     assert states(session) == [("cancelled", None), ("waiting", None), ("confirmed", 1)]
-    assert "attribuée à Noé Petit" in mailed("pro1@exemple.invalid")[-1].text
-    assert "Vous y remplacez" in mailed("noe@exemple.invalid")[0].text
+    assert "attribuée à Noé Petit" in get_emails_to("pro1@exemple.invalid")[-1].text
+    assert "Vous y remplacez" in get_emails_to("noe@exemple.invalid")[0].text
     new = session.registrations.get(state="confirmed")
     assert str(new.organisation) == "CH d’essai"
     assert not new.person.affiliations.exists(), "who leaves does not say who works at the hospital"
@@ -112,7 +116,7 @@ def test_unverified_employee_cannot_transfer_seat(client, session):
     """Otherwise they could fill the session with invented colleagues at a member's expense."""
     holder = session.registrations.get(seat=1)
     type(holder.person).objects.filter(pk=holder.person_id).update(to_confirm="work")
-    link = link_in(mailed("pro1@exemple.invalid")[0], "/inscription/")
+    link = extract_link(get_emails_to("pro1@exemple.invalid")[0], "/inscription/")
     client.force_login(
         factories.UserFactory()
     )  # A second account of the same person does not count as their employer.
@@ -121,8 +125,8 @@ def test_unverified_employee_cannot_transfer_seat(client, session):
     assert session.registrations.get(state="confirmed") == holder
 
 
-def test_staff_can_substitute_participant(client, session, staff):
-    client.force_login(staff(Role.TRAINING_MANAGER))
+def test_staff_can_substitute_participant(client, session, create_staff_user):
+    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     holder = session.registrations.get(state="confirmed")
     waiting = session.registrations.get(state="waiting")
     url = reverse("registration:remplacer", args=[holder.pk])
@@ -137,5 +141,5 @@ def test_seat_cannot_be_transferred_once_check_in_starts(session):
         time_machine.travel(session.starts_at, tick=False),
         pytest.raises(BusinessRuleError, match="commence"),
     ):
-        replacing.replace(registration=holder, person=professional(5))
+        replacing.replace(registration=holder, person=create_professional(5))
     assert states(session) == [("confirmed", 1), ("waiting", None)]

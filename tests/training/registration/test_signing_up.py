@@ -10,10 +10,10 @@ from association.people.models import PersonEmail
 from association.people.services.public_profiles import confirm_identity
 from cms.mail.rules import MAX_UNVERIFIED_EMAILS_PER_DAY
 from tests import factories
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
-from tests.training.registration.writing import professional, signed_up
+from tests.training import factories as training_factories
+from tests.training.registration.helpers import create_professional, register_people
 from training.billing.models import Fee
 from training.catalogue import services
 from training.catalogue.models import CataloguePage, CourseSession
@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 
 @shared_fixture
 def session(site, course):
-    return making.session(course, capacity=1)
+    return training_factories.create_session(course, capacity=1)
 
 
 def sign_up(client, session, person, **answers):
@@ -35,26 +35,26 @@ def sign_up(client, session, person, **answers):
 
 
 def test_sign_up_gives_seat_and_calendar_event_and_is_idempotent(client, session):
-    person = professional()
+    person = create_professional()
     assert "Votre place est réservée" in sign_up(client, session, person).text
     assert "n’a pas été modifiée" in sign_up(client, session, person).text
     assert Registration.objects.count() == 1
-    [message] = mailed("pro1@exemple.invalid")
+    [message] = get_emails_to("pro1@exemple.invalid")
     assert "Votre place est réservée" in message.subject
     assert [attachment.name for attachment in message.attachments.all()] == ["rendez-vous.ics"]
 
 
 def test_full_session_adds_to_waiting_list_and_shows_rank(client, session):
     for number in (1, 2, 3):
-        page = sign_up(client, session, professional(number))
+        page = sign_up(client, session, create_professional(number))
     assert "sur la liste d’attente" in page.text
     assert "2<sup>e</sup> place" in page.text
 
 
 def test_next_in_line_accepts_seat_through_email_link(client, session):
-    first, second = signed_up(session, professional(1), professional(2))
+    first, second = register_people(session, create_professional(1), create_professional(2))
     cancelling.cancel(registration=first, reason="work")
-    link = link_in(mailed("pro2@exemple.invalid")[-1], "/inscription/")
+    link = extract_link(get_emails_to("pro2@exemple.invalid")[-1], "/inscription/")
     assert "Une place vous est proposée" in client.get(link).text
     second.refresh_from_db()
     assert second.state == "offered"
@@ -74,15 +74,15 @@ def test_forged_link_is_rejected(client, site):
 
 
 def test_registration_of_another_user_is_not_found(client, session):
-    [other_registration] = signed_up(session, professional(1))
-    client.force_login(professional(2).user)
+    [other_registration] = register_people(session, create_professional(1))
+    client.force_login(create_professional(2).user)
     url = reverse("espace_registration", args=[other_registration.pk])
     assert client.get(url).status_code == 404
     assert client.post(url, {"operation": "cancel", "reason": "work"}).status_code == 404
 
 
 def test_cancellation_with_reason_is_allowed_until_deadline(client, session):
-    person = professional()
+    person = create_professional()
     sign_up(client, session, person)
     Fee.objects.create(registration=person.registrations.get(), price=390)
     url = reverse("espace_registration", args=[person.registrations.get().pk])
@@ -99,7 +99,7 @@ def test_cancellation_with_reason_is_allowed_until_deadline(client, session):
 def test_course_questions_must_be_answered(client, session):
     terms = SignUpTerms.objects.create(course=session.course)
     question = Question.objects.create(terms=terms, label="Votre service", kind="text")
-    person = professional()
+    person = create_professional()
     assert "Champ requis" in sign_up(client, session, person).text
     sign_up(client, session, person, **{f"question_{question.pk}": "Oncologie"})
     assert Registration.objects.get().answers == [["Votre service", "Oncologie"]]
@@ -107,22 +107,22 @@ def test_course_questions_must_be_answered(client, session):
 
 def test_closed_session_shows_reason(client, session):
     CourseSession.objects.update(closes_at=timezone.now() - timedelta(hours=1))
-    assert "sont closes" in sign_up(client, session, professional()).text
+    assert "sont closes" in sign_up(client, session, create_professional()).text
     assert not Registration.objects.exists()
 
 
 def test_session_cancellation_notifies_everybody(session):
-    signed_up(session, professional(1), professional(2))
+    register_people(session, create_professional(1), create_professional(2))
     services.cancel_session(session=session, reason="Intervenante empêchée")
     for number in (1, 2):
-        message = mailed(f"pro{number}@exemple.invalid")[-1]
+        message = get_emails_to(f"pro{number}@exemple.invalid")[-1]
         assert "Session annulée" in message.subject
         assert "Intervenante empêchée" in message.text
     assert CourseSession.objects.get().registered_seats == 0
 
 
 def test_reminders_are_sent_one_week_and_one_day_before(session):
-    signed_up(session, professional())
+    register_people(session, create_professional())
     start = CourseSession.objects.get().starts_at
     sent_counts = [
         notifications.send_session_reminders(start - timedelta(days=days)) for days in (8, 7, 6, 1, 0.5)
@@ -132,7 +132,7 @@ def test_reminders_are_sent_one_week_and_one_day_before(session):
 
 @pytest.mark.parametrize(("signed_up_days", "job_days"), [(6.9, 6.5), (30, 5)])
 def test_reminder_is_skipped_if_due_before_the_sign_up_or_a_day_late(session, signed_up_days, job_days):
-    signed_up(session, professional())
+    register_people(session, create_professional())
     start = CourseSession.objects.get().starts_at
     Registration.objects.update(changed_at=start - timedelta(days=signed_up_days))
     assert notifications.send_session_reminders(start - timedelta(days=job_days)) == 0
@@ -140,18 +140,18 @@ def test_reminder_is_skipped_if_due_before_the_sign_up_or_a_day_late(session, si
 
 def test_job_sends_notifications_missed_on_commit(session, monkeypatch):
     monkeypatch.setattr(notifications, "send_registration_email", lambda *args, **kwargs: 1 / 0)
-    signed_up(session, professional())
+    register_people(session, create_professional())
     monkeypatch.undo()
-    assert not mailed("pro1@exemple.invalid")
+    assert not get_emails_to("pro1@exemple.invalid")
     assert notifications.send_missed_notifications(timezone.now() + timedelta(minutes=5)) == 1
-    assert "Votre place est réservée" in mailed("pro1@exemple.invalid")[0].subject
+    assert "Votre place est réservée" in get_emails_to("pro1@exemple.invalid")[0].subject
 
 
 def test_one_seat_per_mailbox_until_staff_verify_identity(client, session):
     session.capacity = 5
     session.save()
     first_person, other = (
-        professional(number, user=factories.UserFactory(email=email), to_confirm="identity")
+        create_professional(number, user=factories.UserFactory(email=email), to_confirm="identity")
         for number, email in enumerate(("moi@exemple.invalid", "moi+2@exemple.invalid"))
     )
     assert "Votre place est réservée" in sign_up(client, session, first_person).text
@@ -161,16 +161,16 @@ def test_one_seat_per_mailbox_until_staff_verify_identity(client, session):
 
 
 def test_emails_to_person_named_by_member_are_limited(session, course):
-    person = professional(source=PersonEmail.FROM_TRAINING)
+    person = create_professional(source=PersonEmail.FROM_TRAINING)
     person.emails.update(source=PersonEmail.FROM_TRAINING)
     for _ in range(MAX_UNVERIFIED_EMAILS_PER_DAY + 2):
-        signed_up(making.session(course), person)
-    states = [message.state for message in mailed("pro1@exemple.invalid")]
+        register_people(training_factories.create_session(course), person)
+    states = [message.state for message in get_emails_to("pro1@exemple.invalid")]
     assert states.count("rejected") == 2
 
 
 def test_restricted_catalogue_is_closed_from_mon_espace_too(client, session):
     CataloguePage.objects.get().view_restrictions.create(restriction_type="groups")
-    assert sign_up(client, session, professional()).status_code == 404
+    assert sign_up(client, session, create_professional()).status_code == 404
     assert client.get(reverse("session_sign_up", args=[session.pk])).status_code == 404
     assert not Registration.objects.exists()

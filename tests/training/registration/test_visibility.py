@@ -12,10 +12,10 @@ from association.people.models import Person
 from cms.core.dated import today
 from tests import factories
 from tests.shared_fixtures import shared_fixture
-from tests.training import making
-from tests.training.making import bare_session
+from tests.training import factories as training_factories
+from tests.training.factories import create_bare_session
 from tests.training.registration.congress import make_congress
-from tests.training.registration.writing import stored
+from tests.training.registration.helpers import create_registration
 from training.catalogue.models import Course, CourseSession
 from training.registration.espace_menu import get_upcoming_registrations
 from training.registration.models import Certificate, Registration, SignUpRequest
@@ -32,7 +32,7 @@ SECOND = timedelta(seconds=1)
 
 @shared_fixture
 def person():
-    return factories.person(user=factories.UserFactory())
+    return factories.create_person(user=factories.UserFactory())
 
 
 def get_states(registrations):
@@ -50,38 +50,38 @@ def get_page_context(registration, **submitted):
 
 
 def test_user_sees_only_their_own_registrations(course, person):
-    session = bare_session(course)
-    own = stored(session, person=person)
-    stored(session, asked_by=person.user)
-    stored(session, person=None)
+    session = create_bare_session(course)
+    own = create_registration(session, person=person)
+    create_registration(session, asked_by=person.user)
+    create_registration(session, person=None)
     assert list(Registration.objects.visible_to(person.user)) == [own]
 
 
 def test_representative_reaches_only_the_named_registrations_of_their_organisation(course, person):
-    session = bare_session(course)
-    hospital = factories.representative(person).organisation
-    employee = stored(session, organisation=hospital)
-    stored(session, organisation=hospital, person=None)
-    stored(session, organisation=factories.representative().organisation)
+    session = create_bare_session(course)
+    hospital = factories.create_representative(person).organisation
+    employee = create_registration(session, organisation=hospital)
+    create_registration(session, organisation=hospital, person=None)
+    create_registration(session, organisation=factories.create_representative().organisation)
     assert list(Registration.objects.sent_by_organisations_of(person.user)) == [employee]
 
 
 def test_registrations_are_upcoming_until_the_session_ends_then_past_if_they_had_a_seat(course, now):
-    running, ended = (bare_session(course, days=-1, ends_at=end) for end in (now + SECOND, now))
+    running, ended = (create_bare_session(course, days=-1, ends_at=end) for end in (now + SECOND, now))
     for state in State:
-        stored(running, state)
-        stored(ended, state)
+        create_registration(running, state)
+        create_registration(ended, state)
     assert get_states(running.registrations.upcoming()) == {"pending", "confirmed", "waiting", "offered"}
     assert get_states(ended.registrations.past()) == {"confirmed", "offered", "attended", "absent"}
     assert get_states(ended.registrations.not_withdrawn()) == set(State) - {"cancelled", "refused"}
     assert not running.registrations.past() and not ended.registrations.upcoming()
-    assert stored(bare_session(course, days=None)) in Registration.objects.upcoming()
+    assert create_registration(create_bare_session(course, days=None)) in Registration.objects.upcoming()
 
 
 def test_jobs_find_notifications_until_the_session_ends_and_offers_from_their_deadline(course, now):
-    session = bare_session(course, days=-1, ends_at=now + SECOND)
-    overdue = stored(session, "offered", offered_until=now, needs_notification=True)
-    running = stored(session, "offered", offered_until=now + SECOND)
+    session = create_bare_session(course, days=-1, ends_at=now + SECOND)
+    overdue = create_registration(session, "offered", offered_until=now, needs_notification=True)
+    running = create_registration(session, "offered", offered_until=now + SECOND)
     assert list(Registration.objects.needing_notification()) == [overdue]
     assert not Registration.objects.needing_notification(now + SECOND)
     assert list(Registration.objects.with_expired_offer()) == [overdue]
@@ -90,22 +90,24 @@ def test_jobs_find_notifications_until_the_session_ends_and_offers_from_their_de
 
 def test_home_of_mon_espace_announces_own_seats_and_offers_before_the_session(course, person, rf, now):
     def own(state, days, **fields):
-        return stored(bare_session(course, days=days), state, person=person, **fields)
+        return create_registration(create_bare_session(course, days=days), state, person=person, **fields)
 
     expected = [own("waiting", 1, offered_to_all_at=now), own("offered", 2), own("confirmed", 3)]
     own("waiting", 4)
     own("confirmed", 0)
-    stored(bare_session(course))
+    create_registration(create_bare_session(course))
     request = rf.get("/")
     request.user = person.user
     assert get_upcoming_registrations(request) == expected
 
 
 def test_page_gives_the_video_link_replay_and_other_names_only_with_a_seat(course):
-    session = making.session(course, modality="remote", remote_link="https://visio.invalid/")
+    session = training_factories.create_session(
+        course, modality="remote", remote_link="https://visio.invalid/"
+    )
     session.replay_url = "https://video.invalid/"
-    stored(session, shares_name=True)
-    contexts = {state: get_page_context(stored(session, state)) for state in State}
+    create_registration(session, shares_name=True)
+    contexts = {state: get_page_context(create_registration(session, state)) for state in State}
 
     def get_states_with(key):
         return {state for state, context in contexts.items() if context[key]}
@@ -118,13 +120,13 @@ def test_page_gives_the_video_link_replay_and_other_names_only_with_a_seat(cours
 
 
 def test_page_names_only_the_other_seated_participants_who_agreed(course):
-    session = bare_session(course)
-    own = stored(session, shares_name=True)
-    visible = stored(session, shares_name=True)
-    stored(session)
-    stored(session, "waiting", shares_name=True)
-    stored(session, shares_name=True, person=None)
-    stored(bare_session(course), shares_name=True)
+    session = create_bare_session(course)
+    own = create_registration(session, shares_name=True)
+    visible = create_registration(session, shares_name=True)
+    create_registration(session)
+    create_registration(session, "waiting", shares_name=True)
+    create_registration(session, shares_name=True, person=None)
+    create_registration(create_bare_session(course), shares_name=True)
     assert get_page_context(own)["others"] == [visible.person.formal_name]
     Person.objects.update(to_confirm="identity")
     assert get_page_context(own)["others"] == [visible.person.formal_name]
@@ -132,9 +134,9 @@ def test_page_names_only_the_other_seated_participants_who_agreed(course):
 
 def test_page_offers_its_forms_until_cancellation_and_shows_a_submitted_one_again(course):
     session = make_congress(course).session
-    post = factories.affiliation()
+    post = factories.create_affiliation()
     for state in ("cancelled", "confirmed"):
-        registration = stored(session, state, person=post.person, organisation=post.organisation)
+        registration = create_registration(session, state, person=post.person, organisation=post.organisation)
         forms = get_page_context(registration)["forms"]
         assert [forms[name] is not None for name in ("say", "choose", "replace")] == [
             state == "confirmed"
@@ -145,7 +147,7 @@ def test_page_offers_its_forms_until_cancellation_and_shows_a_submitted_one_agai
 
 
 def test_page_hides_a_revoked_certificate(course, now):
-    registration = stored(bare_session(course, days=-1), "attended")
+    registration = create_registration(create_bare_session(course, days=-1), "attended")
     valid = Certificate.objects.create(registration=registration, code="A", content={})
     Certificate.objects.create(registration=registration, code="B", content={}, revoked_at=now)
     assert get_page_context(registration)["certificate"] == valid
@@ -155,34 +157,37 @@ def test_link_of_a_cancelled_registration_leads_only_to_the_same_person_and_sess
     def follow(registration):
         return get_current_registration(Registration.objects.all(), registration.pk)
 
-    session = bare_session(course)
-    cancelled = stored(session, "cancelled", person=person)
-    refused = stored(session, "refused", person=person)
-    stored(session)
-    stored(bare_session(course), person=person)
+    session = create_bare_session(course)
+    cancelled = create_registration(session, "cancelled", person=person)
+    refused = create_registration(session, "refused", person=person)
+    create_registration(session)
+    create_registration(create_bare_session(course), person=person)
     assert follow(cancelled) == cancelled
-    active = stored(session, person=person)
+    active = create_registration(session, person=person)
     assert (follow(cancelled), follow(refused)) == (active, refused)
-    assert follow(stored(session, person=None)) is None
+    assert follow(create_registration(session, person=None)) is None
 
 
 def test_sign_up_page_exists_only_for_a_dated_public_session_of_the_network(site, course, rf):
     request = rf.get("/")
     request.user = AnonymousUser()
-    session = bare_session(course)
+    session = create_bare_session(course)
     assert get_public_session_or_404(request, session.pk) == session
-    for hidden in (bare_session(course, days=None), bare_session(making.course("Non signée", team=False))):
+    for hidden in (
+        create_bare_session(course, days=None),
+        create_bare_session(training_factories.create_course("Non signée", team=False)),
+    ):
         with pytest.raises(Http404, match="No CourseSession"):
             get_public_session_or_404(request, hidden.pk)
-    Course.objects.update(provider=making.provider(name="Partenaire"))
+    Course.objects.update(provider=training_factories.create_provider(name="Partenaire"))
     with pytest.raises(Http404, match="No CourseSession"):
-        get_public_session_or_404(request, bare_session(course).pk)
+        get_public_session_or_404(request, create_bare_session(course).pk)
 
 
 def test_sign_up_page_is_closed_with_the_catalogue(site, course, rf):
     site.catalogue.unpublish()
     with pytest.raises(Http404, match=r"^$"):
-        get_public_session_or_404(rf.get("/"), bare_session(course).pk)
+        get_public_session_or_404(rf.get("/"), create_bare_session(course).pk)
 
 
 def test_attendance_sheet_is_open_for_a_week_after_a_session_that_took_place(now):
@@ -197,7 +202,7 @@ def test_attendance_sheet_is_open_for_a_week_after_a_session_that_took_place(now
 
 
 def test_attendance_sheet_is_closed_to_a_trainer_who_has_left(course):
-    session = bare_session(course)
+    session = create_bare_session(course)
     trainer = course.team.get().trainer.person
     link = attendance_sheet_link.AttendanceSheetLink(session, trainer)
     assert link.get_allowed_recipients() == [trainer]
@@ -211,7 +216,7 @@ def test_only_a_verified_address_of_the_account_owns_its_orders(course, is_verif
     user = factories.UserFactory()
     user.emailaddress_set.create(email="formation@chu.invalid", verified=is_verified)
     order = SignUpRequest.objects.create(
-        session=bare_session(course), email="formation@chu.invalid", ordered_by="Anne Martin"
+        session=create_bare_session(course), email="formation@chu.invalid", ordered_by="Anne Martin"
     )
     assert get_own_orders(user).contains(order) == is_verified
     assert not get_own_orders(factories.UserFactory()).exists()

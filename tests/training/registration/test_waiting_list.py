@@ -9,9 +9,9 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.training import making
-from tests.training.making import bare_session
-from tests.training.registration.writing import get_counts, get_seats, hold, stored
+from tests.training import factories as training_factories
+from tests.training.factories import create_bare_session
+from tests.training.registration.helpers import create_registration, create_seat_hold, get_counts, get_seats
 from training.billing.models import Fee
 from training.catalogue.models import CourseSession
 from training.registration.models import SignUpTerms
@@ -29,17 +29,17 @@ def get_offer_times(session):
 
 
 def test_waiting_list_is_ordered_by_priority_then_date(course, now):
-    session = bare_session(course)
-    late = stored(session, "waiting")
-    early = stored(session, "waiting", queued_at=now - SECOND)
-    first = stored(session, "waiting", priority=1, queued_at=now + SECOND)
-    stored(session, "pending")
+    session = create_bare_session(course)
+    late = create_registration(session, "waiting")
+    early = create_registration(session, "waiting", queued_at=now - SECOND)
+    first = create_registration(session, "waiting", priority=1, queued_at=now + SECOND)
+    create_registration(session, "pending")
     assert list(waiting_list.get_waiting_registrations(session)) == [first, early, late]
 
 
 def test_priority_goes_to_members_and_their_sites_or_to_the_department(db):
     here, there = Department.objects.all()[:2]
-    member = factories.member(factories.OrganisationFactory(department=there)).organisation
+    member = factories.create_member(factories.OrganisationFactory(department=there)).organisation
     site = factories.OrganisationFactory(kind="site", parent=member)
     employers = (member, site, factories.OrganisationFactory(department=here), None)
 
@@ -55,39 +55,39 @@ def test_priority_goes_to_members_and_their_sites_or_to_the_department(db):
 
 def test_seats_are_offered_only_for_an_upcoming_public_session_with_a_waiting_list(course):
     def get_mode(session, state="waiting", at=None):
-        stored(session, state)
+        create_registration(session, state)
         return waiting_list.get_offer_mode(session, at)
 
-    distant = bare_session(course)
+    distant = create_bare_session(course)
     assert get_mode(distant) == OfferMode.FIRST
     assert get_mode(distant, at=distant.starts_at - SECOND) == OfferMode.ALL
     assert {
         get_mode(distant, at=distant.starts_at),
-        get_mode(bare_session(course), "pending"),
-        get_mode(bare_session(course, days=None)),
-        get_mode(bare_session(course, cancelled_on=today())),
-        get_mode(bare_session(making.course("Non signée", team=False))),
+        get_mode(create_bare_session(course), "pending"),
+        get_mode(create_bare_session(course, days=None)),
+        get_mode(create_bare_session(course, cancelled_on=today())),
+        get_mode(create_bare_session(training_factories.create_course("Non signée", team=False))),
     } == {OfferMode.NOBODY}
 
 
 def test_only_free_seats_are_offered_and_a_person_without_email_is_seated(course):
-    session = bare_session(course, capacity=5, external_seats_taken=1)
-    hold(session)
-    stored(session)
-    stored(session, "waiting")
-    stored(session, "waiting", person=factories.person())
-    stored(session, "waiting")
+    session = create_bare_session(course, capacity=5, external_seats_taken=1)
+    create_seat_hold(session)
+    create_registration(session)
+    create_registration(session, "waiting")
+    create_registration(session, "waiting", person=factories.create_person())
+    create_registration(session, "waiting")
     waiting_list.update(session)
     assert get_seats(session) == [("confirmed", 1), ("offered", 2), ("confirmed", 3), WAITING]
     assert get_offer_times(session) == [None] * 4
 
 
 def test_last_minute_seat_is_offered_once_to_everybody_and_later_to_newcomers(course, now):
-    session = bare_session(course, days=2, capacity=1)
+    session = create_bare_session(course, days=2, capacity=1)
     for state in ("waiting", "waiting", "pending"):
-        stored(session, state)
+        create_registration(session, state)
     waiting_list.update(session)
-    stored(session, "waiting")
+    create_registration(session, "waiting")
     later = now + MIN_RESPONSE_TIME
     waiting_list.update(session, later - SECOND)
     assert get_offer_times(session) == [now, now, None, None]
@@ -99,9 +99,9 @@ def test_last_minute_seat_is_offered_once_to_everybody_and_later_to_newcomers(co
 
 
 def test_first_to_claim_a_last_minute_seat_gets_it_and_the_offer_ends(course, now):
-    session = bare_session(course, days=1, capacity=3, external_seats_taken=1)
-    stored(session)
-    slower, faster = (stored(session, "waiting", offered_to_all_at=now) for _ in range(2))
+    session = create_bare_session(course, days=1, capacity=3, external_seats_taken=1)
+    create_registration(session)
+    slower, faster = (create_registration(session, "waiting", offered_to_all_at=now) for _ in range(2))
     for _ in range(2):
         assert registering.claim_seat(registration=faster).state == "confirmed"
     with pytest.raises(BusinessRuleError, match="vient d’être attribuée"):
@@ -111,21 +111,23 @@ def test_first_to_claim_a_last_minute_seat_gets_it_and_the_offer_ends(course, no
 
 
 def test_seat_cannot_be_claimed_without_an_offer_or_while_a_guest_holds_it(course, now):
-    session = bare_session(course, days=1, capacity=3, external_seats_taken=1)
-    stored(session)
+    session = create_bare_session(course, days=1, capacity=3, external_seats_taken=1)
+    create_registration(session)
     with pytest.raises(BusinessRuleError, match="vient d’être attribuée"):
-        registering.claim_seat(registration=stored(session, "waiting"))
-    hold(session)
+        registering.claim_seat(registration=create_registration(session, "waiting"))
+    create_seat_hold(session)
     with pytest.raises(BusinessRuleError, match="vient d’être attribuée"):
-        registering.claim_seat(registration=stored(session, "waiting", offered_to_all_at=now))
+        registering.claim_seat(registration=create_registration(session, "waiting", offered_to_all_at=now))
 
 
 def test_offer_is_accepted_only_before_its_deadline(course, now):
-    session = bare_session(course)
-    valid, expired = (stored(session, "offered", offered_until=end) for end in (now + SECOND, now))
+    session = create_bare_session(course)
+    valid, expired = (
+        create_registration(session, "offered", offered_until=end) for end in (now + SECOND, now)
+    )
     for _ in range(2):
         cancelling.accept(registration=valid)
-    for registration in (expired, stored(session, "waiting")):
+    for registration in (expired, create_registration(session, "waiting")):
         with pytest.raises(BusinessRuleError, match="n’est plus valable"):
             cancelling.accept(registration=registration)
     assert get_seats(session) == [("confirmed", 1), ("offered", 2), WAITING]
@@ -133,19 +135,19 @@ def test_offer_is_accepted_only_before_its_deadline(course, now):
 
 def test_offer_is_void_once_the_session_has_started(course):
     with pytest.raises(BusinessRuleError, match="a commencé"):
-        cancelling.accept(registration=stored(bare_session(course, days=0), "offered"))
+        cancelling.accept(registration=create_registration(create_bare_session(course, days=0), "offered"))
 
 
 def test_declined_seat_is_offered_to_the_next_person(course):
-    session = bare_session(course, capacity=1)
-    offered = stored(session, "offered")
-    _ = stored(session, "waiting")
+    session = create_bare_session(course, capacity=1)
+    offered = create_registration(session, "offered")
+    _ = create_registration(session, "waiting")
     cancelling.decline(registration=offered)
     assert get_seats(session) == [("cancelled", None), ("offered", 1)]
 
 
 def test_paid_seat_is_freed_after_the_deadline_only_by_staff(course):
-    early, late = (stored(bare_session(course, days=days)) for days in (4, 2))
+    early, late = (create_registration(create_bare_session(course, days=days)) for days in (4, 2))
     for registration in (early, late):
         Fee.objects.create(registration=registration, price=90)
     assert cancelling.cancel(registration=early, reason="work").needs_notification
@@ -155,20 +157,20 @@ def test_paid_seat_is_freed_after_the_deadline_only_by_staff(course):
 
 
 def test_free_seat_can_be_cancelled_until_the_session_starts(course):
-    upcoming, started = (stored(bare_session(course, days=days)) for days in (0.01, 0))
+    upcoming, started = (create_registration(create_bare_session(course, days=days)) for days in (0.01, 0))
     assert cancelling.cancel(registration=upcoming, reason="work").state == "cancelled"
     with pytest.raises(BusinessRuleError, match="délai d’annulation"):
         cancelling.cancel(registration=started, reason="work")
 
 
 def test_first_missed_offer_goes_to_the_end_of_the_list_and_the_second_leaves_it(course, now):
-    session = bare_session(course, capacity=3)
+    session = create_bare_session(course, capacity=3)
     overdue = {"offered_until": now, "queued_at": now - 9 * SECOND}
-    once = stored(session, "offered", priority=1, **overdue)
-    twice = stored(session, "offered", missed_offer_count=1, **overdue)
-    running = stored(session, "offered", offered_until=now + SECOND)
+    once = create_registration(session, "offered", priority=1, **overdue)
+    twice = create_registration(session, "offered", missed_offer_count=1, **overdue)
+    running = create_registration(session, "offered", offered_until=now + SECOND)
     for _ in range(2):
-        stored(session, "waiting", queued_at=now - SECOND)
+        create_registration(session, "waiting", queued_at=now - SECOND)
     assert cancelling.expire_offer(registration=running) is None
     assert cancelling.expire_offer(registration=once).missed_offer_count == 1
     assert cancelling.expire_offer(registration=twice).needs_notification
@@ -182,10 +184,10 @@ def test_first_missed_offer_goes_to_the_end_of_the_list_and_the_second_leaves_it
 
 
 def test_job_expires_offers_as_of_its_time_and_offers_added_seats(course, now):
-    offered = bare_session(course, days=0.5)
-    enlarged = bare_session(course, capacity=1)
-    stored(offered, "offered", offered_until=offered.starts_at)
-    stored(enlarged, "waiting")
+    offered = create_bare_session(course, days=0.5)
+    enlarged = create_bare_session(course, capacity=1)
+    create_registration(offered, "offered", offered_until=offered.starts_at)
+    create_registration(enlarged, "waiting")
     assert cancelling.expire_overdue_offers(offered.starts_at) == 1
     assert (get_seats(offered), get_seats(enlarged)) == ([("cancelled", None)], [("offered", 1)])
     assert get_counts(enlarged) == (1, 0, 1)
@@ -193,9 +195,9 @@ def test_job_expires_offers_as_of_its_time_and_offers_added_seats(course, now):
 
 def test_job_updates_upcoming_sessions_with_a_waiting_list_or_a_wrong_count(course):
     def make(*states, **fields):
-        session = bare_session(course, **fields)
+        session = create_bare_session(course, **fields)
         for state in states:
-            stored(session, state)
+            create_registration(session, state)
         return session
 
     expected = {make("waiting"), make("confirmed"), make(registered_seats=1)}

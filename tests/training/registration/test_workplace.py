@@ -4,8 +4,8 @@ import pytest
 from django.urls import reverse
 
 from tests.factories import OrganisationFactory
-from tests.public_site import reserve
-from tests.training import making
+from tests.public_site import restrict_to_signed_in
+from tests.training import factories as training_factories
 from training.catalogue.models import CataloguePage
 from training.registration.workplace import WorkplaceField, suggest_workplaces
 
@@ -48,11 +48,11 @@ def test_generic_words_rank_suggestions_but_attach_nothing():
 
 def test_forms_fetch_workplaces_that_only_readers_of_the_catalogue_get(client, site, course):
     OrganisationFactory(display_name="Hôpital du Lac", city="Pau", finess="640000014")
-    session = making.session(course)
+    session = training_factories.create_session(course)
     url = reverse("workplace_suggestions", args=[session.pk])
     for query in ({}, {"plusieurs": "1"}):
         html = client.get(reverse("session_sign_up", args=[session.pk]), query).text
         assert f'data-workplaces="{url}"' in html and "Hôpital du Lac" not in html
     assert client.get(url, {"q": "lac"}).json() == {"suggestions": [{"title": "Hôpital du Lac (Pau)"}]}
-    reserve(CataloguePage.objects.get())
+    restrict_to_signed_in(CataloguePage.objects.get())
     assert client.get(url, {"q": "lac"}).status_code == 404

@@ -5,8 +5,8 @@ from django.core.cache import cache
 
 from cms.backoffice.roles import Role
 from cms.settings.identity import get_psc_providers
-from tests.association.people.accounts.doing import reauthenticate
-from tests.association.people.accounts.fake_psc import CLIENT_ID, CLIENT_SECRET, FakeService
+from tests.association.people.accounts.fake_psc import CLIENT_ID, CLIENT_SECRET, FakePscProvider
+from tests.association.people.accounts.helpers import reauthenticate
 
 
 @pytest.fixture(autouse=True)
@@ -17,13 +17,13 @@ def _no_attempt_counted_yet(request):
 
 
 @pytest.fixture
-def florence(site, staff):
+def florence(site, create_staff_user):
     """The network administrator."""
-    return staff(Role.NETWORK_ADMINISTRATOR, first_name="Florence", last_name="Delmas")
+    return create_staff_user(Role.NETWORK_ADMINISTRATOR, first_name="Florence", last_name="Delmas")
 
 
 @pytest.fixture
-def office(client, florence):
+def administrator_client(client, florence):
     """Return the administrator's client, signed in and just reauthenticated."""
     client.force_login(florence)
     reauthenticate(client)
@@ -31,15 +31,15 @@ def office(client, florence):
 
 
 @pytest.fixture
-def two_proofs(settings):
+def require_second_factor(settings):
     """Require a second factor for the back office, as in production."""
     settings.SECOND_FACTOR_REQUIRED = True
 
 
 @pytest.fixture
-def service(site, settings, monkeypatch):
+def psc_provider(site, settings, monkeypatch):
     """Run a fake Pro Santé Connect provider; a request to any other host fails the test."""
-    fake = FakeService()
+    fake = FakePscProvider()
     settings.SOCIALACCOUNT_PROVIDERS = get_psc_providers(
         client_id=CLIENT_ID, secret=CLIENT_SECRET, sandbox=False, discovery=fake.discovery
     )

@@ -17,7 +17,7 @@ compared = 0
 counting = threading.Lock()
 
 
-def count():
+def count_password_checks():
     """Patch `User.check_password` to count its calls."""
     from association.people.models import User
 
@@ -44,7 +44,7 @@ def main(address, threads):
     if "local-cache" in sys.argv:
         settings.CACHES["default"] = {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}
     django.setup()
-    count()
+    count_password_checks()
     workers = [threading.Thread(target=attempt, args=(address, number)) for number in range(threads)]
     Client().get("/compte/login/")  # Otherwise each thread would load the URLs and the templates.
     sys.stdout.write("ready\n")

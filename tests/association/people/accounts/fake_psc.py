@@ -21,7 +21,7 @@ CLIENT_SECRET = "secret-du-reseau"
 NUMBER = "99700024450"
 
 
-def claims(number=NUMBER, first_name="Anne", last_name="Martin", **more):
+def build_claims(number=NUMBER, first_name="Anne", last_name="Martin", **more):
     """Return the userinfo claims of a health professional."""
     exercise = {
         "codeProfession": "10",
@@ -47,7 +47,7 @@ def claims(number=NUMBER, first_name="Anne", last_name="Martin", **more):
     } | more
 
 
-class FakeService(ThreadingHTTPServer):
+class FakePscProvider(ThreadingHTTPServer):
     """A fake OpenID Connect provider that signs in `person`.
 
     `tokens`, `userinfo` and `configured` override its responses.
@@ -55,7 +55,7 @@ class FakeService(ThreadingHTTPServer):
 
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Handler)
-        self.person = claims()
+        self.person = build_claims()
         self.tokens = {}
         self.userinfo = {}
         self.configured = {}

@@ -61,7 +61,7 @@ def get_registration_challenge(client):
     return client.get(ADD).context["js_data"]["creation_options"]["publicKey"]["challenge"]
 
 
-def add(client, passkey, **overrides):
+def register_passkey(client, passkey, **overrides):
     credential = passkey.created(get_registration_challenge(client), **overrides)
     return client.post(ADD, {"name": "Clé", "passwordless": "on", "credential": json.dumps(credential)})
 
@@ -71,5 +71,5 @@ def get_sign_in_challenge(client):
     return options["request_options"]["publicKey"]["challenge"]
 
 
-def send(client, credential):
+def post_credential(client, credential):
     return client.post(LOGIN, {"credential": json.dumps(credential)})

@@ -12,8 +12,8 @@ from tests import factories
 pytestmark = pytest.mark.django_db
 
 
-def test_password_change_cancels_sent_invitations(client, staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+def test_password_change_cancels_sent_invitations(client, create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     old = "Une phrase assez longue 1"
     new = "Une autre bien longue 22"
     administrator.set_password(old)
@@ -30,8 +30,8 @@ def test_password_change_cancels_sent_invitations(client, staff):
     assert invitation.revoked_at
 
 
-def test_change_user_permission_does_not_open_user_edit_view(client, staff):
-    user = staff(Role.TRAINING_MANAGER)
+def test_change_user_permission_does_not_open_user_edit_view(client, create_staff_user):
+    user = create_staff_user(Role.TRAINING_MANAGER)
     group = Group.objects.create(name="Comptes")
     group.permissions.add(Permission.objects.get(codename="change_user", content_type__app_label="people"))
     user.groups.add(group)
@@ -39,9 +39,9 @@ def test_change_user_permission_does_not_open_user_edit_view(client, staff):
     assert client.get(f"/admin/users/edit/{factories.UserFactory().pk}/").url == "/admin/"
 
 
-def test_reverting_death_keeps_account_closed_by_administrator(staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
-    person = factories.person(user=factories.UserFactory())
+def test_reverting_death_keeps_account_closed_by_administrator(create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    person = factories.create_person(user=factories.UserFactory())
     departures.record_departure(person=person, reason=Person.DepartureReason.DIED, on=factories.today())
     close_account(user=reopen_account(user=person.user, by=administrator), by=administrator)
     departures.cancel_departure(person=person)

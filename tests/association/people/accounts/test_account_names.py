@@ -10,8 +10,8 @@ from association.people.services.staff import end_role, grant_role
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.people.accounts.doing import confirm, sign_in, sign_up
-from tests.cms.mail.reading import link_in, mailed
+from tests.association.people.accounts.helpers import confirm_email, sign_in, sign_up
+from tests.cms.mail.helpers import extract_link, get_emails_to
 
 pytestmark = pytest.mark.django_db
 ADDRESS = "max@chu.invalid"
@@ -22,7 +22,7 @@ def signs_up_as_anne(site, client):
     def sign():
         sign_up(client, ADDRESS)
         assert shown() == ADDRESS
-        confirm(client, ADDRESS)
+        confirm_email(client, ADDRESS)
         return User.objects.get(email=ADDRESS)
 
     return sign
@@ -33,7 +33,7 @@ def shown():
 
 
 def test_account_uses_name_of_its_linked_record(signs_up_as_anne):
-    deputy = factories.person(first_name="Max", last_name="Suppléant", email=ADDRESS)
+    deputy = factories.create_person(first_name="Max", last_name="Suppléant", email=ADDRESS)
     signs_up_as_anne()
     assert shown() == "Max Suppléant"
     detach_account(person=deputy, user=None)
@@ -47,18 +47,18 @@ def test_unconfirmed_name_is_not_shown_until_staff_confirm_it(signs_up_as_anne):
     assert shown() == "Anne Martin"
 
 
-def test_new_staff_user_gets_name_from_invitation(signs_up_as_anne, staff):
+def test_new_staff_user_gets_name_from_invitation(signs_up_as_anne, create_staff_user):
     account = signs_up_as_anne()
     names = {"first_name": "Max", "last_name": "Invité"}
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     invitations.invite(email=ADDRESS, roles=[Role.COMMUNICATION_OFFICER], by=administrator, **names)
-    key = link_in(mailed(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
+    key = extract_link(get_emails_to(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
     invitations.join_with_account(key=key, user=account, password="une longue phrase que nul ne devine")
     assert shown() == "Max Invité"
 
 
-def test_staff_cannot_change_own_name_in_preferences(client, staff):
-    user = staff(Role.TRAINING_MANAGER, email=ADDRESS, first_name="Max", last_name="Invité")
+def test_staff_cannot_change_own_name_in_preferences(client, create_staff_user):
+    user = create_staff_user(Role.TRAINING_MANAGER, email=ADDRESS, first_name="Max", last_name="Invité")
     sign_in(client, user)
     theme = {"theme-theme": "dark", "theme-contrast": "system", "theme-density": "default"}
     for name_data in ({}, {"name_email-first_name": "Florence", "name_email-last_name": "Delmas"}):
@@ -66,33 +66,39 @@ def test_staff_cannot_change_own_name_in_preferences(client, staff):
         assert shown() == "Max Invité"
 
 
-def test_former_staff_keep_own_name_rather_than_linked_record_name(client, staff):
-    user = staff(Role.MEMBERSHIP_ADMINISTRATOR, email=ADDRESS, first_name="Max", last_name="Invité")
-    factories.person(first_name="Odile", last_name="Marty", user=user)
-    end_role(assignment=user.role_assignments.get(), by=staff(Role.NETWORK_ADMINISTRATOR))
+def test_former_staff_keep_own_name_rather_than_linked_record_name(client, create_staff_user):
+    user = create_staff_user(
+        Role.MEMBERSHIP_ADMINISTRATOR, email=ADDRESS, first_name="Max", last_name="Invité"
+    )
+    factories.create_person(first_name="Odile", last_name="Marty", user=user)
+    end_role(assignment=user.role_assignments.get(), by=create_staff_user(Role.NETWORK_ADMINISTRATOR))
     sign_in(client, user)
     assert shown() == "Max Invité"
 
 
-def test_colleague_is_notified_of_invitation_under_their_name(site, staff):
-    karim = staff(Role.TRAINING_MANAGER, first_name="Karim", last_name="Bousquet")
+def test_colleague_is_notified_of_invitation_under_their_name(site, create_staff_user):
+    karim = create_staff_user(Role.TRAINING_MANAGER, first_name="Karim", last_name="Bousquet")
     names = {"first_name": "karim", "last_name": "BOUSQUET"}
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     invitations.invite(email=ADDRESS, roles=[Role.TRAINING_MANAGER], by=administrator, **names)
-    key = link_in(mailed(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
+    key = extract_link(get_emails_to(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
     invitations.accept_invitation(key=key, password="une longue phrase que personne ne devine")
-    (notification,) = mailed(karim.email)
+    (notification,) = get_emails_to(karim.email)
     assert ADDRESS in notification.text
 
 
-def test_no_role_is_granted_to_unverified_name(signs_up_as_anne, staff):
+def test_no_role_is_granted_to_unverified_name(signs_up_as_anne, create_staff_user):
     with pytest.raises(BusinessRuleError, match="confirmez d’abord son identité"):
-        grant_role(user=signs_up_as_anne(), role=Role.TRAINING_MANAGER, by=staff(Role.NETWORK_ADMINISTRATOR))
+        grant_role(
+            user=signs_up_as_anne(),
+            role=Role.TRAINING_MANAGER,
+            by=create_staff_user(Role.NETWORK_ADMINISTRATOR),
+        )
 
 
-def test_invitation_refuses_email_invalid_once_normalised(staff):
+def test_invitation_refuses_email_invalid_once_normalised(create_staff_user):
     invited = {"first_name": "Max", "last_name": "Invité", "roles": [Role.TRAINING_MANAGER]}
     with pytest.raises(BusinessRuleError, match="pas valable"):
         invitations.invite(
-            email="max@\uff08a\uff09chu.invalid", by=staff(Role.NETWORK_ADMINISTRATOR), **invited
+            email="max@\uff08a\uff09chu.invalid", by=create_staff_user(Role.NETWORK_ADMINISTRATOR), **invited
         )

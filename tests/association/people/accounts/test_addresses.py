@@ -22,9 +22,15 @@ from association.privacy.services.subjects import build_subject
 from cms.backoffice.roles import Role
 from cms.core import audit
 from tests import factories
-from tests.association.people.accounts.doing import PASSWORD, confirm, is_signed_in, reauthenticate, sign_in
-from tests.cms.mail.reading import link_in, mailed
-from tests.racing import run_race, without_locks
+from tests.association.people.accounts.helpers import (
+    PASSWORD,
+    confirm_email,
+    is_signed_in,
+    reauthenticate,
+    sign_in,
+)
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.concurrency import run_race, without_locks
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -80,13 +86,13 @@ def test_new_email_applies_once_confirmed_and_former_is_notified(anne, user):
     user.refresh_from_db()
     assert user.email == "anne.martin@chu.invalid"
     assert not is_signed_in_with(NEW)
-    confirm(anne, NEW)
+    confirm_email(anne, NEW)
     cache.clear()
     assert is_signed_in_with(NEW)
     make_primary(anne)
     user.refresh_from_db()
     assert user.email == NEW
-    notification = mailed("anne.martin@chu.invalid")[-1]
+    notification = get_emails_to("anne.martin@chu.invalid")[-1]
     assert "L’adresse de votre compte a changé" in notification.subject
     assert NEW in notification.text
 
@@ -102,14 +108,14 @@ def test_confirmed_email_is_added_to_person_record(anne, user):
     person = user.person
     add(anne)
     assert person.emails.count() == 1
-    confirm(anne, NEW)
+    confirm_email(anne, NEW)
     assert person.emails.get(address=NEW).verified_at is not None
 
 
 def test_email_confirmation_requires_post(anne, user):
     """A mail scanner that opens every link must confirm nothing."""
     add(anne)
-    link = link_in(mailed(NEW)[0], "/compte/confirm-email/")
+    link = extract_link(get_emails_to(NEW)[0], "/compte/confirm-email/")
     assert "Confirmer mon adresse" in Client().get(link).text
     assert not EmailAddress.objects.get(email=NEW).verified
 
@@ -117,8 +123,8 @@ def test_email_confirmation_requires_post(anne, user):
 def test_confirmation_link_expires(anne, user):
     add(anne)
     with time_machine.travel(timezone.now() + timedelta(days=4)):
-        page = Client().get(link_in(mailed(NEW)[0], "/compte/confirm-email/"))
-        confirm(anne, NEW)
+        page = Client().get(extract_link(get_emails_to(NEW)[0], "/compte/confirm-email/"))
+        confirm_email(anne, NEW)
     assert "Ce lien n’est plus valable" in page.text
     assert not EmailAddress.objects.get(email=NEW).verified
 
@@ -127,7 +133,7 @@ def test_another_users_email_cannot_be_taken(anne, user):
     """The response is the same as for an unused address, and confirming it does not transfer it."""
     owner = factories.UserFactory(email=NEW)
     assert add(anne).status_code == 302
-    confirm(anne, NEW)
+    confirm_email(anne, NEW)
     make_primary(anne)
     assert EmailAddress.objects.get(email=NEW, verified=True).user == owner
     user.refresh_from_db()
@@ -141,7 +147,7 @@ def test_primary_email_cannot_be_removed(anne, user):
 
 def test_removed_email_cannot_sign_in(anne, user):
     add(anne)
-    confirm(anne, NEW)
+    confirm_email(anne, NEW)
     anne.post("/compte/email/", {"email": NEW, "action_remove": ""})
     assert not is_signed_in_with(NEW)
 
@@ -161,7 +167,7 @@ def test_data_subject_excludes_unconfirmed_account_email(user):
 
 def test_member_supplied_email_does_not_override_verified_owner(user):
     PersonEmail.objects.create(
-        person=factories.person(), address=user.email, source=PersonEmail.THIRD_PARTY_SOURCES[0]
+        person=factories.create_person(), address=user.email, source=PersonEmail.THIRD_PARTY_SOURCES[0]
     )
     assert build_subject(user=user).emails == (user.email,)
 
@@ -181,7 +187,7 @@ def test_adding_another_persons_email_does_not_use_their_rate_limit(anne, set_ra
     add(anne)
     data = {"email": NEW, "password1": PASSWORD, "first_name": "Odile", "last_name": "Escande"}
     Client().post("/compte/signup/", data)
-    assert (mailed(NEW)[-1].kind, mailed(NEW)[-1].state) == ("people.confirm_address", "queued")
+    assert (get_emails_to(NEW)[-1].kind, get_emails_to(NEW)[-1].state) == ("people.confirm_address", "queued")
 
 
 @pytest.mark.postgresql
@@ -218,8 +224,8 @@ def test_concurrent_consent_form_and_sign_in_do_not_deadlock(anne, user):
     assert user.person.consents.get().given
 
 
-def test_saving_preferences_keeps_session_and_its_key(client, staff):
-    sign_in(client, staff(Role.EDITOR_IN_CHIEF))
+def test_saving_preferences_keeps_session_and_its_key(client, create_staff_user):
+    sign_in(client, create_staff_user(Role.EDITOR_IN_CHIEF))
     theme = {"theme-theme": "dark", "theme-contrast": "system", "theme-density": "default"}
     data = {"name_email-first_name": "Anne", "name_email-last_name": "Martin"} | theme
     key = client.session.session_key
@@ -228,8 +234,8 @@ def test_saving_preferences_keeps_session_and_its_key(client, staff):
     assert client.session.session_key == key, "a copy of the cookie would become a session of its own"
 
 
-def test_unattended_session_can_change_theme_but_not_name(client, staff):
-    user = staff(Role.EDITOR_IN_CHIEF, first_name="Anne", last_name="Martin")
+def test_unattended_session_can_change_theme_but_not_name(client, create_staff_user):
+    user = create_staff_user(Role.EDITOR_IN_CHIEF, first_name="Anne", last_name="Martin")
     sign_in(client, user)
     theme = {"theme-theme": "dark", "theme-contrast": "system", "theme-density": "default"}
     with time_machine.travel(timezone.now() + timedelta(hours=1)):
@@ -246,7 +252,7 @@ def test_unattended_session_can_change_theme_but_not_name(client, staff):
 
 def test_account_email_becomes_preferred_when_preferred_is_removed(site):
     account = factories.UserFactory(email=NEW)
-    person = factories.person(user=account, email="ancienne@chu.invalid")
+    person = factories.create_person(user=account, email="ancienne@chu.invalid")
     former = person.emails.get()
     for address in ("secretariat@ancien.invalid", NEW):
         PersonEmail.objects.create(person=person, address=address)
@@ -255,9 +261,9 @@ def test_account_email_becomes_preferred_when_preferred_is_removed(site):
 
 def test_verifying_second_contact_email_sends_no_warning(site):
     account = factories.UserFactory()
-    person = factories.person(user=account, email=account.email)
+    person = factories.create_person(user=account, email=account.email)
     added = emails.add_email(person=person, address=NEW, source=PersonEmail.FROM_SPACE, user=account)
     email_verification.verify_person_email(
         person=person, token=EmailVerificationLink(added).token, user=account
     )
-    assert not mailed(account.email)
+    assert not get_emails_to(account.email)

@@ -25,8 +25,8 @@ def read_then_reset(staff, **fields):
     return stale_email
 
 
-def test_email_is_not_confirmed_during_access_reset(site, staff, rf):
-    stale_email = read_then_reset(staff)
+def test_email_is_not_confirmed_during_access_reset(site, create_staff_user, rf):
+    stale_email = read_then_reset(create_staff_user)
     request = rf.post("/")
     request.user = stale_email.user
     with context.request_context(request):
@@ -34,8 +34,8 @@ def test_email_is_not_confirmed_during_access_reset(site, staff, rf):
     assert not EmailAddress.objects.filter(email=HIS).exists()
 
 
-def test_late_save_does_not_restore_removed_email(site, staff):
-    stale_email = read_then_reset(staff, verified=True)
+def test_late_save_does_not_restore_removed_email(site, create_staff_user):
+    stale_email = read_then_reset(create_staff_user, verified=True)
     with pytest.raises(PermissionDenied):
         stale_email.save()
     assert not EmailAddress.objects.filter(email=HIS).exists()

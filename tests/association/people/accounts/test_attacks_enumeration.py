@@ -8,9 +8,9 @@ from django.test import Client
 from association.people.services import invitations
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
-from tests.association.people.accounts.doing import PASSWORD, sign_up
 from tests.association.people.accounts.hashers import CountingHasher
-from tests.cms.mail.reading import link_in, mailed
+from tests.association.people.accounts.helpers import PASSWORD, sign_up
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -92,13 +92,13 @@ def test_closed_account_is_revealed_only_with_correct_password(client, site):
     assert "n’est plus actif" in right.text
 
 
-def test_forged_invitation_key_reveals_nothing(client, site, staff):
+def test_forged_invitation_key_reveals_nothing(client, site, create_staff_user):
     """Revoked, altered and made-up keys all get the same page."""
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     invitation = invitations.invite(
         email=KNOWN, first_name="A", last_name="B", roles=[Role.TRAINING_MANAGER], by=administrator
     )
-    link = link_in(mailed(KNOWN)[0], "/compte/invitation/")
+    link = extract_link(get_emails_to(KNOWN)[0], "/compte/invitation/")
     invitations.revoke_invitation(invitation=invitation, by=administrator)
     pages = [client.get(path) for path in (link, link[:-2] + "x/", "/compte/invitation/abc/")]
     assert len({(page.status_code, len(strip_random_tokens(page.text, KNOWN))) for page in pages}) == 1

@@ -17,7 +17,13 @@ from association.people.models import User
 from association.people.services.account_recovery import recover_account
 from association.people.services.invitations import invite
 from cms.backoffice.roles import Role
-from tests.association.people.accounts.doing import CHOSEN, activate_totp, code, is_signed_in, sign_in
+from tests.association.people.accounts.helpers import (
+    CHOSEN,
+    activate_totp,
+    get_totp_code,
+    is_signed_in,
+    sign_in,
+)
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -85,14 +91,16 @@ def test_factor_removed_during_sign_in_is_refused(client, site, meanwhile):
     activate_totp(user := UserFactory())
     meanwhile(Authenticator.objects.all().delete)
     sign_in(client, user)
-    assert client.post("/compte/second-facteur/authenticate/", {"code": code()}).url == "/compte/login/"
+    assert (
+        client.post("/compte/second-facteur/authenticate/", {"code": get_totp_code()}).url == "/compte/login/"
+    )
     assert not is_signed_in(client)
 
 
-def test_intruder_adds_no_invitation_passkey_or_card_during_reset(client, rf, staff, florence):
+def test_intruder_adds_no_invitation_passkey_or_card_during_reset(client, rf, create_staff_user, florence):
     request = rf.post("/")
     role = Role.NETWORK_ADMINISTRATOR
-    request.user = (victim := staff(role))
+    request.user = (victim := create_staff_user(role))
     request.session = client.session
     recover_account(user=victim, confirmed_addresses=[victim.email], by=florence)
     with pytest.raises(PermissionDenied):

@@ -10,10 +10,10 @@ from django.test import Client
 from django.utils import timezone
 
 from association.people.models import User
-from tests.association.people.accounts.doing import CHOSEN, PASSWORD, is_signed_in, sign_in
-from tests.cms.mail.reading import link_in, mailed
+from tests.association.people.accounts.helpers import CHOSEN, PASSWORD, is_signed_in, sign_in
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
-from tests.scratch import ALIAS, copied_database, environment, python
+from tests.scratch import ALIAS, build_environment, copied_database, start_python
 
 pytestmark = pytest.mark.slow
 
@@ -48,10 +48,10 @@ def test_rate_limit_holds_across_processes(tmp_path, options, holds):
         user.set_password(PASSWORD)
         user.save(using=ALIAS)
         EmailAddress.objects.using(ALIAS).create(user=user, email=email, verified=True, primary=True)
-        env = environment(tmp_path, url, LOG_LEVEL="ERROR", ALLOWED_HOSTS="testserver")
+        env = build_environment(tmp_path, url, LOG_LEVEL="ERROR", ALLOWED_HOSTS="testserver")
         arguments = ["-m", "tests.association.people.accounts.drill", email, str(THREADS), *options]
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
-        processes = [python(*arguments, env=env, text=True, **pipes) for _ in range(PROCESSES)]
+        processes = [start_python(*arguments, env=env, text=True, **pipes) for _ in range(PROCESSES)]
         assert [process.stdout.readline() for process in processes] == ["ready\n"] * PROCESSES
         for process in processes:
             process.stdin.write("go\n")
@@ -105,7 +105,9 @@ def test_ongoing_attack_does_not_block_browser_that_reset_password(site, set_rat
     user = UserFactory()
     owner_client = Client(REMOTE_ADDR="198.51.100.4")
     owner_client.post("/compte/password/reset/", {"email": user.email})
-    form = owner_client.get(link_in(mailed(user.email)[-1], "/compte/password/reset/key/"), follow=True)
+    form = owner_client.get(
+        extract_link(get_emails_to(user.email)[-1], "/compte/password/reset/key/"), follow=True
+    )
     owner_client.post(form.request["PATH_INFO"], {"password1": CHOSEN, "password2": CHOSEN})
     post_wrong_passwords(Client(REMOTE_ADDR="203.0.113.7"), user, 3)
     assert "Trop de tentatives" in sign_in(Client(REMOTE_ADDR="203.0.113.99"), user, CHOSEN).text

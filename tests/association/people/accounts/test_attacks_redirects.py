@@ -5,10 +5,10 @@ from urllib.parse import urlencode, urlsplit
 import pytest
 from wagtail.contrib.redirects.models import Redirect
 
-from tests.association.people.accounts.doing import (
+from tests.association.people.accounts.helpers import (
     PASSWORD,
     activate_totp,
-    code,
+    get_totp_code,
     reauthenticate,
     sign_in,
     sign_up,
@@ -111,7 +111,9 @@ def test_code_reauthentication_has_no_open_redirect(client, site, elsewhere):
     user = UserFactory()
     client.force_login(user)
     activate_totp(user)
-    response = client.post("/compte/second-facteur/reauthenticate/", {"code": code(), "next": elsewhere})
+    response = client.post(
+        "/compte/second-facteur/reauthenticate/", {"code": get_totp_code(), "next": elsewhere}
+    )
     assert response.status_code == 302
     assert is_same_site_response(response)
 
@@ -120,7 +122,7 @@ def test_sign_in_by_code_has_no_open_redirect(client, site, elsewhere):
     user = UserFactory()
     activate_totp(user)
     sign_in(client, user, next=elsewhere)
-    response = client.post("/compte/second-facteur/authenticate/", {"code": code()})
+    response = client.post("/compte/second-facteur/authenticate/", {"code": get_totp_code()})
     assert response.status_code == 302
     assert is_same_site_response(response)
 

@@ -14,22 +14,22 @@ from django.utils import timezone
 
 from association.people.models import User
 from cms.backoffice.roles import Role
-from tests.association.people.accounts.doing import (
+from tests.association.people.accounts.helpers import (
     SECRET,
     activate_totp,
-    code,
+    get_second_factors,
+    get_totp_code,
+    get_wrong_totp_code,
     give_recovery_codes,
     is_signed_in,
     reauthenticate,
-    second_factors,
     sign_in,
-    signed_in_fully,
-    wrong_totp_code,
+    sign_in_with_totp,
 )
 from tests.factories import UserFactory
-from tests.project import world
-from tests.project.addresses import address
-from tests.project.routes import routes
+from tests.project.routes import get_routes
+from tests.project.sample_data import site as site_data
+from tests.project.sample_urls import build_url
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -50,11 +50,11 @@ def get_without_raising(client, path):
 @pytest.fixture
 def protected(db):
     """Return a working URL for every route that requires sign-in."""
-    world.build()
+    site_data.populate()
     urls = []
-    for route in routes():
+    for route in get_routes():
         try:
-            url = address(route)
+            url = build_url(route)
         except (LookupError, AttributeError):
             continue  # The test data has no object for it; tests/project/test_permissions.py reports that.
         response = get_without_raising(Client(), url)
@@ -80,8 +80,10 @@ def test_password_without_code_gives_no_access(protected):
 
 
 @pytest.mark.parametrize("role", [*Role, None])
-def test_back_office_requires_second_factor_setup(client, site, staff, two_proofs, role):
-    user = staff(role) if role else UserFactory(is_superuser=True)
+def test_back_office_requires_second_factor_setup(
+    client, site, create_staff_user, require_second_factor, role
+):
+    user = create_staff_user(role) if role else UserFactory(is_superuser=True)
     sign_in(client, user)
     for path in ("/admin/", "/admin/pages/", "/admin/equipe/", "/admin/account/", "/admin/nowhere/"):
         assert client.get(path).headers["Location"] == "/compte/second-facteur/requis/"
@@ -90,14 +92,14 @@ def test_back_office_requires_second_factor_setup(client, site, staff, two_proof
     assert "Protégez votre compte" in page.text
 
 
-def test_header_cannot_disguise_back_office_path(client, site, staff, two_proofs):
+def test_header_cannot_disguise_back_office_path(client, site, create_staff_user, require_second_factor):
     """gunicorn takes a `SCRIPT_NAME: /x` header as the URL prefix; /x/admin/ must not skip the check."""
-    client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
+    client.force_login(create_staff_user(Role.NETWORK_ADMINISTRATOR))
     response = client.get("/admin/person/", {"export": "csv"}, SCRIPT_NAME="/x")
     assert response.headers["Location"] == "/compte/second-facteur/requis/"
 
 
-def test_professional_needs_no_second_factor(client, site, two_proofs):
+def test_professional_needs_no_second_factor(client, site, require_second_factor):
     sign_in(client, UserFactory())
     assert is_signed_in(client)
 
@@ -107,27 +109,29 @@ ACTIVATE = "/compte/second-facteur/totp/activate/"
 
 def set_up_totp(client):
     form = client.get(ACTIVATE).context["form"]
-    return client.post(ACTIVATE, {"code": code(form.secret)})
+    return client.post(ACTIVATE, {"code": get_totp_code(form.secret)})
 
 
-def test_factor_setup_right_after_sign_in_needs_no_password(client, site, staff, two_proofs):
-    user = staff(Role.TRAINING_MANAGER)
+def test_factor_setup_right_after_sign_in_needs_no_password(
+    client, site, create_staff_user, require_second_factor
+):
+    user = create_staff_user(Role.TRAINING_MANAGER)
     sign_in(client, user)
     codes_url = set_up_totp(client).headers["Location"]
-    assert "totp" in second_factors(user)
+    assert "totp" in get_second_factors(user)
     assert client.get(codes_url).status_code == 200, "the recovery codes are shown at once"
     assert client.get("/admin/").status_code == 200
 
 
-def test_later_factor_setup_requires_password(client, site, staff, two_proofs):
+def test_later_factor_setup_requires_password(client, site, create_staff_user, require_second_factor):
     """Whoever finds an unattended session must not be able to take over the account."""
-    user = staff(Role.TRAINING_MANAGER)
+    user = create_staff_user(Role.TRAINING_MANAGER)
     sign_in(client, user)
     with time_machine.travel(timezone.now() + timedelta(minutes=6), tick=True):
         assert client.get(ACTIVATE).headers["Location"].startswith("/compte/reauthenticate/")
         reauthenticate(client, then=ACTIVATE)
         set_up_totp(client)
-    assert "totp" in second_factors(user)
+    assert "totp" in get_second_factors(user)
 
 
 def test_adding_another_factor_requires_reauthentication(client, site):
@@ -139,18 +143,20 @@ def test_adding_another_factor_requires_reauthentication(client, site):
     assert page.headers["Location"].startswith("/compte/")
 
 
-def test_session_older_than_second_factor_must_verify_it(client, site, staff, two_proofs):
+def test_session_older_than_second_factor_must_verify_it(
+    client, site, create_staff_user, require_second_factor
+):
     """A session stolen before the owner set up the second factor must not open the back office."""
-    user = staff(Role.TRAINING_MANAGER)
+    user = create_staff_user(Role.TRAINING_MANAGER)
     older_client = Client()
     sign_in(older_client, user)
     activate_totp(user)
-    assert signed_in_fully(user).get("/admin/").status_code == 200
+    assert sign_in_with_totp(user).get("/admin/").status_code == 200
     cache.clear()  # Forget the code just used, so that it is accepted again.
     assert (
         older_client.get("/admin/").headers["Location"].startswith("/compte/second-facteur/reauthenticate/")
     )
-    older_client.post("/compte/second-facteur/reauthenticate/", {"code": code()})
+    older_client.post("/compte/second-facteur/reauthenticate/", {"code": get_totp_code()})
     assert older_client.get("/admin/").status_code == 200
 
 
@@ -174,13 +180,13 @@ def test_neighbour_password_failures_do_not_block_valid_code(client, site):
     sign_in(client, user)
     for number in range(12):
         Client().post("/compte/login/", {"login": f"personne{number}@exemple.invalid", "password": "faux"})
-    client.post(AUTHENTICATE, {"code": code()})
+    client.post(AUTHENTICATE, {"code": get_totp_code()})
     assert is_signed_in(client)
 
 
-def test_removed_factor_no_longer_authenticates(client, site, staff, two_proofs):
+def test_removed_factor_no_longer_authenticates(client, site, create_staff_user, require_second_factor):
     """A session verified with a factor since deleted, perhaps an attacker's, must verify the new one."""
-    user = staff(Role.TRAINING_MANAGER)
+    user = create_staff_user(Role.TRAINING_MANAGER)
     sign_in(client, user)
     set_up_totp(client)
     assert client.get("/admin/").status_code == 200
@@ -189,13 +195,13 @@ def test_removed_factor_no_longer_authenticates(client, site, staff, two_proofs)
     assert client.get("/admin/").headers["Location"].startswith("/compte/second-facteur/reauthenticate/")
 
 
-def test_last_factor_cannot_be_removed_when_required(site, staff, two_proofs):
-    user = staff(Role.TRAINING_MANAGER)
+def test_last_factor_cannot_be_removed_when_required(site, create_staff_user, require_second_factor):
+    user = create_staff_user(Role.TRAINING_MANAGER)
     activate_totp(user)
-    client = signed_in_fully(user)
+    client = sign_in_with_totp(user)
     reauthenticate(client)
     assert client.post("/compte/second-facteur/totp/deactivate/").status_code == 200
-    assert "totp" in second_factors(user)
+    assert "totp" in get_second_factors(user)
 
 
 def test_professional_can_remove_second_factor(client, site):
@@ -204,7 +210,7 @@ def test_professional_can_remove_second_factor(client, site):
     activate_totp(user)
     reauthenticate(client)
     client.post("/compte/second-facteur/totp/deactivate/")
-    assert second_factors(user) == set()
+    assert get_second_factors(user) == set()
 
 
 @pytest.mark.parametrize(("ahead", "enters"), [(-1, True), (1, True), (-3, False), (3, False), (120, False)])
@@ -212,7 +218,7 @@ def test_totp_code_is_accepted_for_adjacent_periods_only(client, site, ahead, en
     user = UserFactory()
     activate_totp(user)
     sign_in(client, user)
-    client.post(AUTHENTICATE, {"code": code(ahead=ahead)})
+    client.post(AUTHENTICATE, {"code": get_totp_code(ahead=ahead)})
     assert is_signed_in(client) is enters
 
 
@@ -240,13 +246,15 @@ def test_code_guessing_is_rate_limited(site):
     client = Client()
     sign_in(client, user)
     for _ in range(12):
-        client.post(AUTHENTICATE, {"code": wrong_totp_code()})
-    response = client.post(AUTHENTICATE, {"code": code()})  # The correct code, sent after the lockout.
+        client.post(AUTHENTICATE, {"code": get_wrong_totp_code()})
+    response = client.post(
+        AUTHENTICATE, {"code": get_totp_code()}
+    )  # The correct code, sent after the lockout.
     assert response.status_code == 200
     assert not is_signed_in(client)
     second_client = Client()
     sign_in(second_client, user)
-    second_client.post(AUTHENTICATE, {"code": code()})
+    second_client.post(AUTHENTICATE, {"code": get_totp_code()})
     assert not is_signed_in(second_client), "another session does not start the count again"
 
 
@@ -267,8 +275,8 @@ def test_recovery_code_is_single_use(site):
         assert is_signed_in(client) is is_accepted
 
 
-def test_recovery_codes_alone_are_no_second_factor(client, site, staff, two_proofs):
-    user = staff(Role.TRAINING_MANAGER)
+def test_recovery_codes_alone_are_no_second_factor(client, site, create_staff_user, require_second_factor):
+    user = create_staff_user(Role.TRAINING_MANAGER)
     sign_in(client, user)
     give_recovery_codes(user)
     assert client.get("/admin/").headers["Location"] == "/compte/second-facteur/requis/"
@@ -292,13 +300,13 @@ def test_secrets_are_not_stored_in_plain_text(site):
     assert not any(value in stored for value in codes)
 
 
-def test_abandoned_sign_in_does_not_authenticate_next_one(site, staff, two_proofs):
+def test_abandoned_sign_in_does_not_authenticate_next_one(site, create_staff_user, require_second_factor):
     """Factors verified for one account must not count for another account (allauth 65.20)."""
     attacker = UserFactory()
-    victim = staff(Role.NETWORK_ADMINISTRATOR)
+    victim = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     for user in (attacker, victim):
         activate_totp(user)
-    client = signed_in_fully(attacker)
+    client = sign_in_with_totp(attacker)
     client.post("/compte/logout/")
     sign_in(client, victim)
     assert not is_signed_in(client)
@@ -307,19 +315,21 @@ def test_abandoned_sign_in_does_not_authenticate_next_one(site, staff, two_proof
 
 
 @pytest.mark.parametrize("has_another", [True, False])
-def test_passkey_removal_ends_other_sessions_but_last_factor_is_kept(site, staff, two_proofs, has_another):
-    user = staff(Role.TRAINING_MANAGER)
+def test_passkey_removal_ends_other_sessions_but_last_factor_is_kept(
+    site, create_staff_user, require_second_factor, has_another
+):
+    user = create_staff_user(Role.TRAINING_MANAGER)
     activate_totp(user)
-    other_client = signed_in_fully(user)
+    other_client = sign_in_with_totp(user)
     cache.clear()
-    client = signed_in_fully(user)
+    client = sign_in_with_totp(user)
     reauthenticate(client)
     key = Authenticator.objects.create(user=user, type="webauthn", data={"name": "Clé", "credential": {}})
     if not has_another:
         Authenticator.objects.filter(type="totp").delete()
     response = client.post(f"/compte/second-facteur/webauthn/keys/{key.pk}/remove/")
     assert response.headers["Location"] == "/compte/second-facteur/webauthn/"
-    assert ("webauthn" in second_factors(user), is_signed_in(other_client)) == (not has_another,) * 2
+    assert ("webauthn" in get_second_factors(user), is_signed_in(other_client)) == (not has_another,) * 2
 
 
 def test_cookie_or_code_stolen_during_setup_gives_no_access(client, site):
@@ -328,7 +338,7 @@ def test_cookie_or_code_stolen_during_setup_gives_no_access(client, site):
     sign_in(client, user)
     reauthenticate(client)
     cookie = client.session.session_key
-    setup_code = code(client.get(ACTIVATE).context["form"].secret)
+    setup_code = get_totp_code(client.get(ACTIVATE).context["form"].secret)
     client.post(ACTIVATE, {"code": setup_code})
     assert is_signed_in(client) and client.session.session_key != cookie
     thief.post(sign_in(thief, user).url, {"code": setup_code})
@@ -344,9 +354,9 @@ def test_attacker_with_password_cannot_exhaust_known_browser_attempts(site):
     activate_totp(user)
     sign_in(attacker, user)
     for _ in range(6):
-        attacker.post(AUTHENTICATE, {"code": wrong_totp_code()})
+        attacker.post(AUTHENTICATE, {"code": get_wrong_totp_code()})
     sign_in(owner_client, user)
-    owner_client.post(AUTHENTICATE, {"code": code()})
+    owner_client.post(AUTHENTICATE, {"code": get_totp_code()})
     assert is_signed_in(owner_client)
 
 

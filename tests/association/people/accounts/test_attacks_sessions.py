@@ -14,8 +14,8 @@ from django.utils import timezone
 from association.people.services import staff as team
 from cms.backoffice.roles import Role
 from cms.security.models import SecurityEvent
-from tests.association.people.accounts.doing import PASSWORD, is_signed_in, reauthenticate, sign_in
-from tests.cms.mail.reading import link_in, mailed
+from tests.association.people.accounts.helpers import PASSWORD, is_signed_in, reauthenticate, sign_in
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -59,10 +59,10 @@ def test_reauthentication_rotates_session_key(client, site):
 def test_user_with_password_cannot_reauthenticate_by_emailed_code(client, site):
     user = UserFactory()
     sign_in(client, user)
-    before = len(mailed(user.email))
+    before = len(get_emails_to(user.email))
     response = client.post("/compte/reauthenticate/code/", {"recipient": user.email})
     assert response.headers["Location"] == "/compte/reauthenticate/"
-    assert len(mailed(user.email)) == before
+    assert len(get_emails_to(user.email)) == before
 
 
 def test_user_without_password_reauthenticates_by_emailed_code(client, site):
@@ -75,11 +75,11 @@ def test_user_without_password_reauthenticates_by_emailed_code(client, site):
     assert f"Envoyer un code à {user.email}" in page.text
     page = client.post("/compte/reauthenticate/code/", {"recipient": user.email}, follow=True)
     assert "Saisissez le code reçu" in page.text
-    (code,) = re.findall(r"^[A-Z0-9-]{6,9}$", mailed(user.email)[-1].text, re.MULTILINE)
+    (code,) = re.findall(r"^[A-Z0-9-]{6,9}$", get_emails_to(user.email)[-1].text, re.MULTILINE)
     client.post("/compte/reauthenticate/code/confirm/", {"code": "FAUX"})
     assert SecurityEvent.objects.filter(user=user, kind="refused").count() == 1
     client.post("/compte/reauthenticate/code/confirm/", {"code": code, "next": "/compte/email/"})
-    assert mailed("autre@chu.invalid")
+    assert get_emails_to("autre@chu.invalid")
 
 
 def test_sign_out_requires_post(client, site):
@@ -115,15 +115,15 @@ def test_personal_pages_are_not_cacheable(client, site):
     ("role", "hours", "stays"),
     [(None, 13, True), (Role.TRAINING_MANAGER, 11, True), (Role.TRAINING_MANAGER, 13, False)],
 )
-def test_idle_session_expires(site, staff, role, hours, stays):
-    client = sign_in_with_browser(staff(role) if role else UserFactory())
+def test_idle_session_expires(site, create_staff_user, role, hours, stays):
+    client = sign_in_with_browser(create_staff_user(role) if role else UserFactory())
     with time_machine.travel(timezone.now() + timedelta(hours=hours)):
         assert is_signed_in(client) is stays
 
 
 @pytest.mark.parametrize(("role", "days"), [(None, 30), (Role.TRAINING_MANAGER, 7)])
-def test_active_session_expires_at_maximum_age(site, staff, role, days):
-    client = sign_in_with_browser(staff(role) if role else UserFactory())
+def test_active_session_expires_at_maximum_age(site, create_staff_user, role, days):
+    client = sign_in_with_browser(create_staff_user(role) if role else UserFactory())
     started_at = timezone.now()
     step = timedelta(hours=10)
     elapsed = step
@@ -200,9 +200,9 @@ def test_another_users_session_cannot_be_closed(site):
     assert is_signed_in(victim)
 
 
-def test_reopening_account_does_not_restore_sessions(site, staff):
+def test_reopening_account_does_not_restore_sessions(site, create_staff_user):
     user = UserFactory()
-    by = staff(Role.NETWORK_ADMINISTRATOR)
+    by = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     client = sign_in_with_browser(user)
     team.close_account(user=user, by=by)
     team.reopen_account(user=user, by=by)
@@ -217,7 +217,7 @@ def test_password_change_ends_other_sessions_and_notifies_owner(site):
     assert is_signed_in(current)
     assert not is_signed_in(other)
     assert len(current.get("/compte/sessions/").context["sessions"]) == 1
-    assert mailed(user.email)[-1].kind == "people.account_notice"
+    assert get_emails_to(user.email)[-1].kind == "people.account_notice"
 
 
 def test_password_change_requires_old_password(site):
@@ -231,7 +231,7 @@ def test_password_change_requires_old_password(site):
 class TestForgottenPassword:
     def asked(self, user):
         Client().post("/compte/password/reset/", {"email": user.email})
-        return link_in(mailed(user.email)[-1], "/compte/password/reset/key/")
+        return extract_link(get_emails_to(user.email)[-1], "/compte/password/reset/key/")
 
     def choose(self, link, password=NEW):
         client = Client()
@@ -262,10 +262,10 @@ class TestForgottenPassword:
         user.refresh_from_db()
         assert user.check_password(PASSWORD)
 
-    def test_reset_link_of_closed_account_is_refused(self, site, staff):
+    def test_reset_link_of_closed_account_is_refused(self, site, create_staff_user):
         user = UserFactory()
         link = self.asked(user)
-        team.close_account(user=user, by=staff(Role.NETWORK_ADMINISTRATOR))
+        team.close_account(user=user, by=create_staff_user(Role.NETWORK_ADMINISTRATOR))
         self.choose(link)
         client = Client()
         sign_in(client, user, NEW)

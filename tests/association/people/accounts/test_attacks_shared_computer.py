@@ -14,15 +14,15 @@ from django.utils import timezone
 from association.people.accounts.adapter import AccountAdapter
 from association.people.models import User
 from cms.security.models import SecurityEvent
-from tests.association.people.accounts.doing import CHOSEN, PASSWORD, is_signed_in, reauthenticate, sign_in
+from tests.association.people.accounts.helpers import CHOSEN, PASSWORD, is_signed_in, reauthenticate, sign_in
 from tests.association.people.accounts.test_psc import (
-    account,
     authorize_at_psc,
-    give_address,
+    create_matching_account,
     link_psc_card,
     sign_in_with_psc,
+    submit_email,
 )
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -38,12 +38,12 @@ def copy_of_session(client):
 
 def ask_reset(user, **more):
     Client().post("/compte/password/reset/", {"email": user.email, **more})
-    return mailed(user.email)[-1]
+    return get_emails_to(user.email)[-1]
 
 
 @pytest.mark.parametrize("lasted_a_day", [False, True])
-def test_psc_session_ends_with_browser(client, service, lasted_a_day):
-    link_psc_card(account())
+def test_psc_session_ends_with_browser(client, psc_provider, lasted_a_day):
+    link_psc_card(create_matching_account())
     session = client.session
     session.set_expiry(86_400 if lasted_a_day else None)
     session.save()
@@ -52,11 +52,11 @@ def test_psc_session_ends_with_browser(client, service, lasted_a_day):
     assert not client.cookies[settings.SESSION_COOKIE_NAME]["max-age"]
 
 
-def test_copied_cookie_does_not_gain_later_psc_identity(client, service):
+def test_copied_cookie_does_not_gain_later_psc_identity(client, psc_provider):
     thief = copy_of_session(client)
     sign_in_with_psc(client)
-    give_address(thief, "voleur@exemple.invalid")
-    give_address(client, "anne@chu.invalid")
+    submit_email(thief, "voleur@exemple.invalid")
+    submit_email(client, "anne@chu.invalid")
     assert User.objects.get().email == "anne@chu.invalid"
 
 
@@ -66,20 +66,20 @@ def test_copied_cookie_does_not_gain_password_reset_link(client, site, left_sign
         sign_in(client, UserFactory())
     user = UserFactory()
     thief = copy_of_session(client)
-    form = client.get(link_in(ask_reset(user), "/compte/password/reset/key/")).url
+    form = client.get(extract_link(ask_reset(user), "/compte/password/reset/key/")).url
     for browser, is_chosen in ((thief, False), (client, True)):
         browser.post(form, {"password1": CHOSEN, "password2": CHOSEN})
         assert User.objects.get(pk=user.pk).check_password(CHOSEN) is is_chosen
 
 
-def test_abandoned_psc_form_opens_no_account_for_next_user(client, service):
+def test_abandoned_psc_form_opens_no_account_for_next_user(client, psc_provider):
     sign_in_with_psc(client)
     with time_machine.travel(timezone.now() + timedelta(minutes=11)):
-        assert "reconnectez-vous avec Pro Santé Connect" in give_address(client).text
+        assert "reconnectez-vous avec Pro Santé Connect" in submit_email(client).text
     assert not User.objects.exists()
 
 
-def test_refused_psc_response_is_logged(client, service):
+def test_refused_psc_response_is_logged(client, psc_provider):
     callback_url = authorize_at_psc(client)
     Client().get(callback_url)
     assert not SecurityEvent.objects.exists(), "anybody may ask for this address"
@@ -89,8 +89,8 @@ def test_refused_psc_response_is_logged(client, service):
 
 def test_attacker_cannot_make_link_too_long_to_open(site):
     user = UserFactory()
-    assert "?next=" in link_in(ask_reset(user, next="/formations/"), "/compte/")
-    assert "?" not in link_in(ask_reset(user, next="/" + "é" * 900), "/compte/")
+    assert "?next=" in extract_link(ask_reset(user, next="/formations/"), "/compte/")
+    assert "?" not in extract_link(ask_reset(user, next="/" + "é" * 900), "/compte/")
 
 
 def test_reset_link_voided_by_sign_in_is_replaced_even_beyond_the_limit(site, set_rate_limit):
@@ -129,7 +129,7 @@ def test_owner_is_notified_when_superuser_changes_email_or_password(client, site
     reauthenticate(client)
     form = {"email": user.email, "first_name": "Anne", "last_name": "Martin", "is_active": "on"}
     assert client.post(reverse("wagtailusers_users:edit", args=[user.pk]), form | typed).status_code == 302
-    assert [message.subject for message in mailed(user.email)] == [
+    assert [message.subject for message in get_emails_to(user.email)] == [
         "L’accès à votre compte a été modifié"
     ] * warnings
 
@@ -164,14 +164,14 @@ def test_copied_cookie_does_not_gain_email_confirmation(client, site):
     data = {"email": "anne@chu.invalid", "password1": CHOSEN, "first_name": "Anne", "last_name": "Martin"}
     Client().post("/compte/signup/", data)
     thief = copy_of_session(client)
-    client.post(link_in(mailed("anne@chu.invalid")[-1], "/compte/confirm-email/"))
+    client.post(extract_link(get_emails_to("anne@chu.invalid")[-1], "/compte/confirm-email/"))
     thief.post("/compte/login/", {"login": "anne@chu.invalid", "password": CHOSEN})
     assert not is_signed_in(thief)
 
 
 def test_browser_that_set_password_is_not_locked_out_by_neighbours(client, site):
     user = UserFactory()
-    form = client.get(link_in(ask_reset(user), "/compte/password/reset/key/")).url
+    form = client.get(extract_link(ask_reset(user), "/compte/password/reset/key/")).url
     client.post(form, {"password1": CHOSEN, "password2": CHOSEN})
     for number in range(10):
         Client().post("/compte/login/", {"login": f"{number}@exemple.invalid", "password": PASSWORD})
@@ -200,4 +200,4 @@ def test_user_is_notified_when_superuser_takes_their_name(client, site):
     name = {"name_email-first_name": "Florence", "name_email-last_name": "Delmas"}
     theme = {"theme-theme": "system", "theme-density": "default", "theme-contrast": "system"}
     client.post("/admin/account/", name | theme)
-    assert len(mailed(namesake.email)) == 1
+    assert len(get_emails_to(namesake.email)) == 1

@@ -12,8 +12,8 @@ from django.test import Client
 
 from association.people.services import staff as team
 from cms.backoffice.roles import Role
-from tests.association.people.accounts.doing import code, is_signed_in, reauthenticate, sign_in
-from tests.racing import run_concurrently, run_race, without_locks
+from tests.association.people.accounts.helpers import get_totp_code, is_signed_in, reauthenticate, sign_in
+from tests.concurrency import run_concurrently, run_race, without_locks
 
 ACTIVATE = "/compte/second-facteur/totp/activate/"
 
@@ -28,7 +28,7 @@ def test_concurrent_setup_keeps_one_factor_and_signs_out_other_session(florence,
         sign_in(browser, florence)
         reauthenticate(browser)
         secret = browser.get(ACTIVATE).context["form"].secret
-        forms.append(partial(browser.post, ACTIVATE, {"code": code(secret)}))
+        forms.append(partial(browser.post, ACTIVATE, {"code": get_totp_code(secret)}))
     with nullcontext() if locks else without_locks():
         outcomes = run_race(*forms, before=[(ActivateTOTPView, "post")])
     assert ("IntegrityError" in outcomes) != locks
@@ -37,12 +37,14 @@ def test_concurrent_setup_keeps_one_factor_and_signs_out_other_session(florence,
 
 @pytest.mark.postgresql
 @pytest.mark.django_db(transaction=True)
-def test_account_closure_during_factor_setup_does_not_deadlock(florence, staff):
-    intruder = staff(Role.EDITOR_IN_CHIEF)
+def test_account_closure_during_factor_setup_does_not_deadlock(florence, create_staff_user):
+    intruder = create_staff_user(Role.EDITOR_IN_CHIEF)
     browser = Client()
     sign_in(browser, intruder)
     reauthenticate(browser)
-    add_factor = partial(browser.post, ACTIVATE, {"code": code(browser.get(ACTIVATE).context["form"].secret)})
+    add_factor = partial(
+        browser.post, ACTIVATE, {"code": get_totp_code(browser.get(ACTIVATE).context["form"].secret)}
+    )
     close_account = partial(team.close_account, user=intruder, by=florence)
     staff_locked = Event()
     lock_staff = team.lock_staff

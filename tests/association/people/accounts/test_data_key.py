@@ -8,9 +8,9 @@ from cms.core.errors import BusinessRuleError
 from cms.security.models import SecurityEvent
 from newsletter.audiences.models import Suppression
 from newsletter.audiences.services.suppression_list import get_suppression_reason, suppress
-from tests.association.people.accounts.doing import (
+from tests.association.people.accounts.helpers import (
     activate_totp,
-    code,
+    get_totp_code,
     give_recovery_codes,
     is_signed_in,
     sign_in,
@@ -51,7 +51,7 @@ def test_second_factors_are_reencrypted_and_need_only_new_key(site, settings, ch
     assert "2 seconds facteurs" in capsys.readouterr().out
     settings.DATA_KEY_FALLBACKS = []
     assert sign_in_with_totp_code(user, recovery[1])
-    assert sign_in_with_totp_code(user, code())
+    assert sign_in_with_totp_code(user, get_totp_code())
 
 
 def test_unreadable_totp_secret_keeps_recovery_codes(site, change_key):
@@ -61,7 +61,7 @@ def test_unreadable_totp_secret_keeps_recovery_codes(site, change_key):
     recovery = give_recovery_codes(user)
     client = Client()
     sign_in(client, user)
-    response = client.post(AUTHENTICATE, {"code": code()})
+    response = client.post(AUTHENTICATE, {"code": get_totp_code()})
     assert response.status_code == 200
     assert "ne peuvent plus être vérifiés" in response.text
     assert sign_in_with_totp_code(user, recovery[0])

@@ -15,49 +15,51 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.security.models import SecurityEvent
-from tests.association.people.accounts.doing import (
+from tests.association.people.accounts.helpers import (
     CHOSEN,
     activate_totp,
+    get_second_factors,
     give_recovery_codes,
     reauthenticate,
-    second_factors,
     sign_in,
 )
-from tests.cms.backoffice.forms import shown
-from tests.cms.mail.reading import link_in, mailed
-from tests.factories import UserFactory, person
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.factories import UserFactory, create_person
 
 pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def colleague(site, staff):
-    user = staff(Role.TRAINING_MANAGER)
+def colleague(site, create_staff_user):
+    user = create_staff_user(Role.TRAINING_MANAGER)
     activate_totp(user)
     give_recovery_codes(user)
     return user
 
 
-def test_administrator_removes_factor_after_identity_check(client, staff, colleague):
+def test_administrator_removes_factor_after_identity_check(client, create_staff_user, colleague):
     colleague_client = Client()
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     colleague_client.force_login(colleague)
     client.force_login(administrator)
     reauthenticate(client)
     url = f"/admin/equipe/{colleague.pk}/second-facteur/"
     client.post(url)
-    assert second_factors(colleague) == {"totp", "recovery_codes"}
+    assert get_second_factors(colleague) == {"totp", "recovery_codes"}
 
     page = client.post(
         url, {"is_identity_checked": "on", "confirmed_addresses": colleague.email}, follow=True
     )
-    assert "Second facteur : non" in shown(page)
-    assert second_factors(colleague) == set()
-    assert "est réinitialisé" in mailed(colleague.email)[0].subject
+    assert "Second facteur : non" in get_html(page)
+    assert get_second_factors(colleague) == set()
+    assert "est réinitialisé" in get_emails_to(colleague.email)[0].subject
     assert AuditEntry.objects.filter(action="people.remove_second_factors", user=administrator).exists()
     assert sign_in(Client(), colleague).status_code == 200, "an intruder may know the password"
     colleague_client.post("/compte/password/reset/", {"email": colleague.email})
-    form = colleague_client.get(link_in(mailed(colleague.email)[-1], "/compte/password/reset/key/")).url
+    form = colleague_client.get(
+        extract_link(get_emails_to(colleague.email)[-1], "/compte/password/reset/key/")
+    ).url
     colleague_client.post(form, {"password1": CHOSEN, "password2": CHOSEN})
     assert sign_in(Client(), colleague, CHOSEN).headers["Location"] == "/admin/"
 
@@ -65,8 +67,8 @@ def test_administrator_removes_factor_after_identity_check(client, staff, collea
 def test_management_command_removes_second_factors(colleague):
     output = StringIO()
     call_command("remove_second_factors", colleague.email.upper(), stdout=output)
-    assert second_factors(colleague) == set()
-    assert "La personne qui administre le serveur" in mailed(colleague.email)[0].text
+    assert get_second_factors(colleague) == set()
+    assert "La personne qui administre le serveur" in get_emails_to(colleague.email)[0].text
     assert AuditEntry.objects.filter(action="people.remove_second_factors", user=None).exists()
     assert SecurityEvent.objects.filter(kind="factor_removed", user=colleague).exists()
     for email in (colleague.email, "personne@reseau.invalid"):
@@ -81,30 +83,30 @@ def test_lookalike_email_does_not_match_account(db):
     UserFactory(email="eva@chu.\u0131nvalid", last_name="Abel")
     activate_totp(user)
     call_command("remove_second_factors", user.email, stdout=StringIO())
-    assert second_factors(user) == set()
+    assert get_second_factors(user) == set()
 
 
-def test_professional_access_is_reset_from_detail_page(client, site, staff):
-    professional = person(user=UserFactory())
+def test_professional_access_is_reset_from_detail_page(client, site, create_staff_user):
+    professional = create_person(user=UserFactory())
     activate_totp(professional.user)
-    client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
+    client.force_login(create_staff_user(Role.NETWORK_ADMINISTRATOR))
     reauthenticate(client)
     url = f"/admin/equipe/{professional.user.pk}/second-facteur/"
-    assert url in shown(client.get(f"/admin/person/inspect/{professional.pk}/"))
+    assert url in get_html(client.get(f"/admin/person/inspect/{professional.pk}/"))
     page = client.post(
         url, {"is_identity_checked": "on", "confirmed_addresses": professional.user.email}, follow=True
     )
-    assert second_factors(professional.user) == set()
+    assert get_second_factors(professional.user) == set()
     assert page.wsgi_request.path == f"/admin/person/inspect/{professional.pk}/"
 
 
-def test_cannot_reset_own_or_higher_ranked_account(colleague, staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+def test_cannot_reset_own_or_higher_ranked_account(colleague, create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     activate_totp(administrator)
     for actor, message in ((administrator, "vos propres droits"), (colleague, "droits sont plus élevés")):
         with pytest.raises(BusinessRuleError, match=message):
             team.remove_second_factors(user=administrator, by=actor)
-    assert second_factors(administrator) == {"totp"}
+    assert get_second_factors(administrator) == {"totp"}
 
 
 def test_reset_removes_intruder_psc_card_even_without_other_factor():
@@ -118,41 +120,41 @@ THIEF = "intrus@ailleurs.invalid"
 
 
 @pytest.mark.parametrize("made_main", [False, True])
-def test_intruder_cannot_return_through_added_email(office, colleague, made_main):
+def test_intruder_cannot_return_through_added_email(administrator_client, colleague, made_main):
     own_email = colleague.email
-    record = person(email=THIEF, user=colleague)
+    record = create_person(email=THIEF, user=colleague)
     if made_main:
         colleague.emailaddress_set.update(primary=False)
         type(colleague).objects.filter(pk=colleague.pk).update(email=THIEF)
     colleague.emailaddress_set.create(email=THIEF, verified=True, primary=made_main)
     url = f"/admin/equipe/{colleague.pk}/second-facteur/"
-    assert THIEF in shown(office.get(url))
-    office.post(url, {"is_identity_checked": "on", "confirmed_addresses": own_email})
+    assert THIEF in get_html(administrator_client.get(url))
+    administrator_client.post(url, {"is_identity_checked": "on", "confirmed_addresses": own_email})
 
     Client().post("/compte/password/reset/", {"email": THIEF})
-    assert "est retirée" in mailed(THIEF)[0].subject
-    assert not any("/reset/key/" in message.text for message in mailed(THIEF))
-    assert any("est réinitialisé" in message.subject for message in mailed(own_email))
+    assert "est retirée" in get_emails_to(THIEF)[0].subject
+    assert not any("/reset/key/" in message.text for message in get_emails_to(THIEF))
+    assert any("est réinitialisé" in message.subject for message in get_emails_to(own_email))
     record.refresh_from_db()
     assert (record.emails.get().address, record.user.email) == (own_email, own_email)
     assert record.links_revoked_at, "the personal links that he was sent end"
 
 
-def test_reset_refuses_foreign_email_or_actor_of_insufficient_rank(colleague, florence, staff):
+def test_reset_refuses_foreign_email_or_actor_of_insufficient_rank(colleague, florence, create_staff_user):
     colleague.emailaddress_set.create(email=THIEF, verified=True)
     for actor, email_to_keep, message in (
         (florence, florence.email, "Aucune des adresses cochées"),
-        (staff(Role.NEWSLETTER_MANAGER), THIEF, "droits sont plus élevés"),
+        (create_staff_user(Role.NEWSLETTER_MANAGER), THIEF, "droits sont plus élevés"),
     ):
         with pytest.raises(BusinessRuleError, match=message):
             recover_account(user=colleague, confirmed_addresses=[email_to_keep], by=actor)
     assert get_sign_in_addresses(colleague) == {colleague.email, THIEF}
-    assert mailed(colleague.email) == []
+    assert get_emails_to(colleague.email) == []
 
 
 @pytest.mark.parametrize("is_compromised", [False, True])
 def test_links_are_revoked_after_intrusion_but_not_lost_phone(colleague, florence, is_compromised):
-    record = person(email=colleague.email, user=colleague)
+    record = create_person(email=colleague.email, user=colleague)
     recover_account(
         user=colleague, confirmed_addresses=[colleague.email], is_compromised=is_compromised, by=florence
     )
@@ -160,8 +162,8 @@ def test_links_are_revoked_after_intrusion_but_not_lost_phone(colleague, florenc
     assert bool(record.links_revoked_at) is is_compromised
 
 
-def test_reset_without_factor_disables_password_and_revokes_invitations(florence, staff):
-    victim = staff(Role.NETWORK_ADMINISTRATOR)
+def test_reset_without_factor_disables_password_and_revokes_invitations(florence, create_staff_user):
+    victim = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     invitation = invite(
         email=THIEF, first_name="", last_name="Intrus", roles=[Role.TRAINING_MANAGER], by=victim
     )
@@ -172,12 +174,12 @@ def test_reset_without_factor_disables_password_and_revokes_invitations(florence
     assert invitation.revoked_at
 
 
-def test_a_members_account_is_closed_and_reopened_from_their_page(office):
-    member = person(user=UserFactory())
-    page = office.get(f"/admin/person/inspect/{member.pk}/")
+def test_a_members_account_is_closed_and_reopened_from_their_page(administrator_client):
+    member = create_person(user=UserFactory())
+    page = administrator_client.get(f"/admin/person/inspect/{member.pk}/")
     for action in ("fermer", "rouvrir", "fermer"):
         url = f"/admin/equipe/{member.user.pk}/{action}/"
-        assert url in shown(page)
-        page = office.post(url, follow=True)
+        assert url in get_html(page)
+        page = administrator_client.post(url, follow=True)
 
-    assert mailed(member.user.email)[-1].subject == "Votre compte est fermé"
+    assert get_emails_to(member.user.email)[-1].subject == "Votre compte est fermé"

@@ -8,13 +8,13 @@ from django.test import Client
 from django.test.signals import template_rendered
 
 from tests import factories
-from tests.association.people.accounts.doing import (
+from tests.association.people.accounts.helpers import (
     activate_totp,
     give_recovery_codes,
     reauthenticate,
     sign_in,
 )
-from tests.project.routes import routes
+from tests.project.routes import get_routes
 
 pytestmark = pytest.mark.django_db
 
@@ -57,7 +57,9 @@ def visitors():
 def test_no_allauth_template_is_rendered(site, rendered, settings):
     settings.ACCOUNT_RATE_LIMITS = False
     paths = [
-        route.pattern for route in routes() if route.pattern.startswith("/compte/") and not route.parameters
+        route.pattern
+        for route in get_routes()
+        if route.pattern.startswith("/compte/") and not route.parameters
     ]
     assert len(paths) > 25
     for client in visitors():

@@ -9,14 +9,14 @@ from fido2 import cbor
 from fido2.utils import websafe_decode, websafe_encode
 
 from cms.backoffice.roles import Role
-from tests.association.people.accounts.doing import is_signed_in, reauthenticate, sign_in
+from tests.association.people.accounts.helpers import is_signed_in, reauthenticate, sign_in
 from tests.association.people.accounts.passkeys import (
     ADD,
     Passkey,
-    add,
     get_registration_challenge,
     get_sign_in_challenge,
-    send,
+    post_credential,
+    register_passkey,
 )
 from tests.factories import UserFactory
 from tests.shared_fixtures import shared_fixture
@@ -40,14 +40,14 @@ def added(user, **how):
     key = Passkey(user, **how)
     sign_in(client, user)
     reauthenticate(client)
-    add(client, key)
+    register_passkey(client, key)
     return key
 
 
-def test_a_passkey_alone_signs_in_and_opens_the_back_office(site, staff, two_proofs):
-    key = added(staff(Role.TRAINING_MANAGER))
+def test_a_passkey_alone_signs_in_and_opens_the_back_office(site, create_staff_user, require_second_factor):
+    key = added(create_staff_user(Role.TRAINING_MANAGER))
     client = Client()
-    send(client, key.signed(get_sign_in_challenge(client)))
+    post_credential(client, key.signed(get_sign_in_challenge(client)))
     assert client.get("/admin/").status_code == 200
 
 
@@ -55,12 +55,12 @@ def test_replayed_assertion_is_refused(passkey):
     client = Client()
     thief = Client()
     assertion = passkey.signed(get_sign_in_challenge(client))
-    send(client, assertion)
+    post_credential(client, assertion)
     assert is_signed_in(client)
     client.post("/compte/logout/")
     get_sign_in_challenge(thief)
     for replaying in (client, thief, Client()):
-        send(replaying, assertion)
+        post_credential(replaying, assertion)
         assert not is_signed_in(replaying)
 
 
@@ -76,7 +76,7 @@ def test_replayed_assertion_is_refused(passkey):
 )
 def test_assertion_for_another_site_is_refused(passkey, origin):
     client = Client()
-    send(client, passkey.signed(get_sign_in_challenge(client), origin=origin))
+    post_credential(client, passkey.signed(get_sign_in_challenge(client), origin=origin))
     assert not is_signed_in(client)
 
 
@@ -85,7 +85,7 @@ def test_passkey_cannot_sign_in_to_another_account(passkey, user):
     client = Client()
     other_passkey = added(other)
     other_passkey.holder = passkey.holder
-    send(client, other_passkey.signed(get_sign_in_challenge(client)))
+    post_credential(client, other_passkey.signed(get_sign_in_challenge(client)))
     assert not is_signed_in(client)
 
 
@@ -98,7 +98,7 @@ def test_passkey_without_user_verification_cannot_replace_password(user):
     client.post(ADD, {"name": "Clé", "credential": credential})
     assert Authenticator.objects.filter(user=user, type="webauthn").exists()
     client = Client()
-    send(client, key.signed(get_sign_in_challenge(client)))
+    post_credential(client, key.signed(get_sign_in_challenge(client)))
     assert not is_signed_in(client)
 
 
@@ -110,12 +110,12 @@ def test_removed_passkey_is_refused(passkey, user):
     sign_in(stranger, UserFactory())
     reauthenticate(stranger)
     assert stranger.post(url).status_code == 404
-    send(client, passkey.signed(get_sign_in_challenge(client)))
+    post_credential(client, passkey.signed(get_sign_in_challenge(client)))
     reauthenticate(client)
     client.post(url)
     assert not Authenticator.objects.filter(pk=key.pk).exists()
     client = Client()
-    send(client, passkey.signed(get_sign_in_challenge(client)))
+    post_credential(client, passkey.signed(get_sign_in_challenge(client)))
     assert not is_signed_in(client)
 
 
@@ -127,7 +127,7 @@ def test_removed_passkey_is_refused(passkey, user):
 def test_malformed_credential_redirects_without_server_error(site, credential_json):
     client = Client()
     get_sign_in_challenge(client)
-    assert send(client, credential_json).status_code == 302
+    assert post_credential(client, credential_json).status_code == 302
 
 
 @pytest.mark.parametrize("field", ["userHandle", "authenticatorData", "signature", "clientDataJSON"])
@@ -138,7 +138,7 @@ def test_credential_with_invalid_field_is_refused(passkey, settings, field):
         client = Client()
         credential = passkey.signed(get_sign_in_challenge(client))
         credential["response"][field] = value
-        assert send(client, credential).status_code == 302, value
+        assert post_credential(client, credential).status_code == 302, value
         assert not is_signed_in(client), value
 
 
@@ -147,7 +147,7 @@ def test_integer_is_not_allocated_as_bytes(passkey, field):
     client = Client()
     credential = passkey.signed(get_sign_in_challenge(client))
     credential["response"][field] = 10**17
-    assert send(client, credential).status_code == 302
+    assert post_credential(client, credential).status_code == 302
 
 
 @pytest.mark.parametrize("field", ["challenge", "origin", "type"])
@@ -156,7 +156,7 @@ def test_integer_in_client_data_is_not_allocated_as_bytes(passkey, field):
     credential = passkey.signed(get_sign_in_challenge(client))
     client_data = json.loads(websafe_decode(credential["response"]["clientDataJSON"])) | {field: 10**17}
     credential["response"]["clientDataJSON"] = websafe_encode(json.dumps(client_data).encode())
-    assert send(client, credential).status_code == 302
+    assert post_credential(client, credential).status_code == 302
 
 
 @pytest.mark.parametrize(
@@ -181,10 +181,10 @@ def test_deeply_nested_payload_is_refused(client, site):
 def test_passkeys_per_account_are_capped(user, passkey, monkeypatch):
     monkeypatch.setattr("association.people.accounts.forms.MAX_PASSKEYS", 2)
     client = Client()
-    send(client, passkey.signed(get_sign_in_challenge(client)))
+    post_credential(client, passkey.signed(get_sign_in_challenge(client)))
     reauthenticate(client)
     for _ in range(2):
-        add(client, Passkey(user))
+        register_passkey(client, Passkey(user))
     assert Authenticator.objects.filter(user=user, type="webauthn").count() == 2
 
 
@@ -198,7 +198,7 @@ def test_second_factor_key_cannot_sign_in_alone(user):
         ADD, {"name": "Clé", "credential": json.dumps(key.created(get_registration_challenge(client)))}
     )
     assert Authenticator.objects.filter(type="webauthn").exists()
-    send(other_client, key.signed(get_sign_in_challenge(other_client)))
+    post_credential(other_client, key.signed(get_sign_in_challenge(other_client)))
     assert not is_signed_in(other_client)
 
 
@@ -218,6 +218,6 @@ def test_concurrent_replay_opens_one_session(passkey):
     copy = thief.session  # The session as the second request read it, before the first one ended.
     copy.update(dict(client.session))
     copy.save()
-    send(client, assertion)
-    send(thief, assertion)
+    post_credential(client, assertion)
+    post_credential(thief, assertion)
     assert (is_signed_in(client), is_signed_in(thief)) == (True, False)

@@ -48,9 +48,9 @@ def test_common_password_is_refused(password):
         validate_password(password)
 
 
-def test_staff_password_must_be_longer(staff):
+def test_staff_password_must_be_longer(create_staff_user):
     validate_password("girafe-lune-9", UserFactory())
-    user = staff(Role.TRAINING_MANAGER)
+    user = create_staff_user(Role.TRAINING_MANAGER)
     with pytest.raises(ValidationError, match="au moins 15"):
         validate_password("girafe-lune-9", User.objects.get(pk=user.pk))
 

@@ -16,22 +16,22 @@ from association.people.services import own_profile
 from cms.backoffice.roles import Role
 from cms.settings.identity import get_sign_in_hosts
 from tests import factories
-from tests.association.people.accounts.doing import (
+from tests.association.people.accounts.fake_psc import NUMBER, build_claims
+from tests.association.people.accounts.helpers import (
     activate_totp,
-    code,
-    confirm,
+    confirm_email,
+    get_totp_code,
     is_signed_in,
     reauthenticate,
     sign_in,
 )
-from tests.association.people.accounts.fake_psc import NUMBER, claims
-from tests.association.people.accounts.psc_steps import (
+from tests.association.people.accounts.psc_helpers import (
     LOGIN,
     authorize_at_psc,
     link_psc_card,
     sign_in_with_psc,
 )
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.helpers import get_emails_to
 
 pytestmark = pytest.mark.django_db
 
@@ -40,15 +40,15 @@ TYPED = "redirect_uri%3Dhttps%253A%252F%252Fevil.example%26acr_values%3Dnone"
 ADDRESS = "anne.martin@chu.invalid"
 
 
-def give_address(client, address=ADDRESS):
+def submit_email(client, address=ADDRESS):
     names = {"first_name": "Anne", "last_name": "Martin"}
     return client.post("/compte/tiers/signup/", names | {"email": address}, follow=True)
 
 
-def account(number=NUMBER, **fields):
+def create_matching_account(number=NUMBER, **fields):
     """Return an account named as in the fake provider's claims, whose person has the RPPS number."""
     user = factories.UserFactory(first_name="Anne", last_name="Martin")
-    return factories.person(rpps=number, user=user, **fields).user
+    return factories.create_person(rpps=number, user=user, **fields).user
 
 
 def assert_psc_callback_refused(client, path, why="Connexion impossible"):
@@ -58,13 +58,13 @@ def assert_psc_callback_refused(client, path, why="Connexion impossible"):
     assert not SocialAccount.objects.exists()
 
 
-def test_same_card_in_two_browsers_creates_one_account(service):
+def test_same_card_in_two_browsers_creates_one_account(psc_provider):
     first = Client()
     second = Client()
     for browser in (first, second):
         browser.get(authorize_at_psc(browser))
-    give_address(first)
-    assert "vient d’être créé" in give_address(second, "autre@chu.invalid").text
+    submit_email(first)
+    assert "vient d’être créé" in submit_email(second, "autre@chu.invalid").text
     assert User.objects.count() == 1
 
 
@@ -74,30 +74,30 @@ class TestPscEntryPoint:
         assert client.get(LOGIN).status_code == 404
         assert client.get(f"{LOGIN}callback/?code=1&state=2").status_code == 404
 
-    def test_psc_button_is_shown_and_requires_post(self, client, service):
+    def test_psc_button_is_shown_and_requires_post(self, client, psc_provider):
         """A link from another site must not start a sign-in (login CSRF)."""
         assert "Pro Santé Connect" in client.get("/compte/login/").text
         assert client.get(LOGIN).status_code == 200
-        assert service.asked == []
+        assert psc_provider.asked == []
 
     @pytest.mark.parametrize("typed", ["", f"?scope=email&auth_params={TYPED}"])
-    def test_authorization_request_ignores_query_string(self, client, service, typed):
+    def test_authorization_request_ignores_query_string(self, client, psc_provider, typed):
         authorize_at_psc(client, LOGIN + typed)
-        (params,) = service.visits
+        (params,) = psc_provider.visits
         assert set(params["scope"].split()) == {"openid", "scope_all"}
         assert params["acr_values"] == "eidas1"
         assert params["redirect_uri"] == "http://testserver/compte/oidc/psc/login/callback/"
         assert len(params["nonce"]) > 20
 
-    def test_provider_outage_shows_error_message(self, client, service):
-        service.close()
+    def test_provider_outage_shows_error_message(self, client, psc_provider):
+        psc_provider.close()
         page = client.post(LOGIN)
         assert page.status_code in (200, 401)
         assert "Connexion impossible" in page.text
 
-    def test_provider_outage_during_callback_shows_error_message(self, client, service):
+    def test_provider_outage_during_callback_shows_error_message(self, client, psc_provider):
         callback_url = authorize_at_psc(client)
-        service.close()
+        psc_provider.close()
         assert "Connexion impossible" in client.get(callback_url).text
 
     @pytest.mark.parametrize(("sandbox", "host"), [(False, "esw"), (True, "bas.psc")])
@@ -109,28 +109,28 @@ class TestPscEntryPoint:
 
 
 class TestKnownPerson:
-    def test_linked_card_signs_in_to_existing_account(self, client, service):
-        user = account()
+    def test_linked_card_signs_in_to_existing_account(self, client, psc_provider):
+        user = create_matching_account()
         assert_psc_callback_refused(client, authorize_at_psc(client), "reliez Pro Santé Connect")
         link_psc_card(user)
         for client in (Client(), Client()):
             sign_in_with_psc(client)
             assert is_signed_in(client)
             assert int(client.session["_auth_user_id"]) == user.pk
-        assert "Pro Santé Connect" in mailed(user.email)[0].text
+        assert "Pro Santé Connect" in get_emails_to(user.email)[0].text
         assert SocialAccount.objects.count() == 1
 
-    def test_new_account_is_linked_to_person_with_same_rpps_number(self, client, service):
-        person = factories.person(rpps=NUMBER, first_name="Anne", last_name="Martin")
+    def test_new_account_is_linked_to_person_with_same_rpps_number(self, client, psc_provider):
+        person = factories.create_person(rpps=NUMBER, first_name="Anne", last_name="Martin")
         sign_in_with_psc(client)
-        give_address(client)
-        confirm(client, ADDRESS)
+        submit_email(client)
+        confirm_email(client, ADDRESS)
         person.refresh_from_db()
         assert person.user.email == ADDRESS
         assert Person.objects.count() == 1
 
-    def test_removed_card_is_refused_until_linked_again(self, client, service):
-        user = link_psc_card(account())
+    def test_removed_card_is_refused_until_linked_again(self, client, psc_provider):
+        user = link_psc_card(create_matching_account())
         sign_in_with_psc(client)
         reauthenticate(client)
         client.post("/compte/tiers/", {"account": SocialAccount.objects.get().pk})
@@ -142,81 +142,81 @@ class TestKnownPerson:
         sign_in_with_psc(other_client)
         assert int(other_client.session["_auth_user_id"]) == user.pk
 
-    def test_a_closed_account_stays_closed(self, client, service):
-        user = link_psc_card(account())
+    def test_a_closed_account_stays_closed(self, client, psc_provider):
+        user = link_psc_card(create_matching_account())
         User.objects.filter(pk=user.pk).update(is_active=False)
         page = sign_in_with_psc(client)
         assert "n’est plus actif" in page.text
         assert not is_signed_in(client)
 
-    def test_number_claimed_by_colleague_goes_to_card_holder(self, client, service):
+    def test_number_claimed_by_colleague_goes_to_card_holder(self, client, psc_provider):
         """The card holder must neither enter the colleague's account nor be prevented from signing up."""
-        stranger = factories.person(user=factories.UserFactory())
+        stranger = factories.create_person(user=factories.UserFactory())
         own_profile.edit_own_profile(person=stranger, user=stranger.user, rpps=NUMBER)
         assert "Terminer votre inscription" in sign_in_with_psc(client).text
-        give_address(client)
-        confirm(client, ADDRESS)
+        submit_email(client)
+        confirm_email(client, ADDRESS)
         assert Person.objects.get(rpps=NUMBER).user.email == ADDRESS
         stranger.refresh_from_db()
         assert stranger.rpps is None and stranger.user.email != ADDRESS
 
-    def test_impostor_with_same_name_and_number_does_not_block_card_holder(self, client, service):
+    def test_impostor_with_same_name_and_number_does_not_block_card_holder(self, client, psc_provider):
         """Names and RPPS numbers are public in the Annuaire Santé."""
         thief = factories.UserFactory(first_name="Anne", last_name="Martin")
-        person = factories.person(first_name="Anne", last_name="Martin", user=thief)
+        person = factories.create_person(first_name="Anne", last_name="Martin", user=thief)
         own_profile.edit_own_profile(person=person, user=thief, rpps=NUMBER)
         page = sign_in_with_psc(client)
         assert "Terminer votre inscription" in page.text
         assert "Un compte à votre nom porte déjà ce numéro RPPS" in page.text
-        give_address(client)
-        confirm(client, ADDRESS)
+        submit_email(client)
+        confirm_email(client, ADDRESS)
         assert Person.objects.get(rpps=NUMBER).user.email == ADDRESS
 
-    def test_number_entered_by_staff_on_wrong_record_gives_no_access(self, client, service):
+    def test_number_entered_by_staff_on_wrong_record_gives_no_access(self, client, psc_provider):
         """Otherwise staff with a card could enter any account by putting their own number on its record."""
         member = factories.UserFactory(first_name="Odile", last_name="Gleizes")
-        factories.person(rpps=NUMBER, user=member, first_name="Anne", last_name="Martin")
+        factories.create_person(rpps=NUMBER, user=member, first_name="Anne", last_name="Martin")
         assert_psc_callback_refused(client, authorize_at_psc(client), "Un compte porte déjà ce numéro RPPS")
 
 
 class TestNewPerson:
-    def test_psc_sign_up_requires_confirmed_email(self, client, service):
+    def test_psc_sign_up_requires_confirmed_email(self, client, psc_provider):
         page = sign_in_with_psc(client)
         assert "Terminer votre inscription" in page.text
-        give_address(client)
+        submit_email(client)
         assert not is_signed_in(client)
         assert not Person.objects.exists()
-        confirm(client, ADDRESS)
+        confirm_email(client, ADDRESS)
         person = Person.objects.get()
         assert (person.rpps, person.user.email, person.last_name) == (NUMBER, ADDRESS, "Martin")
         sign_in_with_psc(client)
         assert is_signed_in(client)
 
-    def test_only_minimal_claims_are_stored(self, client, service):
+    def test_only_minimal_claims_are_stored(self, client, psc_provider):
         sign_in_with_psc(client)
-        give_address(client)
+        submit_email(client)
         stored = str(SocialAccount.objects.get().extra_data)
         assert NUMBER in stored
         assert "HOPITAL" not in stored
         assert "otherIds" not in stored
 
     @pytest.mark.parametrize("verified", [True, False])
-    def test_email_from_provider_is_not_trusted(self, client, service, verified):
+    def test_email_from_provider_is_not_trusted(self, client, psc_provider, verified):
         owner = factories.UserFactory(email=ADDRESS)
-        service.person = claims(email=ADDRESS, email_verified=verified)
+        psc_provider.person = build_claims(email=ADDRESS, email_verified=verified)
         page = sign_in_with_psc(client)
         assert "Terminer votre inscription" in page.text
         assert ADDRESS not in page.text
-        give_address(client, "autre@chu.invalid")
+        submit_email(client, "autre@chu.invalid")
         assert EmailAddress.objects.get(email=ADDRESS).user == owner
         assert not EmailAddress.objects.get(email="autre@chu.invalid").verified
 
-    def test_existing_account_email_is_not_disclosed(self, client, service):
+    def test_existing_account_email_is_not_disclosed(self, client, psc_provider):
         owner = factories.UserFactory(email=ADDRESS)
         sign_in_with_psc(client)
-        page = give_address(client)
+        page = submit_email(client)
         assert "Confirmez votre adresse" in page.text
-        assert "Vous avez déjà un compte" in mailed(ADDRESS)[0].subject
+        assert "Vous avez déjà un compte" in get_emails_to(ADDRESS)[0].subject
         assert not SocialAccount.objects.filter(user=owner).exists()
 
 
@@ -226,14 +226,14 @@ class TestLinkingExistingAccount:
         reauthenticate(client)
         return sign_in_with_psc(client, process="connect")
 
-    def test_linking_card_saves_rpps_number_on_person(self, client, service):
-        person = factories.person(user=factories.UserFactory())
+    def test_linking_card_saves_rpps_number_on_person(self, client, psc_provider):
+        person = factories.create_person(user=factories.UserFactory())
         self.join(client, person.user)
         person.refresh_from_db()
         assert person.rpps == NUMBER
         assert SocialAccount.objects.get().user == person.user
 
-    def test_card_is_not_linked_to_user_who_signed_in_meanwhile(self, client, service):
+    def test_card_is_not_linked_to_user_who_signed_in_meanwhile(self, client, psc_provider):
         """On a shared computer, a colleague has left a tab open at the provider."""
         callback_url = authorize_at_psc(client, process="connect")
         sign_in(client, factories.UserFactory())
@@ -241,32 +241,32 @@ class TestLinkingExistingAccount:
         assert "Un autre compte était ouvert" in client.get(callback_url, follow=True).text
         assert not SocialAccount.objects.exists()
 
-    def test_card_with_other_rpps_number_than_record_is_refused(self, client, service):
-        person = factories.person(user=factories.UserFactory(), rpps="10000000006")
+    def test_card_with_other_rpps_number_than_record_is_refused(self, client, psc_provider):
+        person = factories.create_person(user=factories.UserFactory(), rpps="10000000006")
         page = self.join(client, person.user)
         assert "un autre numéro RPPS" in page.text
         assert not SocialAccount.objects.exists()
         person.refresh_from_db()
         assert person.rpps == "10000000006"
 
-    def test_card_linked_to_another_account_is_refused(self, client, service):
-        owner = link_psc_card(account())
+    def test_card_linked_to_another_account_is_refused(self, client, psc_provider):
+        owner = link_psc_card(create_matching_account())
         other = factories.UserFactory()
         page = self.join(client, other)
         assert "déjà relié à un autre compte" in page.text
         assert SocialAccount.objects.get().user == owner
 
-    def test_linking_requires_reauthentication_before_redirect(self, client, service):
+    def test_linking_requires_reauthentication_before_redirect(self, client, psc_provider):
         """Otherwise an attacker could leave a callback pending until the owner enters the password."""
         sign_in(client, factories.UserFactory())
         page = client.post(LOGIN, {"process": "connect"}, follow=True)
         assert "Confirmez votre identité" in page.text
         assert "socialaccount_states" not in client.session
 
-    def test_card_cannot_be_unlinked_from_account_without_password(self, client, service):
+    def test_card_cannot_be_unlinked_from_account_without_password(self, client, psc_provider):
         sign_in_with_psc(client)
-        give_address(client)
-        confirm(client, ADDRESS)
+        submit_email(client)
+        confirm_email(client, ADDRESS)
         sign_in_with_psc(client)
         social_account = SocialAccount.objects.get()
         page = client.post("/compte/tiers/", {"account": social_account.pk})
@@ -293,16 +293,18 @@ class TestRefusedIdentities:
             ({"SubjectNameID": "8997000244٥٠"}, "pas valable"),
         ],
     )
-    def test_identity_without_professional_claims_is_refused(self, client, service, claim_overrides, why):
-        account()
-        service.userinfo = claim_overrides
+    def test_identity_without_professional_claims_is_refused(
+        self, client, psc_provider, claim_overrides, why
+    ):
+        create_matching_account()
+        psc_provider.userinfo = claim_overrides
         assert_psc_callback_refused(client, authorize_at_psc(client), why)
 
 
 class TestTampering:
     @pytest.fixture(autouse=True)
-    def known(self, service):
-        return account()
+    def known(self, psc_provider):
+        return create_matching_account()
 
     @pytest.fixture(autouse=True)
     def failures(self, monkeypatch):
@@ -365,27 +367,29 @@ class TestTampering:
             ({"sub": "un autre"}, "not about the subject"),
         ],
     )
-    def test_id_token_with_invalid_claim_is_refused(self, client, service, token, reason, assert_refused):
-        service.tokens = token
+    def test_id_token_with_invalid_claim_is_refused(
+        self, client, psc_provider, token, reason, assert_refused
+    ):
+        psc_provider.tokens = token
         assert_refused(authorize_at_psc(client), reason)
 
-    def test_id_token_signed_with_another_key_is_refused(self, client, service, assert_refused):
-        service.signing_key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
+    def test_id_token_signed_with_another_key_is_refused(self, client, psc_provider, assert_refused):
+        psc_provider.signing_key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
         assert_refused(authorize_at_psc(client), "Signature verification failed")
 
-    def test_discovery_document_of_another_issuer_is_refused(self, client, service, failures):
-        service.configured = {"issuer": "https://evil.example"}
+    def test_discovery_document_of_another_issuer_is_refused(self, client, psc_provider, failures):
+        psc_provider.configured = {"issuer": "https://evil.example"}
         assert client.post(LOGIN).status_code != 302
-        assert service.visits == []
+        assert psc_provider.visits == []
         assert "of another issuer" in failures[0]
 
-    def test_requests_to_provider_do_not_follow_redirects(self, client, service):
+    def test_requests_to_provider_do_not_follow_redirects(self, client, psc_provider):
         redirecting_url = client.post(LOGIN).headers["Location"]
         with pytest.raises(requests.TooManyRedirects):
             get_adapter().get_requests_session().get(redirecting_url)
 
-    def test_userinfo_with_another_subject_is_refused(self, client, service, assert_refused):
-        service.userinfo = {"sub": "f:550dc1c8:quelqu-un"}
+    def test_userinfo_with_another_subject_is_refused(self, client, psc_provider, assert_refused):
+        psc_provider.userinfo = {"sub": "f:550dc1c8:quelqu-un"}
         assert_refused(authorize_at_psc(client), "not about the subject")
 
     def test_cancelled_authorization_signs_nobody_in(self, client):
@@ -395,28 +399,30 @@ class TestTampering:
         assert "Vous avez annulé la connexion" in page.text
 
 
-def test_staff_still_need_second_factor(client, service, staff, two_proofs):
+def test_staff_still_need_second_factor(client, psc_provider, create_staff_user, require_second_factor):
     """An eidas1 sign-in counts as one factor; the site's own second factor is the other."""
-    user = staff(Role.TRAINING_MANAGER, first_name="Anne", last_name="Martin")
-    link_psc_card(factories.person(rpps=NUMBER, user=user).user)
+    user = create_staff_user(Role.TRAINING_MANAGER, first_name="Anne", last_name="Martin")
+    link_psc_card(factories.create_person(rpps=NUMBER, user=user).user)
     activate_totp(user)
     sign_in_with_psc(client)
     assert not is_signed_in(client)
-    client.post("/compte/second-facteur/authenticate/", {"code": code()})
+    client.post("/compte/second-facteur/authenticate/", {"code": get_totp_code()})
     assert client.get("/admin/").status_code == 200
 
 
-def test_staff_without_second_factor_must_set_one_up(client, service, staff, two_proofs):
-    user = staff(Role.TRAINING_MANAGER, first_name="Anne", last_name="Martin")
-    link_psc_card(factories.person(rpps=NUMBER, user=user).user)
+def test_staff_without_second_factor_must_set_one_up(
+    client, psc_provider, create_staff_user, require_second_factor
+):
+    user = create_staff_user(Role.TRAINING_MANAGER, first_name="Anne", last_name="Martin")
+    link_psc_card(factories.create_person(rpps=NUMBER, user=user).user)
     sign_in_with_psc(client)
     assert client.get("/admin/").headers["Location"] == "/compte/second-facteur/requis/"
 
 
-def test_only_expected_provider_endpoints_are_requested(client, service):
-    account()
+def test_only_expected_provider_endpoints_are_requested(client, psc_provider):
+    create_matching_account()
     sign_in_with_psc(client)
-    assert set(service.asked) <= {
+    assert set(psc_provider.asked) <= {
         "/.well-known/wallet-openid-configuration",
         "/auth",
         "/token",

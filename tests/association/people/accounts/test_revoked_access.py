@@ -11,8 +11,8 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.security.models import SecurityEvent
 from tests import factories
-from tests.association.people.accounts.doing import CHOSEN, reauthenticate
-from tests.cms.mail.reading import link_in, mailed
+from tests.association.people.accounts.helpers import CHOSEN, reauthenticate
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -31,7 +31,7 @@ def superuser(client, florence):
 @shared_fixture
 def anne(site):
     """Return a person whose preferred e-mail address is NEW and whose account still uses FORMER."""
-    person = factories.person(email=FORMER, user=factories.UserFactory(email=FORMER))
+    person = factories.create_person(email=FORMER, user=factories.UserFactory(email=FORMER))
     emails.set_preferred_email(email=emails.add_email(person=person, address=NEW))
     return person
 
@@ -68,12 +68,12 @@ def test_sign_in_email_cannot_be_removed_from_record(anne, florence):
 
 
 @pytest.mark.parametrize("change", [{"emails-0-DELETE": "1"}, {"emails-0-address": "a@ailleurs.invalid"}])
-def test_sign_in_email_cannot_be_removed_through_record_form(anne, office, change):
+def test_sign_in_email_cannot_be_removed_through_record_form(anne, administrator_client, change):
     form = {"last_name": "Martin", "emails-TOTAL_FORMS": 1, "emails-INITIAL_FORMS": 1}
     form |= {"emails-0-id": anne.emails.get(address=FORMER).pk, "emails-0-address": FORMER}
     assert (
         "est l’adresse de connexion"
-        in office.post(reverse("person:edit", args=[anne.pk]), form | change).text
+        in administrator_client.post(reverse("person:edit", args=[anne.pk]), form | change).text
     )
     assert anne.emails.filter(address=FORMER).exists()
 
@@ -88,10 +88,10 @@ def test_email_removed_from_account_is_removed_from_record(anne, client):
 
 def test_owner_is_notified_of_password_set_from_former_email(anne, client):
     client.post("/compte/password/reset/", {"email": FORMER})
-    form = client.get(link_in(mailed(FORMER)[-1], "/compte/password/reset/key/")).url
+    form = client.get(extract_link(get_emails_to(FORMER)[-1], "/compte/password/reset/key/")).url
     client.post(form, {"password1": CHOSEN, "password2": CHOSEN})
     expected_subjects = ["Un compte est relié à votre fiche", "Votre mot de passe a changé"]
-    assert [message.subject for message in mailed(NEW)] == expected_subjects
+    assert [message.subject for message in get_emails_to(NEW)] == expected_subjects
 
 
 def test_administrators_are_notified_once_of_new_superuser(superuser, florence):
@@ -99,7 +99,7 @@ def test_administrators_are_notified_once_of_new_superuser(superuser, florence):
     form = {"email": user.email, "first_name": "Anne", "last_name": "Martin", "is_active": "on"}
     for _ in range(2):
         superuser.post(reverse("wagtailusers_users:edit", args=[user.pk]), form | {"is_superuser": "on"})
-    assert [message.subject for message in mailed(florence.email)] == [
+    assert [message.subject for message in get_emails_to(florence.email)] == [
         "Nouvel accès administrateur sur le site"
     ]
 
@@ -108,7 +108,7 @@ def test_administrators_are_notified_of_administrator_named_in_bulk(superuser, f
     bulk_url = reverse("wagtail_bulk_action", args=["people", "user", "assign_role"])
     role = Group.objects.get(name=Role.NETWORK_ADMINISTRATOR.label)
     superuser.post(f"{bulk_url}?id={factories.UserFactory().pk}", {"role": role.pk})
-    assert [message.subject for message in mailed(florence.email)] == [
+    assert [message.subject for message in get_emails_to(florence.email)] == [
         "Nouvel accès administrateur sur le site"
     ]
 
@@ -134,7 +134,7 @@ def test_security_log_names_user_whose_group_changed(superuser, action, kind):
 
 def test_security_log_names_inviter_and_invitee(florence):
     invitation = invitations.invite(email=NEW, first_name="A", last_name="M", roles=[ROLE], by=florence)
-    key = link_in(mailed(NEW)[0], "/compte/invitation/").split("/")[-2]
+    key = extract_link(get_emails_to(NEW)[0], "/compte/invitation/").split("/")[-2]
     user = invitations.accept_invitation(key=key, password=CHOSEN)
     events = SecurityEvent.objects.filter(details__invitation=invitation.pk).values_list("kind", "user")
     assert dict(events) == {"invited": florence.pk, "joined": user.pk}

@@ -17,18 +17,18 @@ from cms.ops.logs import JSONFormatter
 from cms.security import alerts, security_log
 from cms.security.models import SecurityEvent
 from tests import factories
-from tests.association.people.accounts.doing import (
+from tests.association.people.accounts.helpers import (
     CHOSEN,
     activate_totp,
-    code,
+    get_totp_code,
+    get_wrong_totp_code,
     give_recovery_codes,
     reauthenticate,
     sign_in,
+    sign_in_with_totp,
     sign_up,
-    signed_in_fully,
-    wrong_totp_code,
 )
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -71,7 +71,7 @@ def test_second_factor_attempts_are_logged(site):
     user = UserFactory()
     activate_totp(user)
     recovery, *_ = give_recovery_codes(user)
-    for submitted_code in (wrong_totp_code(), code(), recovery):
+    for submitted_code in (get_wrong_totp_code(), get_totp_code(), recovery):
         client = Client()
         sign_in(client, user)
         client.post(AUTHENTICATE, {"code": submitted_code})
@@ -86,14 +86,17 @@ def test_slow_code_guessing_blocks_attacker_but_not_owner(site):
     user = UserFactory()
     thief = Client()
     activate_totp(user)
-    owner_client = signed_in_fully(user)
+    owner_client = sign_in_with_totp(user)
     sign_in(thief, user)
     for _ in range(30):
         cache.clear()  # Reset the rate limits, as if hours had passed.
-        thief.post(AUTHENTICATE, {"code": wrong_totp_code()})
-    assert mailed(user.email)[0].subject == "Quelqu’un connaît peut-être votre mot de passe"
-    assert owner_client.post("/compte/second-facteur/reauthenticate/", {"code": code()}).status_code == 302
-    assert "Trop de codes incorrects" in thief.post(AUTHENTICATE, {"code": code(ahead=1)}).text
+        thief.post(AUTHENTICATE, {"code": get_wrong_totp_code()})
+    assert get_emails_to(user.email)[0].subject == "Quelqu’un connaît peut-être votre mot de passe"
+    assert (
+        owner_client.post("/compte/second-facteur/reauthenticate/", {"code": get_totp_code()}).status_code
+        == 302
+    )
+    assert "Trop de codes incorrects" in thief.post(AUTHENTICATE, {"code": get_totp_code(ahead=1)}).text
 
 
 def test_adding_and_removing_second_factor_is_logged(client, site, monkeypatch):
@@ -103,7 +106,7 @@ def test_adding_and_removing_second_factor_is_logged(client, site, monkeypatch):
     assert "reauthenticate" in client.get("/compte/second-facteur/totp/activate/").url
     reauthenticate(client)
     form = client.get("/compte/second-facteur/totp/activate/").context["form"]
-    client.post("/compte/second-facteur/totp/activate/", {"code": code(form.secret)})
+    client.post("/compte/second-facteur/totp/activate/", {"code": get_totp_code(form.secret)})
     reauthenticate(client)
     client.post("/compte/second-facteur/totp/deactivate/")
     assert {Kind.FACTOR_ADDED, Kind.FACTOR_REMOVED} <= set(get_event_kinds(user))
@@ -112,7 +115,7 @@ def test_adding_and_removing_second_factor_is_logged(client, site, monkeypatch):
 def test_password_reset_and_change_are_logged(client, site):
     user = UserFactory()
     client.post("/compte/password/reset/", {"email": user.email})
-    path = link_in(mailed(user.email)[-1], "/compte/password/reset/key/")
+    path = extract_link(get_emails_to(user.email)[-1], "/compte/password/reset/key/")
     form = client.get(path).headers["Location"]
     client.post(form, {"password1": NEW, "password2": NEW})
     sign_in(client, user, NEW)
@@ -124,10 +127,10 @@ def test_password_reset_and_change_are_logged(client, site):
     assert Kind.PASSWORD_CHANGED in kinds
 
 
-def test_role_and_account_events_record_the_actor(client, site, staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+def test_role_and_account_events_record_the_actor(client, site, create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     colleague = UserFactory()
-    factories.person(user=colleague)
+    factories.create_person(user=colleague)
     sign_in(Client(), colleague)
     client.force_login(administrator)
     reauthenticate(client)
@@ -143,26 +146,26 @@ def test_role_and_account_events_record_the_actor(client, site, staff):
     assert get_event_kinds(colleague)[-1] == Kind.ACCESS_REFUSED
 
 
-def test_other_administrators_are_notified_of_new_administrator(site, staff):
-    actor = staff(Role.NETWORK_ADMINISTRATOR)
-    other = staff(Role.NETWORK_ADMINISTRATOR)
+def test_other_administrators_are_notified_of_new_administrator(site, create_staff_user):
+    actor = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    other = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     team.grant_role(user=UserFactory(), role=Role.TRAINING_MANAGER, by=actor)
     team.grant_role(user=UserFactory(email="moi@exemple.invalid"), role=Role.NETWORK_ADMINISTRATOR, by=actor)
     alert = Message.objects.get(kind="backoffice.security_alert")
     assert alert.address == other.email
-    assert link_in(alert, "/admin/equipe/")
+    assert extract_link(alert, "/admin/equipe/")
     assert "(moi@exemple.invalid), sans date de fin" in " ".join(alert.text.split())
 
 
-def test_administrators_are_notified_of_reopened_administrator_account(site, staff):
-    actor, other, reopened = (staff(Role.NETWORK_ADMINISTRATOR) for _ in range(3))
+def test_administrators_are_notified_of_reopened_administrator_account(site, create_staff_user):
+    actor, other, reopened = (create_staff_user(Role.NETWORK_ADMINISTRATOR) for _ in range(3))
     team.close_account(user=reopened, by=actor)
     team.reopen_account(user=reopened, by=actor)
     assert Message.objects.get(kind="backoffice.security_alert").address == other.email
 
 
-def test_removal_from_role_group_is_logged(staff):
-    user = staff(Role.TRAINING_MANAGER)
+def test_removal_from_role_group_is_logged(create_staff_user):
+    user = create_staff_user(Role.TRAINING_MANAGER)
     user.role_assignments.all().delete()
     user.groups.clear()
     assert get_event_kinds(user) == [Kind.ROLE_GRANTED, Kind.ROLE_ENDED]
@@ -175,16 +178,16 @@ def test_only_new_browser_triggers_notification(site):
     for _ in range(2):
         sign_in(known_browser, user)
         known_browser.post("/compte/logout/")
-    assert mailed(user.email) == []
+    assert get_emails_to(user.email) == []
     windows = "Mozilla/5.0 (Windows NT 10.0; Win64; x64; rv:140.0) Gecko/20100101 Firefox/140.0"
     for _ in range(3):
         sign_in(Client(headers={"user-agent": windows}), user)
-    (message,) = mailed(user.email)
+    (message,) = get_emails_to(user.email)
     assert message.subject == "Nouvelle connexion à votre compte"
     assert "Firefox sur Windows" in message.text
     assert "Ce n’est pas vous" in message.text
     sign_in(Client(REMOTE_ADDR="203.0.113.9"), user)
-    assert len(mailed(user.email)) == 2, "from elsewhere, it is told even within the hour"
+    assert len(get_emails_to(user.email)) == 2, "from elsewhere, it is told even within the hour"
 
 
 def test_personal_data_export_is_logged(client, site):
@@ -196,23 +199,23 @@ def test_personal_data_export_is_logged(client, site):
     assert get_event_kinds(user)[-1] == Kind.EXPORTED
 
 
-def test_repeated_failures_alert_owner_and_administrators_once(site, staff):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+def test_repeated_failures_alert_owner_and_administrators_once(site, create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     user = UserFactory()
     for number in range(alerts.ACCOUNT_FAILURE_THRESHOLD + 3):
         bad_password(Client(REMOTE_ADDR=f"203.0.113.{number}"), user.email)
-    (owner_alert,) = mailed(user.email)
+    (owner_alert,) = get_emails_to(user.email)
     assert owner_alert.subject == "Quelqu’un essaie de se connecter à votre compte"
-    (administrator_alert,) = mailed(administrator.email)
+    (administrator_alert,) = get_emails_to(administrator.email)
     assert str(user) in administrator_alert.subject
 
 
-def test_repeated_failures_from_one_ip_alert_administrators(site, staff, settings):
+def test_repeated_failures_from_one_ip_alert_administrators(site, create_staff_user, settings):
     settings.ACCOUNT_RATE_LIMITS = False
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     for number in range(alerts.IP_FAILURE_THRESHOLD + 2):
         bad_password(Client(REMOTE_ADDR="203.0.113.9"), f"inconnu{number}@exemple.invalid")
-    (alert,) = mailed(administrator.email)
+    (alert,) = get_emails_to(administrator.email)
     assert "203.0.113.9" in alert.text
 
 
@@ -242,11 +245,11 @@ def test_export_event_keeps_account_id_after_erasure(db):
     assert event.details == {"path": "/admin/person/", "account": user_id, "told": 500}
 
 
-def test_failures_from_one_ipv6_network_are_counted_together(site, staff, rf):
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+def test_failures_from_one_ipv6_network_are_counted_together(site, create_staff_user, rf):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     for host in range(alerts.IP_FAILURE_THRESHOLD):
         security_log.record(Kind.ACCESS_REFUSED, request=rf.get("/", REMOTE_ADDR=f"2001:db8:1:2::{host + 1}"))
-    assert "100 connexions refusées" in mailed(administrator.email)[-1].subject
+    assert "100 connexions refusées" in get_emails_to(administrator.email)[-1].subject
 
 
 def test_reauthentication_is_logged_once(client):
@@ -267,8 +270,8 @@ def test_correct_password_of_unconfirmed_account_is_logged(client):
 def test_reset_email_to_unknown_address_does_not_leak_invitation_key(client, site, by):
     page = f"/compte/password/reset/?next={by}/compte/invitation/SECRET/"
     client.post(page, {"email": "autre@essai.invalid"})
-    (message,) = mailed("autre@essai.invalid")
-    assert "SECRET" not in link_in(message, "/compte/signup/")
+    (message,) = get_emails_to("autre@essai.invalid")
+    assert "SECRET" not in extract_link(message, "/compte/signup/")
 
 
 def test_user_erased_during_sign_in_is_refused_and_logged_anonymously(client, site, monkeypatch):

@@ -8,8 +8,8 @@ from django.test import Client
 from association.people.models import User
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.association.people.accounts.doing import activate_totp, confirm, is_signed_in, sign_up
-from tests.cms.mail.reading import mailed
+from tests.association.people.accounts.helpers import activate_totp, confirm_email, is_signed_in, sign_up
+from tests.cms.mail.helpers import get_emails_to
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("site")]
 EMAIL = "anne@chu.invalid"
@@ -20,7 +20,7 @@ def request_code(client, email=EMAIL, **data):
 
 
 def enter_code(client, email=EMAIL, **data):
-    message = [message for message in mailed(email) if "code" in message.subject][-1]
+    message = [message for message in get_emails_to(email) if "code" in message.subject][-1]
     code = re.search(r"[A-Z]{4}-[A-Z]{4}", message.text)[0]
     return client.post("/compte/login/code/confirm/", {"code": code} | data)
 
@@ -35,7 +35,7 @@ def test_code_signs_in_only_the_browser_that_asked_for_it(client):
 
 
 def test_known_person_without_account_is_linked_only_once_the_code_is_entered(client):
-    person = factories.person(email=EMAIL)
+    person = factories.create_person(email=EMAIL)
     request_code(client)
     person.refresh_from_db()
     assert person.user is None
@@ -46,7 +46,7 @@ def test_known_person_without_account_is_linked_only_once_the_code_is_entered(cl
 
 def test_account_can_be_created_without_password(client):
     sign_up(client, EMAIL, password="")
-    confirm(client, EMAIL)
+    confirm_email(client, EMAIL)
     assert is_signed_in(client)
     assert not User.objects.get(email=EMAIL).has_usable_password()
 
@@ -59,12 +59,15 @@ def test_code_discards_password_that_a_stranger_chose_for_the_address(client):
     assert not User.objects.get(email=EMAIL).has_usable_password()
 
 
-def test_staff_and_unknown_addresses_get_the_same_page_but_no_code(client, staff):
+def test_staff_and_unknown_addresses_get_the_same_page_but_no_code(client, create_staff_user):
     factories.UserFactory().emailaddress_set.create(email=EMAIL)  # A stranger added it without verifying it.
-    cases = {staff(Role.TRAINING_MANAGER).email: "utilisez votre mot de passe", EMAIL: "Aucun compte"}
+    cases = {
+        create_staff_user(Role.TRAINING_MANAGER).email: "utilisez votre mot de passe",
+        EMAIL: "Aucun compte",
+    }
     for email, explanation in cases.items():
         assert "Saisissez le code reçu" in request_code(client, email).text
-        assert explanation in " ".join(mailed(email)[-1].text.split())
+        assert explanation in " ".join(get_emails_to(email)[-1].text.split())
         assert "code" not in client.session["account_login"]["state"]["stages"]["login_by_code"]["data"]
         client.post("/compte/logout/")
 

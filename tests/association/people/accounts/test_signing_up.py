@@ -6,8 +6,8 @@ from django.test import Client
 
 from association.people.models import Person, User
 from tests import factories
-from tests.association.people.accounts.doing import CHOSEN, PASSWORD, confirm, sign_up
-from tests.cms.mail.reading import link_in, mailed
+from tests.association.people.accounts.helpers import CHOSEN, PASSWORD, confirm_email, sign_up
+from tests.cms.mail.helpers import extract_link, get_emails_to
 
 pytestmark = pytest.mark.django_db
 
@@ -21,7 +21,7 @@ def sign_in(client, email=ADDRESS):
 def test_account_is_usable_after_email_confirmation(client, site):
     assert sign_up(client, ADDRESS).status_code == 302
     assert sign_in(client).headers["Location"] == "/compte/confirm-email/"
-    confirm(client, ADDRESS)
+    confirm_email(client, ADDRESS)
     assert sign_in(client).headers["Location"] == "/espace/"
     assert "Bonjour, Anne Martin" in client.get("/espace/").text
 
@@ -35,9 +35,9 @@ def test_name_containing_an_address_is_rejected(client, site, name):
 
 
 def test_sign_up_links_to_existing_person(client, site):
-    person = factories.person(first_name="Anne", last_name="Martin-Roques", email=ADDRESS)
+    person = factories.create_person(first_name="Anne", last_name="Martin-Roques", email=ADDRESS)
     sign_up(client, ADDRESS)
-    confirm(client, ADDRESS)
+    confirm_email(client, ADDRESS)
     person.refresh_from_db()
     assert person.user.email == ADDRESS
     assert person.emails.get().verified_at is not None
@@ -46,9 +46,9 @@ def test_sign_up_links_to_existing_person(client, site):
 
 def test_email_owner_does_not_confirm_account_created_by_stranger(client, site):
     """Whoever chose the password must not gain access to the record of the address's owner."""
-    person = factories.person(email=ADDRESS)
+    person = factories.create_person(email=ADDRESS)
     sign_up(client, ADDRESS)
-    assert "Connectez-vous dans ce navigateur" in confirm(Client(), ADDRESS).text
+    assert "Connectez-vous dans ce navigateur" in confirm_email(Client(), ADDRESS).text
     person.refresh_from_db()
     assert person.user is None
     assert sign_in(client).headers["Location"] == "/compte/confirm-email/"
@@ -58,7 +58,7 @@ def test_confirmation_in_another_browser_requires_sign_in(client, site):
     sign_up(client, ADDRESS)
     elsewhere = Client()
     sign_in(elsewhere)
-    confirm(elsewhere, ADDRESS)
+    confirm_email(elsewhere, ADDRESS)
     assert sign_in(elsewhere).headers["Location"] == "/espace/"
 
 
@@ -67,7 +67,7 @@ NEXT_URL = "/espace/formation/session/7/"
 
 def test_next_url_survives_email_confirmation(client, site):
     sign_up(client, ADDRESS, next=NEXT_URL)
-    link = link_in(mailed(ADDRESS)[0], "/compte/confirm-email/")
+    link = extract_link(get_emails_to(ADDRESS)[0], "/compte/confirm-email/")
     response = client.post(link)
     assert response.headers["Location"] == NEXT_URL, "with the password given once"
     assert client.get("/espace/").status_code == 200
@@ -76,7 +76,7 @@ def test_next_url_survives_email_confirmation(client, site):
 def test_next_url_survives_confirmation_on_another_device(client, site):
     sign_up(client, ADDRESS, next=NEXT_URL)
     telephone = Client()
-    response = telephone.post(link_in(mailed(ADDRESS)[0], "/compte/confirm-email/"))
+    response = telephone.post(extract_link(get_emails_to(ADDRESS)[0], "/compte/confirm-email/"))
     assert response.headers["Location"] == NEXT_URL
     credentials = {"login": ADDRESS, "password": CHOSEN, "next": NEXT_URL}
     assert telephone.post("/compte/login/", credentials).headers["Location"] == NEXT_URL
@@ -87,7 +87,7 @@ def test_signing_in_to_own_account_does_not_confirm_another(client, site):
     """The link belongs to a stranger's account, which must gain nothing from this sign-in."""
     sign_up(client, ADDRESS)
     owner_client = Client()
-    confirm(owner_client, ADDRESS)
+    confirm_email(owner_client, ADDRESS)
     owner_client.post("/compte/login/", {"login": factories.UserFactory().email, "password": PASSWORD})
     assert not EmailAddress.objects.get(email=ADDRESS).verified
 
@@ -98,29 +98,29 @@ def test_next_url_survives_password_reset(client, site):
     assert "/compte/password/reset/?next=%2Fespace" in page.text
     response = client.post("/compte/password/reset/", {"email": user.email, "next": NEXT_URL})
     assert response.headers["Location"] == "/compte/password/reset/done/"
-    form = client.get(link_in(mailed(user.email)[0], "/compte/password/reset/key/"), follow=True)
+    form = client.get(extract_link(get_emails_to(user.email)[0], "/compte/password/reset/key/"), follow=True)
     data = {"password1": CHOSEN, "password2": CHOSEN, "next": form.context["redirect_field_value"]}
     assert client.post(form.request["PATH_INFO"], data).headers["Location"] == NEXT_URL
 
 
 def test_sign_up_creates_person_when_none_matches(client, site):
     sign_up(client, ADDRESS)
-    confirm(client, ADDRESS)
+    confirm_email(client, ADDRESS)
     person = Person.objects.get()
     assert (person.first_name, person.last_name, person.preferred_email) == ("Anne", "Martin", ADDRESS)
 
 
 def test_sign_up_accepts_single_name(client, site):
     sign_up(client, ADDRESS, first_name="", last_name="Suharto")
-    confirm(client, ADDRESS)
+    confirm_email(client, ADDRESS)
     assert str(Person.objects.get()) == "Suharto"
 
 
 def test_an_address_shared_by_two_people_links_to_neither(client, site):
-    factories.person(email=ADDRESS)
-    factories.person(email=ADDRESS)
+    factories.create_person(email=ADDRESS)
+    factories.create_person(email=ADDRESS)
     sign_up(client, ADDRESS)
-    confirm(client, ADDRESS)
+    confirm_email(client, ADDRESS)
     assert not Person.objects.filter(user__isnull=False).exists()
     sign_in(client)
     assert client.get("/espace/").status_code == 200
@@ -133,7 +133,7 @@ def test_sign_up_does_not_reveal_existing_accounts(client, site, known):
     response = sign_up(client, ADDRESS)
     assert (response.status_code, response.headers["Location"]) == (302, "/compte/confirm-email/")
     subject = "Vous avez déjà un compte" if known else "Confirmez votre adresse e-mail"
-    assert [message.subject for message in mailed(ADDRESS)] == [subject]
+    assert [message.subject for message in get_emails_to(ADDRESS)] == [subject]
     assert User.objects.filter(email=ADDRESS).count() == 1
 
 
@@ -158,4 +158,4 @@ def test_requests_by_strangers_do_not_lock_out_email_owner(site, set_rate_limit)
     for number in range(3):
         sign_up(Client(), f"anne.martin+{number}@chu.invalid")
     sign_up(Client(), ADDRESS)
-    assert mailed(ADDRESS)[0].state == "queued"
+    assert get_emails_to(ADDRESS)[0].state == "queued"

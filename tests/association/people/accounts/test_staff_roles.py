@@ -15,8 +15,8 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate, sign_in
-from tests.cms.backoffice.forms import shown
+from tests.association.people.accounts.helpers import reauthenticate, sign_in
+from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
 
@@ -32,8 +32,8 @@ def _monday():
 
 
 @pytest.fixture
-def louis(site, staff):
-    return staff(MANAGER, first_name="Louis", last_name="Fabre")
+def louis(site, create_staff_user):
+    return create_staff_user(MANAGER, first_name="Louis", last_name="Fabre")
 
 
 def can_access_back_office(user):
@@ -43,27 +43,27 @@ def can_access_back_office(user):
 
 
 class TestRoleScreens:
-    def test_first_role_notifies_user_and_forces_new_sign_in(self, office):
+    def test_first_role_notifies_user_and_forces_new_sign_in(self, administrator_client):
         doctor = factories.UserFactory()
         client = Client()
-        factories.person(user=doctor)
+        factories.create_person(user=doctor)
         sign_in(client, doctor)
-        office.post(f"/admin/equipe/{doctor.pk}/role/", {"role": MANAGER})
+        administrator_client.post(f"/admin/equipe/{doctor.pk}/role/", {"role": MANAGER})
         assert "Un rôle vous est attribué" in Message.objects.get(address=doctor.email).subject
         assert client.get("/admin/").status_code == 302
 
-    def test_ending_role_notifies_user(self, office, louis):
-        office.post(reverse("staff_end_role", args=[louis.role_assignments.get().pk]))
+    def test_ending_role_notifies_user(self, administrator_client, louis):
+        administrator_client.post(reverse("staff_end_role", args=[louis.role_assignments.get().pk]))
         assert Message.objects.get(address=louis.email).subject == "Un de vos rôles a pris fin"
 
-    def test_role_is_granted_with_end_date(self, office, louis):
-        page = office.post(
+    def test_role_is_granted_with_end_date(self, administrator_client, louis):
+        page = administrator_client.post(
             f"/admin/equipe/{louis.pk}/role/",
             {"role": Role.NEWSLETTER_MANAGER, "end_on": "2026-12-31"},
             follow=True,
         )
-        assert "Le rôle est attribué." in shown(page)
-        assert "Gestion des newsletters (jusqu’au 31/12/2026)" in shown(page)
+        assert "Le rôle est attribué." in get_html(page)
+        assert "Gestion des newsletters (jusqu’au 31/12/2026)" in get_html(page)
         assert team.get_roles(louis) == {MANAGER, Role.NEWSLETTER_MANAGER}
 
     def test_ending_role_revokes_access_immediately(self, client, florence, louis):
@@ -72,8 +72,8 @@ class TestRoleScreens:
             reauthenticate(client)
             assignment = louis.role_assignments.get()
             page = client.post(f"/admin/equipe/roles/{assignment.pk}/terminer/", follow=True)
-            assert "Le rôle est terminé." in shown(page)
-            assert "Aucun rôle en cours" in shown(page)
+            assert "Le rôle est terminé." in get_html(page)
+            assert "Aucun rôle en cours" in get_html(page)
             assert not can_access_back_office(louis)
 
     def test_ending_role_and_closing_account_require_reauthentication(self, client, florence, louis):
@@ -82,47 +82,47 @@ class TestRoleScreens:
             assert "reauthenticate" in client.post(f"/admin/equipe/{action}/").url
         assert can_access_back_office(louis)
 
-    def test_role_granted_by_mistake_can_be_ended_the_same_day(self, office, louis):
-        office.post(f"/admin/equipe/{louis.pk}/role/", {"role": ADMINISTRATOR})
+    def test_role_granted_by_mistake_can_be_ended_the_same_day(self, administrator_client, louis):
+        administrator_client.post(f"/admin/equipe/{louis.pk}/role/", {"role": ADMINISTRATOR})
         assert team.get_user_rank(louis) == 2
         assignment = louis.role_assignments.get(role=ADMINISTRATOR)
-        office.post(f"/admin/equipe/roles/{assignment.pk}/terminer/")
+        administrator_client.post(f"/admin/equipe/roles/{assignment.pk}/terminer/")
         assert team.get_roles(louis) == {MANAGER}
         assert team.get_user_rank(louis) == 1
 
-    def test_ending_only_role_on_its_first_day_redirects_to_team(self, office, site):
+    def test_ending_only_role_on_its_first_day_redirects_to_team(self, administrator_client, site):
         hired = factories.UserFactory()
         team.grant_role(user=hired, role=MANAGER, by=None)
         assignment = hired.role_assignments.get()
-        page = office.post(f"/admin/equipe/roles/{assignment.pk}/terminer/", follow=True)
-        assert (page.status_code, "Le rôle est terminé." in shown(page)) == (200, True)
+        page = administrator_client.post(f"/admin/equipe/roles/{assignment.pk}/terminer/", follow=True)
+        assert (page.status_code, "Le rôle est terminé." in get_html(page)) == (200, True)
 
-    def test_an_account_is_closed_then_opened_again(self, office, louis):
+    def test_an_account_is_closed_then_opened_again(self, administrator_client, louis):
         louis_client = Client()
         louis_client.force_login(louis)
-        page = office.post(f"/admin/equipe/{louis.pk}/fermer/", follow=True)
-        assert "Compte fermé" in shown(page)
+        page = administrator_client.post(f"/admin/equipe/{louis.pk}/fermer/", follow=True)
+        assert "Compte fermé" in get_html(page)
         assert louis_client.get("/espace/").status_code == 302
-        office.post(f"/admin/equipe/{louis.pk}/rouvrir/")
+        administrator_client.post(f"/admin/equipe/{louis.pk}/rouvrir/")
         louis.refresh_from_db()
         assert can_access_back_office(louis)
 
-    def test_each_action_explains_its_effect_before_confirmation(self, office, louis):
-        assert "Ses sessions sont fermées et la personne est prévenue par e-mail." in shown(
-            office.get(f"/admin/equipe/{louis.pk}/fermer/")
+    def test_each_action_explains_its_effect_before_confirmation(self, administrator_client, louis):
+        assert "Ses sessions sont fermées et la personne est prévenue par e-mail." in get_html(
+            administrator_client.get(f"/admin/equipe/{louis.pk}/fermer/")
         )
         assignment = louis.role_assignments.get()
-        page = shown(office.get(f"/admin/equipe/roles/{assignment.pk}/terminer/"))
+        page = get_html(administrator_client.get(f"/admin/equipe/roles/{assignment.pk}/terminer/"))
         assert "Louis Fabre perd dès maintenant les droits de ce rôle." in page
 
-    def test_business_rule_error_is_shown_on_page(self, office, louis):
-        page = office.post(f"/admin/equipe/{louis.pk}/role/", {"role": MANAGER})
-        assert "est déjà attribué à Louis Fabre" in shown(page)
+    def test_business_rule_error_is_shown_on_page(self, administrator_client, louis):
+        page = administrator_client.post(f"/admin/equipe/{louis.pk}/role/", {"role": MANAGER})
+        assert "est déjà attribué à Louis Fabre" in get_html(page)
 
-    def test_team_list_shows_names_and_roles(self, office, louis, staff):
+    def test_team_list_shows_names_and_roles(self, administrator_client, louis, create_staff_user):
         for _ in range(7):
-            staff(MANAGER)
-        page = shown(office.get("/admin/equipe/"))
+            create_staff_user(MANAGER)
+        page = get_html(administrator_client.get("/admin/equipe/"))
         for expected_text in (
             "Florence Delmas",
             "Administration du réseau",
@@ -131,25 +131,25 @@ class TestRoleScreens:
         ):
             assert expected_text in page
 
-    def test_own_and_superuser_detail_pages_offer_no_actions(self, office, florence):
+    def test_own_and_superuser_detail_pages_offer_no_actions(self, administrator_client, florence):
         superuser = factories.UserFactory(is_superuser=True)
         for user, explanation in (
             (florence, "C’est votre compte"),
             (superuser, "des droits plus élevés que les vôtres"),
         ):
-            page = shown(office.get(f"/admin/equipe/{user.pk}/"))
+            page = get_html(administrator_client.get(f"/admin/equipe/{user.pk}/"))
             assert explanation in page
             assert "Fermer le compte" not in page
 
-    def test_non_staff_account_has_no_detail_page(self, office):
-        assert office.get(f"/admin/equipe/{factories.UserFactory().pk}/").status_code == 404
+    def test_non_staff_account_has_no_detail_page(self, administrator_client):
+        assert administrator_client.get(f"/admin/equipe/{factories.UserFactory().pk}/").status_code == 404
 
-    def test_accounts_linked_to_nobody_are_listed(self, office):
+    def test_accounts_linked_to_nobody_are_listed(self, administrator_client):
         unlinked_user = factories.UserFactory(email="secretariat@chu.invalid")
-        factories.person(email=unlinked_user.email)
-        factories.person(email=unlinked_user.email)
-        assert "1 compte sans fiche" in shown(office.get("/admin/equipe/"))
-        page = shown(office.get("/admin/equipe/comptes-sans-fiche/"))
+        factories.create_person(email=unlinked_user.email)
+        factories.create_person(email=unlinked_user.email)
+        assert "1 compte sans fiche" in get_html(administrator_client.get("/admin/equipe/"))
+        page = get_html(administrator_client.get("/admin/equipe/comptes-sans-fiche/"))
         assert "secretariat@chu.invalid" in page
         assert "Plusieurs personnes" in page
 
@@ -182,20 +182,22 @@ class TestRanks:
             with pytest.raises(BusinessRuleError, match="modifier vos propres droits"):
                 action()
 
-    def test_former_administrator_cannot_close_accounts(self, florence, louis, staff):
+    def test_former_administrator_cannot_close_accounts(self, florence, louis, create_staff_user):
         with time_machine.travel("2026-06-16 10:00"):
-            team.end_role(assignment=florence.role_assignments.get(), by=staff(ADMINISTRATOR))
+            team.end_role(assignment=florence.role_assignments.get(), by=create_staff_user(ADMINISTRATOR))
             with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
                 team.close_account(user=louis, by=florence)  # Uses her stale instance.
 
-    def test_administrator_with_closed_account_cannot_close_accounts(self, florence, louis, staff):
+    def test_administrator_with_closed_account_cannot_close_accounts(
+        self, florence, louis, create_staff_user
+    ):
         stale_user = type(florence).objects.get(pk=florence.pk)
-        team.close_account(user=florence, by=staff(ADMINISTRATOR))
+        team.close_account(user=florence, by=create_staff_user(ADMINISTRATOR))
         with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
             team.close_account(user=louis, by=stale_user)
 
-    def test_profile_form_cannot_escalate_privileges(self, office, florence):
-        office.post(
+    def test_profile_form_cannot_escalate_privileges(self, administrator_client, florence):
+        administrator_client.post(
             "/admin/account/", {"name_email-email": "x@y.invalid", "is_superuser": "on", "groups": "1"}
         )
         florence.refresh_from_db()
@@ -263,12 +265,12 @@ def test_each_action_is_logged_with_its_author(florence, louis):
     ]
 
 
-def test_granting_role_requires_reauthentication(client, florence, staff):
-    colleague = staff(Role.EDITOR_IN_CHIEF)
+def test_granting_role_requires_reauthentication(client, florence, create_staff_user):
+    colleague = create_staff_user(Role.EDITOR_IN_CHIEF)
     client.force_login(florence)
     page = f"/admin/equipe/{colleague.pk}/role/"
     assert client.get(page).url.startswith("/compte/reauthenticate/")
-    assert "action n’a pas été enregistrée" in shown(
+    assert "action n’a pas été enregistrée" in get_html(
         client.post(page, {"role": Role.TRAINING_MANAGER}, follow=True)
     )
     reauthenticate(client, then=page)

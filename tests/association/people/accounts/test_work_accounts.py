@@ -15,8 +15,8 @@ from association.people.services import invitations
 from association.people.services.staff import revoke_access
 from cms.backoffice.roles import Role
 from cms.settings.identity import add_work_provider, get_psc_providers
-from tests.association.people.accounts.doing import is_signed_in, sign_in
-from tests.cms.mail.reading import link_in, mailed
+from tests.association.people.accounts.helpers import is_signed_in, sign_in
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -33,9 +33,9 @@ def configure_provider(settings, issuer=ISSUER, client_id="maillage", secret="se
 
 
 @pytest.fixture
-def lea(site, staff, settings):
+def lea(site, create_staff_user, settings):
     configure_provider(settings)
-    return staff(Role.TRAINING_MANAGER, email=EMAIL)
+    return create_staff_user(Role.TRAINING_MANAGER, email=EMAIL)
 
 
 def identify(sub="AAAA-lea", **claims):
@@ -59,7 +59,7 @@ def identify(sub="AAAA-lea", **claims):
 
 def test_address_counts_only_the_first_time_and_then_the_subject(lea):
     assert identify() == lea
-    assert mailed(EMAIL)[-1].subject == "Compte professionnel relié à votre compte"
+    assert get_emails_to(EMAIL)[-1].subject == "Compte professionnel relié à votre compte"
     assert identify(email="nouveau.nom@reseau.invalid", xms_edov=False) == lea
     assert "ne donne accès à aucun compte" in identify(sub="a newcomer with her former address")
     revoke_access(user=lea)
@@ -100,12 +100,12 @@ def test_new_registration_at_the_provider_links_again(lea, settings):
     assert identify(sub="another pairwise subject") == lea
 
 
-def test_link_survives_the_invitation_to_another_role(lea, staff):
+def test_link_survives_the_invitation_to_another_role(lea, create_staff_user):
     identify()
-    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     names = {"first_name": "Léa", "last_name": "Roux"}
     invitations.invite(email=EMAIL, roles=[Role.COMMUNICATION_OFFICER], by=administrator, **names)
-    key = link_in(mailed(EMAIL)[-1], "/compte/invitation/").split("/")[-2]
+    key = extract_link(get_emails_to(EMAIL)[-1], "/compte/invitation/").split("/")[-2]
     invitations.join_with_account(key=key, user=lea, password="une longue phrase que nul ne devine")
     assert work_accounts.must_use_work_account(lea)
 

@@ -11,8 +11,8 @@ from association.membership.models import ChangeProposal
 from association.membership.representatives.services import representatives
 from association.organisations.models import OrganisationContact
 from tests import factories
-from tests.cms.backoffice.forms import shown
-from tests.cms.forms.pages import read_form
+from tests.cms.backoffice.helpers import get_html
+from tests.cms.forms.helpers import read_form
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -26,14 +26,14 @@ def hospital(site):
         name="CLINIQUE DES ESSAIS", display_name="Clinique des Essais", street="1 rue Vieille",
         phone="05 36 49 00 01", notes="Note interne", cancer_status="authorised",
     )  # fmt: skip
-    factories.member(organisation, factories.CollegeFactory(name="Collège des cliniques"))
+    factories.create_member(organisation, factories.CollegeFactory(name="Collège des cliniques"))
     return organisation
 
 
 @pytest.fixture
 def mine(person, hospital):
     """Make Anne Martin a representative of the clinic."""
-    return factories.representative(person, hospital)
+    return factories.create_representative(person, hospital)
 
 
 def organisation_url(organisation, page=""):
@@ -50,11 +50,11 @@ def form_data(organisation, **changes):
 
 def test_representative_sees_organisation_data(client, person, mine, hospital):
     deputy = factories.PersonFactory(first_name="Hugo", last_name="Petit")
-    factories.representative(deputy, hospital, "deputy")
+    factories.create_representative(deputy, hospital, "deputy")
     factories.OrganisationFactory(kind="site", parent=hospital, display_name="Site des Essais")
     OrganisationContact.objects.create(organisation=hospital, label="Secrétariat", phone="05 36 49 00 09")
     page = client.get("/espace/organisation/", follow=True)
-    text = shown(page)
+    text = get_html(page)
     for expected in (
         "CLINIQUE DES ESSAIS", "1 rue Vieille", "Secrétariat", "Site des Essais", "Membre du réseau",
         "Collège", "Charte du réseau", "Anne Martin", "Hugo Petit", "suppléant", "1er avril 2024",
@@ -67,7 +67,7 @@ def test_representative_sees_organisation_data(client, person, mine, hospital):
 def test_menu_item_is_shown_to_current_representatives_only(client, person, hospital):
     assert "Mon organisation" not in client.get("/espace/").text
     assert client.get("/espace/organisation/").status_code == 404
-    row = factories.representative(person, hospital)
+    row = factories.create_representative(person, hospital)
     assert "Mon organisation" in client.get("/espace/").text
     representatives.end(row=row, on=timezone.localdate())
     assert "Mon organisation" not in client.get("/espace/").text
@@ -75,7 +75,7 @@ def test_menu_item_is_shown_to_current_representatives_only(client, person, hosp
 
 def test_several_organisations_are_listed(client, person, mine):
     other = factories.OrganisationFactory(display_name="Association des Essais")
-    factories.representative(person, other, "deputy")
+    factories.create_representative(person, other, "deputy")
     text = client.get("/espace/organisation/").text
     assert "Clinique des Essais" in text
     assert "Association des Essais" in text
@@ -103,10 +103,10 @@ def test_other_organisation_is_not_found(client, person, mine):
 
 
 def test_deputy_proposes_a_new_address(client, person, hospital):
-    factories.representative(person, hospital, "deputy")
+    factories.create_representative(person, hospital, "deputy")
     data = form_data(hospital, street="2 rue Neuve", postcode="30 000", city="Nîmes", comment="Depuis lundi")
     page = client.post(organisation_url(hospital, "proposer/"), data, follow=True)
-    text = shown(page)
+    text = get_html(page)
     assert "Votre proposition est transmise" in text
     assert "Modifications en attente de validation" in text
     proposal = ChangeProposal.objects.get()
@@ -118,12 +118,12 @@ def test_deputy_proposes_a_new_address(client, person, hospital):
     assert (proposal.proposed_by, proposal.comment) == (person.user, "Depuis lundi")
     hospital.refresh_from_db()
     assert hospital.street == "1 rue Vieille"
-    assert "Clinique des Essais" in shown(client.get("/espace/")), "the home page says it waits"
+    assert "Clinique des Essais" in get_html(client.get("/espace/")), "the home page says it waits"
 
 
 def test_representative_can_access_sites_of_organisation(client, person, mine, hospital):
     site = factories.OrganisationFactory(kind="site", parent=hospital, display_name="Site des Essais")
-    assert "Clinique des Essais" in shown(client.get(organisation_url(site)))
+    assert "Clinique des Essais" in get_html(client.get(organisation_url(site)))
     client.post(organisation_url(site, "proposer/"), form_data(site, phone="0536490005"))
     assert ChangeProposal.objects.get().organisation == site
     site.closed_on = date(2025, 1, 1)
@@ -133,7 +133,7 @@ def test_representative_can_access_sites_of_organisation(client, person, mine, h
 
 def test_site_representative_cannot_access_legal_entity(client, person, hospital):
     site = factories.OrganisationFactory(kind="site", parent=hospital)
-    factories.representative(person, site)
+    factories.create_representative(person, site)
     page = client.get(organisation_url(site))
     assert page.status_code == 200
     assert organisation_url(hospital) not in page.text
@@ -152,7 +152,7 @@ def test_invalid_value_shows_field_error(client, person, mine, hospital):
     for changes, message in cases:
         page = client.post(organisation_url(hospital, "proposer/"), form_data(hospital, **changes))
         assert page.status_code == 200, changes
-        assert message in shown(page), changes
+        assert message in get_html(page), changes
         assert not ChangeProposal.objects.exists(), changes
 
 
@@ -183,7 +183,7 @@ def test_contact_points_are_added_one_by_one(client, person, mine, hospital):
     second = {"contacts-TOTAL_FORMS": 2, "contacts-1-label": "3C", "contacts-1-email": "3c@clinique.invalid",
               "contacts-1-public": "on"}  # fmt: skip
     response = client.post(organisation_url(hospital, "proposer/"), form_data(hospital, **first | second))
-    assert response.status_code == 302, shown(response)
+    assert response.status_code == 302, get_html(response)
     (old, new) = ChangeProposal.objects.get().values["contacts"]
     assert [contact["label"] for contact in old] == ["Accueil"]
     assert [(contact["label"], contact["public"]) for contact in new] == [("Accueil", False), ("3C", True)]
@@ -193,7 +193,7 @@ def test_contact_point_is_removed_and_incomplete_one_rejected(client, person, mi
     OrganisationContact.objects.create(organisation=hospital, label="Accueil", phone="05 36 49 00 03")
     contact_data = {"contacts-TOTAL_FORMS": 1, "contacts-INITIAL_FORMS": 1, "contacts-0-label": "Accueil"}
     page = client.post(organisation_url(hospital, "proposer/"), form_data(hospital, **contact_data))
-    assert "un téléphone ou une adresse" in shown(page)
+    assert "un téléphone ou une adresse" in get_html(page)
     contact_data |= {"contacts-0-phone": "05 36 49 00 03", "contacts-0-DELETE": "on"}
     client.post(organisation_url(hospital, "proposer/"), form_data(hospital, **contact_data))
     assert ChangeProposal.objects.get().values["contacts"][1] == []
@@ -209,20 +209,20 @@ def test_proposal_decision_appears_in_history(client, person, mine, hospital):
         seen=hash_proposed_changes(proposals.get_proposed_changes(proposal)),
         user=factories.UserFactory(),
     )
-    text = shown(client.get(organisation_url(hospital)))
+    text = get_html(client.get(organisation_url(hospital)))
     for expected in ("acceptée en partie", "non retenu", "La commune est exacte.", "05 36 49 00 02"):
         assert expected in text, expected
 
 
 def test_employees_are_listed_with_name_and_position_only(client, person, mine, hospital):
-    colleague = factories.person(
+    colleague = factories.create_person(
         first_name="Éva", last_name="Durand", email="eva@prive.invalid", phone="06 39 98 00 00",
         notes="Note interne",
     )  # fmt: skip
-    factories.affiliation(colleague, hospital, function="Oncologue")
-    factories.affiliation(organisation=hospital, function="Partie", end_on=date(2023, 1, 1))
-    assert "1 professionnel rattaché" in shown(client.get(organisation_url(hospital)))
-    text = shown(client.get(organisation_url(hospital, "professionnels/")))
+    factories.create_affiliation(colleague, hospital, function="Oncologue")
+    factories.create_affiliation(organisation=hospital, function="Partie", end_on=date(2023, 1, 1))
+    assert "1 professionnel rattaché" in get_html(client.get(organisation_url(hospital)))
+    text = get_html(client.get(organisation_url(hospital, "professionnels/")))
     assert "Éva Durand" in text
     assert "Oncologue" in text
     for hidden in ("eva@prive.invalid", "06 39 98 00 00", "Note interne", "Partie"):
@@ -233,8 +233,8 @@ def test_large_organisation_is_listed_in_full(client, person, mine, hospital):
     for rank in range(7):
         factories.OrganisationFactory(kind="site", parent=hospital)
         colleague = factories.PersonFactory()
-        factories.affiliation(colleague, hospital)
-        factories.representative(colleague, hospital, "deputy")
+        factories.create_affiliation(colleague, hospital)
+        factories.create_representative(colleague, hospital, "deputy")
         OrganisationContact.objects.create(organisation=hospital, label=f"Service {rank}", phone="15")
         ChangeProposal.objects.create(
             organisation=hospital, proposed_by=person.user, values={"city": ["", "Albi"]}, state="declined"

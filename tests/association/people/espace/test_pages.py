@@ -13,9 +13,9 @@ from association.people.services.declarations import declare_interests
 from cms.backoffice.roles import Role
 from cms.core.modules import Module
 from tests import factories
-from tests.association.people.accounts.doing import reauthenticate
+from tests.association.people.accounts.helpers import reauthenticate
 from tests.association.people.test_declarations import signed_form_data
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.helpers import get_emails_to
 
 pytestmark = pytest.mark.django_db
 
@@ -56,7 +56,7 @@ def test_home_page_asks_no_declaration_of_somebody_without_a_role(client, person
 
 
 def test_profile_confirmation_is_valid_for_a_year(client, person):
-    factories.affiliation(person, main=True)
+    factories.create_affiliation(person, main=True)
     client.post("/espace/profil/confirmer/")
     person.refresh_from_db()
     assert person.profile_confirmed_on == factories.today()
@@ -151,26 +151,26 @@ def test_inconsistent_declaration_is_rejected(client, person):
 
 @pytest.mark.parametrize(("days", "subjects"), [(-31, 0), (-30, 1), (-1, 1), (0, 2), (1, 1)])
 def test_reminders_are_sent_once_before_and_once_on_expiry(days, subjects):
-    person = factories.person(email="anne@chu.invalid", user=factories.UserFactory())
+    person = factories.create_person(email="anne@chu.invalid", user=factories.UserFactory())
     declaration = declare_interests(person=person, nothing_to_declare=True, source="space")
     for day in (declaration.valid_until - timedelta(days=30), declaration.valid_until + timedelta(days=days)):
         if day <= declaration.valid_until + timedelta(days=days):
             declarations.send_declaration_reminders(day)
             declarations.send_declaration_reminders(day)
-    assert len(mailed("anne@chu.invalid")) == subjects
+    assert len(get_emails_to("anne@chu.invalid")) == subjects
 
 
 def test_declaration_first_reminded_on_its_expiry_day_gets_one_email():
-    person = factories.person(email="anne@chu.invalid", user=factories.UserFactory())
+    person = factories.create_person(email="anne@chu.invalid", user=factories.UserFactory())
     declaration = declare_interests(person=person, nothing_to_declare=True, source="space")
     declarations.send_declaration_reminders(declaration.valid_until)
-    assert len(mailed("anne@chu.invalid")) == 1
+    assert len(get_emails_to("anne@chu.invalid")) == 1
 
 
 def test_records_of_other_people_are_not_found(client, person):
     reauthenticate(client)
-    other = factories.person(email="autre@chu.invalid")
-    affiliation = factories.affiliation(other)
+    other = factories.create_person(email="autre@chu.invalid")
+    affiliation = factories.create_affiliation(other)
     declaration = declare_interests(person=other, nothing_to_declare=True, source="space")
     email = other.emails.get()
     assert client.get(f"/espace/interets/{declaration.pk}/").status_code == 404
@@ -186,9 +186,9 @@ def publish_profile(client, **ticked):
     return client.post("/espace/fiche-publique/", {"published": "on", "presentation": "Bonjour"} | ticked)
 
 
-def test_public_profile_keeps_the_box_of_a_module_that_is_off(client, person, switch_off):
+def test_public_profile_keeps_the_box_of_a_module_that_is_off(client, person, disable_modules):
     publish_profile(client, show_groups="on", show_phone="on")
-    switch_off(Module.GROUPS)
+    disable_modules(Module.GROUPS)
     publish_profile(client)
     profile = PublicProfile.objects.get()
     assert (profile.show_groups, profile.show_phone) == (True, False)
@@ -197,7 +197,7 @@ def test_public_profile_keeps_the_box_of_a_module_that_is_off(client, person, sw
 def test_public_profile_shows_selected_items_only(client, person):
     person.phone = "05 61 00 00 00"
     person.save()
-    factories.affiliation(person, factories.OrganisationFactory(display_name="Clinique des Essais"))
+    factories.create_affiliation(person, factories.OrganisationFactory(display_name="Clinique des Essais"))
     publish_profile(client, show_affiliations="on")
     slug = person.public_profile.slug
     page = Client().get(f"/personnes/{slug}/")
@@ -226,21 +226,24 @@ def test_adding_profession_hides_public_profile_pending_confirmation(client, per
     assert Client().get(url).status_code == 404
 
 
-def test_self_registered_person_is_public_after_staff_verification(client, person, staff):
+def test_self_registered_person_is_public_after_staff_verification(client, person, create_staff_user):
     Person.objects.update(to_confirm="identity")
     assert "quand le réseau aura confirmé votre identité" in client.post(
         "/espace/fiche-publique/", {"published": "on", "presentation": "Nouveau traitement"}, follow=True
     ).text.replace("\u00a0", " ")
     url = f"/personnes/{person.public_profile.slug}/"
     assert Client().get(url).status_code == 404
-    staffer = Client()
-    staffer.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
-    assert "Anne Martin" in staffer.get("/admin/person/?lacking=recognition").text
-    staffer.post(f"/admin/person/reconnaitre/{person.pk}/")
+    backoffice_client = Client()
+    backoffice_client.force_login(create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
+    assert "Anne Martin" in backoffice_client.get("/admin/person/?lacking=recognition").text
+    backoffice_client.post(f"/admin/person/reconnaitre/{person.pk}/")
     assert "Nouveau traitement" not in Client().get(url).text, "that line was not ticked"
     assert Client().get(url).status_code == 200
-    assert "est en ligne" in mailed("anne@chu.invalid")[-1].text
-    assert "déjà confirmée" in staffer.post(f"/admin/person/reconnaitre/{person.pk}/", follow=True).text
+    assert "est en ligne" in get_emails_to("anne@chu.invalid")[-1].text
+    assert (
+        "déjà confirmée"
+        in backoffice_client.post(f"/admin/person/reconnaitre/{person.pk}/", follow=True).text
+    )
 
 
 def test_withdrawing_consent_unpublishes_profile(client, person):

@@ -7,10 +7,8 @@ import time_machine
 from django.utils import timezone
 
 from cms.privacy.subjects import Subject
-from tests.association.privacy.services.erasing import EMAIL
-from tests.association.privacy.services.making import (
-    make,
-)
+from tests.association.privacy.services.erasure_helpers import EMAIL
+from tests.association.privacy.services.factories import create_row
 
 
 @pytest.fixture(autouse=True)
@@ -27,12 +25,12 @@ def today(now):
 
 @pytest.fixture
 def user():
-    return make("people.User", email=EMAIL)
+    return create_row("people.User", email=EMAIL)
 
 
 @pytest.fixture
 def person(user):
-    return make("people.Person", first_name="Zoé", last_name="Canari", user=user)
+    return create_row("people.Person", first_name="Zoé", last_name="Canari", user=user)
 
 
 @pytest.fixture
@@ -41,6 +39,6 @@ def subject(person):
 
 
 @pytest.fixture
-def signed_in(subject):
+def signed_in_subject(subject):
     """The subject of the export that a person downloads from Mon espace."""
     return replace(subject, names=(), is_self_service=True)

@@ -5,9 +5,7 @@ from datetime import date, datetime
 
 from dateutil.relativedelta import relativedelta
 
-from tests.association.privacy.services.making import (
-    make,
-)
+from tests.association.privacy.services.factories import create_row
 
 #: {rule code: (its default period, the function that builds its Case)}
 CASES = {}
@@ -55,5 +53,5 @@ def add_simple_case(code, label, column, **period):
     def build(bounds):
         is_day = column.endswith(("_on", "_until", "file_date"))
         dates = (bounds.expired_on, bounds.kept_on) if is_day else (bounds.expired_at, bounds.kept_at)
-        expired, kept = (make(label, **{column: value}) for value in dates)
+        expired, kept = (create_row(label, **{column: value}) for value in dates)
         return Case([expired], [kept])

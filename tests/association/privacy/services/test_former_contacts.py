@@ -4,7 +4,7 @@ import pytest
 
 from association.privacy.services.former_contacts import erase_former_contacts, get_former_contacts
 from cms.privacy.table_policies import get_table_policies
-from tests.association.privacy.services.making import DAY, MINUTE, make, unchanged
+from tests.association.privacy.services.factories import DAY, MINUTE, assert_unchanged, create_row
 
 
 def ending(column, starts=True):
@@ -24,12 +24,14 @@ def declarations(cutoff):
 
 
 def meetings(cutoff):
-    return ([{"meeting": make("governance.Meeting", ends_at=cutoff + gap)}] for gap in (MINUTE, -MINUTE))
+    return (
+        [{"meeting": create_row("governance.Meeting", ends_at=cutoff + gap)}] for gap in (MINUTE, -MINUTE)
+    )
 
 
 def registrations(cutoff):
     recent, old, undated = (
-        make("catalogue.CourseSession", ends_at=ends_at)
+        create_row("catalogue.CourseSession", ends_at=ends_at)
         for ends_at in (cutoff + MINUTE, cutoff - MINUTE, None)
     )
     withdrawn = [{"session": recent, "state": state} for state in ("cancelled", "refused")]
@@ -37,7 +39,11 @@ def registrations(cutoff):
 
 
 def subscriptions(cutoff):
-    subscription = {"newsletter": make("issues.Newsletter"), "is_subscribed": True, "at": cutoff + MINUTE}
+    subscription = {
+        "newsletter": create_row("issues.Newsletter"),
+        "is_subscribed": True,
+        "at": cutoff + MINUTE,
+    }
     return [subscription], [subscription | {"at": cutoff - MINUTE}, subscription | {"is_subscribed": False}]
 
 
@@ -72,9 +78,9 @@ def test_person_is_former_contact_only_once_link_has_ended(label, now):
     (column,) = POLICIES[label].person
 
     def make_person(link=None):
-        person = make("people.Person", created_at=cutoff - DAY, updated_at=cutoff - DAY)
+        person = create_row("people.Person", created_at=cutoff - DAY, updated_at=cutoff - DAY)
         if link is not None:
-            make(label, **link, **{column: person})
+            create_row(label, **link, **{column: person})
         return person
 
     active_links, ended_links = LINKS[label](cutoff)
@@ -85,14 +91,14 @@ def test_person_is_former_contact_only_once_link_has_ended(label, now):
 
 
 def test_link_without_a_person_keeps_nobody(now):
-    person = make("people.Person", created_at=now - DAY, updated_at=now - DAY)
-    make("steering.Step", responsible=None)
+    person = create_row("people.Person", created_at=now - DAY, updated_at=now - DAY)
+    create_row("steering.Step", responsible=None)
     assert list(get_former_contacts(now)) == [person]
 
 
 def test_contact_with_unsent_warning_is_left_for_next_run():
-    person = make("people.Person")
-    address = make("people.PersonEmail", person=person).address
-    warning = make("outbox.Message", kind="governance.seat_changed", address=address)
-    with unchanged(person, warning):
+    person = create_row("people.Person")
+    address = create_row("people.PersonEmail", person=person).address
+    warning = create_row("outbox.Message", kind="governance.seat_changed", address=address)
+    with assert_unchanged(person, warning):
         assert erase_former_contacts([person]) == 0

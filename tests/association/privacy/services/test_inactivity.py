@@ -11,20 +11,20 @@ from cms.core import audit
 from cms.mail.models import Message
 from cms.privacy.subjects import Subject
 from tests import factories
-from tests.association.privacy.services.making import DAY, MINUTE, assert_stored, make
+from tests.association.privacy.services.factories import DAY, MINUTE, assert_stored, create_row
 
 
 @pytest.mark.parametrize(("period", "months_before_warning"), [(36, 24), (12, 6)])
 def test_warning_is_sent_once_a_year_before_deletion_or_halfway(now, period, months_before_warning):
     set_retention_period(code="people.inactive_accounts", length=period, by=None)
     limit = now - relativedelta(months=months_before_warning)
-    idle, idle_again, warned = (make("people.User", last_login=limit - MINUTE) for _ in range(3))
-    never_used = make("people.User", date_joined=limit - MINUTE)
-    make("privacy.InactivityWarning", user=idle_again, last_seen_at=limit - 999 * DAY)
-    make("privacy.InactivityWarning", user=warned, last_seen_at=warned.last_login)
-    make("people.User", last_login=limit + MINUTE, date_joined=limit - MINUTE)
-    make("people.User", last_login=limit - MINUTE, is_active=False)
-    make("people.User", last_login=limit - MINUTE, is_superuser=True)
+    idle, idle_again, warned = (create_row("people.User", last_login=limit - MINUTE) for _ in range(3))
+    never_used = create_row("people.User", date_joined=limit - MINUTE)
+    create_row("privacy.InactivityWarning", user=idle_again, last_seen_at=limit - 999 * DAY)
+    create_row("privacy.InactivityWarning", user=warned, last_seen_at=warned.last_login)
+    create_row("people.User", last_login=limit + MINUTE, date_joined=limit - MINUTE)
+    create_row("people.User", last_login=limit - MINUTE, is_active=False)
+    create_row("people.User", last_login=limit - MINUTE, is_superuser=True)
 
     assert [inactivity.warn_inactive_accounts() for _ in range(2)] == [3, 0]
     assert {message.address for message in Message.objects.all()} == {
@@ -34,7 +34,7 @@ def test_warning_is_sent_once_a_year_before_deletion_or_halfway(now, period, mon
 
 
 def test_warning_announces_end_of_period_but_gives_at_least_thirty_days(now):
-    idle, overdue = (make("people.User", last_login=now - days * DAY) for days in (800, 2000))
+    idle, overdue = (create_row("people.User", last_login=now - days * DAY) for days in (800, 2000))
     inactivity.warn_inactive_accounts()
     for user, deleted_at in ((idle, idle.last_login + relativedelta(years=3)), (overdue, now + 30 * DAY)):
         assert date_format(deleted_at, "F Y") in Message.objects.get(address=user.email).text
@@ -49,10 +49,10 @@ class TestAccountDeletion:
 
     def test_address_is_erased_only_if_verified_and_not_on_a_record(self, erased_subjects):
         verified, with_record = factories.UserFactory.create_batch(2)
-        factories.person(user=with_record, email=with_record.email)
+        factories.create_person(user=with_record, email=with_record.email)
         unverified = factories.UserFactory(verified=False)
-        make("account.EmailAddress", user=unverified, email=unverified.email, verified=False)
-        make("account.EmailAddress", user=unverified, verified=True)
+        create_row("account.EmailAddress", user=unverified, email=unverified.email, verified=False)
+        create_row("account.EmailAddress", user=unverified, verified=True)
         inactivity.delete_accounts([verified, with_record, unverified])
         assert erased_subjects == [
             Subject(user_id=verified.pk, emails=(verified.email,)),
@@ -62,7 +62,8 @@ class TestAccountDeletion:
 
     def test_record_loses_only_a_self_declared_rpps_number(self, erased_subjects):
         declared, trusted = (
-            factories.person(user=make("people.User"), rpps=rpps) for rpps in ("10003456786", "10001234567")
+            factories.create_person(user=create_row("people.User"), rpps=rpps)
+            for rpps in ("10003456786", "10001234567")
         )
         audit.record(declared, "people.edit_own_profile", user=declared.user, data={"fields": ["rpps"]})
         inactivity.delete_accounts([declared.user, trusted.user])

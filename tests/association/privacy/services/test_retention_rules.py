@@ -6,13 +6,13 @@ A new rule needs a line here or, in a module of cases, a function decorated with
 import pytest
 
 from cms.privacy.retention import get_retention_rules
-from tests.association.privacy.services import cases_of_other_apps, cases_of_the_association  # noqa: F401 (they add their cases)
-from tests.association.privacy.services.making import (
+from tests.association.privacy.services import association_retention_cases, other_retention_cases  # noqa: F401 (they add their cases)
+from tests.association.privacy.services.factories import (
     DAY,
     MINUTE,
     assert_deleted,
     assert_stored,
-    unchanged,
+    assert_unchanged,
 )
 from tests.association.privacy.services.retention import CASES, Bounds, add_simple_case
 
@@ -33,7 +33,7 @@ def test_rule_purges_expired_rows_and_keeps_the_others(code, now):
     cutoff = rule.cutoff(now, rule.default)
 
     assert sorted(row.pk for row in rule.find_expired(cutoff)) == sorted(row.pk for row in rows.expired)
-    with unchanged(*rows.kept):
+    with assert_unchanged(*rows.kept):
         assert rule.purge_rows(rule.find_expired(cutoff)) == len(rows.expired)
 
     for row in rows.expired:

@@ -13,7 +13,7 @@ from association.privacy.services.subjects import (
 )
 from cms.privacy.subjects import Subject
 from tests import factories
-from tests.association.privacy.services.making import make
+from tests.association.privacy.services.factories import create_row
 
 EMAIL = "zoe@chu.invalid"
 BY_STAFF = "Import"
@@ -22,24 +22,26 @@ BY_A_MEMBER = PersonEmail.FROM_TRAINING
 
 
 def make_person(source=BY_STAFF, **values):
-    person = factories.person(**values)
-    make("people.PersonEmail", person=person, address=EMAIL, source=source)
+    person = factories.create_person(**values)
+    create_row("people.PersonEmail", person=person, address=EMAIL, source=source)
     return person
 
 
 def merge_accounts_into(person, *users, **values):
     journal = {"entries": [], "accounts": [user.pk for user in users]}
-    make("merging.Merge", **{"survivor_id": person.pk, "absorbed_id": 9_000_001, "journal": journal} | values)
+    create_row(
+        "merging.Merge", **{"survivor_id": person.pk, "absorbed_id": 9_000_001, "journal": journal} | values
+    )
 
 
 def test_person_and_account_give_the_same_subject():
     stranger = factories.UserFactory()
     user = factories.UserFactory(email="compte@chu.invalid")
-    factories.person(user=stranger, email="autre@chu.invalid")
+    factories.create_person(user=stranger, email="autre@chu.invalid")
     person = make_person(first_name="Zoé", last_name="Canari", rpps="10001234567", user=user)
-    make("account.EmailAddress", user=user, verified=False)
-    make("people.Invitation", accepted_by=user, first_name="Zoé", last_name="Serin")
-    make("people.Invitation", accepted_by=stranger)
+    create_row("account.EmailAddress", user=user, verified=False)
+    create_row("people.Invitation", accepted_by=user, first_name="Zoé", last_name="Serin")
+    create_row("people.Invitation", accepted_by=stranger)
     names = (("Zoé", "Canari"), ("Zoé", "Serin"))
     expected = Subject(person.pk, user.pk, (user.email, EMAIL), names, "10001234567")
     assert build_subject(person=person) == build_subject(user=user) == expected
@@ -81,7 +83,7 @@ def test_address_of_an_unlinked_account_is_the_persons_unless_the_account_is_sta
 
 
 def test_address_of_a_second_account_is_the_persons_only_after_a_merge():
-    person = make_person(user=make("people.User"))
+    person = make_person(user=create_row("people.User"))
     second = factories.UserFactory(email=EMAIL)
     assert build_subject(person=person).emails == ()
     merge_accounts_into(person, second)
@@ -89,14 +91,14 @@ def test_address_of_a_second_account_is_the_persons_only_after_a_merge():
 
 
 def test_only_closed_unlinked_accounts_of_merged_records_are_erased_too():
-    person = factories.person()
-    active = make("people.User")
-    closed, relinked, of_another = (make("people.User", is_active=False) for _ in range(3))
-    factories.person(user=relinked)
+    person = factories.create_person()
+    active = create_row("people.User")
+    closed, relinked, of_another = (create_row("people.User", is_active=False) for _ in range(3))
+    factories.create_person(user=relinked)
     merge_accounts_into(person, closed, active, relinked)
     merge_accounts_into(person, journal=None)
     merge_accounts_into(person, of_another, content_type=ContentType.objects.get_for_model(Organisation))
-    merge_accounts_into(factories.person(), of_another, absorbed_id=9_000_002)
+    merge_accounts_into(factories.create_person(), of_another, absorbed_id=9_000_002)
     subject = Subject(person.pk)
     signed_in = Subject(person.pk, is_self_service=True)
     assert get_linked_subjects(subject) == [subject, Subject(user_id=closed.pk)]

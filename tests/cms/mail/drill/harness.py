@@ -11,7 +11,7 @@ from tests import scratch
 from tests.scratch import ALIAS
 
 SETTINGS = "tests.cms.mail.drill.settings"
-CARELESS = ("-m", "tests.cms.mail.drill.careless")
+UNSAFE_SENDER = ("-m", "tests.cms.mail.drill.unsafe_sender")
 #: The queue is refilled below this number of messages, so that senders are busy when they are killed.
 BACKLOG = 80
 
@@ -20,7 +20,9 @@ class Drill(CrashDrill):
     sender = ("manage.py", "send_mail")
 
     def __init__(self, folder, url):
-        super().__init__(folder, scratch.environment(folder, url, DJANGO_SETTINGS_MODULE=SETTINGS), ALIAS)
+        super().__init__(
+            folder, scratch.build_environment(folder, url, DJANGO_SETTINGS_MODULE=SETTINGS), ALIAS
+        )
         self.messages = Message.objects.using(ALIAS)
 
     def write(self, number):
@@ -49,13 +51,13 @@ class Drill(CrashDrill):
         """Expire all leases, run one more sender, and return the state of each message."""
         past = timezone.now() - timedelta(seconds=1)
         self.messages.exclude(lease_until=None).update(lease_until=past)
-        assert scratch.manage("send_mail", "--once", env=self.environment).wait(timeout=60) == 0
+        assert scratch.start_command("send_mail", "--once", env=self.environment).wait(timeout=60) == 0
         rows = self.messages.values_list("message_id", "state")
         return {name.partition("@")[0]: state for name, state in rows}
 
     def listed(self):
         """Return the number of uncertain messages that the back-office page lists."""
-        process = scratch.python(
+        process = scratch.start_python(
             "-m", "tests.cms.mail.drill.screen", env=self.environment, stdout=subprocess.PIPE, text=True
         )
         page, _ = process.communicate(timeout=60)

@@ -16,7 +16,7 @@ from cms.ops.backup.errors import BackupError
 from cms.ops.backup.id_gap import SKIPPED_IDS
 from cms.site.search.models import SearchEntry
 from tests import scratch
-from tests.cms.ops.backup.house import House, add_person
+from tests.cms.ops.backup.installation import Installation, add_person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.postgresql]
 TRIAL_KEY = "the key of the trial"
@@ -34,9 +34,9 @@ def read_people():
 def test_trial_moves_to_postgresql(tmp_path):
     trial_folder = tmp_path / "trial"
     with scratch.new_sqlite(trial_folder) as url:
-        trial = House(trial_folder, url)
+        trial = Installation(trial_folder, url)
         trial.env["SECRET_KEY"] = TRIAL_KEY
-        trial.furnish()
+        trial.populate()
         SearchEntry(source="page", record_id=1, title="Sevrage", words="tabac").save(using=scratch.ALIAS)
         Message(address="eva@chu.invalid", message_id="<1@reseau>").save(using=scratch.ALIAS)
         secret = Message(address="eva@chu.invalid", message_id="<2@reseau>", is_secret=True)
@@ -48,7 +48,7 @@ def test_trial_moves_to_postgresql(tmp_path):
         invalid_archive = trial.back_up()
 
     with scratch.copied_database(tmp_path) as url:
-        server = House(tmp_path, url)
+        server = Installation(tmp_path, url)
         server.env["SECRET_KEY_FALLBACKS"] = TRIAL_KEY
         before = server.state()
         code, output = server.restore(invalid_archive, "--force")

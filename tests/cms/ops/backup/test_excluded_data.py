@@ -46,7 +46,7 @@ def message(secret, state=State.QUEUED, **fields):
 
 
 @pytest.fixture
-def lived_in(house):
+def lived_in(installation):
     """Add a session and four messages to the installation.
 
     Returns:
@@ -64,20 +64,20 @@ def lived_in(house):
     claimed = message(True, State.CLAIMED, lease_owner=uuid.uuid4(), lease_until=tomorrow)
     sent = message(True, State.ACCEPTED, settled_at=timezone.now())
     MessageEvent(message=sent, kind="accepted").save(using=scratch.ALIAS)
-    house.leave()
-    return house, ordinary, queued, claimed, sent
+    installation.close_connection()
+    return installation, ordinary, queued, claimed, sent
 
 
 def test_archive_excludes_sessions_and_confidential_text(lived_in):
-    house, ordinary, *confidential = lived_in
-    archive = house.back_up()
+    installation, ordinary, *confidential = lived_in
+    archive = installation.back_up()
     assert SESSION.encode() not in archive.read_bytes()
     # Only the ordinary message keeps the link, in its text, HTML and attachment. PostgreSQL dumps binary
     # content in hexadecimal.
     archive_bytes = archive.read_bytes()
     link = LINK.encode()
     assert archive_bytes.count(link) + archive_bytes.count(link.hex().encode()) == 3
-    code, output = house.restore(archive, "--force")
+    code, output = installation.restore(archive, "--force")
     assert code == 0, output
     assert not Session.objects.using(scratch.ALIAS).exists()
     assert not UserSession.objects.using(scratch.ALIAS).exists()
@@ -100,22 +100,22 @@ def test_archive_excludes_sessions_and_confidential_text(lived_in):
     assert message(False).pk > confidential[-1].pk  # The ID sequence is not reset.
 
 
-def test_archive_excludes_shared_password(house):
+def test_archive_excludes_shared_password(installation):
     collection = Collection.objects.using(scratch.ALIAS).first()
     restriction = CollectionViewRestriction(
         collection=collection, restriction_type="password", password="Zz-partage"
     )
     CollectionViewRestriction.objects.using(scratch.ALIAS).bulk_create([restriction])
-    assert b"Zz-partage" not in house.back_up().read_bytes()
+    assert b"Zz-partage" not in installation.back_up().read_bytes()
 
 
-def test_backup_works_before_new_migrations_are_applied(house):
+def test_backup_works_before_new_migrations_are_applied(installation):
     with connections[scratch.ALIAS].cursor() as cursor:
         cursor.execute("DROP TABLE full_export_fullexport")
-    assert house.back_up()
+    assert installation.back_up()
 
 
-def test_archive_excludes_votes_of_open_secret_ballot(house):
+def test_archive_excludes_votes_of_open_secret_ballot(installation):
     """Rows are dumped in write order, which would link each vote to its voter."""
 
     def saved(model, **fields):
@@ -138,8 +138,8 @@ def test_archive_excludes_votes_of_open_secret_ballot(house):
         for number, is_secret in enumerate((True, False), 1)
     )
     saved(SecretVote, ballot=secret_ballot, box_index=0, choice=["for"])
-    archive = house.back_up()
-    code, output = house.restore(archive, "--force")
+    archive = installation.back_up()
+    code, output = installation.restore(archive, "--force")
     assert code == 0, output
     assert not SecretVote.objects.using(scratch.ALIAS).exists()
     restored_ballots = Ballot.objects.using(scratch.ALIAS).in_bulk()
@@ -150,47 +150,47 @@ def test_archive_excludes_votes_of_open_secret_ballot(house):
     assert "à refaire" in restored_ballots[secret_ballot.pk].void_reason
 
 
-def test_encrypted_archive_is_restored_only_with_its_private_key(house):
+def test_encrypted_archive_is_restored_only_with_its_private_key(installation):
     import pyrage
 
     right_key = pyrage.x25519.Identity.generate()
     wrong_key = pyrage.x25519.Identity.generate()
     keys = {"mine": right_key, "other": wrong_key}
     for name, key in keys.items():
-        (house.folder / name).write_text(f"# public key: {key.to_public()}\n{key}\n")
-    before = house.state()
-    code, output = house.manage("backup", BACKUP_PUBLIC_KEY=str(right_key.to_public()))
+        (installation.folder / name).write_text(f"# public key: {key.to_public()}\n{key}\n")
+    before = installation.state()
+    code, output = installation.manage("backup", BACKUP_PUBLIC_KEY=str(right_key.to_public()))
     assert code == 0, output
-    (archive,) = house.backups.iterdir()
+    (archive,) = installation.backups.iterdir()
     assert archive.name.endswith(".tar.age")
     assert archive.stat().st_mode & 0o077 == 0
     assert b"convention" not in archive.read_bytes()
-    house.ruin()
+    installation.damage()
     for arguments, expected_error in (
         ((), "--key"),
-        (("--key", house.folder / "other"), "une autre clé"),
-        (("--key", house.folder / "absent"), "n’est pas le fichier"),
+        (("--key", installation.folder / "other"), "une autre clé"),
+        (("--key", installation.folder / "absent"), "n’est pas le fichier"),
     ):
-        code, output = house.restore(archive, "--force", *arguments)
+        code, output = installation.restore(archive, "--force", *arguments)
         assert code != 0
         assert expected_error in output
-    code, output = house.restore(archive, "--force", "--key", house.folder / "mine")
+    code, output = installation.restore(archive, "--force", "--key", installation.folder / "mine")
     assert code == 0, output
-    assert house.state() == before
+    assert installation.state() == before
 
 
-def test_backup_fails_with_invalid_public_key(house):
-    code, output = house.manage("backup", BACKUP_PUBLIC_KEY="age1nonsense")
+def test_backup_fails_with_invalid_public_key(installation):
+    code, output = installation.manage("backup", BACKUP_PUBLIC_KEY="age1nonsense")
     assert code != 0
     assert "BACKUP_PUBLIC_KEY" in output
-    assert list(house.backups.iterdir()) == []
+    assert list(installation.backups.iterdir()) == []
 
 
-def test_only_a_demonstration_restores_the_archive_of_a_demonstration(house, settings):
+def test_only_a_demonstration_restores_the_archive_of_a_demonstration(installation, settings):
     user = User(email="medecin@demo.invalid", is_active=False)
     user.save(using=scratch.ALIAS)
     EmailAddress(user=user, email=user.email, verified=True).save(using=scratch.ALIAS)
-    archive = house.back_up()  # The DEMO setting is off: the data alone tells.
+    archive = installation.back_up()  # The DEMO setting is off: the data alone tells.
     with pytest.raises(BackupError, match="celle de la démonstration"):
         check_archive(archive=archive)
     settings.DEMO = True

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 import pytest
 
 from cms.ops.backup import exposed_files
-from tests.project.test_settings import GOOD, run
+from tests.project.test_settings import GOOD, run_python
 
 
 @pytest.fixture
@@ -72,7 +72,7 @@ connection.cursor().execute("CREATE TABLE something (id integer)")
 
 @pytest.mark.slow
 def test_production_files_are_private_to_site_user(tmp_path):
-    result = run("-c", WRITING, folder=tmp_path, **GOOD)
+    result = run_python("-c", WRITING, folder=tmp_path, **GOOD)
     assert result.returncode == 0, result.stderr
     written_files = [path for path in tmp_path.rglob("*") if path.is_file()]
     assert {path.name for path in written_files} >= {"proces-verbal.pdf", "maillage.sqlite3"}
@@ -82,7 +82,9 @@ def test_production_files_are_private_to_site_user(tmp_path):
 @pytest.mark.slow
 def test_collected_static_files_are_world_readable(tmp_path):
     static = tmp_path / "static"
-    result = run("manage.py", "collectstatic", "--noinput", folder=tmp_path, STATIC_ROOT=str(static), **GOOD)
+    result = run_python(
+        "manage.py", "collectstatic", "--noinput", folder=tmp_path, STATIC_ROOT=str(static), **GOOD
+    )
     assert result.returncode == 0, result.stderr
     files = [static, *static.rglob("*")]
     assert any(path.suffix == ".gz" for path in files)

@@ -12,17 +12,17 @@ import pytest
 
 from cms.ops.backup import storages
 from tests import scratch
-from tests.cms.ops.backup.house import FILES, rebuild_archive
+from tests.cms.ops.backup.installation import FILES, rebuild_archive
 
 pytestmark = [pytest.mark.release, pytest.mark.django_db, pytest.mark.both_databases, pytest.mark.slow]
 MANY = 60 * 1024 * 1024
 
 
-def killed_when(house, sign, *arguments):
+def killed_when(installation, sign, *arguments):
     """Start a management command, kill it as soon as `sign()` is true, and return its exit code."""
-    house.leave()
-    process = scratch.manage(
-        *map(str, arguments), env=house.env, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+    installation.close_connection()
+    process = scratch.start_command(
+        *map(str, arguments), env=installation.env, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
     )
     deadline = time.monotonic() + 120
     while not sign() and process.poll() is None and time.monotonic() < deadline:
@@ -31,38 +31,38 @@ def killed_when(house, sign, *arguments):
     return process.wait()
 
 
-def test_a_killed_backup_leaves_no_archive_and_the_next_one_cleans_up(house):
-    with (house.folder / "media" / "film.bin").open("wb") as film:
+def test_a_killed_backup_leaves_no_archive_and_the_next_one_cleans_up(installation):
+    with (installation.folder / "media" / "film.bin").open("wb") as film:
         film.truncate(MANY)
 
     def half_written():
-        return any(path.stat().st_size > MANY // 10 for path in house.backups.glob(".*/archive.tar"))
+        return any(path.stat().st_size > MANY // 10 for path in installation.backups.glob(".*/archive.tar"))
 
-    assert killed_when(house, half_written, "backup") == -9
-    assert house.archives() == []
-    assert len(list(house.backups.iterdir())) == 1
-    archive = house.back_up()
-    assert list(house.backups.iterdir()) == [archive]
+    assert killed_when(installation, half_written, "backup") == -9
+    assert installation.archives() == []
+    assert len(list(installation.backups.iterdir())) == 1
+    archive = installation.back_up()
+    assert list(installation.backups.iterdir()) == [archive]
 
 
-def test_killed_restore_changes_nothing_and_can_be_rerun(house):
-    with (house.folder / "media" / "film.bin").open("wb") as film:
+def test_killed_restore_changes_nothing_and_can_be_rerun(installation):
+    with (installation.folder / "media" / "film.bin").open("wb") as film:
         film.truncate(MANY)
-    before = house.state()
-    archive = house.back_up()
-    house.ruin()
-    damaged_state = house.state()
+    before = installation.state()
+    archive = installation.back_up()
+    installation.damage()
+    damaged_state = installation.state()
 
     def half_prepared():
-        return any((house.folder / "media" / ".restoring").rglob("film.bin"))
+        return any((installation.folder / "media" / ".restoring").rglob("film.bin"))
 
-    assert killed_when(house, half_prepared, "restore", archive, "--force") == -9
-    tables, files = house.state()
+    assert killed_when(installation, half_prepared, "restore", archive, "--force") == -9
+    tables, files = installation.state()
     assert tables == damaged_state[0]
     assert {name: files[name] for name in damaged_state[1]} == damaged_state[1]
-    code, output = house.restore(archive, "--force")
+    code, output = installation.restore(archive, "--force")
     assert code == 0, output
-    assert house.state() == before
+    assert installation.state() == before
 
 
 #: This script runs a restore that is killed after the files are swapped and before the database is restored.
@@ -77,29 +77,31 @@ call_command("restore", sys.argv[1], force=True)
 """
 
 
-def test_restore_killed_after_file_swap_keeps_former_files(house, tmp_path):
-    archive = house.back_up()
-    house.ruin()
-    damaged_tables = house.tables()
-    process = scratch.python("-c", DIES_BEFORE_THE_DATABASE, str(archive), env=house.env)
+def test_restore_killed_after_file_swap_keeps_former_files(installation, tmp_path):
+    archive = installation.back_up()
+    installation.damage()
+    damaged_tables = installation.tables()
+    process = scratch.start_python("-c", DIES_BEFORE_THE_DATABASE, str(archive), env=installation.env)
     assert process.wait(timeout=120) == -9
-    assert (house.folder / "media/documents/convention.pdf").read_bytes() != b"ruined"
+    assert (installation.folder / "media/documents/convention.pdf").read_bytes() != b"ruined"
 
     def read_remaining_files():
-        return sorted(path.read_bytes() for path in (house.folder / "media").rglob("*") if path.is_file())
+        return sorted(
+            path.read_bytes() for path in (installation.folder / "media").rglob("*") if path.is_file()
+        )
 
     for arguments in (
         [archive],
         [rebuild_archive(archive, tmp_path / "lying.tar", change=inflate_manifest_row_count), "--force"],
     ):
-        code, output = house.restore(*arguments)
+        code, output = installation.restore(*arguments)
         assert code == 1, output
         assert {b"ruined", b"newer"} < set(read_remaining_files())
-        assert house.tables() == damaged_tables
-    code, output = house.restore(archive, "--force")
+        assert installation.tables() == damaged_tables
+    code, output = installation.restore(archive, "--force")
     assert code == 0, output
-    assert "Perdue" not in house.names()
-    assert set(house.files()) == set(FILES)
+    assert "Perdue" not in installation.names()
+    assert set(installation.files()) == set(FILES)
 
 
 def inflate_manifest_row_count(manifest):

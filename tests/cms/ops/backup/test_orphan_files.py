@@ -17,7 +17,7 @@ from association.merging.services.merging import merge
 from cms.ops.backup import orphan_files
 from cms.ops.backup.errors import BackupError
 from tests import factories
-from tests.public_site import picture
+from tests.public_site import create_image
 
 pytestmark = [pytest.mark.django_db, pytest.mark.real_clock, pytest.mark.usefixtures("empty_storages")]
 
@@ -33,7 +33,7 @@ def in_two_days():
 
 
 def test_only_orphan_files_are_deleted_after_one_day(site):
-    needed = [picture().file.name for _ in range(2)] + [written("autre/logo.png")]
+    needed = [create_image().file.name for _ in range(2)] + [written("autre/logo.png")]
     orphan = written("quality/trainers/cv.pdf", storages["private"])
     assert orphan_files.delete_orphan_files() == 0
     with in_two_days():
@@ -58,7 +58,10 @@ def test_cleanup_needs_confirmation_when_no_file_is_referenced():
 def test_scan_needed_to_undo_merge_is_kept():
     name = written("signatures/charte.pdf", storages["private"])
     merge_record = merge(
-        model="people.Person", survivor_id=factories.person().pk, absorbed_id=factories.person().pk, user=None
+        model="people.Person",
+        survivor_id=factories.create_person().pk,
+        absorbed_id=factories.create_person().pk,
+        user=None,
     )
     journal_entry = {"act": "drop", "model": "membership.signature", "pk": 1, "before": {"scan": name}}
     with in_two_days():

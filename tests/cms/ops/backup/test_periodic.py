@@ -18,7 +18,7 @@ from cms.ops.backup.errors import BackupError
 from cms.ops.backup.management.commands import backup
 from cms.ops.jobs.models import LastResult, Operation
 from cms.ops.jobs.results import get_last_result, record_result
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 
 
 @pytest.fixture
@@ -109,7 +109,7 @@ def test_administrator_is_warned_without_daily_backup(settings, staff_client):
 
     def warned():
         home, jobs = (
-            shown(administrator.get(page)) for page in ("/admin/", "/admin/reports/taches-de-fond/")
+            get_html(administrator.get(page)) for page in ("/admin/", "/admin/reports/taches-de-fond/")
         )
         advice = administrator.get("/health/").json()["checks"]["backup"].get("advice")
         warning_flags = {
@@ -128,7 +128,7 @@ def test_administrator_is_warned_without_daily_backup(settings, staff_client):
     assert warned()
     settings.BACKUP_DIR = "/backups"
     assert not warned()
-    assert "Sauvegardes à rétablir" in shown(administrator.get("/admin/"))
+    assert "Sauvegardes à rétablir" in get_html(administrator.get("/admin/"))
 
 
 def test_missing_postgresql_tools_error_names_what_to_install(monkeypatch, tmp_path):

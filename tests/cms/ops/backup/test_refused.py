@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from cms.ops.backup import services
 from cms.ops.backup.archive import Manifest, MemberDigest
 from cms.ops.backup.errors import BackupError
-from tests.cms.ops.backup.house import rebuild_archive
+from tests.cms.ops.backup.installation import rebuild_archive
 
 pytestmark = pytest.mark.django_db
 
@@ -37,25 +37,25 @@ def refused(monkeypatch):
 
 
 @pytest.fixture
-def stopped(backed_up):
+def stopped(damaged_installation):
     """Return a function that runs a restore, asserts that nothing changed and gives its output."""
-    house, _ = backed_up
+    installation, _ = damaged_installation
 
     def attempt(archive, *arguments, **env):
-        before = house.state()
-        code, output = house.restore(archive, *arguments, **env)
+        before = installation.state()
+        code, output = installation.restore(archive, *arguments, **env)
         assert code == 1, output
         assert "Traceback" not in output
-        assert house.state() == before
-        assert not list(house.folder.glob(".restoring-*"))
+        assert installation.state() == before
+        assert not list(installation.folder.glob(".restoring-*"))
         return output
 
     return attempt
 
 
 @pytest.fixture
-def archive(backed_up):
-    return backed_up[1]
+def archive(damaged_installation):
+    return damaged_installation[1]
 
 
 def test_restore_refuses_non_empty_installation_without_force(archive, stopped):
@@ -68,11 +68,11 @@ def test_restore_refuses_different_key(archive, stopped):
     assert "autre SECRET_KEY" in stopped(archive, "--force", SECRET_KEY="another key, " * 5)
 
 
-def test_check_verifies_archive_and_changes_nothing(backed_up, stopped):
-    house, archive = backed_up
-    before = house.state()
-    code, output = house.restore(archive, "--check", "--force")
-    assert (code, house.state()) == (0, before)
+def test_check_verifies_archive_and_changes_nothing(damaged_installation, stopped):
+    installation, archive = damaged_installation
+    before = installation.state()
+    code, output = installation.restore(archive, "--check", "--force")
+    assert (code, installation.state()) == (0, before)
     assert "intacte" in output
     assert "autre SECRET_KEY" in stopped(archive, "--check", SECRET_KEY="another key, " * 5)
 
@@ -171,16 +171,16 @@ def test_restore_refuses_database_not_matching_manifest(archive, tmp_path, stopp
 
 
 @pytest.mark.both_databases
-def test_restore_refuses_running_site(backed_up, archive):
-    house, _ = backed_up
-    house.leave()
-    url = house.env["DATABASE_URL"]
+def test_restore_refuses_running_site(damaged_installation, archive):
+    installation, _ = damaged_installation
+    installation.close_connection()
+    url = installation.env["DATABASE_URL"]
     connect = psycopg2.connect if connection.vendor == "postgresql" else _sqlite
     with closing(connect(url)):
-        code, output = house.restore(archive, "--force")
+        code, output = installation.restore(archive, "--force")
     assert code == 1
     assert "en service" in output
-    assert house.names() == {"Perdue"}
+    assert installation.names() == {"Perdue"}
 
 
 def _sqlite(url):
@@ -189,9 +189,9 @@ def _sqlite(url):
     return session
 
 
-def test_backup_refuses_destination_among_backed_up_files(backed_up):
-    house, _ = backed_up
-    code, output = house.manage("backup", "--to", house.folder / "media" / "backups")
+def test_backup_refuses_destination_among_backed_up_files(damaged_installation):
+    installation, _ = damaged_installation
+    code, output = installation.manage("backup", "--to", installation.folder / "media" / "backups")
     assert code == 1
     assert "choisissez un autre dossier" in output
 

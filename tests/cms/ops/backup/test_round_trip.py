@@ -20,25 +20,25 @@ from cms.ops.backup.errors import BackupError
 from cms.ops.backup.signature import verify_archive_signature
 from newsletter.audiences.models import Contact
 from tests import scratch
-from tests.cms.ops.backup.house import FILES, add_person, member_names
+from tests.cms.ops.backup.installation import FILES, add_person, list_member_names
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
 
 
-def test_restore_recovers_all_rows_and_files(house):
-    before = house.state()
-    archive = house.back_up()
-    assert_archive_is_stored_safely(house, archive)
-    house.ruin()
-    assert house.state() != before
-    code, output = house.restore(archive, "--force")
+def test_restore_recovers_all_rows_and_files(installation):
+    before = installation.state()
+    archive = installation.back_up()
+    assert_archive_is_stored_safely(installation, archive)
+    installation.damage()
+    assert installation.state() != before
+    code, output = installation.restore(archive, "--force")
     assert code == 0, output
     assert "Restauré" in output
-    assert house.state() == before
-    assert set(house.files()) == set(FILES)
-    assert house.manage("migrate", "--check")[0] == 0
+    assert installation.state() == before
+    assert set(installation.files()) == set(FILES)
+    assert installation.manage("migrate", "--check")[0] == 0
     add_person("Hugo", "Nouveau")  # The ID sequence is not reset.
-    assert "Nouveau" in house.names()
+    assert "Nouveau" in installation.names()
 
 
 def test_commit_is_read_from_release_file_or_is_unknown(settings, tmp_path):
@@ -48,7 +48,7 @@ def test_commit_is_read_from_release_file_or_is_unknown(settings, tmp_path):
     assert services.get_commit() == "abc123"
 
 
-def test_messages_possibly_sent_since_backup_are_held_for_review(house):
+def test_messages_possibly_sent_since_backup_are_held_for_review(installation):
     """The worker, which sends e-mail when no sender runs, must not send them either."""
     messages = Message.objects.using(scratch.ALIAS)
     for index, not_before in enumerate((None, timezone.now(), timezone.now() + timedelta(days=2))):
@@ -56,8 +56,8 @@ def test_messages_possibly_sent_since_backup_are_held_for_review(house):
         messages.create(
             address="eva@chu.invalid", message_id=f"<{index}@reseau>", not_before=not_before, **fields
         )
-    archive = house.back_up()
-    code, output = house.restore(archive, "--force")
+    archive = installation.back_up()
+    code, output = installation.restore(archive, "--force")
     assert code == 0, output
     assert "ne seront pas renvoyés automatiquement" in output
     assert list(messages.order_by("pk").values_list("state", flat=True)) == [
@@ -66,37 +66,37 @@ def test_messages_possibly_sent_since_backup_are_held_for_review(house):
         "queued",
     ]
     assert "restauré" in messages.earliest("pk").reply
-    house.leave()
+    installation.close_connection()
 
 
-def test_ids_assigned_since_backup_are_not_reused_after_restore(house):
+def test_ids_assigned_since_backup_are_not_reused_after_restore(installation):
     """Personal links sent since the backup contain these IDs and would open somebody else's record."""
 
     def numbers():
         person = add_person("Hugo", "Nouveau")
         contact = Contact.objects.using(scratch.ALIAS).create(address="hugo@chu.invalid")
-        house.leave()
+        installation.close_connection()
         return person.pk, contact.pk
 
-    archive = house.back_up()
+    archive = installation.back_up()
     lost_ids = numbers()
-    assert house.restore(archive, "--force")[0] == 0
+    assert installation.restore(archive, "--force")[0] == 0
     assert all(new > old for new, old in zip(numbers(), lost_ids, strict=True))
 
 
-def assert_archive_is_stored_safely(house, archive):
+def assert_archive_is_stored_safely(installation, archive):
     """Assert that the archive is owner-only, alone in its folder, free of the key and readable by tar."""
     assert stat.S_IMODE(archive.stat().st_mode) == 0o600
-    assert list(house.backups.iterdir()) == [archive]
+    assert list(installation.backups.iterdir()) == [archive]
     assert f"-v{services.get_product_version()}-{services.get_commit()[:10]}".rstrip("-") in archive.name
     assert settings.SECRET_KEY.encode() not in archive.read_bytes()
-    names = member_names(archive)
+    names = list_member_names(archive)
     assert names[0].startswith("database.")
     assert names[-1] == "manifest.json"
     assert {"files/default/images/réunion.png", "files/private/signatures/1.pdf"} < set(names)
 
 
-def test_backup_of_live_site_is_consistent_snapshot(house):
+def test_backup_of_live_site_is_consistent_snapshot(installation):
     """A thread keeps inserting two rows per transaction. The archive never holds only one of a pair."""
     stop = threading.Event()
     main_connection = connections[scratch.ALIAS]
@@ -112,22 +112,22 @@ def test_backup_of_live_site_is_consistent_snapshot(house):
     writer = threading.Thread(target=write_pairs)
     writer.start()
     try:
-        archive = house.back_up()
+        archive = installation.back_up()
     finally:
         stop.set()
         writer.join()
     pairs = Person.objects.using(scratch.ALIAS).filter(last_name__startswith="Paire")
     written_count = pairs.count()
-    assert house.restore(archive, "--force")[0] == 0
+    assert installation.restore(archive, "--force")[0] == 0
     assert pairs.filter(first_name="un").count() == pairs.filter(first_name="deux").count()
     assert pairs.count() <= written_count
     assert written_count > 0
 
 
 @pytest.fixture
-def changing(house, monkeypatch):
+def changing(installation, monkeypatch):
     """Return a function that makes a backup while a callback changes an already listed file."""
-    changed_path = house.folder / "media" / "documents" / "convention.pdf"
+    changed_path = installation.folder / "media" / "documents" / "convention.pdf"
     storage_folders = {"default": changed_path.parent.parent}
     monkeypatch.setattr(storages, "get_storage_folders", lambda: storage_folders)
     original_list_files = storages.list_files
@@ -144,7 +144,7 @@ def changing(house, monkeypatch):
                 yield path
 
         monkeypatch.setattr(storages, "list_files", listed)
-        return services.back_up(to=house.backups)
+        return services.back_up(to=installation.backups)
 
     return backed_up
 
@@ -172,12 +172,12 @@ def test_file_growing_during_backup_still_gives_valid_archive(changing, monkeypa
     assert len(read_verified_archive(outcome.path)) == 2
 
 
-def test_file_truncated_during_backup_aborts_backup(changing, house, monkeypatch):
+def test_file_truncated_during_backup_aborts_backup(changing, installation, monkeypatch):
     during_the_reading(monkeypatch, lambda path: path.write_bytes(b""))
     with pytest.raises(BackupError, match="a changé pendant la sauvegarde"):
         changing(lambda path: None)
-    assert house.archives() == []
-    assert list(house.backups.iterdir()) == []
+    assert installation.archives() == []
+    assert list(installation.backups.iterdir()) == []
 
 
 def during_the_reading(monkeypatch, action):
@@ -202,17 +202,17 @@ def read_verified_archive(path):
         return {member.name for member in reader.members} - set(NoDatabase.MEMBERS)
 
 
-def test_local_folder_is_archived_but_never_installed(house):
-    folder = house.folder / "network"
+def test_local_folder_is_archived_but_never_installed(installation):
+    folder = installation.folder / "network"
     (folder / ".git").mkdir(parents=True)
     (folder / ".git/config").write_text("password")
     (folder / "settings.py").write_text("FORMER = True")
-    house.env |= {"LOCAL_DIR": str(folder), "TIME_ZONE": "Indian/Reunion"}
-    archive = house.back_up()
-    assert [name for name in member_names(archive) if name.startswith("local")] == ["local/settings.py"]
+    installation.env |= {"LOCAL_DIR": str(folder), "TIME_ZONE": "Indian/Reunion"}
+    archive = installation.back_up()
+    assert [name for name in list_member_names(archive) if name.startswith("local")] == ["local/settings.py"]
     (folder / "settings.py").write_text("FORMER = False")
-    code, output = house.restore(archive, "--force", TIME_ZONE="")
+    code, output = installation.restore(archive, "--force", TIME_ZONE="")
     assert code == 0, output
     assert "n’a pas été installé" in output
     assert "TIME_ZONE=Indian/Reunion" in output
-    assert [path.read_text() for path in house.folder.rglob("settings.py")] == ["FORMER = False"]
+    assert [path.read_text() for path in installation.folder.rglob("settings.py")] == ["FORMER = False"]

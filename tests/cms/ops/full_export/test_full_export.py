@@ -21,9 +21,9 @@ from cms.ops.full_export import services, tables
 from cms.ops.full_export.models import FullExport
 from cms.security.models import SecurityEvent
 from cms.site.pages.models import StandardPage
-from tests.association.people.accounts.doing import reauthenticate
-from tests.cms.backoffice.forms import shown
-from tests.factories import OrganisationFactory, member, person
+from tests.association.people.accounts.helpers import reauthenticate
+from tests.cms.backoffice.helpers import get_html
+from tests.factories import OrganisationFactory, create_member, create_person
 
 pytestmark = pytest.mark.django_db
 
@@ -45,9 +45,9 @@ def prepared(administrator, site, django_capture_on_commit_callbacks):
     def prepare():
         with django_capture_on_commit_callbacks(execute=True):
             administrator.post(ADDRESS)
-        assert "En attente" in shown(administrator.get(ADDRESS))
+        assert "En attente" in get_html(administrator.get(ADDRESS))
         services.make_export.call(FullExport.objects.get().pk)
-        assert "Télécharger l’archive" in shown(administrator.get(ADDRESS))
+        assert "Télécharger l’archive" in get_html(administrator.get(ADDRESS))
         return zipfile.ZipFile(io.BytesIO(administrator.get(DOWNLOAD).getvalue()))
 
     return prepare
@@ -60,7 +60,7 @@ def read_table_rows(archive, place):
 
 
 def test_export_contains_tables_files_pages_and_index(prepared, site):
-    membership = member(OrganisationFactory(display_name="Clinique des Pins", finess="090000019"))
+    membership = create_member(OrganisationFactory(display_name="Clinique des Pins", finess="090000019"))
     signature = Signature.objects.filter(membership=membership).first()
     signature.scan.save("convention.pdf", ContentFile(b"%PDF signed"))
     guide = get_document_model().objects.create(title="Guide", file=ContentFile(b"%PDF guide", "guide.pdf"))
@@ -89,7 +89,7 @@ def test_export_contains_tables_files_pages_and_index(prepared, site):
 
 
 def test_export_excludes_credentials_and_restricted_data(prepared, administrator):
-    declarant = person(email="eva@chu.invalid", notes="https://reseau.example/seances/jetonjeton/")
+    declarant = create_person(email="eva@chu.invalid", notes="https://reseau.example/seances/jetonjeton/")
     InterestDeclaration.objects.create(
         person=declarant, declared_on=date(2026, 1, 5), valid_until=date(2027, 1, 5), source="papier"
     )
@@ -123,7 +123,7 @@ def test_export_excludes_secret_columns():
 
 
 def test_security_log_records_each_table_its_people_count_and_download(prepared):
-    person(email="eva@chu.invalid")
+    create_person(email="eva@chu.invalid")
     prepared()
     events = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.EXPORTED)
     people_by_table = {
@@ -134,11 +134,11 @@ def test_security_log_records_each_table_its_people_count_and_download(prepared)
     assert events.filter(details__path=DOWNLOAD).count() == 1
 
 
-def test_export_is_private_to_requester_and_expires_after_one_day(prepared, administrator, staff):
+def test_export_is_private_to_requester_and_expires_after_one_day(prepared, administrator, create_staff_user):
     prepared()
     for role, status_code in ((Role.NETWORK_ADMINISTRATOR, 404), (Role.MEMBERSHIP_ADMINISTRATOR, 302)):
         other_client = Client()
-        other_client.force_login(staff(role))
+        other_client.force_login(create_staff_user(role))
         reauthenticate(other_client)
         assert other_client.get(DOWNLOAD).status_code == status_code
     full_export_record = FullExport.objects.get()
@@ -147,13 +147,13 @@ def test_export_is_private_to_requester_and_expires_after_one_day(prepared, admi
     with time_machine.travel(full_export_record.expires_at + timedelta(minutes=1), tick=False):
         services.delete_expired_exports()
     assert not storages["private"].exists(full_export_record.file_name)
-    assert "Télécharger" not in shown(administrator.get(ADDRESS))
+    assert "Télécharger" not in get_html(administrator.get(ADDRESS))
 
 
 def test_one_export_runs_at_a_time_and_permission_is_rechecked(prepared, administrator):
     user = User.objects.get(pk=administrator.session["_auth_user_id"])
     export = services.request_export(user=user)
-    assert "déjà en préparation" in shown(administrator.post(ADDRESS, follow=True))
+    assert "déjà en préparation" in get_html(administrator.post(ADDRESS, follow=True))
     user.groups.clear()
     services.build_archive(export.pk)
     export.refresh_from_db()

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from cms.backoffice.roles import Role
 from cms.ops.full_export import removed_data
-from tests.association.people.accounts.doing import reauthenticate
+from tests.association.people.accounts.helpers import reauthenticate
 from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db

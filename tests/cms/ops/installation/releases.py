@@ -75,13 +75,13 @@ def freeze_database(version: str) -> None:
 
     from cms.backoffice.module_settings import set_enabled_modules
     from cms.core.modules import Module
-    from tests.project import world
+    from tests.project.sample_data import site as site_data
 
     for command in ("create_tables", "createcachetable", "sync_roles", "load_reference"):
         call_command(command, verbosity=0)
     set_enabled_modules(enabled=set(Module))
     with transaction.atomic():
-        world.build()
+        site_data.populate()
     sql = import_module(f"cms.ops.installation.{connection.vendor}").dump()
     (RELEASED_DIR / f"{version}-{connection.vendor}.sql.xz").write_bytes(lzma.compress(sql.encode()))
 

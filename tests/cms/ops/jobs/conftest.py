@@ -19,15 +19,15 @@ def drill(scratch_database, tmp_path):
 class Drill:
     def __init__(self, folder, url):
         self.folder = folder
-        self.env = scratch.environment(
+        self.env = scratch.build_environment(
             folder, url, DJANGO_SETTINGS_MODULE="tests.cms.ops.jobs.drill.settings"
         )
 
     def python(self, *arguments, **options):
-        return scratch.python(*arguments, env=self.env, **options)
+        return scratch.start_python(*arguments, env=self.env, **options)
 
     def manage(self, *arguments, **options):
-        return scratch.manage(*arguments, env=self.env, **options)
+        return scratch.start_command(*arguments, env=self.env, **options)
 
     def journal(self):
         path = self.folder / "journal.txt"

@@ -12,7 +12,7 @@ from django.utils import timezone
 from cms.ops.jobs import health, heartbeat, runner
 from cms.ops.jobs.models import Operation, PeriodicJob, Worker
 from cms.ops.jobs.results import record_result
-from tests.association.people.accounts.doing import activate_totp, sign_in, signed_in_fully
+from tests.association.people.accounts.helpers import activate_totp, sign_in, sign_in_with_totp
 from tests.factories import UserFactory
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
@@ -159,7 +159,7 @@ def test_health_details_require_second_factor(client, site, worker, settings, wi
     user = UserFactory(is_superuser=True)
     if with_second_factor:
         activate_totp(user)
-        client = signed_in_fully(user)
+        client = sign_in_with_totp(user)
     else:
         sign_in(client, user)
     assert ("checks" in client.get("/health/").json()) is with_second_factor

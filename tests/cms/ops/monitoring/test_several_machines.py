@@ -24,7 +24,7 @@ from cms.site.page_cache import versions
 from tests import scratch
 from tests.cms.site.page_cache import servers
 from tests.factories import UserFactory
-from tests.project.test_serving import PASSWORD, eventually
+from tests.project.test_serving import PASSWORD, wait_until
 from tests.project.test_settings import GOOD
 from tests.public_site import show_on_site
 from tests.s3_server import ACCESS_KEY, SECRET_KEY
@@ -104,8 +104,10 @@ def cluster(s3, inbox, settings, tmp_path):
 
         def start_machine(name, *command, **more):
             (tmp_path / name).mkdir()
-            environment = scratch.environment(tmp_path / name, servers.test_database(), **env, **more)
-            return stack.enter_context(servers.running(command, env=environment, cwd=settings.BASE_DIR))
+            environment = scratch.build_environment(
+                tmp_path / name, servers.get_test_database_url(), **env, **more
+            )
+            return stack.enter_context(servers.run_process(command, env=environment, cwd=settings.BASE_DIR))
 
         cache = start_machine("cache", VALKEY, "--bind", "127.0.0.1", "--port", str(cache_port), "--save", "")
         nodes = [
@@ -113,10 +115,10 @@ def cluster(s3, inbox, settings, tmp_path):
             for node in node_ports
         ]
         for node_port in node_ports:
-            servers.wait_for(node_port)
+            servers.wait_for_port(node_port)
             assert request(node_port, "/health/live/").status == 200
         start_machine("balancer", HAPROXY, "-db", "-f", str(config))
-        servers.wait_for(port)
+        servers.wait_for_port(port)
         versions.get_store.cache_clear()
         stack.callback(versions.get_store.cache_clear)
         yield SimpleNamespace(port=port, ports=node_ports, nodes=nodes, cache=cache, start=start_machine)
@@ -158,9 +160,9 @@ def test_site_survives_loss_of_worker_cache_and_one_node(site, cluster, inbox):
 
     # Without the worker, the site needs attention, but both nodes stay in the balancer.
     worker = cluster.start("worker", sys.executable, "manage.py", "worker")
-    eventually(lambda: request(cluster.port, "/health/").status == 200)
+    wait_until(lambda: request(cluster.port, "/health/").status == 200)
     worker.send_signal(signal.SIGTERM)
-    eventually(lambda: not Worker.objects.alive().filter(kind=Worker.Kind.WORKER))
+    wait_until(lambda: not Worker.objects.alive().filter(kind=Worker.Kind.WORKER))
     assert request(cluster.port, "/health/").status == 503
     counts = [count_requests(port) for port in cluster.ports]
     assert {request(cluster.port).status for _ in range(10)} == {200}
@@ -168,18 +170,18 @@ def test_site_survives_loss_of_worker_cache_and_one_node(site, cluster, inbox):
 
     # A frozen cache keeps its version. Pages, changes and signing in go on, and no stale page comes back.
     rename(site.home, "Avant la panne", cluster)
-    version = eventually(versions.get_current_version)
+    version = wait_until(versions.get_current_version)
     cluster.cache.send_signal(signal.SIGSTOP)
     assert versions.get_current_version() is None
     rename(site.home, "Pendant la panne", cluster)
     assert sign_in_across_nodes(*cluster.ports) == 200
-    eventually(lambda: any("cache partagé ne répond pas" in message["Subject"] for message in inbox))
+    wait_until(lambda: any("cache partagé ne répond pas" in message["Subject"] for message in inbox))
     cluster.cache.send_signal(signal.SIGCONT)
-    assert eventually(versions.get_current_version) != version
+    assert wait_until(versions.get_current_version) != version
     assert all("Pendant la panne" in request(port).text for port in cluster.ports)
 
     # With the cache and one node dead, every visitor is still served.
     os.kill(cluster.cache.pid, signal.SIGKILL)
     os.killpg(cluster.nodes[0].pid, signal.SIGKILL)
-    eventually(lambda: is_closed(cluster.ports[0]))  # A request sent to a node as it dies is lost.
+    wait_until(lambda: is_closed(cluster.ports[0]))  # A request sent to a node as it dies is lost.
     assert {request(cluster.port).status for _ in range(6)} == {200}

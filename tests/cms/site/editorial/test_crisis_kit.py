@@ -13,9 +13,9 @@ from cms.site.editorial.banner import get_crisis_banner
 from cms.site.editorial.crisis_kit import Announcement, CrisisPart
 from cms.site.editorial.models import Crisis, CrisisPage
 from cms.site.editorial.services import end_crisis, start_crisis, update_crisis
-from tests.cms.site.editorial.crises import create_prepared_crisis, crisis_page
+from tests.cms.site.editorial.factories import create_crisis_page, create_prepared_crisis
 from tests.factories import UserFactory
-from tests.public_site import add_news, reserve
+from tests.public_site import add_news, restrict_to_signed_in
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 from tests.shared_fixtures import shared_fixture
 
@@ -54,7 +54,7 @@ def email_part(monkeypatch):
 
 @shared_fixture
 def crisis(site):
-    return create_prepared_crisis(crisis_page(site, 1, live=False))
+    return create_prepared_crisis(create_crisis_page(site, 1, live=False))
 
 
 def test_start_publishes_page_shows_banner_and_calls_other_apps(client, crisis, email_part):
@@ -143,7 +143,7 @@ def test_start_without_page_creates_one(client, site):
 
 
 def test_restricted_page_is_rejected(site, crisis):
-    reserve(crisis.page)
+    restrict_to_signed_in(crisis.page)
     with pytest.raises(BusinessRuleError, match="ne peut pas être lue par tous"):
         start_crisis(crisis=crisis, user=None)
     assert get_crisis_banner() is None
@@ -181,11 +181,11 @@ def rich_text_payload(text):
     return json.dumps({"blocks": [block], "entityMap": {}})
 
 
-def test_crisis_is_started_updated_and_ended_in_admin(officer, client, site):
+def test_crisis_is_started_updated_and_ended_in_admin(officer_client, client, site):
     """One communication officer writes, previews and publishes, without anybody's approval."""
-    assert "/admin/crisis/annoncer/" in officer.get("/admin/").text
+    assert "/admin/crisis/annoncer/" in officer_client.get("/admin/").text
     form_data = WRITTEN | {"text": rich_text_payload("Venez aux heures prévues.")}
-    response = officer.post("/admin/crisis/annoncer/", form_data)
+    response = officer_client.post("/admin/crisis/annoncer/", form_data)
     preview_html = response.text
     form_data = dict(response.context["sent"])
     for expected in (
@@ -198,16 +198,18 @@ def test_crisis_is_started_updated_and_ended_in_admin(officer, client, site):
     ):
         assert expected in preview_html.replace("\u00a0", " "), expected
     assert get_crisis_banner() is None, "nothing is written before the last button"
-    assert "Prévisualiser" in officer.post("/admin/crisis/annoncer/", form_data | {"correct": "1"}).text
+    assert (
+        "Prévisualiser" in officer_client.post("/admin/crisis/annoncer/", form_data | {"correct": "1"}).text
+    )
 
-    officer.post("/admin/crisis/annoncer/", form_data | {"seen": "1"})
+    officer_client.post("/admin/crisis/annoncer/", form_data | {"seen": "1"})
     crisis = Crisis.objects.get()
     page = client.get("/panne-informatique/").text
     assert page.index("Publié le") < page.index("Venez aux heures prévues.")
     assert french_time(crisis.updated_at) in client.get("/le-reseau/missions/").text
-    assert officer.get("/admin/crisis/annoncer/").url == f"/admin/crisis/mettre-a-jour/{crisis.pk}/"
+    assert officer_client.get("/admin/crisis/annoncer/").url == f"/admin/crisis/mettre-a-jour/{crisis.pk}/"
 
-    form = officer.get(f"/admin/crisis/mettre-a-jour/{crisis.pk}/").context["form"]
+    form = officer_client.get(f"/admin/crisis/mettre-a-jour/{crisis.pk}/").context["form"]
     assert form.initial["message"] == "Les soins continuent."
     update_data = {
         "title": "Panne informatique",
@@ -215,15 +217,15 @@ def test_crisis_is_started_updated_and_ended_in_admin(officer, client, site):
         "text": rich_text_payload("Merci."),
         "seen": crisis.version,
     }
-    officer.post(f"/admin/crisis/mettre-a-jour/{crisis.pk}/", update_data)
+    officer_client.post(f"/admin/crisis/mettre-a-jour/{crisis.pk}/", update_data)
     page = client.get("/panne-informatique/").text
     assert "Mis à jour le" in page
     assert "Venez aux heures prévues." not in page
     assert "Les soins continuent." not in page
     assert get_crisis_banner().text == "Tout est rétabli."
 
-    assert "n’est plus" in officer.get(f"/admin/crisis/terminer/{crisis.pk}/").text
-    officer.post(f"/admin/crisis/terminer/{crisis.pk}/")
+    assert "n’est plus" in officer_client.get(f"/admin/crisis/terminer/{crisis.pk}/").text
+    officer_client.post(f"/admin/crisis/terminer/{crisis.pk}/")
     assert get_crisis_banner() is None
 
 
@@ -240,36 +242,36 @@ def test_crisis_update_does_not_publish_colleagues_draft(site, crisis):
     assert (draft.introduction, draft.text) == ("Chapeau à relire.", "<p>Masques obligatoires.</p>")
 
 
-def test_business_rule_error_is_displayed(officer, crisis, email_part):
+def test_business_rule_error_is_displayed(officer_client, crisis, email_part):
     email_part.failure = BusinessRuleError("La lettre de crise n’est pas écrite.")
-    response = officer.post(f"/admin/crisis/declencher/{crisis.pk}/", WRITTEN | {"seen": "1"})
+    response = officer_client.post(f"/admin/crisis/declencher/{crisis.pk}/", WRITTEN | {"seen": "1"})
     assert "La lettre de crise n’est pas écrite." in response.text
     assert get_crisis_banner() is None
 
 
-def test_prepared_crisis_prefills_start_form_and_title_is_then_locked(officer, site):
+def test_prepared_crisis_prefills_start_form_and_title_is_then_locked(officer_client, site):
     fields = {
         "title": "Canicule",
         "message": "Buvez.",
-        "page": crisis_page(site, live=False).pk,
+        "page": create_crisis_page(site, live=False).pk,
         "remind_every": 7,
     }
-    officer.post("/admin/crisis/new/", fields)
+    officer_client.post("/admin/crisis/new/", fields)
     crisis = Crisis.objects.get()
     assert crisis.remind_every == 7
-    form = officer.get(f"/admin/crisis/declencher/{crisis.pk}/").context["form"]
+    form = officer_client.get(f"/admin/crisis/declencher/{crisis.pk}/").context["form"]
     assert form.initial["title"] == "Canicule"
     start_crisis(crisis=crisis, user=None)
-    edit_form = officer.get(f"/admin/crisis/edit/{crisis.pk}/").context["form"]
+    edit_form = officer_client.get(f"/admin/crisis/edit/{crisis.pk}/").context["form"]
     assert "title" not in edit_form.fields, "what everybody reads changes by « Mettre à jour »"
 
 
-def test_crisis_list_query_count_is_constant(editor, site):
-    page = crisis_page(site)
+def test_crisis_list_query_count_is_constant(editor_client, site):
+    page = create_crisis_page(site)
     create_prepared_crisis(page)
-    baseline_queries = count_page_queries(editor, "/admin/crisis/")
+    baseline_queries = count_page_queries(editor_client, "/admin/crisis/")
     create_prepared_crisis(page)
-    assert count_page_queries(editor, "/admin/crisis/") == baseline_queries
+    assert count_page_queries(editor_client, "/admin/crisis/") == baseline_queries
 
 
 def test_banner_adds_at_most_one_query(client, site, crisis):
@@ -279,9 +281,9 @@ def test_banner_adds_at_most_one_query(client, site, crisis):
     assert count_page_queries(client, "/") <= min(before + 1, MAX_PUBLIC_PAGE_QUERIES)
 
 
-def test_ended_crisis_cannot_be_edited(crisis, editor):
+def test_ended_crisis_cannot_be_edited(crisis, editor_client):
     start_crisis(crisis=crisis, user=None)
     end_crisis(crisis=crisis, user=None)
     data = {"title": "Réécrite", "message": "Autre chose.", "page": crisis.page_id}
-    response = editor.post(f"/admin/crisis/edit/{crisis.pk}/", data)
+    response = editor_client.post(f"/admin/crisis/edit/{crisis.pk}/", data)
     assert "elle n’est plus modifiable" in response.text

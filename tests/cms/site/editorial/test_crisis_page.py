@@ -8,14 +8,14 @@ from django.urls import reverse
 
 from cms.site.editorial.models import CrisisItem
 from cms.site.pages.models import Theme
-from tests.cms.site.editorial.crises import add_items, crisis_page
-from tests.public_site import document
+from tests.cms.site.editorial.factories import add_items, create_crisis_page
+from tests.public_site import create_document
 
 pytestmark = pytest.mark.django_db
 
 
 def test_item_shows_source_audience_theme_and_date(client, site):
-    page = crisis_page(site)
+    page = create_crisis_page(site)
     page.contacts = [("contact", {"label": "Reporter une séance", "phone": "05 36 49 00 00"})]
     page.items.add(
         CrisisItem(
@@ -27,7 +27,7 @@ def test_item_shows_source_audience_theme_and_date(client, site):
             updated_on=date(2020, 12, 7),
             text="<p>Un circuit à part.</p>",
             link="https://exemple.invalid/tri",
-            document=document("Fiche de tri"),
+            document=create_document("Fiche de tri"),
         )
     )
     page.save_revision().publish()
@@ -49,14 +49,14 @@ def test_item_shows_source_audience_theme_and_date(client, site):
 
 
 def test_items_are_grouped_by_month_newest_first(client, site):
-    crisis_page(site, 20)
+    create_crisis_page(site, 20)
     text = client.get("/epidemie/").text
     assert text.index("Avril 2020") < text.index("Consigne 19") < text.index("Consigne 15<")
     assert text.index("Consigne 15<") < text.index("Mars 2020") < text.index("Consigne 14<")
 
 
 def test_items_can_be_filtered(client, site):
-    crisis_page(site, 6)
+    create_crisis_page(site, 6)
     for query, shown, hidden in [
         ("organisme=INCa", "Consigne 1<", "Consigne 0<"),
         ("public=patients", "Consigne 1<", "Consigne 2<"),
@@ -71,20 +71,20 @@ def test_items_can_be_filtered(client, site):
 
 
 def test_items_can_be_grouped_by_theme(client, site):
-    crisis_page(site, 4)
+    create_crisis_page(site, 4)
     text = client.get("/epidemie/?par=theme").text
     assert '<h2 id="groupe-1">Parcours de soins</h2>' in text
     assert '<h2 id="groupe-2">Prévention et dépistage</h2>' in text
 
 
 def test_filter_without_results_shows_message(client, site):
-    crisis_page(site, 2)
+    create_crisis_page(site, 2)
     text = client.get("/epidemie/?organisme=INCa&public=professionals").text
     assert "Aucun résultat" in text
 
 
 def test_unknown_filter_shows_nothing_but_odd_paging_shows_items(client, site):
-    crisis_page(site, 2)
+    create_crisis_page(site, 2)
     for query in ["organisme=x", "public=²", "theme=%00", "theme=" + "a" * 10_000]:
         assert client.get(f"/epidemie/?{query}").status_code == 404, query
     for query in ["page=9999", "par=%F0%9F%98%80", "utm_source=x"]:
@@ -92,19 +92,19 @@ def test_unknown_filter_shows_nothing_but_odd_paging_shows_items(client, site):
 
 
 def test_empty_page_shows_placeholder(client, site):
-    crisis_page(site)
+    create_crisis_page(site)
     assert "Pas encore d’information" in client.get("/epidemie/").text
 
 
 def test_pagination_keeps_filters(client, site):
-    crisis_page(site, 90)
+    create_crisis_page(site, 90)
     text = client.get("/epidemie/?organisme=ARS&page=2").text
     assert "Page 2 sur 2" in text
     assert "organisme=ARS&amp;page=1" in text
 
 
 def test_item_update_date_cannot_precede_publication(site):
-    page = crisis_page(site)
+    page = create_crisis_page(site)
     item = CrisisItem(page=page, title="Consigne", source="ARS", published_on=date(2020, 4, 2))
     item.updated_on = date(2020, 4, 1)
     with pytest.raises(ValidationError, match="ne peut pas précéder"):
@@ -112,15 +112,15 @@ def test_item_update_date_cannot_precede_publication(site):
 
 
 def test_page_revisions_are_kept(site):
-    page = crisis_page(site, 1)
+    page = create_crisis_page(site, 1)
     before = page.latest_revision
     add_items(page, 1)
     assert page.items.count() == 2
     assert before.as_object().items.count() == 1
 
 
-def test_an_editor_sees_a_draft_with_its_items(officer, site):
-    page = crisis_page(site, 1, live=False)
-    response = officer.get(reverse("wagtailadmin_pages:view_draft", args=[page.pk]))
+def test_an_editor_sees_a_draft_with_its_items(officer_client, site):
+    page = create_crisis_page(site, 1, live=False)
+    response = officer_client.get(reverse("wagtailadmin_pages:view_draft", args=[page.pk]))
     assert "Consigne 0" in response.text
-    assert officer.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).status_code == 200
+    assert officer_client.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).status_code == 200

@@ -9,13 +9,13 @@ from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from cms.site.editorial.models import Crisis
 from cms.site.editorial.services import send_crisis_reminder
-from tests.cms.site.editorial.crises import create_prepared_crisis, crisis_page
+from tests.cms.site.editorial.factories import create_crisis_page, create_prepared_crisis
 
 
 @pytest.fixture
-def crisis(site, staff):
-    owner = staff(Role.EDITOR_IN_CHIEF, email="anais@reseau.invalid", first_name="Anaïs")
-    page = crisis_page(site, 1, owner=owner)
+def crisis(site, create_staff_user):
+    owner = create_staff_user(Role.EDITOR_IN_CHIEF, email="anais@reseau.invalid", first_name="Anaïs")
+    page = create_crisis_page(site, 1, owner=owner)
     begun = datetime(2020, 3, 17, 9, tzinfo=UTC)
     return create_prepared_crisis(page, state="on", begun_at=begun)
 
@@ -39,10 +39,10 @@ def test_missed_reminders_do_not_accumulate(crisis):
     assert Message.objects.filter(kind="editorial.crisis_reminder").count() == 1
 
 
-def test_reminder_goes_to_initiator_when_page_owner_is_inactive(crisis, staff):
+def test_reminder_goes_to_initiator_when_page_owner_is_inactive(crisis, create_staff_user):
     crisis.page.owner.is_active = False
     crisis.page.owner.save()
-    Crisis.objects.update(begun_by=staff(Role.EDITOR_IN_CHIEF, email="chef@reseau.invalid"))
+    Crisis.objects.update(begun_by=create_staff_user(Role.EDITOR_IN_CHIEF, email="chef@reseau.invalid"))
     assert send_crisis_reminder(date(2020, 4, 1)).address == "chef@reseau.invalid"
 
 

@@ -15,7 +15,7 @@ from cms.site.editorial.links.external_links import (
     is_public,
 )
 from cms.site.editorial.rules import FAILURES_BEFORE_DEAD, describe_http_failure, plan_next_check
-from tests.cms.site.editorial.other_site import dripping_site, serve_external_site
+from tests.cms.site.editorial.external_site import serve_external_site, serve_slow_site
 
 
 @pytest.fixture
@@ -135,7 +135,7 @@ def test_unresponsive_site_times_out(test_server_is_public, monkeypatch):
 
 def test_slow_drip_response_times_out(test_server_is_public, monkeypatch):
     monkeypatch.setattr(external_links, "MAX_FETCH_SECONDS", 0.5)
-    with dripping_site() as url, pytest.raises(UnreachableURLError, match="à temps"):
+    with serve_slow_site() as url, pytest.raises(UnreachableURLError, match="à temps"):
         fetch_status(url)
 
 

@@ -10,7 +10,7 @@ from cms.backoffice.roles import Role
 from cms.site.editorial.models import PageLink
 from cms.site.pages.models import NewsPage, StandardPage
 from tests.factories import UserFactory
-from tests.public_site import add, picture, publish
+from tests.public_site import add_page, create_image, publish
 from tests.queries import count_page_queries
 
 pytestmark = pytest.mark.django_db
@@ -20,12 +20,12 @@ ADDRESSES = ("/admin/", *(f"/admin/reports/{report}/" for report in REPORTS))
 
 
 @pytest.fixture
-def editor(staff):
-    return staff(Role.EDITOR_IN_CHIEF, first_name="Aline", last_name="Izard")
+def editor(create_staff_user):
+    return create_staff_user(Role.EDITOR_IN_CHIEF, first_name="Aline", last_name="Izard")
 
 
 def page(site, title, **fields):
-    return add(site.about, StandardPage(title=title, slug=slugify(title), **fields))
+    return add_page(site.about, StandardPage(title=title, slug=slugify(title), **fields))
 
 
 def get_panels(client, user):
@@ -46,7 +46,7 @@ def create_editorial_tasks(site, editor, number=1):
         later = page(site, f"Plus tard {rank}", live=False, owner=officer)
         later.go_live_at = timezone.now() + timedelta(days=2)
         later.save_revision(user=officer).publish()
-        image = picture(f"muette-{rank}")
+        image = create_image(f"muette-{rank}")
         image.description = ""
         image.save()
         PageLink.objects.create(page=draft, kind="page", target="Page retirée", problem="dépubliée")
@@ -107,9 +107,9 @@ def test_page_of_departed_user_has_no_owner(client, site, editor):
     assert "Tenue" not in text
 
 
-def test_other_users_see_no_editorial_panels(client, site, editor, staff):
+def test_other_users_see_no_editorial_panels(client, site, editor, create_staff_user):
     create_editorial_tasks(site, editor)
-    assert get_panels(client, staff(Role.TRAINING_MANAGER)) == {}
+    assert get_panels(client, create_staff_user(Role.TRAINING_MANAGER)) == {}
 
 
 @pytest.mark.parametrize("report", REPORTS)

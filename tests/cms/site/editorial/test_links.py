@@ -13,9 +13,9 @@ from cms.site.editorial.models import CrisisItem, ExternalURL, PageLink
 from cms.site.editorial.rules import FAILURES_BEFORE_DEAD
 from cms.site.editorial.services import check_external_urls, collect_page_links
 from cms.site.pages.models import FormPage, LinksPage, StandardPage
-from tests.cms.site.editorial.crises import crisis_page
-from tests.cms.site.editorial.other_site import serve_external_site
-from tests.public_site import add, document, reserve
+from tests.cms.site.editorial.external_site import serve_external_site
+from tests.cms.site.editorial.factories import create_crisis_page
+from tests.public_site import add_page, create_document, restrict_to_signed_in
 
 pytestmark = pytest.mark.django_db
 
@@ -30,7 +30,7 @@ def outside(settings, monkeypatch):
 
 
 def write(site, *blocks, html=""):
-    page = add(site.about, StandardPage(title="Liens", slug=f"liens-{PageLink.objects.count()}"))
+    page = add_page(site.about, StandardPage(title="Liens", slug=f"liens-{PageLink.objects.count()}"))
     page.body = [*blocks, ("paragraph", html)]
     page.save_revision().publish()
     return page
@@ -47,8 +47,8 @@ def get_broken_links():
 def test_external_urls_are_recorded_with_their_page(site):
     links = [{"label": "Un site", "url": "https://exemple.invalid/0", "publisher": "", "note": ""}]
     subjects = [("links", {"title": "Sites", "links": links})]
-    add(site.home, LinksPage(title="Liens utiles", slug="liens-utiles", subjects=subjects))
-    add(site.home, LinksPage(title="En préparation", slug="plus-tard", subjects=subjects, live=False))
+    add_page(site.home, LinksPage(title="Liens utiles", slug="liens-utiles", subjects=subjects))
+    add_page(site.home, LinksPage(title="En préparation", slug="plus-tard", subjects=subjects, live=False))
     button = ("button", {"label": "Là", "page": None, "url": "https://exemple.invalid/bouton"})
     html = link("https://exemple.invalid/texte?a=1&amp;b=2") + link("http://testserver/adherents/")
     write(site, button, html=html)
@@ -68,7 +68,8 @@ def test_external_urls_are_recorded_with_their_page(site):
 
 def test_a_link_to_a_page_unpublished_or_deleted_is_dead(site):
     live, unpublished, deleted = (
-        add(site.about, StandardPage(title=name, slug=name.lower())) for name in ("Là", "Retirée", "Effacée")
+        add_page(site.about, StandardPage(title=name, slug=name.lower()))
+        for name in ("Là", "Retirée", "Effacée")
     )
     links = "".join(
         f'<p><a linktype="page" id="{page.pk}">x</a></p>' for page in (live, unpublished, deleted)
@@ -91,12 +92,12 @@ def test_a_link_to_a_page_unpublished_or_deleted_is_dead(site):
     [
         (FormPage.unpublish, "Cette page n’est plus publiée."),
         (FormPage.delete, "Cette page a été supprimée."),
-        (reserve, "Ce formulaire est réservé : le bloc ne s’affiche pas."),
+        (restrict_to_signed_in, "Ce formulaire est réservé : le bloc ne s’affiche pas."),
     ],
     ids=["unpublished", "deleted", "reserved"],
 )
 def test_form_block_that_renders_nothing_is_reported(site, go, expected_problem):
-    form = add(site.home, FormPage(title="Nous écrire", slug="nous-ecrire"))
+    form = add_page(site.home, FormPage(title="Nous écrire", slug="nous-ecrire"))
     write(site, ("form", {"title": "", "form": form}))
     collect_page_links()
     assert get_broken_links() == set()
@@ -106,7 +107,7 @@ def test_form_block_that_renders_nothing_is_reported(site, go, expected_problem)
 
 
 def test_link_to_moved_page_is_not_broken(site):
-    moved = add(site.about, StandardPage(title="Nomade", slug="nomade"))
+    moved = add_page(site.about, StandardPage(title="Nomade", slug="nomade"))
     write(site, html=f'<a linktype="page" id="{moved.pk}">x</a>')
     moved.move(site.home, pos="last-child")
     collect_page_links()
@@ -114,8 +115,8 @@ def test_link_to_moved_page_is_not_broken(site):
 
 
 def test_blocks_and_child_rows_are_scanned(site):
-    leaflet = document("Tri")
-    target = add(site.about, StandardPage(title="Cible", slug="cible"))
+    leaflet = create_document("Tri")
+    target = add_page(site.about, StandardPage(title="Cible", slug="cible"))
     write(
         site,
         ("button", {"label": "Voir", "page": target, "url": ""}),
@@ -123,7 +124,7 @@ def test_blocks_and_child_rows_are_scanned(site):
         ("callout", {"tone": "info", "title": "", "text": link("/le-reseau/absente/")}),
         ("timeline", [{"date": "1999", "title": "x", "text": link("https://frise.invalid/")}]),
     )
-    page = crisis_page(site)
+    page = create_crisis_page(site)
     page.items.add(
         CrisisItem(title="x", source="ARS", published_on=date(2020, 3, 17), link="https://ars.invalid/x")
     )
@@ -190,13 +191,13 @@ def test_external_checks_require_setting(site, monkeypatch):
     assert check_external_urls() == 0
 
 
-def test_url_is_dead_after_failing_on_three_days(site, outside, staff, client):
+def test_url_is_dead_after_failing_on_three_days(site, outside, create_staff_user, client):
     with serve_external_site(morte=404, vive=200) as server:
         write(site, html=link(f"{server.url}/morte") + link(f"{server.url}/vive"))
         ExternalURL.objects.all().delete()
         collect_page_links()
         ExternalURL.objects.exclude(host="127.0.0.1").delete()
-        client.force_login(staff(Role.EDITOR_IN_CHIEF))
+        client.force_login(create_staff_user(Role.EDITOR_IN_CHIEF))
         for _ in range(FAILURES_BEFORE_DEAD):
             assert "/morte" not in client.get("/admin/reports/liens-morts/").text
             assert check_external_urls(pause=0) > 0
@@ -255,7 +256,7 @@ def test_crash_on_one_url_does_not_block_the_next(site, outside, monkeypatch):
 
 def test_scan_of_twenty_pages_stays_within_query_budget(site, django_assert_max_num_queries):
     for number in range(20):
-        page = add(site.about, StandardPage(title=f"P{number}", slug=f"p{number}"))
+        page = add_page(site.about, StandardPage(title=f"P{number}", slug=f"p{number}"))
         page.body = [("paragraph", link(f"https://exemple.invalid/{number}"))]
         page.save_revision().publish()
     collect_page_links()

@@ -11,9 +11,9 @@ from cms.backoffice import first_steps
 from cms.backoffice.roles import Role
 from cms.site.editorial.models import PublishingRules
 from cms.site.pages.models import NewsPage
-from tests.cms.site.editorial.test_workflow import send
+from tests.cms.site.editorial.test_workflow import submit_page_form
 from tests.factories import UserFactory
-from tests.public_site import add
+from tests.public_site import add_page
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -24,12 +24,12 @@ LATER = "2030-01-02 08:00"
 @shared_fixture
 def draft(site):
     """Return an unpublished news page that has no publication date yet."""
-    return add(site.news, NewsPage(title="Une journée pour tous", slug="journee", live=False))
+    return add_page(site.news, NewsPage(title="Une journée pour tous", slug="journee", live=False))
 
 
 def publishes(client, page, **fields):
     """Submit the editor with the « Publier » button and return whether the page is live."""
-    send(client, page, **{"published_on": "", "action-publish": "1"} | fields)
+    submit_page_form(client, page, **{"published_on": "", "action-publish": "1"} | fields)
     page.refresh_from_db()
     return page.live
 
@@ -38,8 +38,8 @@ def get_first_steps(user):
     return {step.title: done for step, done in first_steps.get_steps(user)}
 
 
-def test_publishing_without_approval_can_be_enabled_and_disabled(client, staff, site, draft):
-    officer = staff(Role.COMMUNICATION_OFFICER, first_name="Anaïs", last_name="Mazars")
+def test_publishing_without_approval_can_be_enabled_and_disabled(client, create_staff_user, site, draft):
+    officer = create_staff_user(Role.COMMUNICATION_OFFICER, first_name="Anaïs", last_name="Mazars")
     administrator = UserFactory(is_superuser=True)
     settings_url = f"/admin/settings/editorial/publishingrules/{PublishingRules.load().pk}/"
     client.force_login(administrator)
@@ -61,14 +61,14 @@ def test_publishing_without_approval_can_be_enabled_and_disabled(client, staff, 
     assert "action-publish" not in client.get(reverse("wagtailadmin_pages:edit", args=[draft.pk])).text
 
 
-def test_scheduled_item_is_editable_and_dated_by_go_live(client, staff, draft):
-    client.force_login(staff(Role.EDITOR_IN_CHIEF))
+def test_scheduled_item_is_editable_and_dated_by_go_live(client, create_staff_user, draft):
+    client.force_login(create_staff_user(Role.EDITOR_IN_CHIEF))
     assert not publishes(client, draft, go_live_at=LATER)
     edit_url = reverse("wagtailadmin_pages:edit", args=[draft.pk])
     assert "sera publiée le 2 janvier 2030 à 8" in client.get(edit_url).text
     first_scheduled_revision = draft.scheduled_revision
 
-    send(client, draft, published_on="", summary="Sans faute.", go_live_at=LATER)
+    submit_page_form(client, draft, published_on="", summary="Sans faute.", go_live_at=LATER)
     assert "la version précédente sera publiée" in client.get(edit_url).text
     assert NewsPage.objects.get().scheduled_revision == first_scheduled_revision
     publishes(client, draft, summary="Sans faute.", go_live_at=LATER)
@@ -83,9 +83,9 @@ def test_scheduled_item_is_editable_and_dated_by_go_live(client, staff, draft):
     assert (page.live, page.summary, page.published_on) == (True, "Sans faute.", timezone.localdate())
 
 
-def test_locked_scheduled_page_stays_locked_for_others(client, staff, draft):
-    editor = staff(Role.EDITOR_IN_CHIEF)
-    other = staff(Role.EDITOR_IN_CHIEF)
+def test_locked_scheduled_page_stays_locked_for_others(client, create_staff_user, draft):
+    editor = create_staff_user(Role.EDITOR_IN_CHIEF)
+    other = create_staff_user(Role.EDITOR_IN_CHIEF)
     client.force_login(editor)
     publishes(client, draft, go_live_at=LATER)
     client.post(reverse("wagtailadmin_pages:lock", args=[draft.pk]))

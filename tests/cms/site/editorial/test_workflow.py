@@ -13,32 +13,34 @@ from wagtail.models import PageSubscription, Workflow
 from cms.backoffice.roles import Role
 from cms.ops.jobs import registry
 from cms.site.pages.models import NewsPage
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.helpers import get_emails_to
 from tests.factories import UserFactory
-from tests.public_site import add
+from tests.public_site import add_page
 
 pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def officer(staff):
-    return staff(Role.COMMUNICATION_OFFICER, email="anais@reseau.invalid", first_name="Anaïs",
+def officer(create_staff_user):
+    return create_staff_user(Role.COMMUNICATION_OFFICER, email="anais@reseau.invalid", first_name="Anaïs",
                  last_name="Mazars")  # fmt: skip
 
 
 @pytest.fixture
-def editor(staff):
-    return staff(Role.EDITOR_IN_CHIEF, email="aline@reseau.invalid", first_name="Aline")
+def editor(create_staff_user):
+    return create_staff_user(Role.EDITOR_IN_CHIEF, email="aline@reseau.invalid", first_name="Aline")
 
 
 @pytest.fixture
 def draft(site, officer):
-    page = add(site.news, NewsPage(title="Une journée pour tous", slug="journee", live=False, owner=officer))
+    page = add_page(
+        site.news, NewsPage(title="Une journée pour tous", slug="journee", live=False, owner=officer)
+    )
     page.save_revision(user=officer)
     return page
 
 
-def send(client, page, **action):
+def submit_page_form(client, page, **action):
     """Submit the page editor's form with the given action button."""
     form = {
         "title": page.title,
@@ -56,7 +58,7 @@ def send(client, page, **action):
 
 def approve(client, page, **changes):
     """Submit the editor with the « Approuver » button, optionally changing some fields."""
-    return send(
+    return submit_page_form(
         client, page, **{"action-workflow-action": "true", "workflow-action-name": "approve"} | changes
     )
 
@@ -66,7 +68,7 @@ def get_flash_messages(answer):
 
 
 def submit(client, page):
-    return send(client, page, **{"action-submit": "1"})
+    return submit_page_form(client, page, **{"action-submit": "1"})
 
 
 def decide(client, page, action, **data):
@@ -87,7 +89,7 @@ def test_author_can_submit_but_not_publish(client, officer, editor, draft):
     text = client.get(reverse("wagtailadmin_pages:edit", args=[draft.pk])).text
     assert "action-publish" not in text
     assert "action-submit" in text
-    send(client, draft, **{"action-publish": "1"})
+    submit_page_form(client, draft, **{"action-publish": "1"})
     draft.refresh_from_db()
     assert not draft.live
 
@@ -105,14 +107,14 @@ def test_submission_emails_approver_but_not_superuser(client, officer, editor, d
     UserFactory(email="machine@reseau.invalid", is_superuser=True)
     client.force_login(officer)
     submit(client, draft)
-    (message,) = mailed("aline@reseau.invalid")
+    (message,) = get_emails_to("aline@reseau.invalid")
     assert message.subject == "À relire : Une journée pour tous"
     assert "Bonjour Aline" in message.text
     assert "Anaïs Mazars vous demande" in message.text
     assert f"http://testserver/admin/pages/{draft.pk}/edit/" in message.text
     assert "Une journée pour tous" in message.html
     assert "<style>" in message.html, "the frame of every e-mail"
-    assert mailed("machine@reseau.invalid") == []
+    assert get_emails_to("machine@reseau.invalid") == []
 
 
 def test_approval_publishes_page_and_notifies_author(client, officer, editor, draft):
@@ -122,7 +124,7 @@ def test_approval_publishes_page_and_notifies_author(client, officer, editor, dr
     decide(client, draft, "approve")
     draft.refresh_from_db()
     assert draft.live
-    (message,) = mailed("anais@reseau.invalid")
+    (message,) = get_emails_to("anais@reseau.invalid")
     assert message.subject == "Publiée : Une journée pour tous"
     assert draft.full_url in message.text
 
@@ -138,7 +140,7 @@ def test_approval_from_editor_saves_no_new_revision(client, officer, editor, dra
     assert draft.live
     assert "La page est approuvée et publiée." in get_flash_messages(response)
     assert draft.latest_revision == submitted == draft.live_revision
-    assert len(mailed("aline@reseau.invalid")) == 1, "asked once"
+    assert len(get_emails_to("aline@reseau.invalid")) == 1, "asked once"
 
 
 def test_page_changed_since_editor_opened_is_not_approved(client, officer, editor, draft):
@@ -160,7 +162,7 @@ def test_page_changed_since_editor_opened_is_not_approved(client, officer, edito
 def test_scheduled_approval_shows_go_live_date(client, officer, editor, draft):
     schedule = {"go_live_at": "2030-01-02 09:30"}
     client.force_login(officer)
-    send(client, draft, **{"action-submit": "1"} | schedule)
+    submit_page_form(client, draft, **{"action-submit": "1"} | schedule)
     client.force_login(editor)
     response = approve(client, draft, **schedule)
     draft.refresh_from_db()
@@ -173,12 +175,12 @@ def test_scheduled_approval_shows_go_live_date(client, officer, editor, draft):
 @pytest.mark.parametrize("when", [{}, {"go_live_at": "2030-01-02 09:30"}])
 def test_submitter_cannot_overwrite_approved_revision(client, officer, editor, draft, when):
     client.force_login(officer)
-    send(client, draft, **{"action-submit": "1"} | when)
+    submit_page_form(client, draft, **{"action-submit": "1"} | when)
     client.force_login(editor)
     approve(client, draft, **when)
     approved = draft.revisions.latest("pk")
     client.force_login(officer)
-    send(client, draft, summary="Autre chose.", overwrite_revision_id=approved.pk)
+    submit_page_form(client, draft, summary="Autre chose.", overwrite_revision_id=approved.pk)
     approved_revision = draft.revisions.get(pk=approved.pk)
     assert (approved_revision.content, approved_revision.approved_go_live_at) == (
         approved.content,
@@ -194,21 +196,21 @@ def test_approval_with_edits_publishes_the_edits(client, officer, editor, draft,
     client.force_login(editor)
     corrected = {"summary": "Une faute de moins."}
     if saved_first:
-        send(client, draft, **corrected)
+        submit_page_form(client, draft, **corrected)
     approve(client, draft, **corrected)
     draft.refresh_from_db()
     assert draft.live
     assert draft.summary == "Une faute de moins."
-    assert len(mailed("aline@reseau.invalid")) == 1, "asked once"
+    assert len(get_emails_to("aline@reseau.invalid")) == 1, "asked once"
 
 
-def test_text_changed_by_another_user_needs_new_approval(client, staff, officer, editor, draft):
+def test_text_changed_by_another_user_needs_new_approval(client, create_staff_user, officer, editor, draft):
     """An approval applies only to the revision that the approver read."""
     client.force_login(officer)
     submit(client, draft)
     reviewed_task_state = draft.current_workflow_task_state
     draft.summary = "Changé par une collègue."
-    draft.save_revision(user=staff(Role.EDITOR_IN_CHIEF))
+    draft.save_revision(user=create_staff_user(Role.EDITOR_IN_CHIEF))
     reviewed_task_state.approve(user=editor)
     draft.refresh_from_db()
     assert not draft.live
@@ -224,7 +226,7 @@ def test_rejection_keeps_page_unpublished_and_emails_comment(client, officer, ed
     decide(client, draft, "reject", comment="Citez la source.")
     draft.refresh_from_db()
     assert not draft.live
-    (message,) = mailed("anais@reseau.invalid")
+    (message,) = get_emails_to("anais@reseau.invalid")
     assert message.subject == "À revoir : Une journée pour tous"
     assert "Citez la source." in message.text
 
@@ -234,7 +236,7 @@ def test_title_markup_is_escaped(client, officer, editor, draft):
     draft.save_revision(user=officer)
     client.force_login(officer)
     submit(client, draft)
-    (message,) = mailed("aline@reseau.invalid")
+    (message,) = get_emails_to("aline@reseau.invalid")
     assert message.subject == "À relire : R&D <b>forte</b>"
     assert "R&D <b>forte</b>" in message.text
     assert "<b>forte" not in message.html
@@ -248,7 +250,7 @@ def test_scheduled_page_is_published_automatically(client, site, officer, editor
     draft.current_workflow_task_state.approve(user=editor)
     draft.refresh_from_db()
     assert not draft.live
-    (message,) = mailed("anais@reseau.invalid")
+    (message,) = get_emails_to("anais@reseau.invalid")
     assert message.subject == "Approuvée : Une journée pour tous"
     assert "publish_scheduled" in {job.name for job in registry.get_jobs()}
     revision = draft.latest_revision
@@ -261,10 +263,10 @@ def test_scheduled_page_is_published_automatically(client, site, officer, editor
 
 
 @pytest.mark.parametrize("role", [Role.COMMUNICATION_OFFICER, Role.TRAINING_MANAGER])
-def test_other_users_cannot_approve(client, staff, officer, draft, role):
+def test_other_users_cannot_approve(client, create_staff_user, officer, draft, role):
     client.force_login(officer)
     submit(client, draft)
-    client.force_login(staff(role))
+    client.force_login(create_staff_user(role))
     decide(client, draft, "approve")
     draft.refresh_from_db()
     assert not draft.live
@@ -286,6 +288,6 @@ def test_author_is_notified_only_while_allowed_to_edit_pages(client, draft, offi
         "replies-INITIAL_FORMS": 0,
     }
     form = {f"comments-0-{name}": value for name, value in comment.items()} | {"comments-TOTAL_FORMS": 1}
-    assert send(client, draft, **form).status_code == 302
+    assert submit_page_form(client, draft, **form).status_code == 302
     decide(client, NewsPage.objects.get(pk=draft.pk), "reject", comment="À revoir")
-    assert len(mailed(officer.email)) == (2 if then == Role.COMMUNICATION_OFFICER else 0)
+    assert len(get_emails_to(officer.email)) == (2 if then == Role.COMMUNICATION_OFFICER else 0)

@@ -35,12 +35,12 @@ http {{
 """
 
 
-def nginx():
+def find_nginx():
     """Return the path of nginx, or None. Debian keeps it off the PATH of ordinary users."""
     return shutil.which("nginx", path=f"{os.environ.get('PATH', '')}:/usr/sbin:/usr/local/sbin")
 
 
-def test_database():
+def get_test_database_url():
     """Return the URL of the test database."""
     database = connection.settings_dict
     if connection.vendor == "sqlite":
@@ -64,7 +64,7 @@ def get(port, path="/", method="GET", **headers):
         http_connection.close()
 
 
-def wait_for(port):
+def wait_for_port(port):
     deadline = time.monotonic() + 60
     while time.monotonic() < deadline:
         with closing(socket.socket()) as probe:
@@ -75,7 +75,7 @@ def wait_for(port):
 
 
 @contextmanager
-def running(command, **options):
+def run_process(command, **options):
     process = subprocess.Popen(command, start_new_session=True, **options)
     try:
         yield process
@@ -84,11 +84,11 @@ def running(command, **options):
         process.wait(timeout=10)
 
 
-def site_environment(folder, port, **more):
+def get_site_environment(folder, port, **more):
     """Return the environment for gunicorn and commands: `make run` settings on the test database."""
-    return scratch.environment(
+    return scratch.build_environment(
         folder,
-        test_database(),
+        get_test_database_url(),
         PATH=f"{Path(sys.executable).parent}:{os.environ['PATH']}",
         PORT=str(port),
         SECRET_KEY=settings.SECRET_KEY,
@@ -123,17 +123,17 @@ def run_nginx_and_gunicorn(folder, **more):
     """Run both servers and yield `(nginx port, gunicorn port)`."""
     gunicorn_port = free_port()
     nginx_port = free_port()
-    env = site_environment(folder, gunicorn_port, **more)
+    env = get_site_environment(folder, gunicorn_port, **more)
     write_configuration(
         folder, env, "--plain", f"127.0.0.1:{nginx_port}", "--upstream", f"127.0.0.1:{gunicorn_port}"
     )
     folder.chmod(0o755)
     gunicorn = [sys.executable, "-m", "gunicorn", "cms.wsgi"]
     with (
-        running(gunicorn, env=env, cwd=settings.BASE_DIR, stdout=subprocess.DEVNULL),
-        running([nginx(), "-c", str(folder / "nginx.conf"), "-e", str(folder / "error.log")]),
+        run_process(gunicorn, env=env, cwd=settings.BASE_DIR, stdout=subprocess.DEVNULL),
+        run_process([find_nginx(), "-c", str(folder / "nginx.conf"), "-e", str(folder / "error.log")]),
     ):
-        wait_for(gunicorn_port)
-        wait_for(nginx_port)
+        wait_for_port(gunicorn_port)
+        wait_for_port(nginx_port)
         get(gunicorn_port, "/health/")  # gunicorn listens before its workers have loaded the site.
         yield nginx_port, gunicorn_port

@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 
 from cms.site.pages.models import FormField, FormPage, StandardPage
-from tests.public_site import add, publish
+from tests.public_site import add_page, publish
 from tests.queries import CapturedQueries
 
 PAGE = "/le-reseau/participer/"
@@ -12,7 +12,7 @@ PAGE = "/le-reseau/participer/"
 
 @pytest.fixture
 def form(site):
-    form = add(site.home, FormPage(title="Nous écrire", slug="nous-ecrire"))
+    form = add_page(site.home, FormPage(title="Nous écrire", slug="nous-ecrire"))
     FormField.objects.create(page=form, label="Nom", field_type="singleline")
     body = [("form", {"title": "", "form": form})]
     publish(site.about, StandardPage(title="Participer", slug="participer", body=body))

@@ -19,11 +19,18 @@ from cms.site.page_cache import database_writes, versions
 from cms.site.pages.models import NetworkSettings, NewsPage
 from tests.cms.site.page_cache import servers
 from tests.cms.site.page_cache.servers import get
-from tests.public_site import add_member, document, public_document, publish, reserve, show_on_site
+from tests.public_site import (
+    add_member,
+    create_document,
+    create_public_document,
+    publish,
+    restrict_to_signed_in,
+    show_on_site,
+)
 
 pytestmark = [
     pytest.mark.slow,
-    pytest.mark.skipif(servers.nginx() is None, reason="needs nginx: apt-get install nginx"),
+    pytest.mark.skipif(servers.find_nginx() is None, reason="needs nginx: apt-get install nginx"),
 ]
 
 NEWS = "/actualites/"
@@ -125,9 +132,9 @@ def test_nginx_serves_stale_page_when_version_bump_is_disabled(visit, site, monk
     assert "Nos missions à tous" in visit(MISSIONS)[1]
 
 
-def test_signed_in_visitor_bypasses_cache(visit, staff):
+def test_signed_in_visitor_bypasses_cache(visit, create_staff_user):
     client = Client()
-    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+    client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
     wait_until_cached(visit, NEWS)
     cookie = f"sessionid={client.cookies['sessionid'].value}"
     response, text = visit(NEWS, Cookie=cookie)
@@ -143,7 +150,7 @@ def test_signed_in_visitor_bypasses_cache(visit, staff):
 
 def test_private_pages_errors_and_forms_are_not_cached(visit, site, pages_dir):
     wait_until_cached(visit, MISSIONS)
-    reserve(site.missions)
+    restrict_to_signed_in(site.missions)
     time.sleep(1.1)
     for _ in range(3):
         for path in (MISSIONS, "/nulle-part/", "/compte/login/", "/admin/", "/adherer/", f"{NEWS}?page=1"):
@@ -273,8 +280,8 @@ def test_nginx_serves_public_documents(visit, site, endpoints, settings):
     """If Django served them, nginx would buffer a copy of a video on disk for each slow client."""
     settings.MEDIA_ROOT = endpoints[0] / "media"
     content = bytes(range(100)) * 1000
-    film = public_document(name="film.mp4", content=content)
-    internal = public_document(reserved=True)
+    film = create_public_document(name="film.mp4", content=content)
+    internal = create_public_document(reserved=True)
     response, text = visit(film.url)
     assert (response.status, text) == (200, content.decode())
     assert is_served_by_nginx(response)
@@ -287,7 +294,7 @@ def test_nginx_serves_public_documents(visit, site, endpoints, settings):
     range_response, text = visit(film.url, Range="bytes=100-101", If_Range=etag)
     assert (range_response.status, text) == (206, content[:2].decode())
 
-    withdrawn = document()
+    withdrawn = create_document()
     page = show_on_site(withdrawn)
     assert visit(withdrawn.url)[0].status == 200
     assert withdrawn.url in visit("/api/v2/documents/")[1]
@@ -337,9 +344,9 @@ def test_unexpected_uploads_cannot_fill_disk(endpoints, site):
         )
 
 
-def test_large_staff_upload_reaches_django(endpoints, site, staff):
+def test_large_staff_upload_reaches_django(endpoints, site, create_staff_user):
     client = Client()
-    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+    client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
     cookie = f"sessionid={client.cookies['sessionid'].value}"
     with start_upload(endpoints[1], "/admin/documents/add/", 30_000_000, cookie) as connection:
         connection.sendall(bytes(30_000_000))
@@ -359,10 +366,10 @@ def test_https_configuration_passes_nginx_syntax_check(endpoints, tmp_path):
     command = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "1", "-subj", subject]
     keys = ["-keyout", str(tmp_path / "privkey.pem"), "-out", str(tmp_path / "fullchain.pem")]
     subprocess.run([*command, *keys], check=True, capture_output=True)
-    env = servers.site_environment(folder, 8000)
+    env = servers.get_site_environment(folder, 8000)
     servers.write_configuration(tmp_path, env, "--certificates", str(tmp_path))
     result = subprocess.run(
-        [servers.nginx(), "-t", "-c", str(tmp_path / "nginx.conf"), "-e", str(tmp_path / "error.log")],
+        [servers.find_nginx(), "-t", "-c", str(tmp_path / "nginx.conf"), "-e", str(tmp_path / "error.log")],
         capture_output=True,
         text=True,
         check=False,

@@ -16,7 +16,7 @@ from cms.site.page_cache.nginx import render_nginx_config
 from tests.cms.site.page_cache import servers
 from tests.cms.site.page_cache.servers import get
 
-needs_nginx = pytest.mark.skipif(servers.nginx() is None, reason="needs nginx: apt-get install nginx")
+needs_nginx = pytest.mark.skipif(servers.find_nginx() is None, reason="needs nginx: apt-get install nginx")
 
 
 @pytest.fixture
@@ -74,9 +74,9 @@ def test_forwarded_ip_address_is_trusted_only_from_tls_proxy(settings, tmp_path,
         call_command("nginx_conf", *arguments)
     call_command("nginx_conf", *arguments, "--front", front, stdout=output)
     servers.write_nginx_files(tmp_path, output.getvalue())
-    command = [servers.nginx(), "-c", str(tmp_path / "nginx.conf"), "-e", str(tmp_path / "error.log")]
-    with servers.running(command):
-        servers.wait_for(port)
+    command = [servers.find_nginx(), "-c", str(tmp_path / "nginx.conf"), "-e", str(tmp_path / "error.log")]
+    with servers.run_process(command):
+        servers.wait_for_port(port)
         forwarded = {"X_Forwarded_For": "203.0.113.5", "X_Forwarded_Proto": "https"}
         assert get(port, "/compte/login/", **forwarded)[1] == f"{visitor} https"
 
@@ -89,9 +89,9 @@ def nginx_proxy(upstream, folder, edit=str):
         upstream=f"127.0.0.1:{upstream}", certificates="", plain=f"127.0.0.1:{port}", logs=str(folder)
     )
     servers.write_nginx_files(folder, edit(text))
-    command = [servers.nginx(), "-c", str(folder / "nginx.conf"), "-e", str(folder / "error.log")]
-    with servers.running(command):
-        servers.wait_for(port)
+    command = [servers.find_nginx(), "-c", str(folder / "nginx.conf"), "-e", str(folder / "error.log")]
+    with servers.run_process(command):
+        servers.wait_for_port(port)
         yield port
 
 

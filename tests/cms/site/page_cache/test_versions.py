@@ -27,7 +27,7 @@ from cms.site.page_cache.stores import (
 from cms.site.pages.models import NetworkSettings, StandardPage, Theme
 from cms.site.pages.serving import scheduled_changes
 from tests import scratch
-from tests.cms.site.page_cache.servers import site_environment
+from tests.cms.site.page_cache.servers import get_site_environment
 
 THEMES = Theme._meta.db_table
 NETWORK = NetworkSettings._meta.db_table
@@ -179,8 +179,8 @@ def test_no_version_during_write(moved, table):
 
 def test_writes_from_another_process_bump_version(moved, tmp_path):
     NetworkSettings.objects.create()
-    env = site_environment(tmp_path, 8000)
-    writer = scratch.python("-m", "tests.cms.site.page_cache.drill", "write", "20", env=env)
+    env = get_site_environment(tmp_path, 8000)
+    writer = scratch.start_python("-m", "tests.cms.site.page_cache.drill", "write", "20", env=env)
     seen = {}
     while writer.poll() is None:
         version = versions.get_snapshot().get(NETWORK)
@@ -197,8 +197,8 @@ def test_writes_from_another_process_bump_version(moved, tmp_path):
 def test_process_killed_after_commit_leaves_no_stale_page(moved, tmp_path, monkeypatch):
     NetworkSettings.objects.create()
     before = versions.get_snapshot()[NETWORK]
-    env = site_environment(tmp_path, 8000)
-    process = scratch.python("-m", "tests.cms.site.page_cache.drill", "die", env=env)
+    env = get_site_environment(tmp_path, 8000)
+    process = scratch.start_python("-m", "tests.cms.site.page_cache.drill", "die", env=env)
     assert process.wait(timeout=60) == -signal.SIGKILL
     assert NetworkSettings.objects.get().name == "Nom d’un mourant"
     assert versions.get_snapshot()[NETWORK] is None  # Every page that reads the table is rendered.
@@ -210,8 +210,10 @@ def test_process_killed_after_commit_leaves_no_stale_page(moved, tmp_path, monke
 
 @pytest.mark.real_clock
 def test_cache_stays_disabled_while_slow_writer_is_alive(moved, tmp_path, monkeypatch):
-    env = site_environment(tmp_path, 8000)
-    writer = scratch.python("-m", "tests.cms.site.page_cache.drill", "hold", env=env, stdout=subprocess.PIPE)
+    env = get_site_environment(tmp_path, 8000)
+    writer = scratch.start_python(
+        "-m", "tests.cms.site.page_cache.drill", "hold", env=env, stdout=subprocess.PIPE
+    )
     assert writer.stdout.readline() == b"held\n"
     monkeypatch.setattr(versions, "WRITE_TIMEOUT_SECONDS", 0)
     theme()

@@ -132,9 +132,9 @@ def test_page_is_stale_when_version_bump_is_disabled(site, visit, monkeypatch):
     assert "Nos missions à tous" not in visit("/le-reseau/missions/")[0].text
 
 
-def test_signed_in_visitor_bypasses_cache(site, visit, client, staff):
+def test_signed_in_visitor_bypasses_cache(site, visit, client, create_staff_user):
     visit(NEWS)
-    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+    client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
     response, query_count = visit(NEWS)
     assert query_count > 0
     assert response["Cache-Control"] == "private, no-store"
@@ -156,7 +156,7 @@ def test_csrf_cookie_does_not_bypass_cache(visit, client):
 
 
 @pytest.mark.parametrize("kind", [PageViewRestriction.LOGIN, PageViewRestriction.PASSWORD])
-def test_private_page_is_never_cached(site, visit, client, staff, kind):
+def test_private_page_is_never_cached(site, visit, client, create_staff_user, kind):
     visit("/le-reseau/missions/")
     restriction = PageViewRestriction.objects.create(
         page=site.missions, restriction_type=kind, password="ouvre-toi"
@@ -171,7 +171,7 @@ def test_private_page_is_never_cached(site, visit, client, staff, kind):
             {"password": "ouvre-toi", "return_url": "/le-reseau/missions/"},
         )
     else:
-        client.force_login(staff(Role.COMMUNICATION_OFFICER))
+        client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
     assert "Service fermé lundi" in visit("/le-reseau/missions/")[0].text
     response = Client().get("/le-reseau/missions/")
     assert b"Service ferm" not in response.content

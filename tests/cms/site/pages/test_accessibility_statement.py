@@ -4,7 +4,7 @@ import pytest
 
 from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import NetworkSettings, NewsPage, StandardPage
-from tests.public_site import add_news, picture, publish
+from tests.public_site import add_news, create_image, publish
 
 pytestmark = pytest.mark.django_db
 
@@ -56,10 +56,10 @@ def test_statement_reports_no_unverified_defect(draft):
 
 def test_statement_counts_known_content_issues(site, draft):
     for number in range(2):
-        image = picture(f"Image {number}")
+        image = create_image(f"Image {number}")
         image.description = ""
         image.save()
-    picture("Décrite")
+    create_image("Décrite")
     publish(site.home, StandardPage(title="Films", slug="films", body=[OUTSIDE, OUTSIDE]))
     publish(site.home, StandardPage(title="Film raconté", slug="raconte", body=[TRANSCRIBED_VIDEO]))
     add_news(site, 1, body=[OUTSIDE])

@@ -1,6 +1,6 @@
 """Tests of the account pages: French text, site layout, and no account enumeration."""
 
-from tests.cms.mail.reading import link_in, mailed
+from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 
 PASSWORD = "un mot de passe de test"
@@ -24,9 +24,9 @@ def test_wrong_credentials_show_an_alert(client, site):
 def test_password_is_reset_by_email(client, site):
     user = UserFactory()
     client.post("/compte/password/reset/", {"email": user.email})
-    (message,) = mailed(user.email)
+    (message,) = get_emails_to(user.email)
     assert "Choisir un nouveau mot de passe" in message.subject
-    link = link_in(message, "/compte/password/reset/")
+    link = extract_link(message, "/compte/password/reset/")
     form = client.get(link, follow=True)
     assert "Nouveau mot de passe" in form.text
     new_password = "une autre phrase de passe"
@@ -40,7 +40,7 @@ def test_unknown_email_gets_same_page(client, site):
     unknown = client.post("/compte/password/reset/", {"email": "inconnu@exemple.invalid"}, follow=True)
     assert known.status_code == unknown.status_code == 200
     assert known.request["PATH_INFO"] == unknown.request["PATH_INFO"]
-    assert "Aucun compte n’est associé" in mailed("inconnu@exemple.invalid")[0].text
+    assert "Aucun compte n’est associé" in get_emails_to("inconnu@exemple.invalid")[0].text
 
 
 def test_invalid_reset_link_shows_helpful_error(client, site):

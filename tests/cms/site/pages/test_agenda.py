@@ -16,13 +16,13 @@ from cms.site.pages.agenda.ics import build_icalendar
 from cms.site.pages.agenda.listing import AgendaFilters, group_entries_by_month
 from cms.site.pages.models import EventIndexPage, EventPage, Theme
 from cms.site.pages.serving import scheduled_changes
-from tests.public_site import PARIS, add, add_event, reserve, soon
+from tests.public_site import PARIS, add_event, add_page, get_future_datetime, restrict_to_signed_in
 from tests.shared_fixtures import shared_fixture
 
 
 @shared_fixture
 def index(site):
-    return add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
+    return add_page(site.home, EventIndexPage(title="Agenda", slug="agenda"))
 
 
 def calendar_at(client, path):
@@ -54,8 +54,10 @@ def test_cached_pages_expire_when_event_ends(index, trainings):
     add_event(index, starts_at=now - timedelta(hours=1), ends_at=now + timedelta(hours=1))
     add_event(index, "Plus tard", days=2)
     assert scheduled_changes.get_next_change(now) == now + timedelta(hours=1)
-    assert scheduled_changes.get_next_change(now + timedelta(hours=1)) == soon(2, hour=17)
-    assert scheduled_changes.get_next_change(soon(2, hour=17)) == soon(3, hour=17), "another app's dates too"
+    assert scheduled_changes.get_next_change(now + timedelta(hours=1)) == get_future_datetime(2, hour=17)
+    assert scheduled_changes.get_next_change(get_future_datetime(2, hour=17)) == get_future_datetime(
+        3, hour=17
+    ), "another app's dates too"
 
 
 def test_events_are_grouped_by_month(client, index):
@@ -146,7 +148,9 @@ def test_past_event_offers_no_registration(client, index):
 
 
 def test_an_event_cannot_end_before_it_starts(index):
-    event = EventPage(title="À rebours", slug="a-rebours", starts_at=soon(5), ends_at=soon(4))
+    event = EventPage(
+        title="À rebours", slug="a-rebours", starts_at=get_future_datetime(5), ends_at=get_future_datetime(4)
+    )
     with pytest.raises(ValidationError, match="La fin ne peut pas précéder le début"):
         event.clean()
 
@@ -218,7 +222,7 @@ def test_icalendar_feed_includes_recently_ended_events(client, index):
 
 def test_private_events_stay_out_of_every_list(client, index):
     event = add_event(index, "Réunion réservée")
-    reserve(event)
+    restrict_to_signed_in(event)
     for path in ("/agenda/", "/agenda/agenda.ics", "/"):
         assert "Réunion réservée" not in client.get(path).content.decode()
     assert client.get(f"{event.url}rendez-vous.ics").status_code == 404
@@ -259,8 +263,8 @@ def trainings(monkeypatch):
             agenda.AgendaEntry(
                 uid="formation-1@exemple",
                 title="Annonce en cancérologie",
-                starts_at=soon(3),
-                ends_at=soon(3, hour=17),
+                starts_at=get_future_datetime(3),
+                ends_at=get_future_datetime(3, hour=17),
                 url="/formations/annonce/",
                 kind="Formation",
                 audience="professionals",
@@ -268,7 +272,9 @@ def trainings(monkeypatch):
         ]
 
     agenda.register(
-        agenda.AgendaSource("trainings", entries=entries, next_change=lambda after: soon(3, hour=17))
+        agenda.AgendaSource(
+            "trainings", entries=entries, next_change=lambda after: get_future_datetime(3, hour=17)
+        )
     )
     return searches
 
@@ -316,6 +322,6 @@ def test_every_entry_appears_once_in_its_month(starts):
 
 
 def test_all_day_event_lasts_until_end_of_day(client, index):
-    today = soon(0, hour=0).replace(minute=0)
+    today = get_future_datetime(0, hour=0).replace(minute=0)
     add_event(index, "Journée sans tabac", starts_at=today, ends_at=today, all_day=True)
     assert "Journée sans tabac" in client.get("/agenda/").text

@@ -12,7 +12,7 @@ from cms.site.pages import agenda
 from cms.site.pages.agenda import registry
 from cms.site.pages.models import Theme
 from tests.cms.site.pages.test_agenda import index as index
-from tests.public_site import PARIS, add_event, reserve
+from tests.public_site import PARIS, add_event, restrict_to_signed_in
 
 FILES = pytest.mark.parametrize("file", ["flux.rss", "flux.json"])
 
@@ -133,9 +133,9 @@ def test_feed_includes_other_apps_entries_without_update_date(client, index, mon
 @FILES
 def test_feed_omits_private_events_and_restricted_agenda_has_none(client, index, file):
     event = add_event(index, "Réservé")
-    reserve(event)
+    restrict_to_signed_in(event)
     assert "Réservé" not in client.get(f"/agenda/{file}").content.decode()
-    reserve(index)
+    restrict_to_signed_in(index)
     assert client.get(f"/agenda/{file}").status_code == 404
 
 

@@ -9,7 +9,7 @@ from cms.site.search import indexing
 from cms.site.search.page_source import PAGE_SEARCH_SOURCE
 from cms.site.traffic.buffer_reading import count_lines
 from cms.site.traffic.models import PageVisits
-from tests.public_site import publish, reserve
+from tests.public_site import publish, restrict_to_signed_in
 from tests.shared_fixtures import shared_fixture
 
 
@@ -67,7 +67,7 @@ def test_page_restricted_later_is_hidden_everywhere(
 ):
     with django_capture_on_commit_callbacks(execute=True):
         for page in aliased.sources:
-            reserve(page if where == "the page" else page.get_parent())
+            restrict_to_signed_in(page if where == "the page" else page.get_parent())
     assert not get_leaking_urls(client)
     for page in aliased.aliases:
         assert client.get(page.get_url()).status_code == 302, page.slug
@@ -82,7 +82,7 @@ def test_alias_descendants_inherit_restriction(client, aliased, django_capture_o
     child = section.get_children().get(slug="missions").specific
     assert client.get(child.get_url()).status_code == 200
     with django_capture_on_commit_callbacks(execute=True):
-        reserve(aliased.about)
+        restrict_to_signed_in(aliased.about)
     assert client.get(child.get_url()).status_code == 302
     assert "Ce que nous faisons" not in client.get("/recherche/?q=missions").text
     assert "autre-reseau" not in client.get("/sitemap.xml").text
@@ -91,7 +91,7 @@ def test_alias_descendants_inherit_restriction(client, aliased, django_capture_o
 @pytest.mark.search_index
 def test_lifting_restriction_restores_aliases(client, aliased, django_capture_on_commit_callbacks):
     with django_capture_on_commit_callbacks(execute=True):
-        restrictions = [reserve(page) for page in aliased.sources]
+        restrictions = [restrict_to_signed_in(page) for page in aliased.sources]
     assert not get_leaking_urls(client)
     with django_capture_on_commit_callbacks(execute=True):
         for restriction in restrictions:
@@ -100,7 +100,7 @@ def test_lifting_restriction_restores_aliases(client, aliased, django_capture_on
 
 
 def test_restricted_alias_visits_are_not_counted(aliased):
-    reserve(aliased.sources[0])
+    restrict_to_signed_in(aliased.sources[0])
     count_lines([f"p {page.pk} 2026-03-02".encode() for page in (*aliased.aliases, aliased.home)])
     counted = set(PageVisits.objects.values_list("page", flat=True))
     assert counted == {aliased.aliases[2].pk, aliased.home.pk}
@@ -109,13 +109,13 @@ def test_restricted_alias_visits_are_not_counted(aliased):
 def test_alias_cycle_terminates(client, aliased):
     second, third, _ = aliased.aliases
     Page.objects.filter(pk=second.pk).update(alias_of=third)
-    reserve(second)
+    restrict_to_signed_in(second)
     assert client.get(third.get_url()).status_code == 302
     assert "encore-vanadium" not in client.get("/sitemap.xml").text
 
 
 def test_resolving_aliases_takes_one_query(aliased, django_assert_num_queries):
-    reserve(aliased.sources[0])
+    restrict_to_signed_in(aliased.sources[0])
     second, third, _ = aliased.aliases
     with django_assert_num_queries(1):
         assert third.get_view_restrictions().get().page_id == aliased.sources[0].pk

@@ -7,14 +7,14 @@ from wagtail.images.models import Rendition
 
 from cms.site.pages.models import NewsPage, StandardPage, Theme
 from tests.public_site import (
-    add,
     add_news,
-    picture,
-    public_document,
-    public_picture,
+    add_page,
+    create_image,
+    create_public_document,
+    create_public_image,
+    create_restricted_collection,
     publish,
-    reserve,
-    restricted_collection,
+    restrict_to_signed_in,
 )
 
 pytestmark = pytest.mark.search_index
@@ -76,9 +76,9 @@ def test_list_includes_page_audience(site, read):
 def test_list_with_all_fields_makes_few_queries(site, client, django_assert_max_num_queries):
     add_news(site, 1)  # This item has no image.
     for number in range(20):
-        image = picture(f"Un fil {number}")
+        image = create_image(f"Un fil {number}")
         image.tags.add("fil", "maille")
-        public_document(f"Plaquette {number}").tags.add("plaquette", "à jour")
+        create_public_document(f"Plaquette {number}").tags.add("plaquette", "à jour")
         add_news(site, 1, image=image)
     client.get("/api/v2/pages/")
     params = {"limit": 50, "fields": "*"}
@@ -98,7 +98,7 @@ def test_list_with_all_fields_makes_few_queries(site, client, django_assert_max_
 
 
 def test_list_generates_no_rendition(site, read):
-    add_news(site, 1, image=picture())
+    add_news(site, 1, image=create_image())
     Rendition.objects.all().delete()
     images = read("images/", fields="*")["items"]
     news = read("pages/", type="pages.NewsPage", fields="*,image(*)")["items"]
@@ -108,9 +108,9 @@ def test_list_generates_no_rendition(site, read):
 
 
 def test_drafts_and_private_pages_are_excluded(site, read):
-    draft = add(site.home, StandardPage(title="Brouillon", slug="brouillon", live=False))
+    draft = add_page(site.home, StandardPage(title="Brouillon", slug="brouillon", live=False))
     child = publish(site.about, StandardPage(title="Entre nous", slug="entre-nous"))
-    reserve(site.about)
+    restrict_to_signed_in(site.about)
     titles = {item["title"] for item in read("pages/", limit=50)["items"]}
     assert not titles & {"Brouillon", "Entre nous", "Missions", "Le réseau"}
     for page in (draft, child, site.about, site.missions):
@@ -122,7 +122,7 @@ def test_drafts_and_private_pages_are_excluded(site, read):
 
 
 def test_signed_in_user_gets_only_public_content(site, read, client, admin_user):
-    reserve(site.missions)
+    restrict_to_signed_in(site.missions)
     client.force_login(admin_user)
     read(f"pages/{site.missions.pk}/", status=404)
 
@@ -138,8 +138,8 @@ def test_page_author_is_not_exposed(site, read, admin_user):
 
 
 def test_private_collection_documents_are_excluded(site, read):
-    shown = public_document("Plaquette")
-    hidden = public_document("Compte rendu", reserved=True)
+    shown = create_public_document("Plaquette")
+    hidden = create_public_document("Compte rendu", reserved=True)
     items = read("documents/")["items"]
     assert [item["title"] for item in items] == ["Plaquette"]
     assert items[0]["meta"]["credit"] == CREDIT
@@ -152,9 +152,9 @@ def test_private_collection_documents_are_excluded(site, read):
 
 
 def test_only_public_images_are_exposed_as_webp_renditions(site, read, client):
-    image = public_picture()
-    hidden = public_picture("Autre")
-    hidden.collection = restricted_collection()
+    image = create_public_image()
+    hidden = create_public_image("Autre")
+    hidden.collection = create_restricted_collection()
     hidden.save()
     assert [item["title"] for item in read("images/")["items"]] == ["Un fil"]
     url = read(f"images/{image.pk}/")["meta"]["download_url"]

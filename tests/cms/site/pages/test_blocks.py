@@ -14,7 +14,14 @@ from cms.site.pages.models import StandardPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from knowledge.blocks import CONTACT_BLOCKS, DRUG_SHEET_BLOCKS
 from tests.body_blocks import BARE, BUILDERS, FULL
-from tests.public_site import add, document, make_territory, picture, publish, reserve
+from tests.public_site import (
+    add_page,
+    create_document,
+    create_image,
+    make_territory,
+    publish,
+    restrict_to_signed_in,
+)
 from tests.queries import count_page_queries
 
 STREAM = BodyField().stream_block
@@ -77,14 +84,18 @@ def test_chart_with_invalid_data_is_rejected(kind, cells, message):
 def test_video_requires_one_source_and_text_alternative(db):
     value = {"title": "Film", "film": None, "captions": None, "url": "", "poster": None, "transcript": ""}
     assert "soit un fichier du site, soit une adresse" in get_block_errors("video", value)["film"]
-    film = document("Film", "film.mp4")
+    film = create_document("Film", "film.mp4")
     assert (
         "soit un fichier du site, soit une adresse"
         in get_block_errors("video", value | {"film": film, "url": "https://a.invalid/"})["film"]
     )
-    assert "MP4 ou WebM" in get_block_errors("video", value | {"film": document()})["film"]
+    assert "MP4 ou WebM" in get_block_errors("video", value | {"film": create_document()})["film"]
     assert "transcription" in get_block_errors("video", value | {"film": film})["transcript"]
-    with_transcript = value | {"film": film, "transcript": RichText("<p>Dit.</p>"), "captions": document()}
+    with_transcript = value | {
+        "film": film,
+        "transcript": RichText("<p>Dit.</p>"),
+        "captions": create_document(),
+    }
     assert ".vtt" in get_block_errors("video", with_transcript)["captions"]
 
 
@@ -169,8 +180,8 @@ def test_documents_are_listed_with_their_type(client, site):
 
 
 def test_legacy_single_document_block_still_works(client, site):
-    attachment = document()
-    page = add(site.about, StandardPage(title="Ancienne", slug="ancienne"))
+    attachment = create_document()
+    page = add_page(site.about, StandardPage(title="Ancienne", slug="ancienne"))
     legacy_body = [{"type": "document", "value": {"document": attachment.pk}, "id": "a"}]
     page.body = STREAM.to_python(legacy_body)
     page.save_revision().publish()
@@ -178,9 +189,9 @@ def test_legacy_single_document_block_still_works(client, site):
 
 
 def test_related_pages_are_public_only(client, site):
-    draft = add(site.about, StandardPage(title="Brouillon", slug="brouillon", live=False))
+    draft = add_page(site.about, StandardPage(title="Brouillon", slug="brouillon", live=False))
     private = publish(site.about, StandardPage(title="Réservée", slug="reservee"))
-    reserve(private)
+    restrict_to_signed_in(private)
     page = render_blocks(
         client, site, ("related", {"title": "À lire aussi", "pages": [site.news, draft, private]})
     )
@@ -194,8 +205,8 @@ def test_related_pages_are_public_only(client, site):
 def test_query_count_does_not_grow_with_blocks(client, site):
     def body(count):
         return [
-            *(("picture", {"image": picture(f"i{count}-{n}"), "caption": ""}) for n in range(count)),
-            *(("document", {"documents": [document(title=f"d{n}")]}) for n in range(count)),
+            *(("picture", {"image": create_image(f"i{count}-{n}"), "caption": ""}) for n in range(count)),
+            *(("document", {"documents": [create_document(title=f"d{n}")]}) for n in range(count)),
             *(("related", {"title": "Voir", "pages": [site.news]}) for n in range(count)),
         ]
 
@@ -207,11 +218,11 @@ def test_query_count_does_not_grow_with_blocks(client, site):
 # Block chooser
 
 
-def test_every_block_has_an_icon_and_a_preview(officer, site):
+def test_every_block_has_an_icon_and_a_preview(officer_client, site):
     for name, block in [*BODY_BLOCKS, *DRUG_SHEET_BLOCKS, *CONTACT_BLOCKS]:
         assert block.meta.icon != "placeholder", name
         assert block.is_previewable, name
-        response = officer.get("/admin/block-preview/", {"id": block.definition_prefix})
+        response = officer_client.get("/admin/block-preview/", {"id": block.definition_prefix})
         assert response.status_code == 200, name
         assert "cms/site/site.css" in response.text, name
         expected = f"<h2>{block.heading}</h2>" if hasattr(block, "heading") else 'class="'
@@ -219,7 +230,7 @@ def test_every_block_has_an_icon_and_a_preview(officer, site):
 
 
 def test_sample_page_contains_every_block_type():
-    """Browser tests visit the sample pages (tests/every_page.py), so each block needs a builder."""
+    """Browser tests visit the sample pages (tests/full_site.py), so each block needs a builder."""
     assert list(BUILDERS) == [name for name, _ in BODY_BLOCKS]
 
 

@@ -4,16 +4,18 @@ import pytest
 
 from cms.site.pages.blocks.chosen_objects import load_blocks
 from cms.site.pages.models import LandingPage, StandardPage
-from tests.public_site import add, picture, reserve
+from tests.public_site import add_page, create_image, restrict_to_signed_in
 
 pytestmark = pytest.mark.django_db
 
 
 def test_blocks_of_all_types_share_their_queries_and_nothing_is_kept(site, django_assert_num_queries):
-    first = picture()
-    second = picture()
-    shown, hidden = (add(site.home, StandardPage(title=slug, slug=slug)) for slug in ("ouverte", "fermee"))
-    reserve(hidden)
+    first = create_image()
+    second = create_image()
+    shown, hidden = (
+        add_page(site.home, StandardPage(title=slug, slug=slug)) for slug in ("ouverte", "fermee")
+    )
+    restrict_to_signed_in(hidden)
     raw_data = [
         {"type": "hero", "value": {"image": first.pk, "links": [{"label": "Lire", "page": shown.pk}]}},
         {"type": "banner", "value": {"image": second.pk, "links": [{"label": "Lire", "page": 999_999}]}},
@@ -28,5 +30,5 @@ def test_blocks_of_all_types_share_their_queries_and_nothing_is_kept(site, djang
     assert hero["links"][0]["page"].is_open and not item["page"].is_open
     assert banner["links"][0]["page"] is None
 
-    reserve(shown)
+    restrict_to_signed_in(shown)
     assert not stream_block.to_python(raw_data)[0].value["links"][0]["page"].is_open

@@ -3,8 +3,8 @@
 import pytest
 
 from cms.site.pages.models import StandardPage
-from tests.missing_attributes import missing_attributes
-from tests.public_site import add, publish
+from tests.missing_attributes import collect_missing_attributes
+from tests.public_site import add_page, publish
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries, get_query_budget
 
 #: Query budget of the sample pages that contain every block. Each type of object that blocks refer to
@@ -48,10 +48,10 @@ def site(site):
 
 
 @pytest.mark.search_index
-def test_every_page_type_meets_query_budget_at_depth(client, site_with_every_page):
+def test_every_page_type_meets_query_budget_at_depth(client, full_site):
     """The site has many rows of each model, so N+1 queries exceed the budget or trip tests/guards.py."""
-    site = site_with_every_page
-    with missing_attributes() as missing:
+    site = full_site
+    with collect_missing_attributes() as missing:
         query_counts = {path: count_page_queries(client, path) for path in (*site.paths, *FILES)}
     assert missing == set()
     over_budget = [
@@ -66,13 +66,13 @@ def test_routing_query_count_is_independent_of_depth(client, site):
     """Wagtail's default routing costs two queries per level."""
     deep = site.resources
     for number in range(3):
-        deep = add(deep, StandardPage(title=f"Niveau {number}", slug=f"niveau-{number}"))
+        deep = add_page(deep, StandardPage(title=f"Niveau {number}", slug=f"niveau-{number}"))
     assert count_page_queries(client, deep.url) == count_page_queries(client, site.resources.url)
 
 
 def test_page_in_unpublished_section_keeps_url(client, site):
     """As in Wagtail, only the requested page has to be live, not its ancestors."""
-    page = add(site.resources, StandardPage(title="Sous la rubrique", slug="dessous"))
+    page = add_page(site.resources, StandardPage(title="Sous la rubrique", slug="dessous"))
     site.resources.unpublish()
     assert client.get(site.resources.url).status_code == 404
     assert "Sous la rubrique" in client.get(page.url).text

@@ -34,8 +34,17 @@ from cms.site.search.models import SearchEntry
 from knowledge.models import LibraryPage, Resource
 from tests import factories
 from tests.factories import UserFactory
-from tests.knowledge import making
-from tests.public_site import add, document, get_exposure, link_to, picture, publish, reserve, show_on_site
+from tests.knowledge import factories as knowledge_factories
+from tests.public_site import (
+    add_page,
+    build_file_block,
+    create_document,
+    create_image,
+    get_exposure,
+    publish,
+    restrict_to_signed_in,
+    show_on_site,
+)
 from training.charter.models import CharterText
 
 pytestmark = pytest.mark.django_db
@@ -50,9 +59,9 @@ def can_read(file, user=None, url="/"):
 
 
 def test_files_follow_the_live_revision_of_their_page(site):
-    old = document()
-    new = picture()
-    page = add(site.home, StandardPage(title="Annonce", live=False, body=[link_to(old)]))
+    old = create_document()
+    new = create_image()
+    page = add_page(site.home, StandardPage(title="Annonce", live=False, body=[build_file_block(old)]))
     assert get_exposure(old) == "private"
     page.save_revision().publish()
     page.refresh_from_db()
@@ -67,10 +76,10 @@ def test_files_follow_the_live_revision_of_their_page(site):
 
 @pytest.mark.parametrize("is_live", [True, False])
 def test_file_of_scheduled_page_is_public_from_publication_to_expiry(site, is_live):
-    file = document()
-    page = (publish if is_live else add)(site.home, StandardPage(title="Annonce", live=False))
+    file = create_document()
+    page = (publish if is_live else add_page)(site.home, StandardPage(title="Annonce", live=False))
     page.refresh_from_db()
-    page.body = [link_to(file)]
+    page.body = [build_file_block(file)]
     page.go_live_at = timezone.now() + DAY
     page.expire_at = timezone.now() + 3 * DAY
     page.save_revision().publish()
@@ -82,7 +91,7 @@ def test_file_of_scheduled_page_is_public_from_publication_to_expiry(site, is_li
 
 
 def test_file_is_public_until_its_last_page_is_trashed_and_comes_back_with_it(site):
-    file = document()
+    file = create_document()
     user = UserFactory(is_superuser=True)
     page = show_on_site(file)
     show_on_site(file).unpublish()
@@ -95,22 +104,22 @@ def test_file_is_public_until_its_last_page_is_trashed_and_comes_back_with_it(si
         assert get_exposure(file) == "listed"
 
 
-def test_private_file_is_read_by_staff_and_by_the_readers_of_its_live_page(site, staff):
-    file = document()
+def test_private_file_is_read_by_staff_and_by_the_readers_of_its_live_page(site, create_staff_user):
+    file = create_document()
     reader = UserFactory()
-    page = publish(site.about, StandardPage(title="Annonce", body=[link_to(file)]))
-    reserve(site.about)
+    page = publish(site.about, StandardPage(title="Annonce", body=[build_file_block(file)]))
+    restrict_to_signed_in(site.about)
     assert get_exposure(file) == "private"
     assert not can_read(file)
     assert can_read(file, reader)
     page.unpublish()
     assert not can_read(file, reader)
-    assert can_read(file, staff(Role.COMMUNICATION_OFFICER))
+    assert can_read(file, create_staff_user(Role.COMMUNICATION_OFFICER))
 
 
 def test_files_are_found_in_pasted_urls_tables_and_child_objects(settings):
-    file = document(name="résumé.pdf")
-    image = picture("Été")
+    file = create_document(name="résumé.pdf")
+    image = create_image("Été")
     cells = f'<table><tr><td><a href="{image.get_rendition("width-10").url}">Voir</a></td></tr></table>'
     button = {"label": "Lire", "url": f"{settings.SITE_URL}{file.url}#page=2"}
     page = StandardPage(body=[("button", button), ("table", {"cells": cells})])
@@ -120,12 +129,12 @@ def test_files_are_found_in_pasted_urls_tables_and_child_objects(settings):
 
 
 def test_library_shows_its_ticked_documents_to_the_readers_of_its_page(site):
-    file = document()
+    file = create_document()
     resource = Resource.objects.create(document=file)
     assert get_exposure(file) == "private"
-    library = add(site.home, LibraryPage(title="Bibliothèque"))
+    library = add_page(site.home, LibraryPage(title="Bibliothèque"))
     assert get_exposure(file) == "listed"
-    reserve(library)
+    restrict_to_signed_in(library)
     assert not can_read(file)
     assert can_read(file, UserFactory())
     resource.in_library = False
@@ -134,24 +143,24 @@ def test_library_shows_its_ticked_documents_to_the_readers_of_its_page(site):
 
 
 def test_files_of_earlier_guideline_version_stay_public_with_its_page(site):
-    image = picture()
-    page = making.published(site, body=[link_to(image)]).page
+    image = create_image()
+    page = knowledge_factories.create_published_guideline(site, body=[build_file_block(image)]).page
     type(page).objects.update(body=[])
     rebuild_index()
     assert get_exposure(image) == "listed"
-    reserve(page)
+    restrict_to_signed_in(page)
     assert get_exposure(image) == "private"
 
 
 def test_logo_is_public(site):
     appearance = Appearance.objects.get()
-    appearance.logo = picture()
+    appearance.logo = create_image()
     appearance.save()
     assert get_exposure(appearance.logo) == "listed"
 
 
 def test_file_of_banner_is_public_while_the_banner_shows():
-    file = document()
+    file = create_document()
     banner = AlertBanner.objects.create(active=True, text="Alerte", link_url=file.url)
     for change in ({"active": False}, {"starts_at": timezone.now() + DAY}, {"ends_at": timezone.now()}):
         banner.save()
@@ -162,14 +171,14 @@ def test_file_of_banner_is_public_while_the_banner_shows():
 
 @pytest.mark.parametrize(("days", "expected"), [(0, "listed"), (1, "private")])
 def test_founding_text_is_public_once_adopted(days, expected):
-    file = document()
+    file = create_document()
     FoundingText.objects.create(kind="internal_rules", adopted_on=today() + days * DAY, document=file)
     assert get_exposure(file) == expected
 
 
 def test_signature_opens_one_file_until_it_expires():
-    file = document()
-    other = document()
+    file = create_document()
+    other = create_document()
     url = sign_file_urls(f"{file.url}?archive", DAY)
     assert can_read(file, url=url)
     assert not can_read(other, url=url)
@@ -178,7 +187,7 @@ def test_signature_opens_one_file_until_it_expires():
 
 
 def test_public_link_serves_a_file_without_listing_it_until_it_is_withdrawn():
-    file = document()
+    file = create_document()
     link = services.create_public_link(file=file, user=None)
     assert services.create_public_link(file=file, user=None) == link
     rebuild_index()
@@ -186,7 +195,7 @@ def test_public_link_serves_a_file_without_listing_it_until_it_is_withdrawn():
     services.withdraw_public_link(link=link, user=None)
     assert get_exposure(file) == "private"
     with pytest.raises(BusinessRuleError, match="collection réservée"):
-        services.create_public_link(file=document(reserved=True), user=None)
+        services.create_public_link(file=create_document(reserved=True), user=None)
 
 
 @pytest.mark.search_index
@@ -197,14 +206,16 @@ def test_search_follows_the_page_of_a_document(site, is_in_library, django_captu
             change()
         return SearchEntry.objects.filter(source="documents").exists()
 
-    file = document()
+    file = create_document()
     Resource.objects.create(document=file, in_library=is_in_library)
     page = (
-        LibraryPage(title="Outils") if is_in_library else StandardPage(title="Annonce", body=[link_to(file)])
+        LibraryPage(title="Outils")
+        if is_in_library
+        else StandardPage(title="Annonce", body=[build_file_block(file)])
     )
     assert not is_found_after(file.save)
-    assert is_found_after(lambda: add(site.about, page))
-    assert not is_found_after(lambda: reserve(site.about))
+    assert is_found_after(lambda: add_page(site.about, page))
+    assert not is_found_after(lambda: restrict_to_signed_in(site.about))
     assert is_found_after(site.about.view_restrictions.all().delete)
     assert not is_found_after(Page.objects.get(pk=page.pk).unpublish)
     assert is_found_after(page.save_revision().publish)
@@ -213,10 +224,10 @@ def test_search_follows_the_page_of_a_document(site, is_in_library, django_captu
 
 @pytest.mark.both_databases
 def test_upgrade_keeps_document_urls_and_lists_those_that_nothing_cites(site):
-    cited = document()
-    uncited = document()
-    image = picture()
-    document(reserved=True)
+    cited = create_document()
+    uncited = create_document()
+    image = create_image()
+    create_document(reserved=True)
     show_on_site(cited, image)
     FileUse.objects.all().delete()
     migration = import_module("cms.site.pages.migrations.0005_keep_document_urls")
@@ -226,28 +237,28 @@ def test_upgrade_keeps_document_urls_and_lists_those_that_nothing_cites(site):
     assert [link.file for link in PublicLink.objects.filter(source=PublicLink.Origin.UPGRADE)] == [uncited]
 
 
-@pytest.mark.parametrize("make_file", [document, picture])
-def test_officer_gets_a_public_link_then_withdraws_it(site, officer, make_file):
+@pytest.mark.parametrize("make_file", [create_document, create_image])
+def test_officer_gets_a_public_link_then_withdraws_it(site, officer_client, make_file):
     file = make_file()
     file.get_file_size()  # An upload stores it.
     kind = get_file_key(file).kind
     visitor = Client()
-    edit_page = officer.post(reverse(f"public_links:{kind}", args=[file.pk]), follow=True)
+    edit_page = officer_client.post(reverse(f"public_links:{kind}", args=[file.pk]), follow=True)
     link = PublicLink.objects.get()
     assert link.url in edit_page.text
     assert visitor.get(link.url).getvalue().startswith((b"%PDF", b"\x89PNG"))
     assert visitor.get(f"/api/v2/{kind}s/").json()["items"] == []
     assert visitor.get(f"/api/v2/{kind}s/{file.pk}/").status_code == 404
-    officer.post(reverse("public_links:retirer", args=[link.pk]))
+    officer_client.post(reverse("public_links:retirer", args=[link.pk]))
     assert visitor.get(link.url).status_code == 404
-    response = officer.get(link.url)
+    response = officer_client.get(link.url)
     assert response.status_code == 200
     assert response.getvalue()
     assert "no-store" in response["Cache-Control"]
 
 
 def test_file_is_public_while_a_redirect_leads_to_it(site):
-    file = document()
+    file = create_document()
     redirect = Redirect.objects.create(old_path="/plaquette", redirect_link=f"http://testserver{file.url}")
     assert can_read(file)
     redirect.delete()
@@ -255,7 +266,7 @@ def test_file_is_public_while_a_redirect_leads_to_it(site):
 
 
 def test_file_of_the_charter_is_public_once_it_is_adopted(site):
-    file = document()
+    file = create_document()
     text = CharterText.objects.create(version=9, body=f'<p><a href="{file.url}">Annexe</a></p>')
     assert not can_read(file)
     text.adopted_on = today()
@@ -266,9 +277,9 @@ def test_file_of_the_charter_is_public_once_it_is_adopted(site):
 
 @pytest.mark.parametrize("is_public", [True, False])
 def test_file_of_a_deliverable_is_as_public_as_it_is(site, is_public):
-    file = document()
+    file = create_document()
     Deliverable.objects.create(
-        group=factories.working_group(is_published=True),
+        group=factories.create_working_group(is_published=True),
         link=f"http://testserver{file.url}",
         delivered_on=today(),
         is_public=is_public,

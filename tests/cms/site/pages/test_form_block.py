@@ -6,10 +6,10 @@ from django.test import Client
 from wagtail.contrib.forms.models import FormSubmission
 
 from cms.site.pages.models import StandardPage
-from tests.cms.site.pages.test_form_pages import ANSWER, stamp, write_form
+from tests.cms.site.pages.test_form_pages import ANSWER, make_signed_timestamp, write_form
 from tests.cms.site.pages.test_form_pages import form as form
 from tests.project.markup import find_markup_errors
-from tests.public_site import publish, reserve
+from tests.public_site import publish, restrict_to_signed_in
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 
 BLOCK = 'class="block form-block"'
@@ -73,22 +73,22 @@ def test_submission_requires_csrf_token_and_redirects_to_confirmation(site, form
     visitor = Client(enforce_csrf_checks=True)
     fragment = opened(visitor, form).text
     token = re.search(r'name="csrfmiddlewaretoken" value="([^"]+)"', fragment)[1]
-    data = ANSWER | {"csrfmiddlewaretoken": token, "passage": stamp(form)}
-    assert visitor.post(form.url, ANSWER | {"passage": stamp(form)}).status_code == 403
+    data = ANSWER | {"csrfmiddlewaretoken": token, "passage": make_signed_timestamp(form)}
+    assert visitor.post(form.url, ANSWER | {"passage": make_signed_timestamp(form)}).status_code == 403
     response = visitor.post(form.url, data)
     assert response["Location"] == "/nous-ecrire/?merci"
     assert FormSubmission.objects.get().form_data["Message"] == "Bonjour, une question."
 
 
 def test_errors_are_shown_on_form_page(client, site, form):
-    page = client.post(form.url, ANSWER | {"passage": stamp(form), "email": "non"}).text
+    page = client.post(form.url, ANSWER | {"passage": make_signed_timestamp(form), "email": "non"}).text
     assert "1 champ à corriger" in page
     assert "<h1>Nous écrire</h1>" in page
 
 
 def test_non_public_form_renders_nothing(client, site, form):
     page = page_with(site, form, title="Signaler une erreur")
-    reserve(form)
+    restrict_to_signed_in(form)
     text = client.get(page.url).text
     assert BLOCK not in text
     assert "Signaler une erreur" not in text

@@ -17,7 +17,7 @@ from cms.mail.models import Message
 from cms.security.ip_networks import get_ip_network
 from cms.site.pages.models import FormField, FormPage
 from cms.site.pages.public_forms.form_fields import DAY_SECONDS, SpamGuardForm, SpamVerdict
-from tests.public_site import add
+from tests.public_site import add_page
 from tests.shared_fixtures import shared_fixture
 
 FIELDS = [
@@ -42,7 +42,7 @@ ANSWER = {
 
 def write_form(site, title="Nous écrire", slug="nous-ecrire", fields=FIELDS):
     cache.clear()  # Reset the rate limits.
-    page = add(site.home, FormPage(title=title, slug=slug, introduction="Une question ?"))
+    page = add_page(site.home, FormPage(title=title, slug=slug, introduction="Une question ?"))
     for field in fields:
         FormField.objects.create(page=page, **field)
     return page
@@ -53,14 +53,14 @@ def form(site):
     return write_form(site)
 
 
-def stamp(page, *, age=60):
+def make_signed_timestamp(page, *, age=60):
     """Return the signed timestamp of a form that was displayed `age` seconds ago."""
     with patch("django.core.signing.time.time", return_value=timezone.now().timestamp() - age):
         return SpamGuardForm(page_key=page.pk).make_timestamp()
 
 
 def send(client, page, *, age=60, **changes):
-    return client.post(page.url, ANSWER | {"passage": stamp(page, age=age)} | changes)
+    return client.post(page.url, ANSWER | {"passage": make_signed_timestamp(page, age=age)} | changes)
 
 
 def test_submission_shows_confirmation(client, form):
@@ -159,7 +159,7 @@ def test_timestamp_from_another_form_is_rejected(client, form):
 
 
 def test_double_submit_is_ignored(client, form):
-    timestamp = stamp(form)
+    timestamp = make_signed_timestamp(form)
     for _ in range(3):
         assert client.post(form.url, ANSWER | {"passage": timestamp}).status_code == 302
     assert FormSubmission.objects.count() == 1
@@ -167,7 +167,7 @@ def test_double_submit_is_ignored(client, form):
 
 
 def test_failed_submission_can_be_retried(client, form):
-    timestamp = stamp(form)
+    timestamp = make_signed_timestamp(form)
     with (
         patch("cms.site.pages.models.form.notify_network", side_effect=RuntimeError),
         pytest.raises(RuntimeError),
@@ -185,7 +185,10 @@ def test_submissions_are_rate_limited_per_visitor(client, form, set_rate_limit):
     assert FormSubmission.objects.count() == 10
     assert send(client, form).status_code == 429
     assert (
-        client.post(form.url, ANSWER | {"passage": stamp(form)}, REMOTE_ADDR="192.0.2.9").status_code == 302
+        client.post(
+            form.url, ANSWER | {"passage": make_signed_timestamp(form)}, REMOTE_ADDR="192.0.2.9"
+        ).status_code
+        == 302
     )
 
 
@@ -224,7 +227,7 @@ def test_timestamp_is_rejected_when_too_recent_or_over_a_day_old():
 
 def test_malformed_submission_shows_validation_errors(client, form):
     for junk in [{}, {"message": "x" * 10_000}, {"vous_etes": "Autre"}, {"email": "\x00@é"}]:
-        response = client.post(form.url, {"passage": stamp(form)} | junk)
+        response = client.post(form.url, {"passage": make_signed_timestamp(form)} | junk)
         assert response.status_code == 200, junk
         assert "à corriger" in response.text, junk
 
@@ -293,15 +296,15 @@ def test_two_questions_with_one_label_keep_both_answers(client, form):
     assert {ANSWER["nom"], ANSWER["message"]} <= set(FormSubmission.objects.get().form_data.values())
 
 
-def test_an_editor_previews_the_form_and_its_confirmation(editor, form):
+def test_an_editor_previews_the_form_and_its_confirmation(editor_client, form):
     form.save_revision()
     for mode, expected in (("form", "Une question"), ("landing", "Formulaire envoyé")):
-        response = editor.get(f"/admin/pages/{form.pk}/view_draft/?mode={mode}")
+        response = editor_client.get(f"/admin/pages/{form.pk}/view_draft/?mode={mode}")
         assert expected in response.text
 
 
 def test_different_message_from_same_page_is_new_submission(client, form):
-    timestamp_field = {"passage": stamp(form)}
+    timestamp_field = {"passage": make_signed_timestamp(form)}
     for message in ("Une question.", "Une question.", "Une autre."):
         client.post(form.url, ANSWER | timestamp_field | {"message": message})
     assert FormSubmission.objects.count() == 2

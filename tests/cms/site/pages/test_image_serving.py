@@ -7,7 +7,7 @@ from wagtail.models import Collection, CollectionViewRestriction
 from cms.backoffice.roles import Role
 from cms.site.page_cache.nginx import render_nginx_config
 from tests.factories import UserFactory
-from tests.public_site import add_news, picture, public_picture
+from tests.public_site import add_news, create_image, create_public_image
 
 
 def restrict_image(image, kind=CollectionViewRestriction.LOGIN, **fields):
@@ -30,7 +30,7 @@ def fetch(client, path, **headers):
 
 
 def test_public_image_is_served_to_everyone(client, site):
-    response = fetch(client, get_rendition_url(public_picture(), "width-100|format-webp"))
+    response = fetch(client, get_rendition_url(create_public_image(), "width-100|format-webp"))
     assert response.body.startswith(b"RIFF")
     assert response["Content-Type"] == "image/webp"
     assert response["Cache-Control"] == "public, max-age=86400"
@@ -38,7 +38,7 @@ def test_public_image_is_served_to_everyone(client, site):
 
 
 def test_leftover_file_of_deleted_image_is_not_served(client, site):
-    image = public_picture()
+    image = create_public_image()
     path = get_rendition_url(image)
     name = image.renditions.get().file.name
     image.delete()
@@ -47,15 +47,15 @@ def test_leftover_file_of_deleted_image_is_not_served(client, site):
 
 
 def test_conditional_image_request_returns_304(client, site):
-    path = get_rendition_url(public_picture())
+    path = get_rendition_url(create_public_image())
     last_modified = fetch(client, path)["Last-Modified"]
     assert fetch(client, path, **{"If-Modified-Since": last_modified}).status_code == 304
     assert fetch(client, path, **{"If-Modified-Since": "jamais"}).status_code == 200
 
 
 def test_restricted_collection_image_is_denied(client, site):
-    shown = public_picture("Affiche")
-    hidden = public_picture("Patiente")
+    shown = create_public_image("Affiche")
+    hidden = create_public_image("Patiente")
     paths = [get_rendition_url(hidden), get_rendition_url(hidden, "fill-50x50|format-webp")]
     assert fetch(client, paths[0]).status_code == 200
     restrict_image(hidden)
@@ -67,7 +67,7 @@ def test_restricted_collection_image_is_denied(client, site):
 
 
 def test_alternate_url_spellings_do_not_bypass_restriction(client, site):
-    hidden = public_picture("Patiente")
+    hidden = create_public_image("Patiente")
     name = get_rendition_url(hidden).rpartition("/")[2]
     restrict_image(hidden)
     for way in ["./{}", "a/../{}", "/{}", "%2e/{}", "a%2f..%2f{}", ".%5c{}", "{}%00", "{}/"]:
@@ -75,7 +75,7 @@ def test_alternate_url_spellings_do_not_bypass_restriction(client, site):
 
 
 def test_shared_password_grants_image_access(client, site):
-    hidden = public_picture("Patiente")
+    hidden = create_public_image("Patiente")
     collection = restrict_image(hidden, CollectionViewRestriction.PASSWORD, password="sésame")
     path = get_rendition_url(hidden)
     assert fetch(client, path).status_code == 404
@@ -97,7 +97,7 @@ def test_object_store_exception_is_not_a_server_error(client, site, monkeypatch)
 
 
 def test_original_image_is_not_served(client, site):
-    image = public_picture()
+    image = create_public_image()
     assert client.get(image.file.url).status_code == 404
     assert client.get(f"/media/images/../{image.file.name}").status_code in (400, 404)
 
@@ -106,8 +106,8 @@ def test_original_image_is_not_served(client, site):
 def test_image_takes_one_query_without_restrictions(
     client, site, django_assert_num_queries, django_assert_max_num_queries
 ):
-    image = public_picture()
-    hidden = public_picture("Patiente")
+    image = create_public_image()
+    hidden = create_public_image("Patiente")
     path = get_rendition_url(image)
     fetch(client, get_rendition_url(hidden))  # One query loads the IDs of all the public images.
     with django_assert_num_queries(1):
@@ -119,7 +119,7 @@ def test_image_takes_one_query_without_restrictions(
 
 
 def test_public_page_does_not_expose_restricted_image(client, site):
-    hidden = picture("Patiente")
+    hidden = create_image("Patiente")
     item = add_news(site, 1, image=hidden)
     restrict_image(hidden)
     page = client.get(item.url).text
@@ -138,8 +138,10 @@ def test_nginx_proxies_every_image_and_document_request(settings):
     assert str(settings.MEDIA_ROOT) not in text
 
 
-def test_site_history_records_who_lifted_collection_restriction(client, site, staff):
-    client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
-    client.post(f"/admin/collections/{restrict_image(picture()).pk}/privacy/", {"restriction_type": "none"})
+def test_site_history_records_who_lifted_collection_restriction(client, site, create_staff_user):
+    client.force_login(create_staff_user(Role.NETWORK_ADMINISTRATOR))
+    client.post(
+        f"/admin/collections/{restrict_image(create_image()).pk}/privacy/", {"restriction_type": "none"}
+    )
     client.force_login(UserFactory(is_superuser=True))
     assert "Interne" in client.get("/admin/reports/site-history/?action=wagtail.view_restriction.delete").text

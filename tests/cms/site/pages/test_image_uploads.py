@@ -14,8 +14,8 @@ from wagtail.models import Collection
 from cms.imports.bounded_reading import ResourceLimits
 from cms.site.pages.models import ImageCredit
 from tests import files
-from tests.cms.backoffice.forms import edit_data
-from tests.images import photograph, photograph_with_malformed_exif, png
+from tests.cms.backoffice.helpers import get_edit_data
+from tests.images import make_photograph, make_photograph_with_malformed_exif, make_png
 from tests.public_site import show_on_site
 
 #: Maps each case to its file name, its content and part of the expected error message.
@@ -23,24 +23,24 @@ REFUSED = {
     "a drawing with a script": ("logo.svg", files.SVG, "image valide (AVIF"),
     "a drawing with a script named as an image": ("logo.png", files.SVG, "image valide (AVIF"),
     "a web page named as an image": ("photo.jpg", files.HTML, "image valide"),
-    "an image of another nature than its name": ("photo.jpg", png(10, 10), "extension"),
-    "an image named as a web page": ("photo.html", png(10, 10), "Formats supportés"),
-    "an image cut short at its head": ("photo.png", png(10, 10)[:20], "endommagé"),
-    "an image cut short in its middle": ("photo.png", png(900, 900)[:-400], "endommagé"),
+    "an image of another nature than its name": ("photo.jpg", make_png(10, 10), "extension"),
+    "an image named as a web page": ("photo.html", make_png(10, 10), "Formats supportés"),
+    "an image cut short at its head": ("photo.png", make_png(10, 10)[:20], "endommagé"),
+    "an image cut short in its middle": ("photo.png", make_png(900, 900)[:-400], "endommagé"),
     "a photograph to be turned, whose notes are torn": (
         "photo.jpg",
-        photograph_with_malformed_exif(),
+        make_photograph_with_malformed_exif(),
         "endommagé",
     ),
-    "a line of a hundred thousand pixels": ("photo.png", png(100_000, 1), "de côté"),
+    "a line of a hundred thousand pixels": ("photo.png", make_png(100_000, 1), "de côté"),
     "an image of thirty thousand pixels a side": (
         "photo.png",
-        files.png_with_declared_size(30_000, 30_000),
+        files.make_png_with_declared_size(30_000, 30_000),
         "pixels",
     ),
     "an image of six thousand pixels a side": (
         "photo.png",
-        files.png_with_declared_size(6_000, 6_000),
+        files.make_png_with_declared_size(6_000, 6_000),
         "pixels",
     ),
 }
@@ -53,9 +53,9 @@ def add(client, name, content, title="Photo"):
 
 
 @pytest.mark.parametrize("what", REFUSED)
-def test_invalid_image_is_rejected(officer, media, what):
+def test_invalid_image_is_rejected(officer_client, media, what):
     name, content, message = REFUSED[what]
-    response = add(officer, name, content)
+    response = add(officer_client, name, content)
     assert response.status_code == 200
     errors = response.context["form"].errors["file"]
     assert message in " ".join(errors)
@@ -63,16 +63,16 @@ def test_invalid_image_is_rejected(officer, media, what):
     assert not list(media.iterdir())
 
 
-def test_oversized_file_is_rejected(officer, media, settings):
+def test_oversized_file_is_rejected(officer_client, media, settings):
     settings.WAGTAILIMAGES_MAX_UPLOAD_SIZE = 100
-    response = add(officer, "photo.png", png())
+    response = add(officer_client, "photo.png", make_png())
     assert response.status_code == 200
     assert "trop" in " ".join(response.context["form"].errors["file"])
     assert not Image.objects.exists()
 
 
-def test_large_photo_is_downscaled_and_loses_gps_data(officer, media):
-    assert add(officer, "hall.jpg", photograph()).status_code == 302
+def test_large_photo_is_downscaled_and_loses_gps_data(officer_client, media):
+    assert add(officer_client, "hall.jpg", make_photograph()).status_code == 302
     image = Image.objects.get()
     assert (image.width, image.height) == (2000, 3000)
     assert image.file_size == image.file.size
@@ -80,7 +80,7 @@ def test_large_photo_is_downscaled_and_loses_gps_data(officer, media):
         assert not stored_image.getexif()
 
 
-def test_image_too_slow_to_decode_is_rejected(officer, media, monkeypatch):
+def test_image_too_slow_to_decode_is_rejected(officer_client, media, monkeypatch):
     monkeypatch.setattr(
         "cms.backoffice.image_encoding.IMAGE_RESOURCE_LIMITS",
         ResourceLimits(unzipped=0, memory=700_000_000, seconds=1),
@@ -88,20 +88,20 @@ def test_image_too_slow_to_decode_is_rejected(officer, media, monkeypatch):
     PIL.Image.new("L", (2000, 2000)).save(buffer := BytesIO(), "JPEG", progressive=True)
     prefix, marker, last_scan = buffer.getvalue()[:-2].rpartition(b"\xff\xda")
     content = prefix + (marker + last_scan) * 20_000 + b"\xff\xd9"
-    assert "trop volumineuse" in str(add(officer, "photo.jpg", content).context["form"].errors["file"])
+    assert "trop volumineuse" in str(add(officer_client, "photo.jpg", content).context["form"].errors["file"])
 
 
-def test_16_bit_greyscale_image_renders(officer, media):
+def test_16_bit_greyscale_image_renders(officer_client, media):
     PIL.Image.new("I;16", (60, 40), 0x8000).save(buffer := BytesIO(), "PNG")
-    assert add(officer, "scan.png", buffer.getvalue()).status_code == 302
+    assert add(officer_client, "scan.png", buffer.getvalue()).status_code == 302
     with Image.objects.get().get_rendition("width-30|format-jpeg").file.open() as file:
         assert PIL.Image.open(file).convert("L").getpixel((0, 0)) == 0x80
 
 
-def test_bilevel_image_with_transparency_renders(officer, media):
+def test_bilevel_image_with_transparency_renders(officer_client, media):
     PIL.Image.new("1", (700, 400)).save(buffer := BytesIO(), "PNG", transparency=0)
-    assert add(officer, "logo.png", buffer.getvalue()).status_code == 302
-    assert officer.get(reverse("wagtailimages:index")).status_code == 200
+    assert add(officer_client, "logo.png", buffer.getvalue()).status_code == 302
+    assert officer_client.get(reverse("wagtailimages:index")).status_code == 200
 
 
 def get_rendition_pixel(officer, name, image, **options):
@@ -113,20 +113,20 @@ def get_rendition_pixel(officer, name, image, **options):
 
 
 @pytest.mark.parametrize("profile", [b"torn", b"\0" * 3_000_000], ids=["damaged", "huge"])
-def test_cmyk_image_with_bad_colour_profile_renders(officer, media, profile):
+def test_cmyk_image_with_bad_colour_profile_renders(officer_client, media, profile):
     black = PIL.Image.new("CMYK", (40, 40), (0, 0, 0, 255))
-    assert get_rendition_pixel(officer, "affiche.jpg", black, icc_profile=profile) == (0, 0, 0, 255)
+    assert get_rendition_pixel(officer_client, "affiche.jpg", black, icc_profile=profile) == (0, 0, 0, 255)
     assert Image.objects.get().file_size < 2_000
 
 
 @pytest.mark.parametrize("name", ["logo.png", "logo.gif", "logo.webp"])
-def test_a_logo_stays_transparent(officer, media, name):
-    assert get_rendition_pixel(officer, name, PIL.Image.new("RGBA", (40, 40)))[3] == 0
+def test_a_logo_stays_transparent(officer_client, media, name):
+    assert get_rendition_pixel(officer_client, name, PIL.Image.new("RGBA", (40, 40)))[3] == 0
 
 
-def test_animated_image_becomes_still(officer, media):
+def test_animated_image_becomes_still(officer_client, media):
     red, blue = (PIL.Image.new("RGB", (40, 40), colour) for colour in ("red", "blue"))
-    assert get_rendition_pixel(officer, "logo.png", red, save_all=True, append_images=[blue]) == (
+    assert get_rendition_pixel(officer_client, "logo.png", red, save_all=True, append_images=[blue]) == (
         255,
         0,
         0,
@@ -134,31 +134,33 @@ def test_animated_image_becomes_still(officer, media):
     )
 
 
-def test_a_tall_diagram_keeps_its_width(officer, media):
-    assert add(officer, "arbre.png", png(960, 5000)).status_code == 302
+def test_a_tall_diagram_keeps_its_width(officer_client, media):
+    assert add(officer_client, "arbre.png", make_png(960, 5000)).status_code == 302
     assert Image.objects.values_list("width", "height").get() == (960, 5000)
 
 
-def test_account_preferences_accept_no_avatar(officer):
-    assert 'type="file"' not in officer.get("/admin/account/").text
+def test_account_preferences_accept_no_avatar(officer_client):
+    assert 'type="file"' not in officer_client.get("/admin/account/").text
 
 
 @pytest.mark.parametrize("kind", ["avif", "gif", "png", "webp"])
-def test_a_large_image_is_reduced_whatever_its_format(officer, media, monkeypatch, kind):
+def test_a_large_image_is_reduced_whatever_its_format(officer_client, media, monkeypatch, kind):
     """The admin re-encodes the image to display it, which takes 1 GB of memory for 24 megapixels."""
     monkeypatch.setattr("cms.backoffice.image_encoding.MAX_STORED_PIXELS", 600)
     PIL.Image.new("RGB", (60, 40)).save(buffer := BytesIO(), kind)
-    assert add(officer, f"hall.{kind}", buffer.getvalue()).status_code == 302
+    assert add(officer_client, f"hall.{kind}", buffer.getvalue()).status_code == 302
     assert Image.objects.values_list("width", "height").get() == (30, 20)
 
 
-def test_file_name_is_not_accepted_as_title(officer, media):
+def test_file_name_is_not_accepted_as_title(officer_client, media):
     """Screen readers announce the title. In a multiple upload, the file stays pending until it has one."""
-    response = add(officer, "IMG_4513.jpg", photograph(), title="IMG_4513")
+    response = add(officer_client, "IMG_4513.jpg", make_photograph(), title="IMG_4513")
     assert "est le nom d’un fichier" in " ".join(response.context["form"].errors["title"])
     data = {"title": "IMG_4513", "collection": Collection.get_first_root_node().pk}
-    upload = {"files[]": SimpleUploadedFile("IMG_4513.jpg", photograph())}
-    upload_id = officer.post(reverse("wagtailimages:add_multiple"), data | upload).json()["uploaded_file_id"]
+    upload = {"files[]": SimpleUploadedFile("IMG_4513.jpg", make_photograph())}
+    upload_id = officer_client.post(reverse("wagtailimages:add_multiple"), data | upload).json()[
+        "uploaded_file_id"
+    ]
     assert not Image.objects.exists()
     prefix = f"uploaded-image-{upload_id}"
     fields = {
@@ -167,7 +169,7 @@ def test_file_name_is_not_accepted_as_title(officer, media):
         "tags": "",
         "collection": data["collection"],
     }
-    officer.post(
+    officer_client.post(
         reverse("wagtailimages:create_multiple_from_uploaded_image", args=[upload_id]),
         {f"{prefix}-{field}": value for field, value in fields.items()},
     )
@@ -176,18 +178,18 @@ def test_file_name_is_not_accepted_as_title(officer, media):
     gc.collect()  # A file left open would now raise a ResourceWarning.
 
 
-def test_multiple_upload_validates_each_file(officer, media):
+def test_multiple_upload_validates_each_file(officer_client, media):
     data = {"title": "Photo", "collection": Collection.get_first_root_node().pk}
-    upload = {"files[]": SimpleUploadedFile("photo.png", files.png_with_declared_size(30_000, 30_000))}
-    payload = officer.post(reverse("wagtailimages:add_multiple"), data | upload).json()
+    upload = {"files[]": SimpleUploadedFile("photo.png", files.make_png_with_declared_size(30_000, 30_000))}
+    payload = officer_client.post(reverse("wagtailimages:add_multiple"), data | upload).json()
     assert payload["success"] is False
     assert "pixels" in payload["error_message"]
     assert not Image.objects.exists()
 
 
-def test_html_polyglot_is_served_as_image_only(officer, client, media):
+def test_html_polyglot_is_served_as_image_only(officer_client, client, media):
     """The file is a valid image, so it is accepted; renditions are re-encoded without the trailing HTML."""
-    assert add(officer, "photo.png", png(40, 40) + files.HTML).status_code == 302
+    assert add(officer_client, "photo.png", make_png(40, 40) + files.HTML).status_code == 302
     image = Image.objects.get()
     show_on_site(image)
     client.logout()
@@ -198,42 +200,45 @@ def test_html_polyglot_is_served_as_image_only(officer, client, media):
     assert client.get(image.file.url).status_code == 404
 
 
-def test_photo_with_too_many_pixels_is_rejected_before_decoding(officer, media, monkeypatch):
+def test_photo_with_too_many_pixels_is_rejected_before_decoding(officer_client, media, monkeypatch):
     """Only the file header is read, and it declares 9,000 by 9,000 pixels."""
-    content = bytearray(photograph(40, 40))
+    content = bytearray(make_photograph(40, 40))
     frame = content.index(b"\xff\xc0")  # JPEG start of frame: length, precision, height, width.
     content[frame + 5 : frame + 9] = (9_000).to_bytes(2) * 2
     monkeypatch.setattr(PIL.Image.Image, "resize", lambda *args: pytest.fail("decoded"))
-    assert "pixels" in add(officer, "photo.jpg", bytes(content)).content.decode()
+    assert "pixels" in add(officer_client, "photo.jpg", bytes(content)).content.decode()
 
 
 @pytest.mark.parametrize("sent", ["jpeg", "png", "webp"])
-def test_public_renditions_have_no_gps_data(officer, media, sent):
+def test_public_renditions_have_no_gps_data(officer_client, media, sent):
     buffer = BytesIO()
-    with PIL.Image.open(BytesIO(photograph(60, 40))) as photo:
+    with PIL.Image.open(BytesIO(make_photograph(60, 40))) as photo:
         photo.save(buffer, sent, exif=photo.info["exif"])
-    assert add(officer, f"hall.{sent}", buffer.getvalue()).status_code == 302
+    assert add(officer_client, f"hall.{sent}", buffer.getvalue()).status_code == 302
     for kind in ("jpeg", "png", "webp", "avif"):
         rendition = Image.objects.get().get_rendition(f"format-{kind}|width-20")
         with rendition.file.open() as stored, PIL.Image.open(stored) as rendered:
             assert (rendered.size, dict(rendered.getexif())) == ((20, 30), {})
 
 
-def test_crop_of_portrait_keeps_its_top(officer, media):
+def test_crop_of_portrait_keeps_its_top(officer_client, media):
     portrait = PIL.Image.new("RGB", (400, 600), "blue")
     portrait.paste("red", (0, 60, 400, 240))
     portrait.save(buffer := BytesIO(), "PNG")
-    add(officer, "portrait.png", buffer.getvalue())
+    add(officer_client, "portrait.png", buffer.getvalue())
     with Image.objects.get().get_rendition("fill-640x360").file.open() as file:
         colours = {colour: count for count, colour in PIL.Image.open(file).getcolors()}
     assert colours[255, 0, 0] == 400 * 180
 
 
-def test_replacing_file_resets_focal_point_and_emptied_credit_is_removed(officer, media):
-    add(officer, "portrait.png", png(40, 60))
+def test_replacing_file_resets_focal_point_and_emptied_credit_is_removed(officer_client, media):
+    add(officer_client, "portrait.png", make_png(40, 60))
     image = Image.objects.get()
     ImageCredit.objects.create(image=image, author="Claire Exemple")
     url = reverse("wagtailimages:edit", args=[image.pk])
-    officer.post(url, edit_data(officer, url, file=SimpleUploadedFile("large.png", png(60, 40)), author=""))
+    officer_client.post(
+        url,
+        get_edit_data(officer_client, url, file=SimpleUploadedFile("large.png", make_png(60, 40)), author=""),
+    )
     image = Image.objects.get()
     assert (image.width, image.has_focal_point(), ImageCredit.objects.count()) == (60, False, 0)

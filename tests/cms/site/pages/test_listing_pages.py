@@ -20,27 +20,34 @@ from cms.site.pages.models import (
     TeamPage,
 )
 from cms.site.pages.models.listings import make_unique_anchor
-from tests.public_site import add, add_news, document, picture, publish, reserve
+from tests.public_site import (
+    add_news,
+    add_page,
+    create_document,
+    create_image,
+    publish,
+    restrict_to_signed_in,
+)
 
 
-def questions(count):
+def build_questions(count):
     pairs = [{"question": f"Question {n} ?", "answer": f"<p>Réponse {n}.</p>"} for n in range(count)]
     return [("questions", {"title": "Le réseau", "questions": pairs})]
 
 
-def team(count, photo=None):
+def build_team(count, photo=None):
     people = [{"name": f"Personne {n}", "role": "Coordinatrice", "photo": photo} for n in range(count)]
     return [("team", {"title": "Pôle médical", "people": people})]
 
 
-def releases(count, file=None):
+def build_releases(count, file=None):
     return [
         ("release", {"date": f"2026-01-{n + 1:02}", "title": f"Communiqué {n}", "document": file})
         for n in range(count)
     ]
 
 
-def links(count):
+def build_links(count):
     rows = [
         {
             "label": f"Site {n}",
@@ -63,11 +70,13 @@ def links(count):
     ],
 )
 def test_empty_page_shows_placeholder(client, site, model, words):
-    assert words in client.get(add(site.home, model(title="Page", slug="page")).url).text
+    assert words in client.get(add_page(site.home, model(title="Page", slug="page")).url).text
 
 
 def test_each_question_has_an_anchor(client, site):
-    page = publish(site.home, FaqPage(title="Questions", slug="faq", subjects=questions(2) + questions(1)))
+    page = publish(
+        site.home, FaqPage(title="Questions", slug="faq", subjects=build_questions(2) + build_questions(1))
+    )
     text = client.get(page.url).text
     anchors = re.findall(r'id="(q-[^"]+)"', text)
     assert len(anchors) == len(set(anchors)) == 5
@@ -84,24 +93,26 @@ def test_anchors_are_unique(texts):
 
 
 def test_links_are_shown_by_subject_with_their_publisher(client, site):
-    text = client.get(publish(site.home, LinksPage(title="Liens", slug="liens", subjects=links(1))).url).text
+    text = client.get(
+        publish(site.home, LinksPage(title="Liens", slug="liens", subjects=build_links(1))).url
+    ).text
     assert "Comprendre" in text
     assert '<a href="https://exemple.invalid/0" rel="external">Site 0</a>' in text
     assert "Un éditeur" in text
 
 
 def test_the_team_shows_people_with_or_without_a_photo(client, site):
-    people = team(1, photo=picture("portrait")) + team(1)
+    people = build_team(1, photo=create_image("portrait")) + build_team(1)
     text = client.get(publish(site.home, TeamPage(title="Équipe", slug="equipe", teams=people)).url).text
     assert text.count("Personne 0") == 2
     assert text.count("team__photo--none") == 1
 
 
 def test_press_page_shows_contact_latest_releases_and_files(client, site):
-    kit = [("kit", {"title": "Dossier de presse", "note": "Chiffres.", "document": document()})]
+    kit = [("kit", {"title": "Dossier de presse", "note": "Chiffres.", "document": create_document()})]
     page = PressPage(
         title="Presse", slug="presse", contact_name="Claire Exemple", contact_phone="0536490000",
-        releases=releases(2, document()), kits=kit,
+        releases=build_releases(2, create_document()), kits=kit,
     )  # fmt: skip
     text = client.get(publish(site.home, page).url).text
     assert text.index("Communiqué 1") < text.index("Communiqué 0")
@@ -113,12 +124,12 @@ def test_press_page_shows_contact_latest_releases_and_files(client, site):
 
 
 def test_site_map_shows_public_pages_as_tree(client, site):
-    add(site.home, SiteMapPage(title="Plan du site", slug="plan"))
+    add_page(site.home, SiteMapPage(title="Plan du site", slug="plan"))
     add_news(site, 2)
-    private = add(site.about, StandardPage(title="Réservé", slug="reserve"))
-    reserve(private)
-    child = add(private, StandardPage(title="Sous la réserve", slug="dessous"))
-    add(site.home, StandardPage(title="Brouillon", slug="brouillon", live=False))
+    private = add_page(site.about, StandardPage(title="Réservé", slug="reserve"))
+    restrict_to_signed_in(private)
+    child = add_page(private, StandardPage(title="Sous la réserve", slug="dessous"))
+    add_page(site.home, StandardPage(title="Brouillon", slug="brouillon", live=False))
     site_map = client.get("/plan/").text.partition('aria-label="Plan du site"')[2].partition("</nav>")[0]
     assert 'href="/plan/"' not in site_map
     assert site_map.index("Le réseau") < site_map.index("Missions") < site_map.index("Actualités")
@@ -127,15 +138,15 @@ def test_site_map_shows_public_pages_as_tree(client, site):
 
 
 def test_site_map_size_is_limited(client, site):
-    add(site.home, SiteMapPage(title="Plan du site", slug="plan"))
+    add_page(site.home, SiteMapPage(title="Plan du site", slug="plan"))
     for number in range(30):
-        add(site.about, StandardPage(title=f"Page {number}", slug=f"page-{number}"))
+        add_page(site.about, StandardPage(title=f"Page {number}", slug=f"page-{number}"))
     assert "et 6 autres pages" in client.get("/plan/").text
 
 
 def test_xml_sitemap_lists_public_pages(client, site, settings):
     add_news(site, 1)
-    reserve(site.missions)
+    restrict_to_signed_in(site.missions)
     response = client.get("/sitemap.xml")
     tree = ElementTree.fromstring(response.content)
     urls = [node.text for node in tree.iter("{http://www.sitemaps.org/schemas/sitemap/0.9}loc")]
@@ -152,7 +163,7 @@ def test_xml_sitemap_lists_public_pages(client, site, settings):
 
 
 def test_personal_data_page_is_built_from_registry(client, site):
-    page = add(site.home, PersonalDataPage(title="Données personnelles", slug="donnees"))
+    page = add_page(site.home, PersonalDataPage(title="Données personnelles", slug="donnees"))
     assert "Réponses à un formulaire du site (douze mois)" in client.get(page.url).text
 
 

@@ -29,17 +29,17 @@ def publish(client, parent, title, slug):
     return client.post(get_add_url(parent, "standardpage"), nested_form_data(form) | {"action-publish": "1"})
 
 
-def test_news_starts_with_its_text_area(editor, site):
-    form = editor.get(get_add_url(NewsIndexPage.objects.get(), "newspage")).context["form"]
+def test_news_starts_with_its_text_area(editor_client, site):
+    form = editor_client.get(get_add_url(NewsIndexPage.objects.get(), "newspage")).context["form"]
     assert [block.block_type for block in form.initial["body"]] == ["paragraph"]
 
 
-def test_templates_are_offered_and_cannot_be_published_unwritten(editor, site):
-    choice = editor.get(reverse("wagtailadmin_pages:add_subpage", args=[site.home.pk]))
+def test_templates_are_offered_and_cannot_be_published_unwritten(editor_client, site):
+    choice = editor_client.get(reverse("wagtailadmin_pages:add_subpage", args=[site.home.pk]))
     for key, template in PAGE_TEMPLATES.items():
         url = f"{get_add_url(site.home, 'landingpage')}?modele={key}"
         assert f'href="{url}"' in choice.text
-        page = editor.get(url).context["form"].instance
+        page = editor_client.get(url).context["form"].instance
         assert [block.block_type for block in page.body] == [name for name, _ in template.blocks]
         assert "à compléter" in page.get_publication_blockers()[0]
 
@@ -52,15 +52,17 @@ def test_templates_are_offered_and_cannot_be_published_unwritten(editor, site):
         ("Les vœux de l’équipe", "les-voeux-de-lequipe", "les-voeux-de-lequipe"),
     ],
 )
-def test_title_gets_a_free_address(editor, site, title, slug, expected):
-    publish(editor, site.home, title, slug)
+def test_title_gets_a_free_address(editor_client, site, title, slug, expected):
+    publish(editor_client, site.home, title, slug)
     assert StandardPage.objects.live().get(title=title).slug == expected
-    assert editor.get(f"/{expected}/").context["page"].title == title
+    assert editor_client.get(f"/{expected}/").context["page"].title == title
 
 
 @pytest.mark.parametrize("slug", ["actualites", "recherche"])
-def test_typed_address_that_is_taken_is_refused(editor, site, slug):
-    assert list(publish(editor, site.home, "Essais cliniques", slug).context["form"].errors) == ["slug"]
+def test_typed_address_that_is_taken_is_refused(editor_client, site, slug):
+    assert list(publish(editor_client, site.home, "Essais cliniques", slug).context["form"].errors) == [
+        "slug"
+    ]
 
 
 @pytest.mark.parametrize("is_locked", [True, False], ids=["locked", "negative control"])

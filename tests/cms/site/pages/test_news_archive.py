@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from cms.site.pages.models import NewsCategory, NewsPage, Theme
 from cms.site.pages.syndication.news_archive import NewsArchive
-from tests.public_site import add_news, publish, reserve
+from tests.public_site import add_news, publish, restrict_to_signed_in
 from tests.shared_fixtures import shared_fixture
 
 
@@ -165,7 +165,7 @@ def test_json_feed_lists_latest_news_with_absolute_urls(client, site, life):
 
 
 def test_restricted_index_has_no_feed(client, site):
-    reserve(site.news)
+    restrict_to_signed_in(site.news)
     for file in ["flux.rss", "flux.json"]:
         assert client.get(f"/actualites/{file}").status_code == 404, file
 
@@ -181,8 +181,8 @@ def test_feed_tolerates_unknown_category(client, site, life):
 # Category administration
 
 
-def test_the_editor_in_chief_adds_a_category(editor):
+def test_the_editor_in_chief_adds_a_category(editor_client):
     data = {"name": "Appels à projets", "slug": "appels-a-projets", "order": 70}
-    assert editor.post(reverse("news_categories:add"), data).status_code == 302
+    assert editor_client.post(reverse("news_categories:add"), data).status_code == 302
     assert NewsCategory.objects.get(slug="appels-a-projets").name == "Appels à projets"
-    assert "Appels à projets" in editor.get(reverse("news_categories:index")).text
+    assert "Appels à projets" in editor_client.get(reverse("news_categories:index")).text

@@ -16,8 +16,8 @@ from cms.core.errors import BusinessRuleError
 from cms.site.pages.models import HomePage
 from newsletter.issues.models import IssuePage
 from tests import factories
-from tests.every_page import newsletters
-from tests.knowledge import making
+from tests.full_site import create_newsletters
+from tests.knowledge import factories as knowledge_factories
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -33,7 +33,7 @@ def copied_saved_and_moved(page):
 
 
 @pytest.mark.search_index
-def test_every_type_of_page_is_copied_saved_and_moved(site_with_every_page):
+def test_every_type_of_page_is_copied_saved_and_moved(full_site):
     failed = {}
     for model in set(get_page_models()) - {Page}:
         if page := model.objects.exact_type(model).order_by("-depth", "pk").first():
@@ -44,8 +44,8 @@ def test_every_type_of_page_is_copied_saved_and_moved(site_with_every_page):
     assert not failed
 
 
-def test_singleton_page_cannot_be_copied_nor_newsletter_issue_aliased(editor, site):
-    newsletters(site)
+def test_singleton_page_cannot_be_copied_nor_newsletter_issue_aliased(editor_client, site):
+    create_newsletters(site)
     issue = IssuePage.objects.first()
     section = site.about
     issue.get_parent().move(section, pos="last-child")
@@ -56,14 +56,14 @@ def test_singleton_page_cannot_be_copied_nor_newsletter_issue_aliased(editor, si
     ):
         page.refresh_from_db()
         form = {"new_title": "Bis", "new_slug": "bis", "new_parent_page": page.get_parent().pk, option: "on"}
-        assert message in editor.post(f"/admin/pages/{page.pk}/copy/", form, follow=True).text
+        assert message in editor_client.post(f"/admin/pages/{page.pk}/copy/", form, follow=True).text
     assert Page.objects.count() == page_count
 
 
 @pytest.mark.search_index
-def test_every_page_type_can_be_restored(site_with_every_page):
+def test_every_page_type_can_be_restored(full_site):
     """Rows deleted in cascade are restored too: child pages, guideline follow-up, form fields and so on."""
-    making.draft(site_with_every_page)  # A published guideline can be withdrawn but not deleted.
+    knowledge_factories.create_draft(full_site)  # A published guideline can be withdrawn but not deleted.
     superuser = factories.UserFactory(is_superuser=True)
     undeletable_types = set()
     restored_types = set()

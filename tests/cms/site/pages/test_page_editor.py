@@ -7,7 +7,7 @@ from wagtail.test.utils.form_data import inline_formset, nested_form_data, strea
 
 from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import NetworkSettings, NewsIndexPage, NewsPage, StandardPage
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.helpers import get_html
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -17,9 +17,9 @@ def get_edit_url(page):
     return reverse("wagtailadmin_pages:edit", args=[page.pk])
 
 
-def test_publish_is_default_action_and_messages_explain_draft_status(editor, site):
+def test_publish_is_default_action_and_messages_explain_draft_status(editor_client, site):
     url = reverse("wagtailadmin_pages:add", args=["pages", "standardpage", site.home.pk])
-    add_page = editor.get(url)
+    add_page = editor_client.get(url)
     assert add_page.context["action_menu"].default_item.name == "action-publish"
     # The Enter key triggers the first submit button, a hidden one that saves the draft.
     assert add_page.text.index('<button type="submit" hidden>') < add_page.text.index('name="action-publish"')
@@ -29,7 +29,7 @@ def test_publish_is_default_action_and_messages_explain_draft_status(editor, sit
     }  # fmt: skip
 
     def get_messages_after(url, **action):
-        response = editor.post(url, nested_form_data(form) | action)
+        response = editor_client.post(url, nested_form_data(form) | action)
         return str(list(get_messages(response.wsgi_request))[-1])
 
     assert "n’est pas visible sur le site" in get_messages_after(url)
@@ -39,21 +39,21 @@ def test_publish_is_default_action_and_messages_explain_draft_status(editor, sit
     assert "Le site affiche encore la version publiée" in get_messages_after(edit_url)
 
 
-def test_news_can_be_created_from_their_listing(editor, site):
+def test_news_can_be_created_from_their_listing(editor_client, site):
     news = NewsIndexPage.objects.get()
     add_url = reverse("wagtailadmin_pages:add_subpage", args=[news.pk])
     for url in (get_edit_url(news), reverse("wagtailadmin_explore", args=[site.home.pk])):
-        assert f'href="{add_url}"' in editor.get(url).text
-        assert "Écrire une actualité" in editor.get(url).text
+        assert f'href="{add_url}"' in editor_client.get(url).text
+        assert "Écrire une actualité" in editor_client.get(url).text
 
 
-def test_legal_notice_editor_explains_automatic_content(editor, site):
+def test_legal_notice_editor_explains_automatic_content(editor_client, site):
     site.legal.delete()
     NetworkSettings.objects.update(legal_page=None)
     create_legal_pages(site.home)
-    page = shown(editor.get(get_edit_url(StandardPage.objects.get(slug="mentions-legales"))))
+    page = get_html(editor_client.get(get_edit_url(StandardPage.objects.get(slug="mentions-legales"))))
     assert "Laissez tels quels [nom du réseau], [forme juridique du réseau]" in page
-    assert "Laissez tels quels" not in editor.get(get_edit_url(site.missions)).text
+    assert "Laissez tels quels" not in editor_client.get(get_edit_url(site.missions)).text
 
 
 @pytest.mark.parametrize(

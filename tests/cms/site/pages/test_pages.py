@@ -5,12 +5,12 @@ from datetime import date
 from wagtail.models import Page, Site
 
 from cms.site.pages.models import HomePage, ImageCredit, StandardPage
-from tests.public_site import add, add_news, picture, reserve
-from tests.section_blocks import audiences, link
+from tests.public_site import add_news, add_page, create_image, restrict_to_signed_in
+from tests.section_blocks import build_audiences, build_link
 
 
 def test_new_site_home_page_renders_without_content(client, db):
-    home = add(Page.objects.get(depth=1), HomePage(title="Accueil", slug="vide"))
+    home = add_page(Page.objects.get(depth=1), HomePage(title="Accueil", slug="vide"))
     Site.objects.update(root_page=home)
     page = client.get("/")
     assert page.status_code == 200
@@ -19,7 +19,9 @@ def test_new_site_home_page_renders_without_content(client, db):
 
 
 def test_home_page_shows_two_entry_points_and_latest_news(client, site):
-    site.home.body[1] = audiences(link("Nos missions", site.missions), text="Trouver un lieu de soins.")
+    site.home.body[1] = build_audiences(
+        build_link("Nos missions", site.missions), text="Trouver un lieu de soins."
+    )
     site.home.save_revision().publish()
     add_news(site, 5)
     page = client.get("/").text
@@ -53,8 +55,8 @@ def test_text_page_shows_each_of_its_blocks(client, site):
 
 
 def test_text_page_lists_only_public_children(client, site):
-    add(site.about, StandardPage(title="Équipe", slug="equipe"))
-    reserve(add(site.about, StandardPage(title="Réservé", slug="reserve")))
+    add_page(site.about, StandardPage(title="Équipe", slug="equipe"))
+    restrict_to_signed_in(add_page(site.about, StandardPage(title="Réservé", slug="reserve")))
     page = client.get("/le-reseau/").text
     assert "Équipe" in page
     assert "Réservé" not in page
@@ -82,7 +84,7 @@ def test_news_pagination_keeps_year_filter(client, site):
 
 
 def test_news_item_shows_its_picture_with_its_description(client, site):
-    item = add_news(site, 1, image=picture("Un fil de teinture"))
+    item = add_news(site, 1, image=create_image("Un fil de teinture"))
     item.body = [("paragraph", "<p>Le texte.</p>"), ("picture", {"image": item.image, "caption": "Légende"})]
     item.save_revision().publish()
     page = client.get(item.url).text
@@ -93,7 +95,7 @@ def test_news_item_shows_its_picture_with_its_description(client, site):
 
 
 def test_news_picture_shows_caption_credit_and_licence(client, site):
-    item = add_news(site, 1, image=picture("Un fil de teinture"))
+    item = add_news(site, 1, image=create_image("Un fil de teinture"))
     assert "<figcaption>" not in client.get(item.url).text
     item.image_caption = "L’atelier, en mars"
     ImageCredit.objects.create(image=item.image, author="Claire Exemple", licence="cc-by-sa")

@@ -10,7 +10,7 @@ from cms.site.pages import models as pages
 from cms.site.pages.models import BasePage
 from knowledge import models as knowledge
 from newsletter.issues.models import IssuePage, Newsletter
-from tests.public_site import add, add_news, publish, soon
+from tests.public_site import add_news, add_page, get_future_datetime, publish
 
 TYPES = sorted(
     (model for model in get_page_models() if issubclass(model, BasePage)), key=lambda m: m.__name__
@@ -19,7 +19,7 @@ TYPES = sorted(
 THERE = (pages.HomePage, pages.NewsIndexPage, MembersPage)
 #: Fields that must be filled in before a preview can be requested.
 ASKED_FOR = {
-    pages.EventPage: lambda: {"starts_at": soon(), "ends_at": soon(hour=17)},
+    pages.EventPage: lambda: {"starts_at": get_future_datetime(), "ends_at": get_future_datetime(hour=17)},
     knowledge.DrugSheetPage: lambda: {"variant": "patients"},
     IssuePage: lambda: {"newsletter": Newsletter.objects.get_or_create(name="Lettre", slug="lettre")[0]},
 }
@@ -37,7 +37,7 @@ def parent_for(model, site):
         return site.home
     if Page in parent_models:
         return Page.objects.get(depth=1)
-    return parent_models[0].objects.first() or add(
+    return parent_models[0].objects.first() or add_page(
         site.home, parent_models[0](title="Rubrique", slug="rubrique")
     )
 
@@ -60,7 +60,7 @@ def stored(model, site):
     parent = parent_for(model, site)
     values = ASKED_FOR.get(model, dict)()
     page = model(title="Avant", slug="en-ligne", **values)
-    return add(parent, page) if model is knowledge.GuidelinePage else publish(parent, page)
+    return add_page(parent, page) if model is knowledge.GuidelinePage else publish(parent, page)
 
 
 def render_previews(page):
@@ -137,7 +137,7 @@ def test_news_card_shows_audience(client, site):
 
 
 def test_groups_and_members_pages_show_audience(client, site):
-    groups = add(site.home, GroupsPage(title="Groupes", slug="groupes"))
+    groups = add_page(site.home, GroupsPage(title="Groupes", slug="groupes"))
     for page in (groups, site.members):
         page.audience = "professionals"
         page.save_revision().publish()

@@ -49,16 +49,16 @@ from cms.site.search.registry import get_person_kind_slugs
 from cms.site.search.sitemap import PagesSitemap, RecordsSitemap
 from tests import factories
 from tests.public_site import (
-    add,
-    picture,
-    public_document,
-    public_picture,
-    reserve,
-    restricted_collection,
+    add_page,
+    create_image,
+    create_public_document,
+    create_public_image,
+    create_restricted_collection,
+    restrict_to_signed_in,
 )
 from tests.routes import add_hidden_pages, filter_found, make_request
 from tests.shared_fixtures import shared_fixture
-from tests.steering import making as steering
+from tests.steering import factories as steering_factories
 
 PUBLIC_TITLES = {"Accueil", "Le réseau", "Missions", "Actualités", "Adhérents", "Mentions légales"}
 HOUR = timedelta(hours=1)
@@ -72,8 +72,10 @@ def titles(pages):
 def hidden(site):
     """A draft, a restricted page, its child and its alias, under « Le réseau » and marked for the menu."""
     draft, restricted = add_hidden_pages(site.about, StandardPage, show_in_menus=True)
-    child = add(restricted, StandardPage(title="Dessous", slug="dessous", show_in_menus=True))
-    alias = add(site.about, StandardPage(title="Alias", slug="alias", show_in_menus=True, alias_of=child))
+    child = add_page(restricted, StandardPage(title="Dessous", slug="dessous", show_in_menus=True))
+    alias = add_page(
+        site.about, StandardPage(title="Alias", slug="alias", show_in_menus=True, alias_of=child)
+    )
     return [draft, restricted, child, alias]
 
 
@@ -95,20 +97,22 @@ class TestPages:
             Page.objects.filter(pk=page.pk).update(expire_at=timezone.now() + delay)
         assert titles(get_page_entries([site.missions.pk, site.legal.pk])) == ["Missions"]
 
-    def test_page_of_a_module_that_is_off_is_not_public(self, site, switch_off):
-        pages = Page.objects.filter(pk=steering.page(site.home).pk)
+    def test_page_of_a_module_that_is_off_is_not_public(self, site, disable_modules):
+        pages = Page.objects.filter(pk=steering_factories.create_projects_page(site.home).pk)
         assert filter_public_pages(pages).exists()
-        switch_off(Module.PROJECTS)
+        disable_modules(Module.PROJECTS)
         assert not filter_public_pages(pages).exists()
 
     def test_site_map_shows_public_pages_as_a_tree_without_news_items(self, site, hidden):
-        add(hidden[0], StandardPage(title="Sous un brouillon", slug="dessous"))
-        add(site.news, NewsPage(title="Nouvelle", slug="nouvelle"))
+        add_page(hidden[0], StandardPage(title="Sous un brouillon", slug="dessous"))
+        add_page(site.news, NewsPage(title="Nouvelle", slug="nouvelle"))
         assert [(node.title, titles(node.branches)) for node in get_site_map_tree(make_request())] == [
             ("Le réseau", ["Missions"]), ("Actualités", []), ("Adhérents", []), ("Mentions légales", []),
         ]  # fmt: skip
 
-    def test_sitemap_of_records_leaves_out_people_documents_and_modules_that_are_off(self, site, switch_off):
+    def test_sitemap_of_records_leaves_out_people_documents_and_modules_that_are_off(
+        self, site, disable_modules
+    ):
         person_kind = min(get_person_kind_slugs())
         rows = [
             ("projects", "projets", "/1/"),
@@ -121,13 +125,13 @@ class TestPages:
             for rank, (source, kind, url) in enumerate(rows)
         )
         assert [url["location"][-3:] for url in RecordsSitemap().get_urls()] == ["/1/"]
-        switch_off(Module.PROJECTS)
+        disable_modules(Module.PROJECTS)
         assert RecordsSitemap().get_urls() == []
 
     def test_page_links_only_to_its_other_public_versions(self, site):
         version = {"original": site.missions, "language": "en"}
-        english = add(site.home, StandardPage(title="English", slug="en", **version))
-        add(site.home, StandardPage(title="Alias", slug="alias", alias_of=english, **version))
+        english = add_page(site.home, StandardPage(title="English", slug="en", **version))
+        add_page(site.home, StandardPage(title="Alias", slug="alias", alias_of=english, **version))
         add_hidden_pages(site.home, StandardPage, **version)
         for page, other in ((site.missions, "English"), (english, "Missions")):
             assert [found.page.title for found in get_other_versions(page, site.missions.pk)] == [other]
@@ -136,7 +140,7 @@ class TestPages:
         def find(path):
             return get_public_page_or_404(make_request(), path, NewsIndexPage, EventIndexPage)
 
-        reserve(add(site.home, EventIndexPage(title="Agenda", slug="agenda")))
+        restrict_to_signed_in(add_page(site.home, EventIndexPage(title="Agenda", slug="agenda")))
         paths = ["actualites/", "agenda/", "le-reseau/", "rien/", "actualites/actualites/", "\0/", "é é/"]
         assert filter_found(find, paths) == {"actualites/"}
 
@@ -149,7 +153,7 @@ class TestPages:
         user = factories.UserFactory()
         assert get_section_page(make_request(), NewsIndexPage).pk == site.news.pk
         assert get_admitted() == {None, user}
-        restriction = reserve(site.news)
+        restriction = restrict_to_signed_in(site.news)
         assert get_section_page(make_request(user), NewsIndexPage) is None
         assert get_admitted() == {user}
         site.home.view_restrictions.create(restriction_type="groups")
@@ -161,7 +165,7 @@ class TestPages:
 
 class TestNavigation:
     def test_default_menu_and_section_menu_hold_only_public_pages(self, site, hidden):
-        add(site.about, StandardPage(title="Équipe", slug="equipe", show_in_menus=True))
+        add_page(site.about, StandardPage(title="Équipe", slug="equipe", show_in_menus=True))
         add_hidden_pages(site.home, StandardPage, show_in_menus=True)
         menu = SiteFrame(make_request(), NetworkSettings.current()).menu
         assert [(item.title, titles(item.children)) for item in menu] == [
@@ -212,12 +216,12 @@ class TestNavigation:
 
     def test_crisis_banner_shows_from_start_to_end_and_links_only_to_a_public_page(self, site):
         now = timezone.now()
-        page = add(site.home, CrisisPage(title="Crise", slug="crise"))
+        page = add_page(site.home, CrisisPage(title="Crise", slug="crise"))
         Crisis.objects.create(title="Préparée", page=page)
         Crisis.objects.create(title="Passée", page=page, state="over", begun_at=now, ended_at=now + HOUR)
         assert get_crisis_banner(now).link_url == get_crisis_banner().link_url == "/crise/"
         assert get_crisis_banner(now - HOUR) is get_crisis_banner(now + HOUR) is None
-        reserve(page)
+        restrict_to_signed_in(page)
         assert get_crisis_banner(now).link_url == ""
 
 
@@ -238,7 +242,7 @@ class TestBlocks:
         assert filter_visible_links(links) == [links[len(hidden)], links[-1]]
 
     def test_form_block_shows_only_a_public_form(self, site):
-        form = add(site.home, FormPage(title="Nous écrire", slug="ecrire"))
+        form = add_page(site.home, FormPage(title="Nous écrire", slug="ecrire"))
         block = FormBlock()
         forms = [*add_hidden_pages(site.home, FormPage), None, form]
         saved = block.bulk_to_python([{"form": page.pk if page else 0} for page in forms])
@@ -250,8 +254,8 @@ class TestBlocks:
 class TestNewsAndEvents:
     def test_index_archive_home_page_and_feed_hold_only_public_news(self, site):
         category = NewsCategory.objects.create(name="Essai", slug="essai")
-        filed = add(site.news, NewsPage(title="Classée", slug="classee", category=category))
-        latest = add(site.news, NewsPage(title="Dernière", slug="derniere"))
+        filed = add_page(site.news, NewsPage(title="Classée", slug="classee", category=category))
+        latest = add_page(site.news, NewsPage(title="Dernière", slug="derniere"))
         add_hidden_pages(site.news, NewsPage, category=category)
         request = make_request()
         assert list(site.news.items()) == latest_news({"request": request})["pages"] == [latest, filed]
@@ -264,7 +268,7 @@ class TestNewsAndEvents:
     def test_related_news_are_public_and_share_the_category_or_a_theme(self, site):
         def news(slug, theme, **fields):
             themes = Theme.objects.filter(slug=theme)
-            return add(site.news, NewsPage(title=slug, slug=slug, themes=list(themes), **fields))
+            return add_page(site.news, NewsPage(title=slug, slug=slug, themes=list(themes), **fields))
 
         category = NewsCategory.objects.create(name="Essai", slug="essai")
         page = news("lue", "thorax", category=category)
@@ -276,7 +280,7 @@ class TestNewsAndEvents:
 
     def test_agenda_holds_public_events_until_they_end_by_audience_and_theme(self, site):
         def event(title, ends_at, **fields):
-            return add(
+            return add_page(
                 index,
                 EventPage(title=title, slug=title, starts_at=ends_at - 2 * HOUR, ends_at=ends_at, **fields),
             )
@@ -286,7 +290,7 @@ class TestNewsAndEvents:
 
         now = timezone.now()
         theme = Theme.objects.get(slug="thorax")
-        index = add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
+        index = add_page(site.home, EventIndexPage(title="Agenda", slug="agenda"))
         later = event("demain", now + 24 * HOUR, audience="patients")
         ongoing = event("en-cours", now, themes=[theme])
         older = event("hier", now - 24 * HOUR)
@@ -301,33 +305,43 @@ class TestNewsAndEvents:
 
 class TestFiles:
     def test_document_in_or_below_a_restricted_collection_is_not_public(self, db):
-        restricted = restricted_collection()
+        restricted = create_restricted_collection()
         collections = [
             Collection.get_first_root_node().add_child(name="Rayon"),
             restricted.add_child(name="Tiroir"),
         ]
-        documents = [public_document("Public"), public_document("Dessous"), public_document("Dedans")]
+        documents = [
+            create_public_document("Public"),
+            create_public_document("Dessous"),
+            create_public_document("Dedans"),
+        ]
         for row, collection in zip(documents, [*collections, restricted], strict=True):
             Document.objects.filter(pk=row.pk).update(collection=collection)
         ids = [row.pk for row in documents]
         assert list(get_unrestricted_documents()) == documents[:1]
-        public_document("Non demandé")
+        create_public_document("Non demandé")
         assert titles(get_document_entries(ids)) == ["Public"]
         saved = OpenDocumentChooserBlock().bulk_to_python([*ids, 0])
         for chosen in (saved, [*documents, None]):
             assert [get_document_if_unrestricted(row) for row in chosen] == [documents[0], None, None, None]
 
-    def test_restricted_image_is_served_to_those_who_pass_every_restriction_or_may_choose_it(self, db, staff):
+    def test_restricted_image_is_served_to_those_who_pass_every_restriction_or_may_choose_it(
+        self, db, create_staff_user
+    ):
         def serve(user):
             response = serve_rendition(make_request(user), name)
             response.file_to_stream.close()
             return response
 
-        outer = restricted_collection()
-        image = public_picture()
-        picture("Autre").get_rendition("width-10")
+        outer = create_restricted_collection()
+        image = create_public_image()
+        create_image("Autre").get_rendition("width-10")
         name = image.get_rendition("width-10").file.name.removeprefix("images/")
-        users = _, visitor, officer = None, factories.UserFactory(), staff(Role.COMMUNICATION_OFFICER)
+        users = _, visitor, officer = (
+            None,
+            factories.UserFactory(),
+            create_staff_user(Role.COMMUNICATION_OFFICER),
+        )
         assert is_unrestricted_image(image)
         assert serve(None)["Cache-Control"] == "public, max-age=86400"
         image.collection = outer.add_child(name="Photos")

@@ -10,7 +10,7 @@ from cms.security.models import SecurityEvent
 from cms.site.editorial.models import CrisisItem, CrisisPage
 from cms.site.pages.models import PressPage, StandardPage
 from tests.factories import UserFactory
-from tests.public_site import add, document, publish
+from tests.public_site import add_page, create_document, publish
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 from tests.shared_fixtures import shared_fixture
 
@@ -20,11 +20,11 @@ pytestmark = pytest.mark.django_db
 @shared_fixture
 def documents():
     """Return a public document and a restricted document."""
-    return [document("Notice", "notice.pdf"), document("Canari", "canari.pdf", reserved=True)]
+    return [create_document("Notice", "notice.pdf"), create_document("Canari", "canari.pdf", reserved=True)]
 
 
 def test_restricted_document_is_hidden_in_document_and_video_blocks(client, site, documents):
-    film = document("Film", "canari.mp4", reserved=True)
+    film = create_document("Film", "canari.mp4", reserved=True)
     page = StandardPage(title="Documents", slug="documents")
     page.body = [
         ("document", {"title": "À lire", "documents": documents}),
@@ -55,7 +55,7 @@ def test_restricted_document_is_hidden_on_press_page(client, site, documents):
 
 
 def test_restricted_document_is_hidden_on_crisis_page_within_query_budget(client, site, documents):
-    page = add(site.home, CrisisPage(title="Crise", slug="crise"))
+    page = add_page(site.home, CrisisPage(title="Crise", slug="crise"))
     for number in range(10):
         for file in documents:
             page.items.add(

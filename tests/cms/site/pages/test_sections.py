@@ -9,25 +9,30 @@ from django.utils import timezone
 from cms.core.modules import Module
 from cms.site.pages.blocks.sections import BannerBlock, get_course_choices
 from cms.site.pages.models import EventIndexPage, HomePage, LandingPage, StandardPage
-from tests.public_site import add, add_news, picture, publish, reserve
-from tests.section_blocks import audiences, compose, link
+from tests.public_site import add_news, add_page, create_image, publish, restrict_to_signed_in
+from tests.section_blocks import build_audiences, build_link, publish_with_blocks
 from tests.shared_fixtures import shared_fixture
-from tests.training import making as teaching
+from tests.training import factories as training_factories
 from training.catalogue.models import CataloguePage
 
 
 @shared_fixture
 def course(site):
-    add(site.home, CataloguePage(title="Formations", slug="formations"))
-    course = teaching.course("Annoncer un cancer")
+    add_page(site.home, CataloguePage(title="Formations", slug="formations"))
+    course = training_factories.create_course("Annoncer un cancer")
     for days in (10, 20):
-        teaching.session(course, days=days)
-    teaching.online(course)
+        training_factories.create_session(course, days=days)
+    training_factories.publish_with_charter(course)
     return course
 
 
 def test_links_lead_to_their_page_or_url(client, site):
-    compose(site.home, audiences(link("Missions", site.missions), link("Ailleurs", url="https://a.invalid/")))
+    publish_with_blocks(
+        site.home,
+        build_audiences(
+            build_link("Missions", site.missions), build_link("Ailleurs", url="https://a.invalid/")
+        ),
+    )
     text = client.get("/").text
     assert f'href="{site.missions.url}">Missions' in text
     assert 'href="https://a.invalid/">Ailleurs' in text
@@ -35,24 +40,28 @@ def test_links_lead_to_their_page_or_url(client, site):
 
 
 def test_non_public_pages_are_neither_linked_nor_featured(client, site):
-    draft = add(site.home, StandardPage(title="Secret un", slug="brouillon", live=False))
+    draft = add_page(site.home, StandardPage(title="Secret un", slug="brouillon", live=False))
     private = publish(site.home, StandardPage(title="Secret deux", slug="reservee"))
     deleted = publish(site.home, StandardPage(title="Secret trois", slug="partie"))
-    reserve(private)
-    links = [link(page.title, page) for page in (draft, private, deleted)]
+    restrict_to_signed_in(private)
+    links = [build_link(page.title, page) for page in (draft, private, deleted)]
     items = [{"page": page} for page in (draft, private, deleted)]
-    compose(site.home, ("hero", {"links": links}), audiences(*links), ("featured", {"items": items}))
+    publish_with_blocks(
+        site.home, ("hero", {"links": links}), build_audiences(*links), ("featured", {"items": items})
+    )
     deleted.delete()
     text = client.get("/").text
     assert not any(part in text for part in ("Secret", 'href=""', "À la une", 'class="audience-link'))
 
 
 def test_featured_page_brings_its_image_and_summary(client, site):
-    news = add_news(site, 1, image=picture("Pont"))
-    landing = add(site.home, LandingPage(title="Congrès", slug="congres"))
-    photo = picture("Salle")
-    compose(landing, ("hero", {"text": "À Albi.", "image": photo}))
-    compose(site.home, ("featured", {"items": [{"page": news.page_ptr}, {"page": landing.page_ptr}]}))
+    news = add_news(site, 1, image=create_image("Pont"))
+    landing = add_page(site.home, LandingPage(title="Congrès", slug="congres"))
+    photo = create_image("Salle")
+    publish_with_blocks(landing, ("hero", {"text": "À Albi.", "image": photo}))
+    publish_with_blocks(
+        site.home, ("featured", {"items": [{"page": news.page_ptr}, {"page": landing.page_ptr}]})
+    )
     text = client.get("/").text
     assert all(part in text for part in ("Résumé 0", "/Pont", "À Albi.", "/Salle"))
     assert LandingPage.objects.get().metadata_image == photo
@@ -61,7 +70,9 @@ def test_featured_page_brings_its_image_and_summary(client, site):
 @pytest.mark.parametrize(("first", "last", "is_shown"), [(0, 0, True), (1, 2, False), (-2, -1, False)])
 def test_banner_shows_between_its_dates_and_always_in_preview(client, site, first, last, is_shown):
     first_day, last_day = (timezone.localdate() + timedelta(days=days) for days in (first, last))
-    compose(site.home, ("banner", {"title": "Octobre rose", "first_day": first_day, "last_day": last_day}))
+    publish_with_blocks(
+        site.home, ("banner", {"title": "Octobre rose", "first_day": first_day, "last_day": last_day})
+    )
     assert ("Octobre rose" in client.get("/").text) is is_shown
     assert "Octobre rose" in HomePage.objects.get().make_preview_request().render().text
 
@@ -74,34 +85,34 @@ def test_banner_cannot_end_before_it_starts():
 
 
 def test_course_is_listed_once_beside_the_agenda(client, site, course):
-    add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
-    compose(site.home, ("agenda", {}), ("courses", {}))
+    add_page(site.home, EventIndexPage(title="Agenda", slug="agenda"))
+    publish_with_blocks(site.home, ("agenda", {}), ("courses", {}))
     assert client.get("/").text.count("Annoncer un cancer") == 1
 
 
 def test_sign_up_shows_the_form_of_a_public_course_only(client, site, course):
-    draft = teaching.course("En préparation")
+    draft = training_factories.create_course("En préparation")
     assert get_course_choices() == [(course.pk, "Annoncer un cancer")]
-    compose(site.home, ("sign_up", {"course": course.pk}))
+    publish_with_blocks(site.home, ("sign_up", {"course": course.pk}))
     assert "M’inscrire" in client.get("/").text
-    compose(site.home, ("sign_up", {"course": draft.pk}))
+    publish_with_blocks(site.home, ("sign_up", {"course": draft.pk}))
     text = client.get("/").text
     assert "Les inscriptions ne sont pas ouvertes." in text
     assert "En préparation" not in text
 
 
 def test_sign_up_may_wait_for_its_event_and_then_has_no_button(client, site, course):
-    compose(site.home, ("hero", {}), ("sign_up", {"title": "Inscription"}))
+    publish_with_blocks(site.home, ("hero", {}), ("sign_up", {"title": "Inscription"}))
     body = HomePage.objects.get().body
     body[1].block.clean(body[1].value)
     text = client.get("/").text
     assert "Les inscriptions ne sont pas ouvertes." in text
     assert 'href="#inscription"' not in text
-    compose(site.home, ("hero", {}), ("sign_up", {"course": course.pk}))
+    publish_with_blocks(site.home, ("hero", {}), ("sign_up", {"course": course.pk}))
     assert 'href="#inscription"' in client.get("/").text
 
 
-def test_courses_disappear_with_their_module(client, site, course, switch_off):
-    compose(site.home, ("courses", {}), ("sign_up", {"course": course.pk}))
-    switch_off(Module.TRAINING)
+def test_courses_disappear_with_their_module(client, site, course, disable_modules):
+    publish_with_blocks(site.home, ("courses", {}), ("sign_up", {"course": course.pk}))
+    disable_modules(Module.TRAINING)
     assert "Annoncer un cancer" not in client.get("/").text

@@ -12,7 +12,7 @@ from PIL import Image
 
 from cms.site.pages.models import EventIndexPage, NetworkSettings, StandardPage
 from cms.site.search import indexing, registry
-from tests.public_site import add, add_event, add_news, picture, reserve
+from tests.public_site import add_event, add_news, add_page, create_image, restrict_to_signed_in
 
 
 def get_property(html, name):
@@ -24,8 +24,8 @@ def get_structured_data(client, url):
 
 
 @pytest.mark.search_index
-def test_indexable_pages_have_a_preview_and_a_line_in_the_sitemap(client, site_with_every_page):
-    site = site_with_every_page
+def test_indexable_pages_have_a_preview_and_a_line_in_the_sitemap(client, full_site):
+    site = full_site
     for source in registry.get_sources():
         indexing.refresh_all(source)
     paths = set(re.findall("<loc>https?://[^/]+(.*?)</loc>", client.get("/sitemap.xml").text))
@@ -42,7 +42,7 @@ def test_indexable_pages_have_a_preview_and_a_line_in_the_sitemap(client, site_w
 
 def test_page_without_picture_is_shared_with_the_network_card(client, site):
     url = get_property(client.get(site.missions.url).text, "image")
-    NetworkSettings.objects.update(accent="#1f4e9c", logo=picture())
+    NetworkSettings.objects.update(accent="#1f4e9c", logo=create_image())
     new_url = get_property(client.get(site.missions.url).text, "image")
     assert new_url != url
     card = Image.open(BytesIO(client.get(new_url).content))
@@ -50,7 +50,9 @@ def test_page_without_picture_is_shared_with_the_network_card(client, site):
 
 
 def test_page_is_shared_with_the_first_picture_of_its_text(client, site):
-    page = add(site.home, StandardPage(title="Congrès", slug="c", body=[("picture", {"image": picture()})]))
+    page = add_page(
+        site.home, StandardPage(title="Congrès", slug="c", body=[("picture", {"image": create_image()})])
+    )
     assert "fill-1200x630" in get_property(client.get(page.url).text, "image")
 
 
@@ -62,7 +64,7 @@ def test_news_item_has_escaped_structured_data(client, site):
 
 
 def test_cancelled_event_says_so_to_search_engines(client, site):
-    agenda = add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
+    agenda = add_page(site.home, EventIndexPage(title="Agenda", slug="agenda"))
     event = add_event(agenda, place="Albi", cancelled=True)
     data = get_structured_data(client, event.url)
     assert (data["eventStatus"], data["location"]["name"]) == ("https://schema.org/EventCancelled", "Albi")
@@ -70,7 +72,7 @@ def test_cancelled_event_says_so_to_search_engines(client, site):
 
 def add_version(site, language, **fields):
     fields.setdefault("original", site.missions)
-    return add(site.home, StandardPage(title=language, slug=language, language=language, **fields))
+    return add_page(site.home, StandardPage(title=language, slug=language, language=language, **fields))
 
 
 def get_version_links(client, page):
@@ -81,7 +83,7 @@ def test_public_versions_link_to_each_other(client, site):
     english = add_version(site, "en")
     easy = add_version(site, "falc")
     add_version(site, "es", live=False)
-    reserve(add_version(site, "de"))
+    restrict_to_signed_in(add_version(site, "de"))
     assert get_version_links(client, site.missions) == [("en", "English"), ("fr", "Version facile à lire")]
     assert get_version_links(client, english) == [("fr", "Français"), ("fr", "Version facile à lire")]
     assert get_version_links(client, easy) == [("fr", "Version complète"), ("en", "English")]

@@ -10,8 +10,8 @@ from wagtail.blocks.struct_block import StructBlockValidationError
 from cms.site.pages.layout import banners
 from cms.site.pages.models import AlertBanner, NetworkSettings, StandardPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
-from demo.frame import FOOTER_LINKS, MENU
-from tests.public_site import add, reserve
+from demo.cms.site.pages.layout import FOOTER_LINKS, MENU
+from tests.public_site import add_page, restrict_to_signed_in
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 
 
@@ -118,7 +118,7 @@ def test_banner_shows_on_every_page_until_removed(client, site):
 
 def test_banner_does_not_link_to_restricted_page(client, site):
     alert(link_label="En savoir plus", link_page=site.missions)
-    reserve(site.about)
+    restrict_to_signed_in(site.about)
     page = client.get("/actualites/").text
     assert "Le réseau ferme vendredi." in page
     assert "En savoir plus" not in page
@@ -126,8 +126,8 @@ def test_banner_does_not_link_to_restricted_page(client, site):
 
 @pytest.mark.search_index
 def test_footer_omits_restricted_page(client, site):
-    contact = add(site.home, StandardPage(title="Nous contacter", slug="nous-joindre"))
-    privacy = add(site.home, StandardPage(title="Vos données", slug="vos-donnees"))
+    contact = add_page(site.home, StandardPage(title="Nous contacter", slug="nous-joindre"))
+    privacy = add_page(site.home, StandardPage(title="Vos données", slug="vos-donnees"))
     NetworkSettings.objects.update(contact_page=contact, privacy_page=privacy)
     page = client.get("/recherche/?q=introuvable").text
     assert (
@@ -135,7 +135,7 @@ def test_footer_omits_restricted_page(client, site):
     )  # One link is in the footer, the other in the no-results help.
     assert page.index("Nous contacter") < page.index("Mentions légales") < page.index("Vos données")
     for restricted_page in (contact, privacy):
-        reserve(restricted_page)
+        restrict_to_signed_in(restricted_page)
     page = client.get("/recherche/?q=introuvable").text
     assert "Mentions légales" in page
     assert "nous-joindre" not in page
@@ -204,9 +204,9 @@ def test_layout_renders_before_settings_are_saved(client, site):
     assert not MenuAndFooterSettings.objects.exists()
 
 
-def test_preview_offers_phone_tablet_and_desktop_sizes(editor, site):
+def test_preview_offers_phone_tablet_and_desktop_sizes(editor_client, site):
     url = f"/admin/pages/{site.missions.pk}/edit/"
-    page = editor.get(url).text
+    page = editor_client.get(url).text
     for width in ("375", "768", "1280"):
         assert f'data-device-width="{width}"' in page
     assert "mobile" in page

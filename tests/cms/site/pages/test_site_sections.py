@@ -13,7 +13,7 @@ from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.sections import site_sections
 from cms.site.pages.sections.site_section_creation import create_missing_sections
 from knowledge.models import DrugIndexPage, DrugSheetPage, GuidelineIndexPage
-from tests.knowledge import sheets
+from tests.knowledge import drug_factories
 from tests.public_site import publish
 from tests.shared_fixtures import shared_fixture
 
@@ -45,8 +45,8 @@ def test_every_index_page_type_is_a_section():
     } == top_level_types - NO_SECTIONS
 
 
-def test_a_new_site_gets_every_section_as_a_draft(client, new_site, names, staff):
-    editor = staff(Role.COMMUNICATION_OFFICER)
+def test_a_new_site_gets_every_section_as_a_draft(client, new_site, names, create_staff_user):
+    editor = create_staff_user(Role.COMMUNICATION_OFFICER)
     created = create_missing_sections(names=names, user=editor)
     assert {
         "Agenda",
@@ -109,7 +109,7 @@ def test_first_sheet_publishes_its_section_without_its_unapproved_draft_and_only
     (section,) = create_missing_sections(names=["knowledge.drugindexpage"])
     section.introduction = "Pas encore relu"
     section.save_revision()
-    sheets.sheet(section, sheets.drug()).save_revision().publish()
+    drug_factories.create_drug_sheet(section, drug_factories.create_drug()).save_revision().publish()
     section = DrugIndexPage.objects.get()
     assert (section.live, section.introduction, section.has_unpublished_changes) == (True, "", True)
     section.unpublish()
@@ -117,16 +117,17 @@ def test_first_sheet_publishes_its_section_without_its_unapproved_draft_and_only
     assert not DrugIndexPage.objects.get().live
 
 
-def test_drug_offers_its_first_sheet_while_there_is_no_section(editor, site):
+def test_drug_offers_its_first_sheet_while_there_is_no_section(editor_client, site):
     assert (
-        "?pour=knowledge.drugindexpage" in editor.get(reverse("drugs:inspect", args=[sheets.drug().pk])).text
+        "?pour=knowledge.drugindexpage"
+        in editor_client.get(reverse("drugs:inspect", args=[drug_factories.create_drug().pk])).text
     )
 
 
-def test_place_in_the_menu_is_promised_only_while_the_menu_is_the_default_one(officer, site):
-    assert "Dans le menu dès sa publication" in officer.get(SCREEN).text
+def test_place_in_the_menu_is_promised_only_while_the_menu_is_the_default_one(officer_client, site):
+    assert "Dans le menu dès sa publication" in officer_client.get(SCREEN).text
     MenuAndFooterSettings(menu=[("entry", {"label": "Réseau", "page": site.about})]).save()
-    assert "Dans le menu dès sa publication" not in officer.get(SCREEN).text
+    assert "Dans le menu dès sa publication" not in officer_client.get(SCREEN).text
 
 
 def test_duplicate_section_registration_is_rejected():
@@ -138,9 +139,9 @@ def test_duplicate_section_registration_is_rejected():
 # Admin view
 
 
-def test_view_previews_sections_and_locations(officer, site):
+def test_view_previews_sections_and_locations(officer_client, site):
     before = Page.objects.count()
-    text = officer.get(SCREEN).text
+    text = officer_client.get(SCREEN).text
     assert "Événements".lower() in text.lower()
     assert "/referentiels/" in text
     assert text.index("À créer") < text.index("Référentiels")
@@ -149,40 +150,40 @@ def test_view_previews_sections_and_locations(officer, site):
     assert Page.objects.count() == before
 
 
-def test_view_lists_pages_missing_from_menu(officer, site):
+def test_view_lists_pages_missing_from_menu(officer_client, site):
     create_missing_sections(names=["governance.governancepage"])
     page = Page.objects.get(slug="instances")
     page.get_latest_revision().publish()
-    assert "Absente du menu" not in officer.get(SCREEN).text, "it is ticked for the menu"
+    assert "Absente du menu" not in officer_client.get(SCREEN).text, "it is ticked for the menu"
     page.refresh_from_db()
     page.show_in_menus = False
     page.save()
-    assert "Absente du menu" in officer.get(SCREEN).text
+    assert "Absente du menu" in officer_client.get(SCREEN).text
 
 
-def test_only_selected_sections_are_created(officer, site):
-    response = officer.post(SCREEN, {"wanted": ["pages.faqpage", "pages.teampage"]}, follow=True)
+def test_only_selected_sections_are_created(officer_client, site):
+    response = officer_client.post(SCREEN, {"wanted": ["pages.faqpage", "pages.teampage"]}, follow=True)
     assert "Questions fréquentes, L’équipe : en brouillon" in response.text
     assert FaqPage.objects.filter(live=False).count() == 1
     assert not GuidelineIndexPage.objects.exists()
     assert 'value="pages.faqpage"' not in response.text
 
 
-def test_empty_or_unknown_selection_shows_error(officer, site):
-    assert "Cochez au moins une rubrique" in officer.post(SCREEN, {}).text
-    response = officer.post(SCREEN, {"wanted": ["pages.homepage"]})
+def test_empty_or_unknown_selection_shows_error(officer_client, site):
+    assert "Cochez au moins une rubrique" in officer_client.post(SCREEN, {}).text
+    response = officer_client.post(SCREEN, {"wanted": ["pages.homepage"]})
     assert response.status_code == 200
     assert HomePage.objects.count() == 1
 
 
-def test_stale_form_does_not_create_section_twice(editor, site):
+def test_stale_form_does_not_create_section_twice(editor_client, site):
     """Another user created the section while this user had the form open."""
     create_missing_sections(names=["pages.faqpage"])
-    response = editor.post(SCREEN, {"wanted": ["pages.faqpage"]})
+    response = editor_client.post(SCREEN, {"wanted": ["pages.faqpage"]})
     assert response.status_code == 200
     assert FaqPage.objects.count() == 1
 
 
-def test_view_shows_message_when_all_sections_exist(editor, site, names):
+def test_view_shows_message_when_all_sections_exist(editor_client, site, names):
     create_missing_sections(names=names)
-    assert "Toutes les rubriques sont créées" in editor.get(SCREEN).text
+    assert "Toutes les rubriques sont créées" in editor_client.get(SCREEN).text

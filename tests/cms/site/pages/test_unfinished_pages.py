@@ -8,7 +8,7 @@ from wagtail.test.utils.form_data import inline_formset, nested_form_data, rich_
 
 from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import NetworkSettings, StandardPage
-from tests.public_site import add
+from tests.public_site import add_page
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -19,7 +19,7 @@ TO_FILL = "<p>Hébergeur : [à compléter : nom et adresse]</p>"
 @shared_fixture
 def draft(site):
     page = StandardPage(title="Hébergement", slug="hebergement", live=False, body=[("paragraph", TO_FILL)])
-    add(site.home, page).save_revision()
+    add_page(site.home, page).save_revision()
     return page
 
 
@@ -35,18 +35,18 @@ def send(client, page, text, **action):
     return response
 
 
-def test_incomplete_draft_is_saved_but_not_published(editor, draft):
-    assert send(editor, draft, TO_FILL).status_code == 302
-    response = send(editor, draft, TO_FILL, **{"action-publish": "1"})
+def test_incomplete_draft_is_saved_but_not_published(editor_client, draft):
+    assert send(editor_client, draft, TO_FILL).status_code == 302
+    response = send(editor_client, draft, TO_FILL, **{"action-publish": "1"})
     assert not draft.live
     (block_error,) = response.context["form"].errors.as_data()["body"][0].block_errors.values()
     assert "[à compléter : nom et adresse]" in block_error.messages[0]
-    send(editor, draft, "<p>Hébergeur : Exemple SA</p>", **{"action-publish": "1"})
+    send(editor_client, draft, "<p>Hébergeur : Exemple SA</p>", **{"action-publish": "1"})
     assert draft.live
 
 
-def test_draft_saved_during_publication_keeps_page_live(editor, site):
-    page = add(site.home, StandardPage(title="Prête", slug="prete", live=False))
+def test_draft_saved_during_publication_keeps_page_live(editor_client, site):
+    page = add_page(site.home, StandardPage(title="Prête", slug="prete", live=False))
 
     def publish_meanwhile(request, read):
         """Publish the page after the edit view has loaded it and before it saves it."""
@@ -54,34 +54,34 @@ def test_draft_saved_during_publication_keeps_page_live(editor, site):
         StandardPage.objects.get(pk=read.pk).save_revision().publish()
 
     with hooks.register_temporarily("before_edit_page", publish_meanwhile):
-        assert send(editor, page, "<p>La suite</p>").status_code == 302
+        assert send(editor_client, page, "<p>La suite</p>").status_code == 302
     assert page.live and page.live_revision and page.first_published_at
     assert "La suite" not in str(page.body)
     assert page.has_unpublished_changes and "La suite" in str(page.get_latest_revision_as_object().body)
 
 
-def test_bulk_publish_is_blocked_by_incomplete_page(editor, site, draft):
-    other = add(site.home, StandardPage(title="Prête", slug="prete", live=False))
+def test_bulk_publish_is_blocked_by_incomplete_page(editor_client, site, draft):
+    other = add_page(site.home, StandardPage(title="Prête", slug="prete", live=False))
     url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
     query = f"?id={draft.pk}&id={other.pk}&next=/admin/"
-    response = editor.post(url + query, {"include_descendants": ""})
+    response = editor_client.post(url + query, {"include_descendants": ""})
     (message,) = get_messages(response.wsgi_request)
     assert "Pages à compléter" in str(message)
     assert reverse("wagtailadmin_pages:edit", args=[draft.pk]) in str(message)
     assert not StandardPage.objects.filter(pk__in=[draft.pk, other.pk], live=True).exists()
 
 
-def test_legal_notices_show_current_network_details(client, editor, site):
+def test_legal_notices_show_current_network_details(client, editor_client, site):
     NetworkSettings.objects.update(legal_page=None, phone="", address="1 rue de l’Exemple")
     site.legal.delete()
     create_legal_pages(site.home)
     notices = StandardPage.objects.get(slug="mentions-legales")
     text = notices.body[0].value.source
     text = text.replace("[à compléter", "").replace("hébergeur", "Hébergeur")
-    response = send(editor, notices, text, **{"action-publish": "1"})
+    response = send(editor_client, notices, text, **{"action-publish": "1"})
     assert "téléphone du réseau" in str(response.context["form"].errors.as_data()["body"][0].block_errors)
     NetworkSettings.objects.update(phone="02 99 00 00 00", name="Réseau <i>rebaptisé</i>")
-    send(editor, notices, text, **{"action-publish": "1"})
+    send(editor_client, notices, text, **{"action-publish": "1"})
     html = client.get("/mentions-legales/").text
     for expected in ("Réseau &lt;i&gt;rebaptisé&lt;/i&gt;", "02 99 00 00 00", "1 rue de l’Exemple"):
         assert expected in html, expected

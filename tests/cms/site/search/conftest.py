@@ -1,11 +1,11 @@
 import pytest
 
 from cms.site.search import index_rebuild, registry
-from tests.cms.site.search.making import KINDS, FakeSearchSource
+from tests.cms.site.search.helpers import KINDS, FakeSearchSource
 
 
 @pytest.fixture
-def shelf(db, monkeypatch):
+def search_source(db, monkeypatch):
     """Return an in-memory search source whose kinds are registered."""
     everything = {**registry.get_kinds(), **KINDS}
     ordered = dict(sorted(everything.items(), key=lambda pair: pair[1].order))
@@ -14,12 +14,12 @@ def shelf(db, monkeypatch):
 
 
 @pytest.fixture
-def index():
+def reindex():
     """Return the function that rebuilds the index, as the nightly job does."""
     return index_rebuild.rebuild
 
 
 @pytest.fixture
-def now(django_capture_on_commit_callbacks):
+def run_on_commit(django_capture_on_commit_callbacks):
     """Return a context manager that runs the `on_commit` callbacks on exit."""
     return lambda: django_capture_on_commit_callbacks(execute=True)

@@ -7,11 +7,11 @@ import pytest
 from cms.site.pages.models import Theme
 from cms.site.search import document_source
 from knowledge.models import Resource
-from tests.cms.site.search.making import entry, search_titles
-from tests.cms.site.search.test_page import choices
-from tests.knowledge.making import published
-from tests.knowledge.sheets import drug, drug_index, sheet
-from tests.public_site import public_document
+from tests.cms.site.search.helpers import get_entry, search_titles
+from tests.cms.site.search.test_page import get_facet_counts
+from tests.knowledge.drug_factories import create_drug, create_drug_index, create_drug_sheet
+from tests.knowledge.factories import create_published_guideline
+from tests.public_site import create_public_document
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.both_databases
@@ -24,14 +24,14 @@ def digestive():
 
 @shared_fixture
 def sheets(site):
-    return drug_index(site)
+    return create_drug_index(site)
 
 
 @shared_fixture
 def leaflet(digestive):
     """Return a library resource for patients, with the digestive theme and a publisher."""
     resource = Resource.objects.create(
-        document=public_document("Traitement à domicile", "notice.pdf"),
+        document=create_public_document("Traitement à domicile", "notice.pdf"),
         kind="leaflet",
         audience="patients",
         publisher="Institut zirconium",
@@ -44,20 +44,22 @@ def leaflet(digestive):
 
 
 @pytest.fixture
-def library(site, sheets, leaflet, index):
+def library(site, sheets, leaflet, reindex):
     """Index a digestive guideline, document and two drug sheets, plus a thoracic drug sheet."""
-    published(site, title="Traitement du côlon")
-    digestive_drug = drug("Démotinib", ["digestif"])
-    sheet(sheets, digestive_drug, "patients", title="Traitement par démotinib, pour vous")
-    sheet(sheets, digestive_drug, "professionals", title="Traitement par démotinib, prescrire")
-    sheet(sheets, drug("Autramab", ["thorax"]), "patients", title="Traitement par autramab")
-    index()
+    create_published_guideline(site, title="Traitement du côlon")
+    digestive_drug = create_drug("Démotinib", ["digestif"])
+    create_drug_sheet(sheets, digestive_drug, "patients", title="Traitement par démotinib, pour vous")
+    create_drug_sheet(sheets, digestive_drug, "professionals", title="Traitement par démotinib, prescrire")
+    create_drug_sheet(
+        sheets, create_drug("Autramab", ["thorax"]), "patients", title="Traitement par autramab"
+    )
+    reindex()
 
 
 def test_one_theme_gathers_guidelines_drugs_and_documents(client, library, digestive):
     response = client.get("/recherche/", {"q": "traitement", "theme": "digestif"})
-    assert choices(response, "kinds") == {"Référentiels": 1, "Fiches médicament": 2, "Documents": 1}
-    assert choices(response, "themes")[digestive.name] == 4
+    assert get_facet_counts(response, "kinds") == {"Référentiels": 1, "Fiches médicament": 2, "Documents": 1}
+    assert get_facet_counts(response, "themes")[digestive.name] == 4
 
 
 def test_audience_facet_finds_its_content(library):
@@ -78,8 +80,8 @@ def test_facets_combine(library):
     assert search_titles(q="traitement", type="documents", theme="thorax") == []
 
 
-def test_document_is_indexed_with_library_metadata_and_date(client, leaflet, index):
-    index()
+def test_document_is_indexed_with_library_metadata_and_date(client, leaflet, reindex):
+    reindex()
     for query in ("zirconium", "ligue", "retour chez soi", "dépliant", "notice"):
         assert search_titles(q=query) == ["Traitement à domicile"], query
     page = client.get("/recherche/?q=retour").text
@@ -87,60 +89,63 @@ def test_document_is_indexed_with_library_metadata_and_date(client, leaflet, ind
     assert "Organiser le <mark>retour</mark> chez soi." in page
 
 
-def test_document_entry_follows_library_record(site, leaflet, now):
-    with now():
+def test_document_entry_follows_library_record(site, leaflet, run_on_commit):
+    with run_on_commit():
         leaflet.audience = "professionals"
         leaflet.published_on = None
         leaflet.save()
-    assert (entry("Traitement à domicile").audience, entry("Traitement à domicile").date) == (
+    assert (get_entry("Traitement à domicile").audience, get_entry("Traitement à domicile").date) == (
         "professionals",
         None,
     )
-    with now():
+    with run_on_commit():
         leaflet.themes.set([Theme.objects.get(slug="thorax")])
-    assert list(entry("Traitement à domicile").themes) == ["thorax"]
-    with now():
+    assert list(get_entry("Traitement à domicile").themes) == ["thorax"]
+    with run_on_commit():
         leaflet.themes.clear()
-    assert entry("Traitement à domicile").themes == {}
-    with now():
+    assert get_entry("Traitement à domicile").themes == {}
+    with run_on_commit():
         leaflet.delete()
-    document_entry = entry("Traitement à domicile")
+    document_entry = get_entry("Traitement à domicile")
     assert (document_entry.text, document_entry.audience) == ("", "everyone")
 
 
-def test_theme_rename_updates_documents(leaflet, digestive, now):
-    with now():
+def test_theme_rename_updates_documents(leaflet, digestive, run_on_commit):
+    with run_on_commit():
         digestive.name = "Ventre"
         digestive.save()
-    assert entry("Traitement à domicile").themes == {"digestif": "Ventre"}
+    assert get_entry("Traitement à domicile").themes == {"digestif": "Ventre"}
 
 
-def test_drug_sheets_follow_drug_indications(sheets, now):
-    sheet_drug = drug("Démotinib", ["digestif"])
-    with now():
-        sheet(sheets, sheet_drug, title="Démotinib, pour vous")
-    assert list(entry("Démotinib, pour vous").themes) == ["digestif"]
-    with now():
+def test_drug_sheets_follow_drug_indications(sheets, run_on_commit):
+    sheet_drug = create_drug("Démotinib", ["digestif"])
+    with run_on_commit():
+        create_drug_sheet(sheets, sheet_drug, title="Démotinib, pour vous")
+    assert list(get_entry("Démotinib, pour vous").themes) == ["digestif"]
+    with run_on_commit():
         sheet_drug.localisations.set(Theme.objects.filter(slug="thorax"))
-    assert list(entry("Démotinib, pour vous").themes) == ["thorax"]
-    with now():
+    assert list(get_entry("Démotinib, pour vous").themes) == ["thorax"]
+    with run_on_commit():
         sheet_drug.localisations.add(Theme.objects.get(slug="digestif"))
-    assert set(entry("Démotinib, pour vous").themes) == {"thorax", "digestif"}
+    assert set(get_entry("Démotinib, pour vous").themes) == {"thorax", "digestif"}
 
 
-def test_library_record_does_not_expose_private_document(digestive, index):
+def test_library_record_does_not_expose_private_document(digestive, reindex):
     secret = Resource.objects.create(
-        document=public_document("Document canari", "secret.pdf", reserved=True), description="kryptonite"
+        document=create_public_document("Document canari", "secret.pdf", reserved=True),
+        description="kryptonite",
     )
     secret.themes.add(digestive)
-    index()
+    reindex()
     assert search_titles(q="kryptonite") == []
     assert search_titles(type="documents", theme="digestif") == []
 
 
-def test_library_records_query_count_is_constant(django_assert_max_num_queries, digestive, index):
+def test_library_records_query_count_is_constant(django_assert_max_num_queries, digestive, reindex):
     for number in range(20):
-        resource = Resource.objects.create(document=public_document(f"Document {number}", f"{number}.pdf"))
+        resource = Resource.objects.create(
+            document=create_public_document(f"Document {number}", f"{number}.pdf")
+        )
         resource.themes.add(digestive)
     documents = Resource.objects.values_list("document", flat=True)
     with django_assert_max_num_queries(8):

@@ -14,9 +14,9 @@ from cms.site.search.models import DocumentText, SearchWord
 from knowledge.library.services import replace_file
 from tests import factories
 from tests.cms.site.search.files import make_docx, make_pdf
-from tests.cms.site.search.making import search_items, search_titles
-from tests.knowledge.making import published
-from tests.public_site import document, public_document
+from tests.cms.site.search.helpers import search_items, search_titles
+from tests.knowledge.factories import create_published_guideline
+from tests.public_site import create_document, create_public_document
 
 pytestmark = pytest.mark.both_databases
 
@@ -28,18 +28,18 @@ PAGES = (
 
 
 @pytest.fixture
-def read(db, now):
+def read(db, run_on_commit):
     def read_documents():
-        with now():
+        with run_on_commit():
             document_texts.read_new_documents()
 
     return read_documents
 
 
 @pytest.fixture
-def guide(now, read):
-    with now():
-        guide = public_document("Guide des urgences", content=make_pdf(*PAGES))
+def guide(run_on_commit, read):
+    with run_on_commit():
+        guide = create_public_document("Guide des urgences", content=make_pdf(*PAGES))
     assert search_titles(q="neutropénie") == []  # No file is read in the request that uploads it.
     read()
     return guide
@@ -55,15 +55,15 @@ def test_result_gives_the_page_with_every_term(guide):
 
 
 def test_document_about_a_term_outranks_one_that_mentions_it(guide, read):
-    public_document(
+    create_public_document(
         "Programme", content=make_pdf("Un patient fébrile, un autre non. " + "Une table ronde. " * 9)
     )
     read()
     assert search_titles(q="fébrile") == ["Guide des urgences", "Programme"]
 
 
-def test_replaced_file_loses_its_text_at_once_and_is_read_again(guide, now, read):
-    with now():
+def test_replaced_file_loses_its_text_at_once_and_is_read_again(guide, run_on_commit, read):
+    with run_on_commit():
         content = ContentFile(make_pdf("Une extravasation se traite sans attendre le lendemain."))
         replace_file(document=guide, content=content, filename="fiche.pdf", user=None)
     assert search_titles(q="neutropénie") == search_titles(q="extravasation") == []
@@ -72,8 +72,8 @@ def test_replaced_file_loses_its_text_at_once_and_is_read_again(guide, now, read
 
 
 @pytest.mark.parametrize("change", ["delete", "restrict"])
-def test_private_or_deleted_document_leaves_no_word(guide, now, read, change):
-    with now():
+def test_private_or_deleted_document_leaves_no_word(guide, run_on_commit, read, change):
+    with run_on_commit():
         if change == "delete":
             guide.delete()
         else:
@@ -86,20 +86,20 @@ def test_private_or_deleted_document_leaves_no_word(guide, now, read, change):
     assert not DocumentText.objects.exists()
 
 
-def test_document_is_searched_again_when_it_leaves_the_trash(client, guide, now, read):
+def test_document_is_searched_again_when_it_leaves_the_trash(client, guide, run_on_commit, read):
     client.force_login(user := factories.UserFactory(is_superuser=True))
-    with now():
+    with run_on_commit():
         client.post(reverse("wagtaildocs:delete", args=[guide.pk]))
     assert search_titles(q="neutropénie") == []
-    with now():
+    with run_on_commit():
         restore(record=DeletedRecord.objects.get(), user=user)
     read()
     assert search_titles(q="neutropénie") == ["Guide des urgences"]
 
 
 def test_scanned_and_damaged_files_are_reported_to_the_editor(client, read):
-    scan = public_document("Courrier", content=make_pdf("#rect(width: 5cm)"))
-    damaged = public_document("Abîmé")
+    scan = create_public_document("Courrier", content=make_pdf("#rect(width: 5cm)"))
+    damaged = create_public_document("Abîmé")
     read()
     client.force_login(factories.UserFactory(is_superuser=True))
     assert SCANNED_MESSAGE in client.get(reverse("wagtaildocs:edit", args=[scan.pk])).text
@@ -111,7 +111,7 @@ def test_busy_reader_does_not_mark_a_file_as_damaged(read, monkeypatch):
     def refuse(*args):
         raise ReaderBusyError("Occupé")
 
-    document()
+    create_document()
     monkeypatch.setattr(document_texts, "read_with_limits", refuse)
     read()
     assert not DocumentText.objects.exists()
@@ -161,7 +161,7 @@ def test_pdf_text_keeps_exponents_and_joins_cut_words():
     )
 
 
-def test_excerpt_of_a_tree_has_no_outline_syntax(site, now):
+def test_excerpt_of_a_tree_has_no_outline_syntax(site, run_on_commit):
     tree = (
         "tree",
         {
@@ -169,19 +169,19 @@ def test_excerpt_of_a_tree_has_no_outline_syntax(site, now):
             "outline": "Choc ?\n- Oui -> Marbrures ?\n-- Oui -> Le 15.\n-- Non -> Avis.\n- Non -> Repos.",
         },
     )
-    with now():
-        published(site, body=[("paragraph", "<h2>Urgences</h2>"), tree])
+    with run_on_commit():
+        create_published_guideline(site, body=[("paragraph", "<h2>Urgences</h2>"), tree])
     [item] = search_items(q="marbrures")
     assert "• Oui → Le 15. • Non → Avis." in item["excerpt"]
     assert "->" not in item["entry"].text
 
 
-def test_match_far_in_a_long_guideline_leads_to_its_section(client, site, now):
+def test_match_far_in_a_long_guideline_leads_to_its_section(client, site, run_on_commit):
     filler = "<p>Une phrase parmi beaucoup d’autres.</p>" * 2000
     text = f"<h2>1 Bilan</h2><p>Curiethérapie, curiethérapie.</p>{filler}"
     text += "<h2>2 Curiethérapie</h2><p>Iridium.</p>"
-    with now():
-        page = published(site, body=[("paragraph", text)]).page
+    with run_on_commit():
+        page = create_published_guideline(site, body=[("paragraph", text)]).page
     for asked in ("iridium", "curiethérapie"):
         assert search_items(q=asked)[0]["passage"].url == f"{page.url}#s-curietherapie", asked
     assert f'<a href="{page.url}#s-curietherapie">Cancer du côlon' in client.get("/recherche/?q=iridium").text

@@ -15,9 +15,9 @@ from cms.ops.jobs.registry import get_jobs
 from cms.site.pages.models import Theme
 from cms.site.search import indexing, vocabulary
 from cms.site.search.models import SearchEntry, SearchWord
-from tests.cms.site.search.making import search_titles
+from tests.cms.site.search.helpers import search_titles
 from tests.examples import few_examples
-from tests.public_site import add_news, public_document
+from tests.public_site import add_news, create_public_document
 from tests.queries import CapturedQueries
 
 pytestmark = pytest.mark.both_databases
@@ -27,15 +27,15 @@ def get_word_counts():
     return dict(SearchWord.objects.values_list("word", "entry_count"))
 
 
-def test_reindex_is_idempotent(site, index):
+def test_reindex_is_idempotent(site, reindex):
     add_news(site, 5)
-    assert index()["pages"]["added"] == 10
+    assert reindex()["pages"]["added"] == 10
     before = list(SearchEntry.objects.order_by("pk").values())
-    assert sum(sum(counts.values()) for counts in index().values()) == 0
+    assert sum(sum(counts.values()) for counts in reindex().values()) == 0
     assert list(SearchEntry.objects.order_by("pk").values()) == before
 
 
-def test_an_interrupted_run_is_finished_by_the_next(site, index, monkeypatch):
+def test_an_interrupted_run_is_finished_by_the_next(site, reindex, monkeypatch):
     add_news(site, 12)
     monkeypatch.setattr(indexing, "BATCH_SIZE", 4)
     written_batches = []
@@ -49,9 +49,9 @@ def test_an_interrupted_run_is_finished_by_the_next(site, index, monkeypatch):
 
     monkeypatch.setattr(indexing, "_write", dying)
     with pytest.raises(KeyboardInterrupt), transaction.atomic():
-        index()
+        reindex()
     monkeypatch.setattr(indexing, "_write", original_write)
-    index()
+    reindex()
     assert SearchEntry.objects.filter(kind="actualites").count() == 12
     assert get_word_counts()["nouvelle"] == 12
 
@@ -66,9 +66,9 @@ def test_the_job_runs_once_a_night():
     assert job.cron == "0 5 * * *"
 
 
-def test_wrong_word_counts_are_repaired(site, index):
+def test_wrong_word_counts_are_repaired(site, reindex):
     add_news(site, 2)
-    index()
+    reindex()
     expected = get_word_counts()
     SearchWord.objects.filter(word="nouvelle").update(entry_count=40)
     SearchWord.objects.filter(word="resume").delete()
@@ -77,28 +77,28 @@ def test_wrong_word_counts_are_repaired(site, index):
     assert get_word_counts() == expected
 
 
-def test_entries_without_source_are_removed(shelf, index):
-    shelf.put("Fiche orpheline")
-    shelf.store()
-    index()
+def test_entries_without_source_are_removed(search_source, reindex):
+    search_source.put("Fiche orpheline")
+    search_source.store()
+    reindex()
     assert not SearchEntry.objects.exists()
     assert get_word_counts() == {}
 
 
-def test_renamed_theme_finds_pages_by_new_name(site, index):
+def test_renamed_theme_finds_pages_by_new_name(site, reindex):
     theme = Theme.objects.first()
     item = add_news(site, 1)
     item.themes.set([theme])
     item.save_revision().publish()
     theme.name = "Zirconium"
     theme.save()
-    index()
+    reindex()
     assert search_titles(q="zirconium") == ["Nouvelle 0"]
 
 
-def test_suggestions_keep_accents(shelf):
-    shelf.put("Dépistage")
-    shelf.store()
+def test_suggestions_keep_accents(search_source):
+    search_source.put("Dépistage")
+    search_source.store()
     assert SearchWord.objects.get(word="depistage").display == "dépistage"
 
 
@@ -110,16 +110,16 @@ STEPS = st.lists(st.tuples(st.integers(1, 4), st.none() | TEXTS), max_size=12)
 
 @few_examples
 @given(steps=STEPS)
-def test_word_counts_stay_correct_after_any_changes(shelf, steps):
-    shelf.things.clear()
-    shelf.store(1, 2, 3, 4)
+def test_word_counts_stay_correct_after_any_changes(search_source, steps):
+    search_source.things.clear()
+    search_source.store(1, 2, 3, 4)
     assert get_word_counts() == {}
     for key, text in steps:
-        shelf.things.pop(key, None)
+        search_source.things.pop(key, None)
         if text is not None:
-            shelf.put("Titre", " ".join(text), key=key)
-        shelf.store(key)
-    assert SearchEntry.objects.count() == len(shelf.things)
+            search_source.put("Titre", " ".join(text), key=key)
+        search_source.store(key)
+    assert SearchEntry.objects.count() == len(search_source.things)
     indexed = IndexEntry.objects.filter(content_type__model="searchentry").values_list("object_id", flat=True)
     assert set(indexed) == {str(pk) for pk in SearchEntry.objects.values_list("pk", flat=True)}
     assert vocabulary.recount_words() == 0
@@ -163,34 +163,34 @@ def test_rolled_back_changes_are_discarded(site, django_capture_on_commit_callba
     assert SearchEntry.objects.filter(kind="actualites").count() == 2
 
 
-def test_overlong_document_url_does_not_stop_indexing(site, index):
-    public_document(title="Bilan", name=f"{'漢' * 70}.pdf")
-    index()
+def test_overlong_document_url_does_not_stop_indexing(site, reindex):
+    create_public_document(title="Bilan", name=f"{'漢' * 70}.pdf")
+    reindex()
     assert len(SearchEntry.objects.get(title="Bilan").url) <= SearchEntry._meta.get_field("url").max_length
 
 
-def test_unreadable_page_is_removed_without_blocking_others(site, index, caplog, monkeypatch):
+def test_unreadable_page_is_removed_without_blocking_others(site, reindex, caplog, monkeypatch):
     monkeypatch.setattr("cms.site.pages.indexing.search_text.html_to_text", Mock(side_effect=RecursionError))
     add_news(site, 2)
-    index()
+    reindex()
     entries = SearchEntry.objects.filter(kind="actualites")
     unreadable, other = (Page.objects.get(pk=entry.record_id).specific for entry in entries)
     pages = type(other).objects
     pages.filter(pk=unreadable.pk).update(summary="<p>Illisible</p>")
     pages.filter(pk=other.pk).update(summary="Menée par [effacé]")
-    index()
+    reindex()
     assert "Menée par [effacé]" in entries.get().text
     assert "Absent de la recherche" in caplog.text
 
 
 @pytest.mark.parametrize("summary", ["<" * 60 + "a>" * 60, "<&#" + "9" * 5000 + ";"], ids=["tags", "number"])
-def test_markup_like_summary_is_indexed_and_editable(site, index, staff_client, summary):
+def test_markup_like_summary_is_indexed_and_editable(site, reindex, staff_client, summary):
     add_news(site, 1)
-    index()
+    reindex()
     entry = SearchEntry.objects.get(kind="actualites")
     page = Page.objects.get(pk=entry.record_id).specific
     page.summary = summary
     page.save_revision(clean=False).publish()
-    index()
+    reindex()
     assert summary in SearchEntry.objects.get(kind="actualites").text
     assert staff_client(Role.COMMUNICATION_OFFICER).get(f"/admin/pages/{page.pk}/edit/").status_code == 200

@@ -9,10 +9,10 @@ from knowledge.guidelines.models.versions import GuidelineVersion
 from knowledge.guidelines.services.publication import withdraw
 from knowledge.models import DossierPage, DrugSheetPage
 from tests import factories
-from tests.cms.site.search.making import entry
-from tests.knowledge.making import author, published
-from tests.knowledge.sheets import drug, drug_index, sheet
-from tests.knowledge.test_dossiers import section
+from tests.cms.site.search.helpers import get_entry
+from tests.knowledge.drug_factories import create_drug, create_drug_index, create_drug_sheet
+from tests.knowledge.factories import create_author, create_published_guideline
+from tests.knowledge.test_dossiers import build_section
 from tests.public_site import publish
 from tests.shared_fixtures import shared_fixture
 
@@ -25,7 +25,9 @@ def days(number):
 
 def guideline(site, title, **fields):
     """Publish a guideline validated 30 days ago and due for review tomorrow."""
-    return published(site, title=title, on=days(-30), review_due=days(1), authors=[author(ago=60)], **fields)
+    return create_published_guideline(
+        site, title=title, on=days(-30), review_due=days(1), authors=[create_author(ago=60)], **fields
+    )
 
 
 def make_overdue(lifecycle):
@@ -33,19 +35,19 @@ def make_overdue(lifecycle):
     GuidelineVersion.objects.filter(pk=lifecycle.current_version_id).update(review_due=days(-1))
 
 
-def test_guideline_is_dated_by_its_validation(site, client, index):
+def test_guideline_is_dated_by_its_validation(site, client, reindex):
     guideline(site, "Cancer du côlon")
-    index()
-    assert entry("Cancer du côlon").date == days(-30)
-    assert entry("Cancer du côlon").notice == ""
+    reindex()
+    assert get_entry("Cancer du côlon").date == days(-30)
+    assert get_entry("Cancer du côlon").notice == ""
 
 
-def test_withdrawn_guideline_is_labelled_and_ranked_last(site, client, now):
-    with now():
+def test_withdrawn_guideline_is_labelled_and_ranked_last(site, client, run_on_commit):
+    with run_on_commit():
         current = guideline(site, "Cancer du côlon")
-        withdrawn = published(site, title="Cancer du côlon")
+        withdrawn = create_published_guideline(site, title="Cancer du côlon")
     assert {row.notice for row in SearchEntry.objects.filter(title="Cancer du côlon")} == {""}
-    with now():
+    with run_on_commit():
         withdraw(lifecycle=withdrawn, reason="Contredit par une étude.")
     entries = [result["entry"] for result in client.get("/recherche/?q=colon").context["results"]]
     assert [row.url for row in entries] == [current.page.url, withdrawn.page.url]
@@ -55,18 +57,20 @@ def test_withdrawn_guideline_is_labelled_and_ranked_last(site, client, now):
     assert [suggestion["kind"] for suggestion in suggestions] == ["Référentiels", "Référentiels, retiré"]
 
 
-def test_overdue_guideline_is_labelled_after_reindex(site, client, index):
+def test_overdue_guideline_is_labelled_after_reindex(site, client, reindex):
     status = guideline(site, "Cancer du côlon")
-    index()
+    reindex()
     make_overdue(status)
-    index()
+    reindex()
     assert "Révision dépassée</span>" in client.get("/recherche/?q=colon").text
 
 
-def test_sheet_due_for_review_is_labelled(site, index):
-    sheet(drug_index(site), drug(), title="Démotinib, pour vous", review_due=days(-1))
-    index()
-    assert entry("Démotinib, pour vous").notice == "À réviser"
+def test_sheet_due_for_review_is_labelled(site, reindex):
+    create_drug_sheet(
+        create_drug_index(site), create_drug(), title="Démotinib, pour vous", review_due=days(-1)
+    )
+    reindex()
+    assert get_entry("Démotinib, pour vous").notice == "À réviser"
 
 
 @shared_fixture
@@ -92,11 +96,13 @@ AS_THEY_ARE = {"Le neuf": "", "Le vieux": "Révision dépassée", "Le retiré (t
 
 def test_dossier_flags_obsolete_guidelines(client, site, three):
     page = publish(
-        site.home, DossierPage(title="Dossier", slug="dossier", sections=[section("Lire", pages=three)])
+        site.home, DossierPage(title="Dossier", slug="dossier", sections=[build_section("Lire", pages=three)])
     )
     assert get_link_warnings(client.get(page.url).text) == AS_THEY_ARE
 
 
 def test_drug_sheet_flags_obsolete_guidelines(client, site, three):
-    drug_sheet: DrugSheetPage = sheet(drug_index(site), drug(), guidelines=[("page", page) for page in three])
+    drug_sheet: DrugSheetPage = create_drug_sheet(
+        create_drug_index(site), create_drug(), guidelines=[("page", page) for page in three]
+    )
     assert get_link_warnings(client.get(drug_sheet.url).text) == AS_THEY_ARE

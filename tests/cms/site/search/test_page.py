@@ -5,7 +5,7 @@ import pytest
 from cms.site.pages.audiences import Audience
 from cms.site.pages.models import Theme
 from cms.site.search.models import SearchEntry
-from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND, search_titles
+from tests.cms.site.search.helpers import GUIDELINES, NEWS_SEARCH_KIND, search_titles
 from tests.public_site import add_news
 from tests.queries import count_page_queries
 from tests.shared_fixtures import shared_fixture
@@ -23,29 +23,29 @@ def themes():
 
 
 @pytest.fixture
-def library(site, shelf, themes):
+def library(site, search_source, themes):
     lung, breast = themes
-    shelf.put("Traitement A", kind=GUIDELINES, audience=Audience.PROFESSIONALS, themes=(lung.pk,))
-    shelf.put("Traitement B", audience=Audience.PATIENTS, themes=(lung.pk, breast.pk))
-    shelf.put("Traitement C", audience=Audience.EVERYONE)
-    shelf.put("Traitement D", kind=NEWS_SEARCH_KIND, themes=(breast.pk,))
-    shelf.store()
-    return shelf
+    search_source.put("Traitement A", kind=GUIDELINES, audience=Audience.PROFESSIONALS, themes=(lung.pk,))
+    search_source.put("Traitement B", audience=Audience.PATIENTS, themes=(lung.pk, breast.pk))
+    search_source.put("Traitement C", audience=Audience.EVERYONE)
+    search_source.put("Traitement D", kind=NEWS_SEARCH_KIND, themes=(breast.pk,))
+    search_source.store()
+    return search_source
 
 
-def choices(response, facet):
+def get_facet_counts(response, facet):
     return {choice.label: choice.count for choice in getattr(response.context["search_results"], facet)}
 
 
 def test_facets_show_result_counts(client, library, themes):
     response = client.get("/recherche/?q=traitement")
-    assert choices(response, "kinds") == {"Référentiels": 1, "Pages": 2, "Actualités": 1}
-    assert choices(response, "audiences") == {
+    assert get_facet_counts(response, "kinds") == {"Référentiels": 1, "Pages": 2, "Actualités": 1}
+    assert get_facet_counts(response, "audiences") == {
         "Tous": 4,
         "Patients et proches": 3,
         "Professionnels de santé": 3,
     }
-    assert choices(response, "themes") == {themes[0].name: 2, themes[1].name: 2}
+    assert get_facet_counts(response, "themes") == {themes[0].name: 2, themes[1].name: 2}
 
 
 def test_each_facet_filters_results(library, themes):
@@ -63,7 +63,7 @@ def test_each_facet_filters_results(library, themes):
 
 def test_selected_facet_keeps_counts_of_other_values(client, library):
     response = client.get("/recherche/?q=traitement&type=pages")
-    assert choices(response, "kinds") == {"Référentiels": 1, "Pages": 2, "Actualités": 1}
+    assert get_facet_counts(response, "kinds") == {"Référentiels": 1, "Pages": 2, "Actualités": 1}
     assert 'value="pages" checked' in response.text
 
 
@@ -97,10 +97,10 @@ def test_every_page_header_has_search_field(client, site):
         assert 'role="search" aria-label="Sur tout le site"' in client.get(path).text
 
 
-def test_pagination_keeps_query(client, shelf):
+def test_pagination_keeps_query(client, search_source):
     for number in range(30):
-        shelf.put(f"Fiche {number:02}")
-    shelf.store()
+        search_source.put(f"Fiche {number:02}")
+    search_source.store()
     page = client.get("/recherche/?q=fiche&type=pages&page=2")
     assert "30 résultats" in page.text
     assert "Page 2 sur 3" in page.text
@@ -174,34 +174,34 @@ def test_search_meets_query_budget_for_any_result_count(client, library, themes,
     assert max(initial_count, count_page_queries(client, address)) <= MAX_QUERIES
 
 
-def test_suggestions_match_title_prefix(client, site, index):
+def test_suggestions_match_title_prefix(client, site, reindex):
     add_news(site, 3)
-    index()
+    reindex()
     suggestions = client.get("/recherche/suggestions/?q=menti").json()["suggestions"]
     assert suggestions == [{"title": "Mentions légales", "kind": "Pages", "url": "/mentions-legales/"}]
     assert client.get("/recherche/suggestions/?q=le res").json()["suggestions"][0]["title"] == "Le réseau"
     assert client.get("/recherche/suggestions/?q=m").json() == {"suggestions": []}
 
 
-def test_suggestions_are_limited_to_six_and_two_queries(client, shelf):
+def test_suggestions_are_limited_to_six_and_two_queries(client, search_source):
     for number in range(80):
-        shelf.put(f"Fiche {number:02}")
-    shelf.store()
+        search_source.put(f"Fiche {number:02}")
+    search_source.store()
     assert len(client.get("/recherche/suggestions/?q=fi").json()["suggestions"]) == 6
     assert count_page_queries(client, "/recherche/suggestions/?q=fi") <= 2
 
 
-def test_entry_of_unregistered_kind_is_hidden(client, shelf):
-    shelf.put("Fiche")
-    shelf.store()
+def test_entry_of_unregistered_kind_is_hidden(client, search_source):
+    search_source.put("Fiche")
+    search_source.store()
     SearchEntry.objects.update(kind="disparu")
     assert client.get("/recherche/?q=fiche").status_code == 200
     assert client.get("/recherche/suggestions/?q=fiche").json() == {"suggestions": []}
 
 
-def test_title_is_found_in_any_unicode_normalization(site, shelf):
-    shelf.put("Te\u0301le\u0301radio\u00adlogie")
-    shelf.store()
+def test_title_is_found_in_any_unicode_normalization(site, search_source):
+    search_source.put("Te\u0301le\u0301radio\u00adlogie")
+    search_source.store()
     assert (
         search_titles(q="Téléradiologie")
         == search_titles(q="Te\u0301le\u0301radiologie")

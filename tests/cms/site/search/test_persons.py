@@ -14,13 +14,13 @@ PER_PAGE = 12
 
 
 @pytest.fixture
-def people(site, index):
+def people(site, reindex):
     """Fifteen people who agreed to be listed."""
     user = factories.UserFactory()
     for number in range(15):
-        person = factories.person(first_name="Iris", last_name=f"Canari{'abcdefghijklmno'[number]}")
+        person = factories.create_person(first_name="Iris", last_name=f"Canari{'abcdefghijklmno'[number]}")
         set_public_profile(person=person, published=True, user=user)
-    index()
+    reindex()
 
 
 def get_result_titles(response):
@@ -64,10 +64,10 @@ def test_people_are_hidden_once_search_rate_limit_is_reached(client, people, set
     assert len(get_result_titles(client.get("/recherche/?q=iris", REMOTE_ADDR="198.51.100.7"))) == PER_PAGE
 
 
-def test_page_and_news_searches_are_not_throttled(client, site, index, set_rate_limit):
+def test_page_and_news_searches_are_not_throttled(client, site, reindex, set_rate_limit):
     set_rate_limit("person_search", "1/h/key")
     add_news(site, 20)
-    index()
+    reindex()
     for _ in range(2):
         assert len(get_result_titles(client.get("/recherche/?q=nouvelle"))) == PER_PAGE
     assert "temporairement suspendue" not in client.get("/recherche/?q=nouvelle").text

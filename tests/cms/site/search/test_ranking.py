@@ -11,21 +11,21 @@ from cms.site.search.models import SearchEntry, SearchSettings
 from cms.site.search.ranking import run_search
 from cms.site.search.views import SearchParameters
 from knowledge.search_kinds import CANCER_SEARCH_KIND
-from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND, search_titles
+from tests.cms.site.search.helpers import GUIDELINES, NEWS_SEARCH_KIND, search_titles
 
 pytestmark = pytest.mark.both_databases
 
 
 @pytest.fixture
-def library(shelf):
-    shelf.put("Dépistage organisé", "La mammographie est proposée tous les deux ans.")
-    shelf.put("Préparer une consultation", "L’hôpital d’Évry et le réseau régional vous accueillent.")
-    shelf.put("Cancer du sein", "Un parcours de soins.", kind=GUIDELINES)
-    shelf.put("Le cancer du sein en chiffres", "Une nouvelle campagne.", kind=NEWS_SEARCH_KIND)
-    shelf.put("Soins de support", "Après un cancer du sein, la fatigue se soigne.", kind=GUIDELINES)
-    shelf.put("Oncogériatrie", "Les personnes âgées et leurs traitements.")
-    shelf.store()
-    return shelf
+def library(search_source):
+    search_source.put("Dépistage organisé", "La mammographie est proposée tous les deux ans.")
+    search_source.put("Préparer une consultation", "L’hôpital d’Évry et le réseau régional vous accueillent.")
+    search_source.put("Cancer du sein", "Un parcours de soins.", kind=GUIDELINES)
+    search_source.put("Le cancer du sein en chiffres", "Une nouvelle campagne.", kind=NEWS_SEARCH_KIND)
+    search_source.put("Soins de support", "Après un cancer du sein, la fatigue se soigne.", kind=GUIDELINES)
+    search_source.put("Oncogériatrie", "Les personnes âgées et leurs traitements.")
+    search_source.store()
+    return search_source
 
 
 def test_accents_plurals_prefixes_and_apostrophes_are_ignored(library):
@@ -45,13 +45,13 @@ def test_accents_plurals_prefixes_and_apostrophes_are_ignored(library):
         assert search_titles(q=asked) == [title], asked
 
 
-def test_everyday_words_find_results(shelf):
-    shelf.put("Instances", "Une assemblée, un conseil, un bureau.")
-    shelf.put("Financement des formations", "Combien, et pour quoi.")
-    shelf.put("Se faire aider", "Un lieu d’écoute à Rodez.")
-    shelf.put("Un traitement par voie orale")
-    shelf.put("Le président reçoit une subvention", kind=NEWS_SEARCH_KIND)
-    shelf.store()
+def test_everyday_words_find_results(search_source):
+    search_source.put("Instances", "Une assemblée, un conseil, un bureau.")
+    search_source.put("Financement des formations", "Combien, et pour quoi.")
+    search_source.put("Se faire aider", "Un lieu d’écoute à Rodez.")
+    search_source.put("Un traitement par voie orale")
+    search_source.put("Le président reçoit une subvention", kind=NEWS_SEARCH_KIND)
+    search_source.store()
     for asked, title in [
         ("qui dirige", "Instances"),
         ("président", "Instances"),
@@ -63,14 +63,14 @@ def test_everyday_words_find_results(shelf):
         assert title in search_titles(q=asked)[:2], asked
 
 
-def test_patients_wording_finds_only_fitting_content(shelf):
+def test_patients_wording_finds_only_fitting_content(search_source):
     for title in ("Vivre avec la fatigue", "Cancer du sein", "Cancers du sang", "RCP pédiatrique"):
-        shelf.put(title)
-    shelf.put("Démotinib : fiche patients", "Prendre ce médicament.")
-    shelf.put("Saint-Gaudens", "Le plan suit.")
-    shelf.put("Clinique", "Chirurgie (pancréas)")
-    shelf.put("Préserver sa fertilité")
-    shelf.store()
+        search_source.put(title)
+    search_source.put("Démotinib : fiche patients", "Prendre ce médicament.")
+    search_source.put("Saint-Gaudens", "Le plan suit.")
+    search_source.put("Clinique", "Chirurgie (pancréas)")
+    search_source.put("Préserver sa fertilité")
+    search_source.store()
     for asked, titles in [
         ("je suis fatiguée", {"Vivre avec la fatigue"}),
         ("cancer du sain", {"Cancer du sein"}),
@@ -83,10 +83,10 @@ def test_patients_wording_finds_only_fitting_content(shelf):
         assert set(search_titles(q=asked)) == titles, asked
 
 
-def test_valid_word_absent_from_site_is_not_corrected(shelf, client):
-    shelf.put("Présentation du réseau")
-    shelf.put("Fertilité et cancer")
-    shelf.store()
+def test_valid_word_absent_from_site_is_not_corrected(search_source, client):
+    search_source.put("Présentation du réseau")
+    search_source.put("Fertilité et cancer")
+    search_source.store()
     assert search_titles(q="préservation de la fertilité") == ["Fertilité et cancer"]
     page = client.get("/recherche/", {"q": "préservation de la fertilité"}).text
     assert "Aucun contenu ne mentionne «&nbsp;préservation&nbsp;»" in page
@@ -115,29 +115,29 @@ def get_result_kinds(asked):
     return [entries[pk].kind for pk in run_search(SearchParameters(asked)).ids]
 
 
-def test_ties_are_ordered_by_kind(shelf):
-    shelf.put("Chirurgie", kind=NEWS_SEARCH_KIND)
-    shelf.put("Chirurgie", "Une page.")
-    shelf.put("Chirurgie", kind=GUIDELINES)
-    shelf.store()
+def test_ties_are_ordered_by_kind(search_source):
+    search_source.put("Chirurgie", kind=NEWS_SEARCH_KIND)
+    search_source.put("Chirurgie", "Une page.")
+    search_source.put("Chirurgie", kind=GUIDELINES)
+    search_source.store()
     assert get_result_kinds("chirurgie") == ["referentiels", "pages", "actualites"]
 
 
-def test_the_word_cancer_is_not_required(shelf):
-    shelf.put("Chirurgie de la prostate")
-    shelf.put("Cancer de la prostate")
-    shelf.put("Cancer du sein")
-    shelf.store()
+def test_the_word_cancer_is_not_required(search_source):
+    search_source.put("Chirurgie de la prostate")
+    search_source.put("Cancer de la prostate")
+    search_source.put("Cancer du sein")
+    search_source.store()
     for asked in ["prostate", "cancer de la prostate", "k prostate"]:
         assert search_titles(q=asked) == ["Cancer de la prostate", "Chirurgie de la prostate"], asked
     assert len(search_titles(q="cancer")) == 2
 
 
-def test_synonyms_match_whole_expressions_in_their_direction(shelf):
+def test_synonyms_match_whole_expressions_in_their_direction(search_source):
     SearchSettings.objects.create(synonyms="PAC = chambre implantable\r\npostiche > prothèse capillaire")
     for title in ("Le PAC", "Les chambres implantables", "Chambre seule", "Postiche", "Prothèse capillaire"):
-        shelf.put(title)
-    shelf.store()
+        search_source.put(title)
+    search_source.store()
     for asked, titles in [
         ("pac", {"Le PAC", "Les chambres implantables"}),
         ("une chambre implantable", {"Le PAC", "Les chambres implantables"}),
@@ -148,55 +148,55 @@ def test_synonyms_match_whole_expressions_in_their_direction(shelf):
         assert set(search_titles(q=asked)) == titles, asked
 
 
-def test_one_way_synonym_matches_titles_and_not_every_text(shelf):
-    shelf.put("Cancers digestifs", kind=CANCER_SEARCH_KIND)
-    shelf.put("Chirurgie du rectum", "Le groupe digestif.", kind=GUIDELINES)
-    shelf.put("Nutrition", "Après une opération du pancréas.")
-    shelf.store()
+def test_one_way_synonym_matches_titles_and_not_every_text(search_source):
+    search_source.put("Cancers digestifs", kind=CANCER_SEARCH_KIND)
+    search_source.put("Chirurgie du rectum", "Le groupe digestif.", kind=GUIDELINES)
+    search_source.put("Nutrition", "Après une opération du pancréas.")
+    search_source.store()
     assert search_titles(q="cancer du pancréas") == ["Cancers digestifs", "Nutrition"]
 
 
-def test_document_follows_the_news_unless_its_title_matches(shelf):
-    shelf.put("Annexe", "Le tabac.", kind=DOCUMENT_SEARCH_KIND)
-    shelf.put("Brève", "Le tabac.", kind=NEWS_SEARCH_KIND)
-    shelf.put("Tabac : le mois", kind=NEWS_SEARCH_KIND)
-    shelf.put("Tabac : le guide", kind=DOCUMENT_SEARCH_KIND)
-    shelf.store()
+def test_document_follows_the_news_unless_its_title_matches(search_source):
+    search_source.put("Annexe", "Le tabac.", kind=DOCUMENT_SEARCH_KIND)
+    search_source.put("Brève", "Le tabac.", kind=NEWS_SEARCH_KIND)
+    search_source.put("Tabac : le mois", kind=NEWS_SEARCH_KIND)
+    search_source.put("Tabac : le guide", kind=DOCUMENT_SEARCH_KIND)
+    search_source.store()
     assert search_titles(q="tabac") == ["Tabac : le guide", "Tabac : le mois", "Brève", "Annexe"]
 
 
-def test_long_text_follows_the_others_unless_its_title_matches(shelf):
-    shelf.put("Côlon", "Le tabac. " + "Un paragraphe. " * 1000, kind=GUIDELINES)
-    shelf.put("Poumon", "Le tabac.", kind=GUIDELINES)
-    shelf.put("Brève", "Le tabac et le côlon.", kind=NEWS_SEARCH_KIND)
-    shelf.store()
+def test_long_text_follows_the_others_unless_its_title_matches(search_source):
+    search_source.put("Côlon", "Le tabac. " + "Un paragraphe. " * 1000, kind=GUIDELINES)
+    search_source.put("Poumon", "Le tabac.", kind=GUIDELINES)
+    search_source.put("Brève", "Le tabac et le côlon.", kind=NEWS_SEARCH_KIND)
+    search_source.store()
     assert search_titles(q="tabac") == ["Poumon", "Brève", "Côlon"]
     assert search_titles(q="côlon") == ["Côlon", "Brève"]
 
 
-def test_cancer_page_comes_first_only_when_its_title_answers_the_search(shelf):
-    shelf.put("Second avis, côlon")
-    shelf.put("Cancers digestifs", "Demander un avis.", kind=CANCER_SEARCH_KIND)
-    shelf.store()
+def test_cancer_page_comes_first_only_when_its_title_answers_the_search(search_source):
+    search_source.put("Second avis, côlon")
+    search_source.put("Cancers digestifs", "Demander un avis.", kind=CANCER_SEARCH_KIND)
+    search_source.store()
     assert search_titles(q="côlon") == ["Cancers digestifs", "Second avis, côlon"]
     assert search_titles(q="avis côlon") == ["Second avis, côlon", "Cancers digestifs"]
 
 
-def test_patients_come_before_professionals_and_newsletters_come_last(shelf):
-    shelf.put("Démotinib", kind=NEWSLETTER_SEARCH_KIND)
-    shelf.put("Démotinib : prendre", audience=Audience.PATIENTS)
-    shelf.put("Démotinib : prescrire", audience=Audience.PROFESSIONALS)
-    shelf.put("Brève", "Le démotinib.", kind=NEWS_SEARCH_KIND)
-    shelf.store()
+def test_patients_come_before_professionals_and_newsletters_come_last(search_source):
+    search_source.put("Démotinib", kind=NEWSLETTER_SEARCH_KIND)
+    search_source.put("Démotinib : prendre", audience=Audience.PATIENTS)
+    search_source.put("Démotinib : prescrire", audience=Audience.PROFESSIONALS)
+    search_source.put("Brève", "Le démotinib.", kind=NEWS_SEARCH_KIND)
+    search_source.store()
     titles = search_titles(q="démotinib")
     assert titles == ["Démotinib : prendre", "Démotinib : prescrire", "Brève", "Démotinib"]
 
 
-def test_the_latest_news_come_first(shelf):
-    shelf.put("Congrès 2024", kind=NEWS_SEARCH_KIND, date=date(2024, 5, 1))
-    shelf.put("Congrès 2026", kind=NEWS_SEARCH_KIND, date=date(2026, 5, 1))
-    shelf.put("Congrès 2025", kind=NEWS_SEARCH_KIND, date=date(2025, 5, 1))
-    shelf.store()
+def test_the_latest_news_come_first(search_source):
+    search_source.put("Congrès 2024", kind=NEWS_SEARCH_KIND, date=date(2024, 5, 1))
+    search_source.put("Congrès 2026", kind=NEWS_SEARCH_KIND, date=date(2026, 5, 1))
+    search_source.put("Congrès 2025", kind=NEWS_SEARCH_KIND, date=date(2025, 5, 1))
+    search_source.store()
     assert search_titles(q="congres") == ["Congrès 2026", "Congrès 2025", "Congrès 2024"]
 
 
@@ -212,26 +212,26 @@ def test_search_falls_back_to_any_word_when_no_entry_has_all(library, client):
     assert "Aucun contenu ne contient tous ces mots" in page
 
 
-def test_rare_word_close_to_common_one_suggests_it(shelf, client):
+def test_rare_word_close_to_common_one_suggests_it(search_source, client):
     for number in range(12):
-        shelf.put(f"Radiothérapie {number}")
-    shelf.put("Radiothérapeie", "Une faute dans un titre.")
-    shelf.store()
+        search_source.put(f"Radiothérapie {number}")
+    search_source.put("Radiothérapeie", "Une faute dans un titre.")
+    search_source.store()
     page = client.get("/recherche/?q=radiotherapeie").text
     assert "Vouliez-vous dire" in page
     assert 'href="?q=radioth%C3%A9rapie"' in page
 
 
-def test_keywords_match_without_being_displayed(shelf, client):
-    shelf.put("Compte rendu", "Un texte.", keywords="sarcome")
-    shelf.store()
+def test_keywords_match_without_being_displayed(search_source, client):
+    search_source.put("Compte rendu", "Un texte.", keywords="sarcome")
+    search_source.store()
     assert search_titles(q="sarcome") == ["Compte rendu"]
     assert "sarcome" not in client.get("/recherche/?q=sarcomes").text.replace("sarcomes", "")
 
 
-def test_numbers_and_short_words_are_found(shelf):
-    shelf.put("Protocole 5-FU", "Version 12")
-    shelf.store()
+def test_numbers_and_short_words_are_found(search_source):
+    search_source.put("Protocole 5-FU", "Version 12")
+    search_source.store()
     assert search_titles(q="5 fu") == ["Protocole 5-FU"]
     assert search_titles(q="protocole 12") == ["Protocole 5-FU"]
     assert search_titles(q="protocole 13") != []

@@ -14,10 +14,10 @@ from cms.site.pages.models import EventIndexPage, FaqPage, LinksPage, PressPage,
 from cms.site.pages.models.base import BasePage
 from cms.site.search.models import SearchWord
 from cms.site.search.page_source import get_searchable_page_types
-from tests.cms.site.editorial.crises import crisis_page
-from tests.cms.site.search.making import search_titles
-from tests.knowledge.making import published
-from tests.public_site import add, add_event, publish
+from tests.cms.site.editorial.factories import create_crisis_page
+from tests.cms.site.search.helpers import search_titles
+from tests.knowledge.factories import create_published_guideline
+from tests.public_site import add_event, add_page, publish
 
 pytestmark = pytest.mark.both_databases
 
@@ -73,7 +73,7 @@ def test_excluded_fields_exist_and_are_not_indexed(label, name):
     assert name not in model.searched_fields
 
 
-def test_question_and_answer_find_faq_page(site, index):
+def test_question_and_answer_find_faq_page(site, reindex):
     pairs = [{"question": "Faut-il une ordonnance ?", "answer": "<p>Non, aucun justificatif.</p>"}]
     publish(
         site.home,
@@ -81,12 +81,12 @@ def test_question_and_answer_find_faq_page(site, index):
             title="Questions", slug="q", subjects=[("questions", {"title": "Soins", "questions": pairs})]
         ),
     )
-    index()
+    reindex()
     assert search_titles(q="ordonnance") == search_titles(q="justificatif") == ["Questions"]
 
 
-def test_crisis_item_finds_crisis_page(site, index):
-    page = crisis_page(site)
+def test_crisis_item_finds_crisis_page(site, reindex):
+    page = create_crisis_page(site)
     page.contacts = [("contact", {"label": "Reporter une séance", "phone": "0536490000"})]
     page.items.add(
         CrisisItem(
@@ -97,19 +97,19 @@ def test_crisis_item_finds_crisis_page(site, index):
         )
     )
     page.save_revision().publish()
-    index()
+    reindex()
     for query in ("tri organiser", "zirconium", "circuit séparé", "reporter séance"):
         assert search_titles(q=query) == ["Épidémie"], query
 
 
-def test_crisis_page_is_indexed_under_item_themes(site, index):
-    page = crisis_page(site, 2)
-    index()
+def test_crisis_page_is_indexed_under_item_themes(site, reindex):
+    page = create_crisis_page(site, 2)
+    reindex()
     for item in page.items.all():
         assert search_titles(q="consigne", theme=item.theme.slug) == ["Épidémie"]
 
 
-def test_links_people_and_releases_are_indexed_without_phone_numbers(site, index):
+def test_links_people_and_releases_are_indexed_without_phone_numbers(site, reindex):
     link = {
         "label": "Registre national",
         "url": "https://exemple.invalid/",
@@ -127,19 +127,19 @@ def test_links_people_and_releases_are_indexed_without_phone_numbers(site, index
         TeamPage(title="Équipe", slug="e", teams=[("team", {"title": "Pôle iris", "people": [person]})]),
     )
     publish(site.home, PressPage(title="Presse", slug="p", releases=[("release", release)]))
-    index()
+    reindex()
     assert search_titles(q="registre national") == search_titles(q="mercure") == ["Liens"]
     assert search_titles(q="attachée") == search_titles(q="iris") == ["Équipe"]
     assert search_titles(q="revel") == search_titles(q="centre ouvre") == ["Presse"]
     assert search_titles(q="0536490099") == []
 
 
-def test_event_is_found_by_place_and_organizer(site, client, index):
-    agenda = add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
+def test_event_is_found_by_place_and_organizer(site, client, reindex):
+    agenda = add_page(site.home, EventIndexPage(title="Agenda", slug="agenda"))
     day = datetime(2031, 7, 1, 8, 0, tzinfo=UTC)
     place = {"place": "Salle des fêtes de Revel", "organiser": "Ligue d’essai"}
     add_event(agenda, starts_at=day, ends_at=day, cancelled=True, **place)
-    index()
+    reindex()
     assert search_titles(q="revel", type="rendez-vous") == search_titles(q="ligue") == ["Journée régionale"]
     page = client.get("/recherche/?q=revel").text
     assert "Rendez-vous, <time" in page
@@ -147,11 +147,11 @@ def test_event_is_found_by_place_and_organizer(site, client, index):
     assert "Annulé</span>" in page
 
 
-def test_guideline_is_indexed_without_author_names(site, index):
+def test_guideline_is_indexed_without_author_names(site, reindex):
     tree = ("tree", {"title": "Bilan", "image": None, "text": "<p>Si obstruction, opérer.</p>"})
     source = {"title": "Thésaurus", "level": "national", "publisher": "INCa", "year": 2024, "url": ""}
-    published(site, title="Cancer du côlon", body=[tree], sources=[("source", source)])
-    index()
+    create_published_guideline(site, title="Cancer du côlon", body=[tree], sources=[("source", source)])
+    reindex()
     queries = ["récidive", "recours régional", "obstruction", "thésaurus inca", "délai", "relectures"]
     for query in queries:
         assert search_titles(q=query) == ["Cancer du côlon"], query

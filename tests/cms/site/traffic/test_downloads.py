@@ -11,14 +11,14 @@ from cms.site.traffic.downloads import DownloadKind, count_download, register_ki
 from cms.site.traffic.models import Downloads
 from cms.site.traffic.tasks import load_traffic_counts
 from tests.cms.site.traffic.conftest import FIREFOX
-from tests.public_site import public_document, restricted_collection
+from tests.public_site import create_public_document, create_restricted_collection
 
 pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
 def leaflet(site):
-    return public_document("Livret d’accueil", "livret.pdf", b"%PDF-1.4 livret")
+    return create_public_document("Livret d’accueil", "livret.pdf", b"%PDF-1.4 livret")
 
 
 def fetch(document, by=None, **headers):
@@ -48,9 +48,9 @@ def test_visitor_download_is_counted(leaflet):
     assert downloaded() == {("documents", leaflet.pk): 2}
 
 
-def test_head_range_bot_and_staff_requests_are_not_counted(leaflet, staff):
+def test_head_range_bot_and_staff_requests_are_not_counted(leaflet, create_staff_user):
     editor = Client()
-    editor.force_login(staff(Role.EDITOR_IN_CHIEF))
+    editor.force_login(create_staff_user(Role.EDITOR_IN_CHIEF))
     send_head(leaflet)
     fetch(leaflet, Range="bytes=100-200")
     fetch(leaflet, **{"User-Agent": "Googlebot/2.1"})
@@ -67,7 +67,7 @@ def test_conditional_request_is_not_counted_again(leaflet):
 
 def test_denied_or_unknown_document_is_not_counted(leaflet):
     url = leaflet.url
-    leaflet.collection = restricted_collection()
+    leaflet.collection = create_restricted_collection()
     leaflet.save()
     assert fetch(leaflet).status_code == 302
     client = Client(headers={"User-Agent": FIREFOX})

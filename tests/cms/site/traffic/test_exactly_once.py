@@ -21,15 +21,15 @@ class Drill:
         self.page = page
         self.folder = folder / "traffic"
         self.line = folder
-        self.env = scratch.environment(folder, url)
+        self.env = scratch.build_environment(folder, url)
 
     def write(self, visits=VISITS):
-        return scratch.python(
+        return scratch.start_python(
             "-m", "tests.cms.site.traffic.drill.write", str(self.page), str(visits), env=self.env
         )
 
     def read(self, *options):
-        return scratch.python("-m", "tests.cms.site.traffic.drill.read", *options, env=self.env)
+        return scratch.start_python("-m", "tests.cms.site.traffic.drill.read", *options, env=self.env)
 
     def go(self, *processes):
         """Wait until the processes are ready, start them together, and return the first."""

@@ -10,7 +10,7 @@ from cms.imports.formats import get_format
 from cms.imports.undo import undo
 from cms.site.traffic.models import HistoricalFigure
 from cms.site.traffic.yearly_figures import get_yearly_series
-from tests.cms.imports.files import states, texts, upload
+from tests.cms.imports.helpers import count_states, get_row_messages, upload
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -27,31 +27,31 @@ def user(db):
     return UserFactory()
 
 
-def test_manual_figure_is_logged_and_its_duplicate_rejected(officer):
+def test_manual_figure_is_logged_and_its_duplicate_rejected(officer_client):
     fields = {"measure": "downloads", "year": 2015, "month": 0, "value": 389622, "source": "Oncomip"}
-    officer.post(reverse("historical_figures:add"), fields)
+    officer_client.post(reverse("historical_figures:add"), fields)
     figure = HistoricalFigure.objects.get()
     assert str(figure) == "Téléchargements, 2015"
     assert AuditEntry.objects.for_instance(figure).exists()
-    listing = officer.get(reverse("historical_figures:index")).text
+    listing = officer_client.get(reverse("historical_figures:index")).text
     assert "Téléchargements" in listing
     assert "2015" in listing
-    duplicate_response = officer.post(reverse("historical_figures:add"), fields)
+    duplicate_response = officer_client.post(reverse("historical_figures:add"), fields)
     assert "déjà saisi pour cette période" in duplicate_response.text
     assert HistoricalFigure.objects.count() == 1
 
 
-def test_invalid_figure_is_rejected(officer):
+def test_invalid_figure_is_rejected(officer_client):
     fields = {"measure": "documents", "year": 2015, "month": 3, "value": 5, "source": "Oncomip"}
     for overrides in ({}, {"year": 15, "month": 0}, {"value": -1, "month": 0}, {"source": "", "month": 0}):
-        assert officer.post(reverse("historical_figures:add"), fields | overrides).status_code == 200
+        assert officer_client.post(reverse("historical_figures:add"), fields | overrides).status_code == 200
     assert not HistoricalFigure.objects.exists()
 
 
 @pytest.mark.parametrize("name", ["serie.csv", "serie.xlsx"])
 def test_series_2010_to_2015_is_imported_and_growth_shown(user, name):
     batch = upload("traffic", [HEADINGS, *SERIES], name=name)
-    assert states(batch) == {"new": 6}
+    assert count_states(batch) == {"new": 6}
     confirm(batch=batch, user=user)
     (series,) = get_yearly_series()
     assert (series.first.count, series.last.count) == (2543, 12438)
@@ -109,20 +109,20 @@ def test_figure_is_matched_by_measure_and_period(user):
 ])  # fmt: skip
 def test_invalid_row_is_rejected(db, cells, why):
     batch = upload("traffic", [HEADINGS, cells])
-    assert states(batch) == {"refused": 1}
-    assert any(why in text for text in texts(batch.rows.get()))
+    assert count_states(batch) == {"refused": 1}
+    assert any(why in text for text in get_row_messages(batch.rows.get()))
 
 
 def test_duplicate_period_in_file_is_rejected(db):
     batch = upload("traffic", [HEADINGS, SERIES[0], SERIES[0]])
-    assert states(batch).get("refused")
+    assert count_states(batch).get("refused")
 
 
 def test_export_round_trips(user):
     confirm(batch=upload("traffic", [HEADINGS, *SERIES]), user=user)
     headings, rows = get_format("traffic").export_rows()
     batch = upload("traffic", [headings, *rows])
-    assert states(batch) == {"unchanged": 6}
+    assert count_states(batch) == {"unchanged": 6}
 
 
 def test_import_requires_figure_entry_permission(staff_client):

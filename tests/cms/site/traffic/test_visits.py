@@ -13,7 +13,7 @@ from cms.site.traffic.models import MonthlyVisitors, PageVisits
 from cms.site.traffic.tasks import load_traffic_counts
 from cms.site.traffic.visit_filters import VisitRateLimiter
 from tests.factories import UserFactory
-from tests.public_site import reserve
+from tests.public_site import restrict_to_signed_in
 
 pytestmark = pytest.mark.django_db
 
@@ -64,10 +64,10 @@ def test_opted_out_visitors_and_bots_are_not_counted(site, visit, headers):
     assert not MonthlyVisitors.objects.exists()
 
 
-def test_members_are_counted_but_staff_are_not(site, visit, staff):
+def test_members_are_counted_but_staff_are_not(site, visit, create_staff_user):
     officer = Client()
     member = Client()
-    officer.force_login(staff(Role.COMMUNICATION_OFFICER))
+    officer.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
     member.force_login(UserFactory())
     assert visit(site.home, by=officer).status_code == 204
     assert visit(site.missions, by=member).status_code == 204
@@ -76,7 +76,7 @@ def test_members_are_counted_but_staff_are_not(site, visit, staff):
 
 def test_only_public_pages_are_counted(site, visit):
     site.missions.unpublish()
-    reserve(site.members)
+    restrict_to_signed_in(site.members)
     for page in (site.missions, site.members, 1, 999_999_999):
         assert visit(page).status_code == 204
     assert visits() == {}

@@ -24,7 +24,7 @@ from cms.site.wordpress import services
 from cms.site.wordpress.importer import Importer
 from cms.site.wordpress.models import ImportedItem
 from tests import factories
-from tests.images import png
+from tests.images import make_png
 from tests.public_site import make_site
 from tests.wordpress_export import (
     SITE,
@@ -190,7 +190,7 @@ def test_legal_notice_takes_the_place_of_the_prefilled_draft_until_the_undo(run)
 def test_picture_of_a_draft_is_private_until_the_page_is_published(run):
     draft = make_item(1, "Projet", "/?p=1", f'<img src="{UPLOADS}/a.png">', status="draft")
     items = [draft, make_attachment(2, "a.png"), make_attachment(3, "b.png")]
-    run(export=make_export(items), archive=make_archive({"a.png": png(), "b.png": png()}))
+    run(export=make_export(items), archive=make_archive({"a.png": make_png(), "b.png": make_png()}))
     assert [is_unrestricted_image(image) for image in Image.objects.order_by("pk")] == [False, False]
     Page.objects.get(slug="projet").latest_revision.publish()
     assert [is_unrestricted_image(image) for image in Image.objects.order_by("pk")] == [True, False]
@@ -299,7 +299,7 @@ def test_lost_featured_image_and_shortened_caption_are_to_be_completed(run):
         captioned,
         make_attachment(4, "perdue.png"),
     ]
-    batch = run(export=make_export(items), archive=make_archive({"a.png": png()}))
+    batch = run(export=make_export(items), archive=make_archive({"a.png": make_png()}))
     assert NewsPage.objects.get(slug="legende").image_caption.endswith("Pharetra…")
     to_complete = str([row for row in batch.notes if row["section"] == "Pages à compléter"])
     assert "abrégé à 250" in to_complete

@@ -22,7 +22,7 @@ from cms.ops.jobs.models import PeriodicJob  # noqa: E402
 THREADS = 4
 
 
-def claim_by_looking_only(job, worker):
+def claim_without_recheck(job, worker):
     """Claim a job without rechecking that it is free, which the real claim must never do."""
     row = PeriodicJob.objects.get(pk=job.name)
     if row.due_at > timezone.now() or row.claimed_by is not None:
@@ -31,7 +31,7 @@ def claim_by_looking_only(job, worker):
     return bool(PeriodicJob.objects.filter(pk=job.name).update(claimed_by=worker.pk))
 
 
-def rush(kind, start):
+def compete_for_jobs(kind, start):
     worker = heartbeat.register_worker(kind)
     time.sleep(max(0, start - time.time()))
     runner.run_due_jobs(worker)
@@ -40,10 +40,10 @@ def rush(kind, start):
 
 if __name__ == "__main__":
     if "unclaimed" in sys.argv:
-        runner.claim_job = claim_by_looking_only
+        runner.claim_job = claim_without_recheck
     kind = sys.argv[1]
     start = float(sys.argv[2])
-    threads = [threading.Thread(target=rush, args=(kind, start)) for _ in range(THREADS)]
+    threads = [threading.Thread(target=compete_for_jobs, args=(kind, start)) for _ in range(THREADS)]
     for thread in threads:
         thread.start()
     for thread in threads:

@@ -6,7 +6,7 @@ import time
 from django.conf import settings
 
 
-def at_the_line():
+def wait_for_start_signal():
     """Signal that this process is ready, then wait for the test's start signal."""
     (settings.DATA_DIR / f"ready-{os.getpid()}").touch()
     while not (settings.DATA_DIR / "go").exists():

@@ -13,13 +13,13 @@ django.setup()
 
 from cms.site.traffic import buffer_reading  # noqa: E402
 from cms.site.traffic.models import BufferFile  # noqa: E402
-from tests.cms.site.traffic.drill import at_the_line  # noqa: E402
+from tests.cms.site.traffic.drill import wait_for_start_signal  # noqa: E402
 
 buffer_reading.CHUNK_BYTES = 400
 counted = buffer_reading.count_lines
 
 
-def slowly(lines):
+def count_slowly(lines):
     counted(lines)
     time.sleep(0.02)
 
@@ -38,10 +38,10 @@ def count_without_lock(path, *, pause):
 
 
 if __name__ == "__main__":
-    buffer_reading.count_lines = slowly
+    buffer_reading.count_lines = count_slowly
     if "careless" in sys.argv:
         buffer_reading._load_next_chunk = lambda path: count_without_lock(path, pause=0.02)
     if "apart" in sys.argv:
         buffer_reading._load_next_chunk = lambda path: count_without_lock(path, pause=0.2)
-    at_the_line()
+    wait_for_start_signal()
     buffer_reading.read_buffer()

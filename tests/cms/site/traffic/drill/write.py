@@ -11,7 +11,7 @@ import django
 django.setup()
 
 from cms.site.traffic import buffer  # noqa: E402
-from tests.cms.site.traffic.drill import at_the_line  # noqa: E402
+from tests.cms.site.traffic.drill import wait_for_start_signal  # noqa: E402
 
 THREADS = 4
 
@@ -24,7 +24,7 @@ def visit(page, number):
 if __name__ == "__main__":
     page = int(sys.argv[1])
     visits = int(sys.argv[2])
-    at_the_line()
+    wait_for_start_signal()
     threads = [threading.Thread(target=visit, args=(page, visits // THREADS)) for _ in range(THREADS)]
     for thread in threads:
         thread.start()

@@ -1,0 +1,111 @@
+"""The session of the yearly congress, with its workshops, its lunch and the people registered so far."""
+
+from collections import Counter
+from datetime import time, timedelta
+from itertools import cycle
+
+from association.records.working_days import is_working_day
+from cms.core.dated import today
+from demo.cms.site.pages.text import apply_typography
+from demo.size import by_size
+from demo.training.catalogue import AFTERNOON, MORNING
+from demo.training.catalogue_texts import CONGRESS
+from demo.training.registration import build_registration, pick_people
+from demo.utils.randomness import seeded_random
+from training.billing.content import get_session_details
+from training.billing.models import Fee
+from training.billing.services.fees import create_fee
+from training.catalogue.models import Course, CourseSession, SessionSlot
+from training.catalogue.services import update_session_dates
+from training.registration.models import Option, Question, SignUpRequest, SignUpTerms
+from training.registration.rules.lifecycle import State
+from training.registration.services import seats
+from training.registration.services.notifications import add_agreed_price, get_session_snapshot
+from training.registration.services.options import sum_prices
+
+#: {question: {workshop: places}}. The first workshop of each is small enough to be full.
+WORKSHOPS = {
+    "Atelier de 11 h": {"Annonce et simulation": 20, "Thérapies orales": 170, "Oncogériatrie": 160},
+    "Atelier de 14 h": {"Hypnose et douleur": 15, "Activité physique": 135, "Retour au travail": 200},
+}
+HOURS = [(time(11), time(12, 30)), (time(14), time(15, 30))]
+ROOMS = ["Salle Garonne", "Salle Pastel", "Amphithéâtre"]
+
+
+def create_congress(posts):
+    """Create the session and its registrations. `posts` is the result of `create_people`."""
+    course = Course.objects.get(title=apply_typography(CONGRESS))
+    course.member_price = 50
+    course.save(update_fields=["member_price"])
+    terms = SignUpTerms.objects.create(course=course, asks_diet=True)
+    workshops = []
+    speakers = cycle(member.trainer.person.formal_name for member in course.team.all())
+    for rank, (label, places) in enumerate(WORKSHOPS.items()):
+        question = Question.objects.create(terms=terms, label=label, kind="one", sort_order=rank)
+        workshops.append(
+            Option.objects.bulk_create(
+                Option(
+                    question=question,
+                    label=name,
+                    capacity=capacity,
+                    sort_order=order,
+                    start=HOURS[rank][0],
+                    end=HOURS[rank][1],
+                    room=ROOMS[order],
+                    speakers="" if order else next(speakers),
+                )
+                for order, (name, capacity) in enumerate(places.items())
+            )
+        )
+    meal = Question.objects.create(terms=terms, label="Repas", kind="many", required=False, sort_order=2)
+    lunch = Option.objects.create(question=meal, label="Déjeuner sur place", price=25)
+    session = _create_session(course)
+    _register(session, posts, workshops, lunch)
+    _group_into_an_order(session)
+
+
+def _create_session(course):
+    day = today() + timedelta(days=95)
+    while not is_working_day(day):
+        day += timedelta(days=1)
+    session = CourseSession.objects.create(
+        course=course, capacity=350, room_seats=400, place="Centre de congrès", city="Toulouse"
+    )
+    for start, end in (MORNING, AFTERNOON):
+        SessionSlot.objects.create(session=session, day=day, start=start, end=end)
+    return update_session_dates(session)
+
+
+def _register(session, posts, workshops, lunch):
+    rng = seeded_random("congress")
+    snapshot = get_session_snapshot(session)
+    for rank, (person, organisation) in enumerate(
+        pick_people(session, posts, by_size(small=30, full=90), None)
+    ):
+        options = [small if rank < small.capacity else rng.choice(others) for small, *others in workshops]
+        options += [lunch] if rank % 4 else []
+        price = session.course.get_price(organisation) + sum_prices(options)
+        registration = build_registration(
+            session, rank, person, organisation, State.CONFIRMED, rank + 1, add_agreed_price(snapshot, price)
+        )
+        registration.save()
+        registration.options.add(*options)
+        create_fee(registration=registration, price=price, payer_details={"payer": "employer"})
+    seats.update_count(session)
+
+
+def _group_into_an_order(session):
+    """Have the training office of the employer that sends the most people order their seats."""
+    employers = session.registrations.exclude(organisation=None).order_by("pk")
+    [(employer, _)] = Counter(employers.values_list("organisation", flat=True)).most_common(1)
+    registrations = employers.filter(organisation=employer)
+    order = SignUpRequest.objects.create(
+        session=session,
+        email="service-formation@demo.invalid",
+        ordered_by="Claude Bonnafous",
+        confirmed_at=registrations[0].asked_at,
+    )
+    registrations.update(order=order)
+    Fee.objects.filter(registration__order=order).update(
+        order_number="BC-4127", billing_email=order.email, announced_session=get_session_details(session)
+    )

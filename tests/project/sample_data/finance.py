@@ -1,0 +1,42 @@
+"""Test objects for the URLs of the ledger."""
+
+from datetime import timedelta
+
+from association.finance.links import InvoiceLink, InvoiceReturnLink
+from association.finance.models import BankLine, Invoice, Payment
+from association.finance.services.invoices import Customer, write_off
+from association.organisations.models import Organisation
+from cms.core.dated import today
+from tests.association.finance.factories import make_invoice, pay
+
+
+def populate(canary):
+    """Create, for a member, an overdue invoice, a written-off one and an overpaid one; and bank lines."""
+    customer = Customer(f"{canary} client", organisation=Organisation.objects.members().first())
+    make_invoice(customer=customer, subject="En retard", on=today() - timedelta(days=90))
+    write_off(invoice=make_invoice(customer=customer, subject="Perdue"), reason="Liquidation")
+    pay(make_invoice(customer=customer), amount=150, reference="Trop-perçu")
+    for is_ignored in (False, True):
+        BankLine.objects.create(booked_on=today(), amount=100, label=f"VIR {canary}", is_ignored=is_ignored)
+
+
+def get_late_invoice_pk():
+    return Invoice.objects.get(subject="En retard").pk
+
+
+def get_payment_pk():
+    return Payment.objects.get(reference="Trop-perçu").pk
+
+
+URL_PARAMETERS = {
+    ("/admin/bankline/reopen/", "pk"): lambda: BankLine.objects.get(is_ignored=True).pk,
+    ("/admin/invoice/", "pk"): get_late_invoice_pk,
+    ("/admin/invoice/client/", "pk"): lambda: Organisation.objects.members().first().pk,
+    ("/admin/customer_chooser/", "pk"): lambda: Organisation.objects.members().first().pk,
+    ("/admin/invoice/retablir/", "pk"): lambda: Invoice.objects.get(subject="Perdue").pk,
+    ("/admin/payment/", "pk"): get_payment_pk,
+    ("/paiement/facture/", "token"): lambda: InvoiceLink(Invoice.objects.get(subject="En retard")).token,
+    ("/paiement/retour/", "token"): lambda: InvoiceReturnLink(Invoice.objects.get(subject="En retard")).token,
+    ("/espace/factures/", "pk"): get_late_invoice_pk,
+    ("/espace/factures/recus/", "pk"): get_payment_pk,
+}

@@ -1,0 +1,68 @@
+"""Test helpers that create participants and read the e-mails they receive."""
+
+from datetime import timedelta
+from types import SimpleNamespace
+
+from django.utils import timezone
+
+from association.people.models import Profession
+from tests import factories
+from training.catalogue.models import CourseSession
+from training.registration.models import Registration, SignUpRequest
+from training.registration.rules.lifecycle import State
+from training.registration.services import changes, guests, notifications
+from training.registration.services.registering import register
+
+announce = changes.notify_session_changes_later.func
+
+
+def run_notifications_inline(monkeypatch):
+    """Run the queued notification tasks synchronously."""
+    monkeypatch.setattr(notifications, "notify_later", SimpleNamespace(enqueue=notifications.notify))
+    monkeypatch.setattr(guests, "send_link_later", SimpleNamespace(enqueue=guests.send_link))
+    monkeypatch.setattr(changes, "notify_session_changes_later", SimpleNamespace(enqueue=announce))
+
+
+def create_professional(number=1, **fields):
+    """Create a person with an account, a profession and an address such as pro1@exemple.invalid."""
+    account = {"user": factories.UserFactory()} | fields
+    person = factories.create_person(email=f"pro{number}@exemple.invalid", **account)
+    person.professions.add(Profession.objects.get(code="10"))
+    return person
+
+
+def register_people(session, *people):
+    """Register each person and return the registrations in the same order."""
+    return [register(session=session, person=person)[0] for person in people]
+
+
+def create_registration(session, state="confirmed", **fields):
+    """Store a registration in any state without the services, so without any check or seat count."""
+    now = timezone.now()
+    defaults = {"asked_at": now, "queued_at": now}
+    if state in State.holding():
+        defaults["seat"] = session.registrations.holding().count() + 1
+    if state == State.OFFERED:
+        defaults["offered_until"] = now + timedelta(days=1)
+    if "person" not in fields:
+        defaults["person"] = factories.create_person(email="inscrit@exemple.invalid")
+    return Registration.objects.create(session=session, state=state, **defaults | fields)
+
+
+def create_seat_hold(session, minutes=10):
+    """Store a guest's request, which holds a seat for that long."""
+    held_until = timezone.now() + timedelta(minutes=minutes)
+    return SignUpRequest.objects.create(
+        session=session, email="invite@exemple.invalid", held_until=held_until
+    )
+
+
+def get_seats(session):
+    """Return (state, seat number) for each stored registration, oldest first."""
+    return list(session.registrations.order_by("pk").values_list("state", "seat"))
+
+
+def get_counts(session):
+    """Return the stored capacity, seats booked elsewhere and seats taken on the site."""
+    rows = CourseSession.objects.values_list("capacity", "external_seats_taken", "registered_seats")
+    return rows.get(pk=session.pk)
