@@ -150,16 +150,17 @@ def _create_projects(leads, content):
     steered = {"body": Body.objects.get(kind="board"), "group": WorkingGroup.objects.order_by("pk").first()}
     created = {}
     for lead, (kind, title, summary, phases, steps) in zip(leads, PROJECTS, strict=False):
-        created[kind] = project = Project.objects.create(
+        project = Project.objects.create(
             kind=kind,
             title=apply_typography(title),
             summary=apply_typography(summary),
             results=RESULTS.get(kind, ""),
             lead=lead,
             public=kind != "relecture",
-            evaluator="Cabinet de l’Exemple" * (kind == "evaluation"),
+            evaluator="Cabinet de l’Exemple" if kind == "evaluation" else "",
             **(steered if kind == "projet" else {}),
         )
+        created[kind] = project
         for name, days in phases:
             project.phases.create(name=name, on=days_from_today(days))
         for person, (what, days, done) in zip(reversed(leads), steps, strict=False):
@@ -202,7 +203,7 @@ def _create_agreements(project, leads, director, content):
             kind=kind,
             title=title,
             start_on=days_from_today(start),
-            last_on=last and days_from_today(last),
+            last_on=days_from_today(last) if last else None,
             owner=director,
             **{"other_parties": FUNDER} | terms,
         )

@@ -100,16 +100,15 @@ def create_care_services(staff):
         ),
     ]
     services = _create_services(islice(wanted, COUNT))
+    stages = cycle(["en-service"] * 8 + ["formation", "prevu"])
     DccDeployment.objects.bulk_create(
         DccDeployment(
             organisation=record,
             stage=stage,
             trained_count=4 + rank % 9,
-            accounts=(10 + rank) * (stage == "en-service"),
+            accounts=10 + rank if stage == "en-service" else 0,
         )
-        for rank, (record, stage) in enumerate(
-            zip(facilities, cycle(["en-service"] * 8 + ["formation", "prevu"]))
-        )
+        for rank, (record, stage) in enumerate(zip(facilities, stages, strict=False))
     )
     RegionalNeed.objects.create(
         topic=RegionalNeed.Topic.VIDEO,
@@ -283,16 +282,18 @@ def _create_services(wanted):
         age = rng.choices((rng.randint(5, 300), rng.randint(370, 410)), (12, 1))[0]
         confirmed_on = today() - timedelta(days=age)
         name = f"{title} {organisation.town}" if organisation else "professionnel de ville"
-        contacts = organisation and {
-            "phone": f"{organisation.phone[:8]} 97 {rank % 100:02}",
-            "professional_email": organisation.email.replace("contact@", "soins@"),
-            "referral": "Un courrier et le dernier compte rendu suffisent.",
-        }
+        contacts = {}
+        if organisation:
+            contacts = {
+                "phone": f"{organisation.phone[:8]} 97 {rank % 100:02}",
+                "professional_email": organisation.email.replace("contact@", "soins@"),
+                "referral": "Un courrier et le dernier compte rendu suffisent.",
+            }
         service = CareService.objects.create(
             directory="careservice", slug=slug_for(name, str(rank)), title=title, organisation=organisation,
             kind=kind, hours=rng.choice(HOURS), opened_on=date(2025, 1, 20),
             validated_on=date(2025, 3, 13),
-            changed_on=confirmed_on, confirmed_on=confirmed_on, **(contacts or {}) | fields,
+            changed_on=confirmed_on, confirmed_on=confirmed_on, **contacts | fields,
         )  # fmt: skip
         services.append(service)
         for name in lists:

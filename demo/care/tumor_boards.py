@@ -119,6 +119,17 @@ def _create_board(facility, centre, title, code, quorum, kind):
     )[0]
     age = rng.choices((rng.randint(5, 300), rng.randint(370, 440)), (4, 1))[0]
     confirmed_on = today() - timedelta(days=age)
+    if kind == "pediatrique":
+        schedule = keep_as_text("à la demande")
+    else:
+        schedule = clean_schedule(f"{days.format(day)}, {hour}")
+    cutoff_hours = rng.choice((24, 48, 48, 72))
+    modality = rng.choice(("sur-place", "mixte", "mixte", "visio"))
+    place = "" if modality == "visio" else f"Salle de réunion {rng.choice('ABC')}"
+    if rng.random() <= 0.02:
+        quorum = "oncologie, chirurgie, radiologie"
+    professional_phone = f"{facility.phone[:8]} 99 {rng.randint(0, 99):02d}"
+    has_signed = rng.random() > 0.06
     return TumorBoard.objects.create(
         directory="tumorboard",
         slug=slug_for(f"{title} {facility.slug}"),
@@ -127,22 +138,20 @@ def _create_board(facility, centre, title, code, quorum, kind):
         centre=centre,
         code=code,
         kind=kind,
-        schedule=keep_as_text("à la demande")
-        if kind == "pediatrique"
-        else clean_schedule(f"{days.format(day)}, {hour}"),
-        cutoff_hours=rng.choice((24, 48, 48, 72)),
-        modality=(modality := rng.choice(("sur-place", "mixte", "mixte", "visio"))),
-        place="" if modality == "visio" else f"Salle de réunion {rng.choice('ABC')}",
+        schedule=schedule,
+        cutoff_hours=cutoff_hours,
+        modality=modality,
+        place=place,
         video_url="" if modality == "sur-place" else "https://visio.demo.invalid/rcp",
         access="Remplir la fiche RCP dans le dossier communicant. Sans accès : appeler le secrétariat.",
         required_documents="Compte rendu d’anatomopathologie, imagerie récente, compte rendu opératoire.",
-        quorum=parse_quorum(quorum if rng.random() > 0.02 else "oncologie, chirurgie, radiologie"),
+        quorum=parse_quorum(quorum),
         secretariat="Secrétariat des RCP, du lundi au vendredi de 9 h à 16 h",
         phone=centre.phone,
-        professional_phone=f"{facility.phone[:8]} 99 {rng.randint(0, 99):02d}",
+        professional_phone=professional_phone,
         professional_email=facility.email.replace("contact@", "rcp@"),
-        charter_version="2025" if (signed := rng.random() > 0.06) else "",
-        charter_signed_on=date(2025, 2, 3) if signed else None,
+        charter_version="2025" if has_signed else "",
+        charter_signed_on=date(2025, 2, 3) if has_signed else None,
         uses_dcc=rng.random() > 0.09,
         opened_on=date(2025, 1, 20),
         validated_on=date(2025, 3, 13),

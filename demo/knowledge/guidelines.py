@@ -88,33 +88,12 @@ def _create_page(index, text, theme, group, author, pictures):
         audience="everyone" if text.patient else "professionals",
         owner=author,
         family=FAMILIES.get(text.title, GuidelinePage.Family.GUIDELINE),
-        body=[
-            *(get_showcase_blocks(pictures) if text.group == "senologie" else ()),
-            *(build_paragraph(f"<h2>{title}</h2><p>{wording}</p>") for title, wording in text.sections),
-            *([_build_tree(*text.tree)] if text.tree else []),
-            ("callout", {"tone": "info", "title": "En ville", "text": apply_typography(IN_TOWN)}),
-        ],
-        situations=[
-            ("situation", {"situation": apply_typography(wording), "case_class": kind, "note": ""})
-            for kind, wording in zip(CASES, text.cases, strict=True)
-        ],
+        body=_build_body(text, pictures),
+        situations=_build_situations(text),
         attachments=create_attachments(text.title, author),
         patient_summary=f"<p>{apply_typography(text.patient)}</p>" if text.patient else "",
-        criteria=[
-            (
-                "criterion",
-                {
-                    "criterion": apply_typography(wording),
-                    "target": apply_typography(target),
-                    "source": apply_typography(where),
-                },
-            )
-            for wording, target, where in CRITERIA
-        ],
-        sources=[
-            ("source", {"title": title, "level": level, "publisher": publisher, "year": year, "url": ""})
-            for title, level, publisher, year in SOURCES
-        ],
+        criteria=_build_criteria(),
+        sources=_build_sources(),
         # One draft has no method yet, so that its detail page shows what is missing.
         method="" if text.state == "drafting" else apply_typography(METHOD),
         update_procedure=apply_typography(UPDATE),
@@ -147,6 +126,46 @@ def _split_at_trees(block):
             yield {"type": "paragraph", "value": html, "id": str(uuid4())}
 
 
+def _build_body(text, pictures):
+    body = []
+    if text.group == "senologie":
+        body.extend(get_showcase_blocks(pictures))
+    for title, wording in text.sections:
+        body.append(build_paragraph(f"<h2>{title}</h2><p>{wording}</p>"))
+    if text.tree:
+        body.append(_build_tree(*text.tree))
+    body.append(("callout", {"tone": "info", "title": "En ville", "text": apply_typography(IN_TOWN)}))
+    return body
+
+
+def _build_situations(text):
+    return [
+        ("situation", {"situation": apply_typography(wording), "case_class": kind, "note": ""})
+        for kind, wording in zip(CASES, text.cases, strict=True)
+    ]
+
+
+def _build_criteria():
+    return [
+        (
+            "criterion",
+            {
+                "criterion": apply_typography(wording),
+                "target": apply_typography(target),
+                "source": apply_typography(where),
+            },
+        )
+        for wording, target, where in CRITERIA
+    ]
+
+
+def _build_sources():
+    return [
+        ("source", {"title": title, "level": level, "publisher": publisher, "year": year, "url": ""})
+        for title, level, publisher, year in SOURCES
+    ]
+
+
 def _get_author_roles(group):
     """Return the roles of the group's lead, four members and a patient representative."""
     roles = GroupRole.objects.active().filter(group=group).select_related("person", "organisation")
@@ -159,14 +178,20 @@ def _get_author_roles(group):
 
 
 def _build_author(role, rank):
-    patient = role.role == GroupRole.Role.PATIENT_REPRESENTATIVE
     kinds = GuidelineAuthor.Role
     practices = GuidelineAuthor.Practice
+    if role.role == GroupRole.Role.PATIENT_REPRESENTATIVE:
+        return GuidelineAuthor(
+            person=role.person,
+            role=kinds.PATIENT,
+            practice=practices.NONE,
+            function="Représentant des patients",
+        )
     return GuidelineAuthor(
         person=role.person,
-        role=kinds.PATIENT if patient else kinds.COORDINATOR if rank == 0 else kinds.AUTHOR,
-        practice=practices.NONE if patient else practices.PRIVATE if rank == 2 else practices.HOSPITAL,
-        function="Représentant des patients" if patient else "Membre du groupe de travail",
+        role=kinds.COORDINATOR if rank == 0 else kinds.AUTHOR,
+        practice=practices.PRIVATE if rank == 2 else practices.HOSPITAL,
+        function="Membre du groupe de travail",
     )
 
 

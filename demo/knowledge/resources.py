@@ -70,18 +70,18 @@ def _add_oral_treatments_dossier(section, author):
 
 def add_dossier(section, author, title, slug, introduction, parts, *, theme="medicaments", **fields):
     """Add a dossier page. Each part is (title, text, page slugs, document titles)."""
-    sections = [
-        (
-            "section",
-            {
-                "title": apply_typography(heading),
-                "text": f"<p>{apply_typography(text)}</p>",
-                "pages": [blocks.get_page(slug) for slug in pages],
-                "documents": [blocks.get_document(name) for name in document_titles],
-            },
-        )
-        for heading, text, pages, document_titles in [*parts, ("Avertissement", NOT_FOR_CARE, [], [])]
-    ]
+    sections = [_build_section(*part) for part in parts]
+    sections.append(_build_section("Avertissement", NOT_FOR_CARE, [], []))
     themes = list(Theme.objects.filter(slug=theme))
     fields |= {"sections": sections, "themes": themes, "published_at": timezone.now()}
     add_page(section, author, DossierPage, title, slug, introduction, **fields)
+
+
+def _build_section(title, text, page_slugs, document_titles):
+    value = {
+        "title": apply_typography(title),
+        "text": f"<p>{apply_typography(text)}</p>",
+        "pages": [blocks.get_page(slug) for slug in page_slugs],
+        "documents": [blocks.get_document(name) for name in document_titles],
+    }
+    return ("section", value)

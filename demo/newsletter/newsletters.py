@@ -159,7 +159,8 @@ def _create_sent_campaign(issue, segments, author):
     for rank, row in enumerate(row for row in rows if row.state == Delivery.State.QUEUED):
         refused = rng.random() < 0.004
         row.state = Delivery.State.REJECTED if refused else Delivery.State.ACCEPTED
-        row.smtp_code, row.reply = (550, "5.1.1 Unknown user") if refused else (250, "OK")
+        row.smtp_code = 550 if refused else 250
+        row.reply = "5.1.1 Unknown user" if refused else "OK"
         row.attempts = 1
         row.settled_at = moment + timedelta(seconds=rank / 5)
     rows = Delivery.objects.bulk_create(rows)

@@ -129,7 +129,12 @@ def _collect(year, rank, places, centres, indicators, is_open):
                 "" if number is None else str(number)
                 for number in value_fields.get_initial_numbers(indicator, value)
             )
-            reason = "" if value else "non-disponible" if indicator.code in counted else "non-concerne"
+            if value:
+                reason = ""
+            elif indicator.code in counted:
+                reason = "non-disponible"
+            else:
+                reason = "non-concerne"
             submission.cells[indicator.code] = {"first": first, "second": second, "reason": reason, "why": ""}
             if submission.state == Submission.State.VALIDATED and indicator.code not in counted:
                 numerator, denominator = value or (None, None)

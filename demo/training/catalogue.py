@@ -178,9 +178,12 @@ def _create_session(course, spec, days):
     towns = Organisation.objects.filter(type__code="ch", department__isnull=False).order_by("pk")
     towns = rng.sample(list(towns[:12]), spec.towns)
     capacity = rng.choice((12, 16, 20, 24))
-    taken = (
-        capacity if days in (12, 24) else capacity - 2 if days in (19, 38) else rng.randrange(capacity // 2)
-    )
+    if days in (12, 24):
+        taken = capacity
+    elif days in (19, 38):
+        taken = capacity - 2
+    else:
+        taken = rng.randrange(capacity // 2)
     where = {"modality": "remote", "remote_link": "https://visio.exemple.invalid/reserve-aux-inscrits"}
     session = CourseSession.objects.create(
         course=course,

@@ -59,7 +59,9 @@ def pick_people(session, posts, number, first):
     if session.course.price:
         participants[:2] = [(person, posts[0].affiliation.organisation) for person, _ in participants[:2]]
     prefetch_related_objects([person for person, _ in participants], "professions")
-    return [(first, None)] * bool(first) + participants
+    if first:
+        participants.insert(0, (first, None))
+    return participants
 
 
 def build_registration(session, rank, person, organisation, state, seat, notified_details):

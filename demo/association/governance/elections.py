@@ -35,11 +35,12 @@ def hold_elections(room):
         resolution.seats.set(seats)
         elected = Candidate.objects.bulk_create(_build_winners(resolution, seats, day))
         # Where a seat stays vacant, there is no losing candidate.
+        loser_count = 1 if len(elected) == len(seats) else 0
         beaten = Candidate.objects.bulk_create(
             Candidate(
                 resolution=resolution, person_id=candidate.person, organisation_id=candidate.organisation
             )
-            for candidate in list_new_candidates(electors, college, day)[: len(elected) == len(seats)]
+            for candidate in list_new_candidates(electors, college, day)[:loser_count]
         )
         ballot = _hold_secret_ballot(room, resolution, room.hour(place), elected, beaten)
         record_decision(resolution, ballot, Resolution.State.PROCLAIMED)
@@ -90,14 +91,14 @@ def _build_winners(resolution, seats, day):
 
 def _hold_secret_ballot(room, resolution, at, elected, beaten):
     """Hold a secret ballot in which most voters choose all the winners and some replace one of them."""
-    names, others = ([str(candidate.pk) for candidate in rows] for rows in (elected, beaten))
+    names = [str(candidate.pk) for candidate in elected]
+    others = [str(candidate.pk) for candidate in beaten]
 
     def choose(electors):
         choices = [names] * electors
         for rank, place in enumerate(range(DISSENT_INTERVAL - 1, electors, DISSENT_INTERVAL)):
-            choices[place] = [
-                candidate for candidate in names if candidate != names[rank % len(names)]
-            ] + others
+            replaced = names[rank % len(names)]
+            choices[place] = [name for name in names if name != replaced] + others
         return choices
 
     max_choices = min(resolution.seats.count(), len(names) + len(others))

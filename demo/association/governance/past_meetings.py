@@ -143,6 +143,8 @@ def _approve(body, meeting, secretary):
 
 def _build_meeting(body, sitting, before, secretary):
     starts_at = local_datetime(sitting.on, sitting.hour, 0)
+    first_call = before if before and before.without_quorum else None
+    offices = [[person.pk, office] for person, office in get_offices(body, sitting.on).items()]
     return Meeting(
         body=body,
         title=sitting.title,
@@ -153,10 +155,10 @@ def _build_meeting(body, sitting, before, secretary):
         link="" if sitting.mode == Mode.ON_SITE else f"https://visio.demo.invalid/{body.slug}",
         rule_set=get_rule_set_in_force(body, starts_at),
         state=State.CLOSED,
-        first_call=before if before and before.without_quorum else None,
+        first_call=first_call,
         convened_at=starts_at - timedelta(days=21),
         opened_at=starts_at + timedelta(minutes=5),
-        opening_offices=[[person.pk, office] for person, office in get_offices(body, sitting.on).items()],
+        opening_offices=offices,
         created_by=secretary,
         created_at=starts_at - timedelta(days=40),
     )
@@ -238,11 +240,15 @@ def _hold_meeting(meeting, attendance, before):
         rng = seeded_random(f"said {meeting.title}")
         last = f"du {french_date(before.day)}" if before else "précédente"
         for item in items:
-            item.opened_at, item.notes = at, apply_typography(get_discussion_summary(item, patients, rng))
+            item.opened_at = at
+            item.notes = apply_typography(get_discussion_summary(item, patients, rng))
             stamps += _build_quorum_records(meeting, attendance, at, item)
             if item.kind in ItemKind.deciding():
                 room = VoteContext(item, attendance.situation(at), stamps[-1].explanation, at)
-                hold_elections(room) if item.kind == ItemKind.ELECTION else hold_votes(room, last)
+                if item.kind == ItemKind.ELECTION:
+                    hold_elections(room)
+                else:
+                    hold_votes(room, last)
             at += timedelta(minutes=item.minutes)
         AgendaItem.objects.bulk_update(items, ["opened_at", "notes"])
     with without_auto_now_add(QuorumRecord):

@@ -154,9 +154,14 @@ def _draw_choices(text, electors, name):
     rng = seeded_random(f"vote {name}")
     against = rng.choice(MINORITY_SHARES) if text.against is None else text.against
     abstained = rng.choice(MINORITY_SHARES) if text.abstained is None else text.abstained
-    blank = 2 + electors % 2 if text.tied else round(electors * abstained)
-    no = (electors - blank) // 2 if text.tied else round(electors * against)
-    choices = [[]] * blank + [[AGAINST]] * no + [[FOR]] * (electors - blank - no)
+    if text.tied:
+        blank_count = 2 + electors % 2
+        against_count = (electors - blank_count) // 2
+    else:
+        blank_count = round(electors * abstained)
+        against_count = round(electors * against)
+    for_count = electors - blank_count - against_count
+    choices = [[]] * blank_count + [[AGAINST]] * against_count + [[FOR]] * for_count
     rng.shuffle(choices)
     return choices
 

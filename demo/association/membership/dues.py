@@ -113,7 +113,11 @@ def _call_year(scenarios, called_on, due_on):
         if scenario == "reduced":
             due.reduction = due.amount / 2
             due.reduction_reason = "Demi-tarif, décision du bureau"
-        on, deadline = RECENT_CALL_DATES if scenario == "called" else (called_on, due_on)
+        if scenario == "called":
+            on, deadline = RECENT_CALL_DATES
+        else:
+            on = called_on
+            deadline = due_on
         invoice = issue_call(due, on=on, due_on=deadline, send=False)
         if scenario == "exempt":
             reason = "Association en création, décision du bureau"

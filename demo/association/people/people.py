@@ -224,7 +224,8 @@ def _build_duplicate(post, way):
     first = post.person.first_name
     last = post.person.last_name
     if way == "order":
-        first, last = last.upper(), first
+        first = post.person.last_name.upper()
+        last = post.person.first_name
     elif way == "accents":
         first = normalize_for_search(first).title()
         last = normalize_for_search(last).upper()

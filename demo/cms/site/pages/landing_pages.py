@@ -141,7 +141,8 @@ def _build_about_sections(pictures):
                 pictures["formation"],
                 "Partager les savoirs",
                 f"Nos groupes de travail écrivent des {_build_page_link('referentiels', 'référentiels')} "
-                f"communs et animent des {_build_page_link('formations', 'formations')} dans toute la région.",
+                f"communs et animent des {_build_page_link('formations', 'formations')} "
+                "dans toute la région.",
             ),
             (
                 pictures["permanence"],
@@ -170,7 +171,8 @@ def _build_about_sections(pictures):
                 "Deux réseaux voisins, devenus un seul",
                 "Tout a commencé en 1999, quand des établissements de Midi-Pyrénées ont décidé de mettre "
                 "leurs pratiques en commun. En 2018, ils ont rejoint leurs voisins du "
-                "Languedoc-Roussillon. Hôpitaux, cliniques, soignants de ville et patients siègent depuis à la même table. "
+                "Languedoc-Roussillon. Hôpitaux, cliniques, soignants de ville et patients siègent depuis "
+                "à la même table. "
                 f"{_build_page_link('histoire', 'Voir les grandes dates')}.",
             ),
         ),

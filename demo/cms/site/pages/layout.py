@@ -103,6 +103,11 @@ def fill_layout():
     governance.save()
 
 
+def _build_menu_entry(label, slug, links):
+    page = blocks.get_page(slug) if slug else None
+    return ("entry", {"label": label, "page": page, "links": blocks.build_links(*links)})
+
+
 def _set_navigation():
     update_record(
         NetworkSettings.load(),
@@ -114,13 +119,7 @@ def _set_navigation():
     )
     update_record(
         MenuAndFooterSettings.load(),
-        menu=[
-            (
-                "entry",
-                {"label": label, "page": slug and blocks.get_page(slug), "links": blocks.build_links(*below)},
-            )
-            for label, slug, below in MENU
-        ],
+        menu=[_build_menu_entry(label, slug, links) for label, slug, links in MENU],
         footer=[("column", {"title": "Le réseau", "links": blocks.build_links(*FOOTER_LINKS)})],
         social=[
             ("account", {"kind": "linkedin", "url": "https://linkedin.demo.invalid/"}),
