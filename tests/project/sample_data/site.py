@@ -103,7 +103,7 @@ def populate():
     create_membership_year()
     knowledge_data.populate()
     for subject in (governance_data, training_data, *SUBJECTS, steering_data):
-        subject.build(CANARY)
+        subject.populate(CANARY)
     create_traffic()
     create_editorial_records()
     sync_roles()  # This normally runs when the newsletter page is committed.
