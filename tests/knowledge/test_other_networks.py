@@ -193,10 +193,10 @@ def test_content_of_another_maillage_site_is_imported_with_attribution(
     kinds = set(network.items.values_list("kind", flat=True))
     assert kinds == set(SharedItem.Kind)
 
-    assert "Nouveautés des autres réseaux" in editor_client.get("/admin/").content.decode()
+    assert "Nouveautés des autres réseaux" in editor_client.get("/admin/").text
     item = network.items.get(kind="guideline")
     import_url = reverse("shareditem:reprendre", args=[item.pk])
-    assert "Le texte est copié" in editor_client.get(import_url).content.decode()
+    assert "Le texte est copié" in editor_client.get(import_url).text
     response = editor_client.post(import_url)
     item.refresh_from_db()
     assert response["Location"] == reverse("wagtailadmin_pages:edit", args=[item.page_id])
@@ -212,7 +212,7 @@ def test_content_of_another_maillage_site_is_imported_with_attribution(
     fetch_due_networks()
     item.refresh_from_db()
     assert not item.is_seen
-    assert "a retiré ce référentiel" in editor_client.get("/admin/").content.decode()
+    assert "a retiré ce référentiel" in editor_client.get("/admin/").text
 
 
 def test_unlicensed_content_imports_only_summary_and_link(site, editor_client):
@@ -232,7 +232,7 @@ def test_adding_network_needs_only_name_and_domain(editor_client):
     editor_client.post(reverse("othernetwork:add"), {"name": "Voisins", "url": "voisins.invalid"})
     network = OtherNetwork.objects.get()
     assert network.url == "https://voisins.invalid"
-    detail_page = editor_client.get(reverse("othernetwork:inspect", args=[network.pk])).content.decode()
+    detail_page = editor_client.get(reverse("othernetwork:inspect", args=[network.pk])).text
     assert "La lecture des autres sites est désactivée" in detail_page
 
 

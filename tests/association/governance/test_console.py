@@ -51,9 +51,7 @@ def test_search_matching_several_members_asks_which_one(secretary_client, meetin
     assert "Hôpitaux 1" in response_text and "Hôpitaux 4" in response_text and not Presence.objects.exists()
     assert "Aucun membre convoqué ne correspond" in post_check_in(secretary_client, meeting, "dupont")
     page = secretary_client.post(console_url(meeting, "presence"), {"q": "hopitaux"})  # without JavaScript
-    assert (
-        "Enregistrer une arrivée" in get_page_text(page) and page.content.decode().count('name="arrive"') > 4
-    )
+    assert "Enregistrer une arrivée" in get_page_text(page) and page.text.count('name="arrive"') > 4
 
 
 def test_check_in_asks_whether_holder_or_deputy_attends_when_unknown(secretary_client, meeting):
@@ -224,7 +222,7 @@ def test_proxies_of_leaving_member_are_listed_and_passed_to_eligible_holders(sec
     assert "2 pouvoirs ne comptent plus : Hôpitaux 2 et Hôpitaux 3. L’onglet" in get_page_text(page)
     for giver in ("Hôpitaux 2", "Hôpitaux 3"):
         form_url = f"{console_url(meeting, 'proxy')}?membre={get_participant(meeting, giver).pk}"
-        offered = secretary_client.get(form_url, headers=HTMX).content.decode()
+        offered = secretary_client.get(form_url, headers=HTMX).text
         assert f'value="{get_participant(meeting, "Libéraux 1").pk}"' not in offered
         secretary_client.post(form_url, {"porteur": new_holder, "consigne": ""}, headers=HTMX)
     assert "2 comptés, 0 non compté" in get_page_text(
@@ -244,7 +242,7 @@ def test_concurrent_note_edit_shows_other_version_before_saving(secretary_client
     assert "Quelqu’un vient de modifier cette note" in page and "Une association a parlé." in page
     refused = secretary_client.post(form_url, {"lu": "", "dit": "Deux ont parlé."}, headers=HTMX)
     assert refused["HX-Retarget"] == "#console-desk", "the form takes the place of the old one"
-    page = refused.content.decode()
+    page = refused.text
     assert "Texte actuel" in page and "Deux ont parlé.</textarea>" in page
     seen = re.search(r'name="lu" value="([^"]*)"', page)[1]
     secretary_client.post(form_url, {"lu": seen, "dit": "Deux ont parlé."}, headers=HTMX)
@@ -301,15 +299,14 @@ def test_waiting_page_refreshes_when_check_in_opens(secretary_client):
     meeting = create_assembly(per_college=1)
     for page, live in (("console", "live"), ("projector", "projector_refresh")):
         poll_match = re.search(
-            r'hx-get="([^"]*)" hx-trigger="every',
-            secretary_client.get(console_url(meeting, page)).content.decode(),
+            r'hx-get="([^"]*)" hx-trigger="every', secretary_client.get(console_url(meeting, page)).text
         )
         poll_url = unescape(poll_match[1])
         assert poll_url.startswith(console_url(meeting, live))
         assert "HX-Refresh" not in secretary_client.get(poll_url).headers
         Meeting.objects.update(starts_at=timezone.now())
         assert secretary_client.get(poll_url)["HX-Refresh"] == "true"
-        reloaded_page = secretary_client.get(console_url(meeting, page)).content.decode()
+        reloaded_page = secretary_client.get(console_url(meeting, page)).text
         assert "portes=fermees" not in reloaded_page, "it is loaded once, not for ever"
         Meeting.objects.update(starts_at=meeting.starts_at)
 
@@ -323,9 +320,7 @@ def test_selected_roll_section_persists_across_forms(secretary_client, meeting):
         secretary_client.get(console_url(meeting, "proxy"), {"liste": "attendus", "membre": member}),
     ]
     for page in pages:
-        urls = re.findall(
-            rf'(?:action|hx-get|hx-post)="({console_url(meeting)}[^"]*)"', page.content.decode()
-        )
+        urls = re.findall(rf'(?:action|hx-get|hx-post)="({console_url(meeting)}[^"]*)"', page.text)
         assert urls and [url for url in urls if "liste=attendus" not in url] == []
     response = secretary_client.post(f"{console_url(meeting, 'presence')}?liste=attendus", {"arrive": member})
     assert response.url == f"{console_url(meeting)}?liste=attendus"
@@ -337,18 +332,18 @@ def test_remote_check_in_option_persists_until_unchecked(secretary_client, meeti
     Meeting.objects.update(mode="mixed")
     # Without JavaScript, the checkbox is posted with the check-in form, then kept in the URLs.
     response = secretary_client.post(console_url(meeting, "presence"), {"q": "hopitaux 1", "distance": "1"})
-    page = secretary_client.get(response.url).content.decode()
+    page = secretary_client.get(response.url).text
     assert re.search(r'id="console-distance" checked', page)
     tab = unescape(re.search(r'href="([^"]*liste=attendus[^"]*)"', page)[1])
-    page = secretary_client.get(tab).content.decode()
+    page = secretary_client.get(tab).text
     assert re.search(r'id="console-distance" checked', page)
-    choice = secretary_client.get(response.url, {"q": "liberaux", "distance": "1"}).content.decode()
+    choice = secretary_client.get(response.url, {"q": "liberaux", "distance": "1"}).text
     form = unescape(re.search(r'class="console-matches" method="post" action="([^"]*)"', choice)[1])
     secretary_client.post(form, {"arrive": get_participant(meeting, "Libéraux 1").pk})
     assert Presence.objects.filter(remote=True).count() == 2
     # With JavaScript, the current state of the checkbox is sent: the results form has no copy of it.
     params = {"q": "liberaux", "distance": "1"}
-    results = secretary_client.get(console_url(meeting, "search"), params, headers=HTMX).content.decode()
+    results = secretary_client.get(console_url(meeting, "search"), params, headers=HTMX).text
     assert 'hx-include="#console-distance"' in results and 'name="distance"' not in results
     secretary_client.post(
         re.search(r'hx-post="([^"]*)"', results)[1], {"arrive": get_participant(meeting, "Libéraux 2").pk}
@@ -357,7 +352,7 @@ def test_remote_check_in_option_persists_until_unchecked(secretary_client, meeti
 
 
 def test_refresh_link_works_after_a_search_without_javascript(secretary_client, meeting):
-    page = secretary_client.post(console_url(meeting, "presence"), {"q": "hopitaux"}).content.decode()
+    page = secretary_client.post(console_url(meeting, "presence"), {"q": "hopitaux"}).text
     refresh = re.search(r'<a href="([^"]*)">(?:(?!</a>).)*Actualiser', page, re.DOTALL)[1]
     assert secretary_client.get(refresh).status_code == 200
 
@@ -368,7 +363,7 @@ def test_zero_count_uses_singular(secretary_client, meeting):
 
 def test_polling_sends_no_content_when_nothing_changed(secretary_client, meeting):
     page = secretary_client.get(console_url(meeting, "live"))
-    seen = re.search(r'name="vu" value="(\d+)"', page.content.decode())[1]
+    seen = re.search(r'name="vu" value="(\d+)"', page.text)[1]
     assert secretary_client.get(console_url(meeting, "live"), {"vu": seen}).status_code == 204
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via="link")
     assert "Attendus 1" in get_page_text(secretary_client.get(console_url(meeting, "live"), {"vu": seen}))
@@ -376,9 +371,7 @@ def test_polling_sends_no_content_when_nothing_changed(secretary_client, meeting
 
 def test_dashboard_links_to_console_on_meeting_day(secretary_client, meeting):
     page = secretary_client.get("/admin/")
-    assert (
-        "Tenir la séance" in get_page_text(page) and f'href="{console_url(meeting)}"' in page.content.decode()
-    )
+    assert "Tenir la séance" in get_page_text(page) and f'href="{console_url(meeting)}"' in page.text
     labels = [button.label for button in get_detail_buttons(meeting, page.wsgi_request.user)]
     assert "Badges" in labels
 

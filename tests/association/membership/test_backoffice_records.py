@@ -22,7 +22,7 @@ pytestmark = pytest.mark.django_db
 def test_college_page_counts_members_and_links_to_their_list(backoffice_client):
     college = CollegeFactory()
     membership = create_member(OrganisationFactory(display_name="Clinique des Tilleuls"), college)
-    page = backoffice_client.get(reverse("college:inspect", args=[college.pk])).content.decode()
+    page = backoffice_client.get(reverse("college:inspect", args=[college.pk])).text
     url = reverse("membership:index", query={"college": college.pk, "status": "active"})
     assert escape(url) in page
     assert list(backoffice_client.get(url).context["object_list"]) == [membership]
@@ -37,7 +37,7 @@ def test_a_version_of_a_text_is_added_and_shows_its_signatures(backoffice_client
     assert FoundingText.objects.get(kind="statutes").adopted_on.isoformat() == "2024-03-12"
     agreement = create_founding_texts()[0]
     create_member(OrganisationFactory(display_name="Clinique des Tilleuls"))
-    page = backoffice_client.get(reverse("foundingtext:inspect", args=[agreement.pk])).content.decode()
+    page = backoffice_client.get(reverse("foundingtext:inspect", args=[agreement.pk])).text
     assert "Clinique des Tilleuls" in page
 
 
@@ -46,7 +46,7 @@ def test_overlapping_partnership_is_refused_in_french(backoffice_client):
     organisation = OrganisationFactory()
     data = {"organisation": organisation.pk, "kind": "network", "start_on": "01/01/2024"}
     assert backoffice_client.post(url, data).status_code == 302
-    assert "Ce partenariat est déjà en cours." in backoffice_client.post(url, data).content.decode()
+    assert "Ce partenariat est déjà en cours." in backoffice_client.post(url, data).text
     assert Partnership.objects.count() == 1
 
 
@@ -63,7 +63,7 @@ def test_retiring_vocabulary_value_is_saved_and_logged(backoffice_client):
 
 def test_a_vocabulary_is_searched_without_accents(backoffice_client):
     Profession.objects.create(code="essai", label="Éducateur spécialisé")
-    page = backoffice_client.get(reverse("profession:index") + "?q=educateur").content.decode()
+    page = backoffice_client.get(reverse("profession:index") + "?q=educateur").text
     assert "Éducateur spécialisé" in page
 
 

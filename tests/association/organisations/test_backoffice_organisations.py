@@ -136,7 +136,7 @@ def test_member_cannot_be_given_a_parent_by_plain_edit(backoffice_client):
 def test_pasted_identifiers_may_contain_spaces(backoffice_client):
     organisation = OrganisationFactory()
     url = reverse("organisation:edit", args=[organisation.pk])
-    assert 'maxlength="14"' not in backoffice_client.get(url).content.decode()
+    assert 'maxlength="14"' not in backoffice_client.get(url).text
     pasted = {"siret": "356 000 000 00048", "finess": "31\u202f078\u202f140\u202f6", "postcode": "31 000"}
     assert backoffice_client.post(url, get_edit_data(backoffice_client, url, **pasted)).status_code == 302
     organisation.refresh_from_db()

@@ -297,7 +297,7 @@ def test_authorised_sites_get_their_status_and_their_licences(backoffice_client)
     post_file(backoffice_client, "finess-activites", "finess-activites.json.gz", content, departments=["31"])
     batch = ImportBatch.objects.get()
     analysis.analyse(batch.pk)
-    preview = backoffice_client.get(reverse("imports:batch", args=[batch.pk])).content.decode()
+    preview = backoffice_client.get(reverse("imports:batch", args=[batch.pk])).text
     assert "Modifier 1 organisation" in preview
     assert "Autorisé" in preview
     assert "A6 – Mammaire (n° 76-A)" in preview
@@ -311,7 +311,7 @@ def test_authorised_sites_get_their_status_and_their_licences(backoffice_client)
         ("ME030", "76-A", date(2024, 6, 1)),
         ("PTS05", "76-B", date(2024, 6, 1)),
     ]
-    detail = backoffice_client.get(reverse("organisation:inspect", args=[site.pk])).content.decode()
+    detail = backoffice_client.get(reverse("organisation:inspect", args=[site.pk])).text
     assert "Autorisations en cancérologie" in detail
     assert "Pancréas" in detail
     assert "76-B" in detail
