@@ -61,10 +61,10 @@ def create_landing_pages(author, pictures):
     )
 
 
-def _add(parent, author, title, slug, blocks):
+def _add(parent, author, title, slug, body):
     now = timezone.now()
     page = LandingPage(
-        title=apply_typography(title), slug=slug, body=blocks, search_description=blocks[0][1]["text"],
+        title=apply_typography(title), slug=slug, body=body, search_description=body[0][1]["text"],
         owner=author, first_published_at=now, last_published_at=now,
     )  # fmt: skip
     parent.add_child(instance=page)

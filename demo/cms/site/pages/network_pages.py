@@ -39,8 +39,8 @@ def create_network_pages(author, pictures):
     return NewsIndexPage.objects.get()
 
 
-def _add(parent, author, title, slug, introduction, *blocks, **fields):
-    fields |= {"body": list(blocks), "published_at": timezone.now()}
+def _add(parent, author, title, slug, introduction, *body, **fields):
+    fields |= {"body": list(body), "published_at": timezone.now()}
     return add_page(parent, author, StandardPage, title, slug, introduction, **fields)
 
 
