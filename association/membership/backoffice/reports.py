@@ -110,9 +110,9 @@ class TerritoryReport(DatedReportView):
         """Return the colleges in use or with a member on either date, then None if a member has none."""
         with_members = {college for college, _ in self.comparison.places}
         rows = College.objects.values_list("name", "in_use")
-        names = [name for name, in_use in rows if in_use or name in with_members]
+        names: list[str | None] = [name for name, in_use in rows if in_use or name in with_members]
         if None in with_members:
-            return [*names, None]
+            names.append(None)
         return names
 
     def departments(self) -> list[tuple[str | None, str]]:

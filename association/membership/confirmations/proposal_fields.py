@@ -57,7 +57,7 @@ def clean_proposed_values(values: Mapping[str, ProposedValue]) -> dict[str, str 
     Raises:
         ValidationError: Some values are invalid. The messages are keyed by field name.
     """
-    cleaned = {}
+    cleaned: dict[str, str | list[dict]] = {}
     errors = {}
     for name, value in values.items():
         try:
