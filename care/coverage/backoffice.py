@@ -7,7 +7,6 @@ from django.views.generic import View
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import HeaderButton
 
 from care.coverage import documents
@@ -26,6 +25,7 @@ from cms.backoffice import reports
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, link_to_record, tone_by
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.transitions import ActionView, TransitionView
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.views.inspection import TableSection
 from cms.backoffice.views.listing import RecordIndexView

@@ -15,7 +15,6 @@ from django.views.generic import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column, DateColumn
-from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.documents import get_document_model
 from wagtail.documents.wagtail_hooks import check_view_restrictions
 
@@ -23,6 +22,7 @@ from cms.backoffice.display import link_to_record
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.private_files import stored_file_response
 from cms.backoffice.transitions import TransitionView
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.site.pages.restrictions.public_documents import get_unrestricted_documents

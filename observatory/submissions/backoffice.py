@@ -11,7 +11,6 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import HeaderButton
 from wagtail.permissions import policy_registry
 
@@ -20,6 +19,7 @@ from care.models import YearlyReview
 from cms.backoffice.display import AbsoluteDateColumn, link, status_tag, tone_by
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet

@@ -6,13 +6,14 @@ from django.db.models import Count
 from django.urls import reverse
 from django.utils.text import capfirst
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from care.models import TumorBoard
 from cms.backoffice import reports
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.transitions import TransitionView
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet

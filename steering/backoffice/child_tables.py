@@ -13,11 +13,11 @@ from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.views.generic import View
 from wagtail.admin.forms.models import formfield_for_dbfield
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.display import display_value, link
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.uploaded_documents import FileForm, document_response
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import RecordInspectView, Tab, TableSection
 from cms.core.primary_keys import parse_pk
 from steering import services

@@ -11,7 +11,6 @@ from django.utils.functional import cached_property
 from django.views.generic import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.finance.backoffice import actions
@@ -29,6 +28,7 @@ from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.search import Number
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.bulk import SELECTION_PARAM
 from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView

@@ -6,7 +6,6 @@ from django.urls import reverse
 from django.views.generic import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.finance.backoffice import actions
 from association.finance.backoffice.accounts import link_to_customer
@@ -18,6 +17,7 @@ from association.finance.receipts import get_receipt_response
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, StatusColumn, Tone, link, link_to_record
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.search import Number
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import euros

@@ -9,7 +9,6 @@ from django.utils.functional import cached_property
 from django.views.generic import View
 from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.governance.models import OfficerDetails, PrefectureDeclaration
 from association.governance.prefecture.changes import (
@@ -29,6 +28,7 @@ from cms.backoffice.fields import DatePickerField
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.uploaded_documents import DocumentField, FileForm, FileView, file_link
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import Notice, RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today

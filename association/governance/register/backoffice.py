@@ -10,7 +10,6 @@ from django.urls import path, reverse
 from django.views.generic import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.governance.models import Body, RegisterEntry
@@ -21,6 +20,7 @@ from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.filters import RelatedRecordsFilter
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.search import Number
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 

@@ -10,11 +10,11 @@ from django import forms
 from django.http import HttpResponseBadRequest, HttpResponseBase
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.groups.models import WorkingGroup
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.fields import NativeDateField
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.dated import today
 from cms.documents import exports
 

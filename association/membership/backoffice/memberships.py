@@ -11,7 +11,6 @@ from django.urls import path, reverse
 from django.utils.html import format_html
 from django.views.generic import View
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import Button
 
 from association.custom_fields.lists import CustomColumnsMixin
@@ -62,6 +61,7 @@ from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
 from cms.backoffice.uploaded_documents import document_response
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, TimelineSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import get_last_day

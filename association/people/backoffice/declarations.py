@@ -16,7 +16,6 @@ from django.utils import timezone
 from django.utils.html import format_html
 from django.views.generic import FormView, TemplateView, View
 from django.views.generic.detail import SingleObjectMixin
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.people.backoffice.actions import PersonActionView
 from association.people.interest_link_forms import (
@@ -38,6 +37,7 @@ from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.cleaners import normalize_text
 from cms.core.dated import active_on_q, get_last_day, today
 from cms.core.errors import BusinessRuleError

@@ -5,11 +5,12 @@ from django.urls import reverse
 from django.views.generic import TemplateView
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.admin.ui.tables import BooleanColumn, Column
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.privacy.models import ProcessingActivity
 from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.site.pages.models import NetworkSettings

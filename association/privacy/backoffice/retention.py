@@ -10,7 +10,6 @@ from django.http import Http404
 from django.urls import reverse
 from django.views.generic import TemplateView
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
 from association.privacy.models import Purge, RetentionPeriod
@@ -18,6 +17,7 @@ from association.privacy.services import periods
 from association.privacy.services.purge import get_expired_rows, purge
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.transitions import ActionView
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 

@@ -7,7 +7,6 @@ from django.utils.functional import cached_property
 from django.utils.html import format_html_join
 from django.views.generic import View
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from care.entries import batch_documents
 from care.entries.forms import ChangeReviewForm, native_date_field
@@ -16,6 +15,7 @@ from care.models import ValidationBatch
 from cms.backoffice.display import AbsoluteDateColumn, display_value, link
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.uploaded_documents import DocumentField, FileView, file_link
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today

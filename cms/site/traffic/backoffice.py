@@ -12,10 +12,10 @@ from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 from wagtail.admin.panels import FieldRowPanel
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice import overview
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 from cms.documents import exports

@@ -5,9 +5,9 @@ from django.http import JsonResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.views.generic import View
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.transitions import ActionView
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.site.wordpress import services
 from cms.site.wordpress.models import WordPressImport
 

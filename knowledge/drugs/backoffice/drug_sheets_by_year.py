@@ -7,9 +7,9 @@ from django.db.models import F
 from django.db.models.functions import Coalesce, TruncDate
 from django.utils import timezone
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
 
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.documents import exports
 from knowledge.models import Drug, DrugSheetPage
 

@@ -13,12 +13,12 @@ from django.utils.html import format_html_join
 from django.utils.safestring import mark_safe
 from django.views.generic import View
 from wagtail.admin.admin_url_finder import ModelAdminURLFinder, register_admin_url_finder
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.people.models import User
 from cms.backoffice.action_viewsets import ActionViewSet
 from cms.backoffice.display import Tone, display_value, link, status_tag
 from cms.backoffice.transitions import ActionView, TransitionView
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import (
     CollapsedTableSection,
     TableSection,

@@ -9,13 +9,13 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.generic import View
 from wagtail.admin.panels import FieldRowPanel, HelpPanel, InlinePanel
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.people.models import User
 from cms.backoffice.display import AbsoluteDateColumn, Tone, link, status_tag
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.uploaded_documents import DocumentField
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.editing import RecordEditView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, get_transition_buttons
 from cms.backoffice.viewsets import RecordViewSet

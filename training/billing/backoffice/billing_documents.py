@@ -7,7 +7,6 @@ from django.urls import reverse
 from django.views.generic import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.finance.backoffice.invoices import LEDGER_NUMBER, origin_finders
 from association.finance.rules import Source
@@ -19,6 +18,7 @@ from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.uploaded_documents import DocumentField, FileView
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import SUMMARY_TAB, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today

@@ -3,10 +3,10 @@
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.views.generic import View
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.link_permissions import can_open_url, link_if_allowed
 from cms.backoffice.uploaded_documents import document_response
+from cms.backoffice.views.base import PermissionCheckedMixin
 from training.charter.models import Funder, FunderSignature, FundingCharter
 
 

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING
 from django.shortcuts import get_object_or_404
 from django.utils import timezone
 from django.views.generic import View
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.private_files import generated_file_response
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.french import format_count
 from cms.core.modules import is_available
 from cms.mail.counts import describe_email_count

@@ -10,9 +10,9 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.views.generic import View
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.uploaded_documents import DocumentField, document_response
+from cms.backoffice.views.base import PermissionCheckedMixin
 from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import CourseSession
 from training.registration.backoffice.session_views import CourseSessionActionView

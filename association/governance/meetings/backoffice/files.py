@@ -4,7 +4,6 @@ from django.http import Http404
 from django.shortcuts import get_object_or_404
 from django.utils.text import slugify
 from django.views.generic import View
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.governance.meetings.convocation_document import render_convocation_pdf
 from association.governance.meetings.minutes_document import render_minutes_docx, render_minutes_pdf
@@ -13,6 +12,7 @@ from association.governance.meetings.services.minutes import check_minutes_unsig
 from association.governance.models import AgendaDocument, Meeting
 from cms.backoffice.private_files import NO_STORE_HEADERS, generated_file_response, stored_file_response
 from cms.backoffice.uploaded_documents import document_response
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.errors import get_refusal
 from cms.core.primary_keys import parse_pk
 from cms.documents.word import DOCX_CONTENT_TYPE

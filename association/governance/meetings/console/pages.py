@@ -4,11 +4,12 @@ from django.http import HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.console.participants import ParticipantList, search_participants
 from association.governance.models import Meeting
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.primary_keys import parse_pk
 
 #: With more results than this, typing another word is faster than reading the list.

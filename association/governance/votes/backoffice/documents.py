@@ -4,11 +4,11 @@ import json
 
 from django.shortcuts import get_object_or_404
 from django.views.generic import View
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.governance.models import Ballot, Resolution
 from association.governance.votes.decision_documents import extract_pdf, render_result_sheet_pdf
 from cms.backoffice.private_files import generated_file_response
+from cms.backoffice.views.base import PermissionCheckedMixin
 
 
 class DecisionDownloadView(PermissionCheckedMixin, View):

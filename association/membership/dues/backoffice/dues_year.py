@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView, View
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 
 from association.finance.backoffice.actions import RemindView
 from association.finance.backoffice.customers import (
@@ -32,6 +32,7 @@ from association.membership.models import College, Due, DuesRate, Membership
 from association.membership.representatives.services import get_billing_addresses
 from association.organisations.models import Organisation
 from cms.backoffice.transitions import ActionView
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import ActionButton, arrange_actions, build_action_button
 from cms.core.french import ZERO_EUROS, euros, format_count
 from cms.documents import exports

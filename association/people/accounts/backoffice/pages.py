@@ -11,14 +11,14 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 
 from association.people.accounts.second_factors import SECOND_FACTOR_TYPES
 from association.people.models import Invitation, Person, RoleAssignment, User
 from association.people.rules import staff_ranks
 from association.people.services import staff
 from cms.backoffice.roles import Role
-from cms.backoffice.views.base import AuthenticatedRequest
+from cms.backoffice.views.base import AuthenticatedRequest, PermissionCheckedMixin
 from cms.core.dated import has_ended
 
 

@@ -9,12 +9,12 @@ from django.views import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column, Table
 from wagtail.admin.ui.tables.pages import BulkActionsColumn, PageStatusColumn, PageTitleColumn
-from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.views.pages.listing import ExplorableIndexView, IndexView
 from wagtail.admin.viewsets.pages import PageListingViewSet
 from wagtail.models import Page, Site
 
 from cms.backoffice.search import search_words
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.patches.wagtail_internals import cache_site_root_paths
 from cms.site.pages.models import EventPage, NewsPage
 from cms.site.pages.sections.site_section_creation import get_add_page_url
