@@ -110,7 +110,7 @@ def html(rendered):
 def test_single_heading_matches_subject(rendered, html):
     assert len(html.all("h1")) == 1
     assert 10 < len(rendered.subject) < 70
-    assert rendered.html.startswith("<!doctype html>")
+    assert rendered.html.startswith("<!DOCTYPE html>")
     assert rendered.text.count(rendered.subject) >= 1
 
 

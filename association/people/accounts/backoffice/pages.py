@@ -74,7 +74,7 @@ def describe_roles(user: User) -> str:
 class BaseStaffView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
     request: AuthenticatedRequest
     model = RoleAssignment
-    permission_required = "manage"  # type: ignore[assignment]
+    permission_required = "manage"
     header_icon = "group"
     page_title = "Équipe"
 
