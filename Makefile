@@ -221,8 +221,9 @@ COMPILE := $(BIN)/uv pip compile --universal --python-version 3.11 --generate-ha
 	--no-header --no-annotate --no-strip-extras $(if $(UPGRADE),--upgrade)
 LOCK := $(COMPILE) pyproject.toml
 MYPY_REPORT := var/mypy.txt
-# Exit code 1 means type errors, which the baseline sorts out. Any other means that mypy did not finish.
-RUN_MYPY := mkdir -p var; $(TEST_ENV) $(BIN)/mypy > $(MYPY_REPORT) || [ $$? = 1 ] || { cat $(MYPY_REPORT); exit 2; }
+# mypy exits with the same code for known errors and for a crash: only its summary shows that it finished.
+RUN_MYPY := mkdir -p var; $(TEST_ENV) $(BIN)/mypy > $(MYPY_REPORT); \
+	grep -q ' source files' $(MYPY_REPORT) || { cat $(MYPY_REPORT); exit 2; }
 NEXT := var/next
 IN_NEXT := --no-print-directory VENV=$(NEXT)/venv TEST_DATA=$(NEXT)/tests
 # What replaces a newly deprecated feature is often missing from the pinned version: list it, but do not fail.

@@ -1,7 +1,7 @@
 """Rules that update the directories when two people or two organisations are merged."""
 
 from association.merging import registry
-from association.merging.registry import MergeRelation
+from association.merging.registry import MergeRelation, RelationLabels
 from association.merging.steps import (
     MergeObstacle,
     MergeSides,
@@ -10,9 +10,9 @@ from association.merging.steps import (
     merge_periods,
 )
 
-CONTACT_LABELS = {"singular": "accès aux RCP", "plural": "accès aux RCP"}
+CONTACT_LABELS = RelationLabels(singular="accès aux RCP", plural="accès aux RCP")
 DCC_CONFLICT_MESSAGE = "Les deux fiches ont un suivi du DCC : seul celui de la fiche conservée est gardé."
-ATTACHMENT_LABELS = {"singular": "rattachement à un 3C", "plural": "rattachements à un 3C"}
+ATTACHMENT_LABELS = RelationLabels(singular="rattachement à un 3C", plural="rattachements à un 3C")
 
 
 def merge_centre_attachments(sides: MergeSides) -> list:

@@ -28,9 +28,9 @@ class DirectorySearch(TownSearch):
             territories=Subquery(DirectorySettings.objects.order_by("pk").values("territories")[:1])
         )
         super().__init__(query, shared_cache.cached("care.departments", lambda: list(departments)))
-        self.territories = dict(
-            split_territories(next((getattr(row, "territories", "") or "" for row in self.departments), ""))
-        )
+        first_department = next(iter(self.departments), None)
+        setting = getattr(first_department, "territories", None) or ""
+        self.territories = dict(split_territories(setting))
         self.territory = get_chosen("Territoire de santé", query.get("territoire"), self.territories)
         self.area_parts = split_area(self.territories.get(self.territory or "", ""))
 

@@ -5,13 +5,13 @@ import json
 from wagtail.models import Revision
 
 from association.merging import registry
-from association.merging.registry import MergeRelation
+from association.merging.registry import MergeRelation, RelationLabels
 from association.merging.steps import ChangeStep, ConflictNotice, DropStep, MoveStep
 from knowledge.guidelines.models.versions import GuidelineVersion
 from knowledge.models import GuidelinePage
 
-AUTHOR_LABELS = {"singular": "référentiel écrit", "plural": "référentiels écrits"}
-REVIEW_LABELS = {"singular": "relecture d’un référentiel", "plural": "relectures de référentiels"}
+AUTHOR_LABELS = RelationLabels(singular="référentiel écrit", plural="référentiels écrits")
+REVIEW_LABELS = RelationLabels(singular="relecture d’un référentiel", plural="relectures de référentiels")
 
 
 def merge_authors(sides):

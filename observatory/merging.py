@@ -1,11 +1,11 @@
 """Updates the observatory when two records of people or of organisations are merged."""
 
 from association.merging import registry
-from association.merging.registry import MergeRelation
+from association.merging.registry import MergeRelation, RelationLabels
 from association.merging.steps import ChangeStep, DropStep, MergeObstacle, MoveStep, move_all_rows
 from observatory.submissions.reviews import get_board_key
 
-SENTINEL_LABELS = {"singular": "rôle de sentinelle", "plural": "rôles de sentinelle"}
+SENTINEL_LABELS = RelationLabels(singular="rôle de sentinelle", plural="rôles de sentinelle")
 
 
 def merge_sentinels(sides):
@@ -25,6 +25,12 @@ def _keep_fuller_rows(sides, key, is_final, describe_conflict, is_started=lambda
 
     Two final rows block the merge, with the message that `describe_conflict(row)` returns.
     """
+
+    def get_progress(row):
+        if is_final(row):
+            return 2
+        return 1 if is_started(row) else 0
+
     survivor_by_key = {key(row): row for row in sides.survivor_rows}
     steps = []
     moved = []
@@ -32,7 +38,7 @@ def _keep_fuller_rows(sides, key, is_final, describe_conflict, is_started=lambda
         duplicate = survivor_by_key.get(key(row))
         if duplicate and is_final(row) and is_final(duplicate):
             return [MergeObstacle(describe_conflict(row))]
-        if duplicate and (is_final(row), is_started(row)) <= (is_final(duplicate), is_started(duplicate)):
+        if duplicate and get_progress(row) <= get_progress(duplicate):
             steps.append(DropStep(row, into=duplicate))
         else:
             if duplicate:

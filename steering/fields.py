@@ -13,10 +13,10 @@ from observatory.texts import validate_no_patient_data
 ModelT = TypeVar("ModelT", bound=models.Model)
 
 
-def long_text_field(name: str, **options: Any) -> models.TextField:
+def long_text_field(name: str, *, blank: bool = True, **options: Any) -> models.TextField:
     """Return a text field, optional by default, that rejects patient data."""
     return models.TextField(
-        name, max_length=3000, validators=[validate_no_patient_data], **{"blank": True} | options
+        name, max_length=3000, validators=[validate_no_patient_data], blank=blank, **options
     )
 
 

@@ -22,7 +22,7 @@ from association.finance.models import FinanceSettings, Invoice, Payment
 from association.finance.receipts import get_receipt_response
 from association.finance.services.files import get_invoice_pdf
 from cms.backoffice.private_files import generated_file_response
-from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
@@ -131,8 +131,11 @@ def receive_notification(request: HttpRequest) -> HttpResponse:
     checkouts = Checkout.objects.filter(reference=reference, payment=None)
     if checkouts and is_rate_limited(request, "card_payment", key=str(reference)):
         return too_many_requests(request)
-    refusal = get_refusal(read_checkouts, checkouts)
-    return HttpResponse(status=503 if refusal else 200)
+    try:
+        read_checkouts(checkouts)  # This records the payment.
+    except BusinessRuleError:
+        return HttpResponse(status=503)
+    return HttpResponse()
 
 
 urlpatterns = [

@@ -10,7 +10,7 @@ from association.governance.meetings.services.meeting_state import is_over
 from association.governance.merging_participants import merge_participants
 from association.governance.models import Mandate, Meeting, Participant, Resolution
 from association.merging import registry
-from association.merging.registry import MergeRelation
+from association.merging.registry import MergeRelation, RelationLabels
 from association.merging.steps import (
     AddStep,
     ChangeStep,
@@ -189,7 +189,7 @@ def merge_candidacies(sides: MergeSides) -> list:
 
 #: Only the foreign key is watched: a mandate that ends or a rebuilt participant list must not prevent undoing
 #: the merge.
-MANDATE_OPTIONS = {"singular": "mandat dans une instance", "plural": "mandats dans les instances"}
+MANDATE_OPTIONS = RelationLabels(singular="mandat dans une instance", plural="mandats dans les instances")
 PARTICIPANT_OPTIONS = {
     "singular": "convocation à une séance",
     "plural": "convocations à des séances",

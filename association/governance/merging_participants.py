@@ -139,7 +139,8 @@ def _move_held_proxies(
     held = [row for row in proxies if row.holder_id in both and row.giver_id not in both]
     rules = survivor.meeting.rule_set
     cap = 0 if _get_active_proxies_to_others(both, proxies) else rules.proxy_cap
-    excess = [] if _is_over(survivor) else [row for row in held if row.ended_at is None][cap:]
+    active = [row for row in held if row.ended_at is None]
+    excess = [] if _is_over(survivor) else active[cap:]
     blank = rules.takes_blank_proxies
     steps = []
     for row in held:
@@ -177,7 +178,8 @@ def _get_inherited_fields(survivor: Participant, absorbed: Participant) -> dict:
 def merge_votes(pairs: Sequence[tuple[Participant, Participant]]) -> list[ChangeStep | DropStep]:
     """Return the steps that move or delete the absorbed participants' electors, interests and codes."""
     survivor_ids = {absorbed.pk: survivor.pk for survivor, absorbed in pairs}
-    participant_ids = [*survivor_ids, *survivor_ids.values()]
+    absorbed_ids = list(survivor_ids)
+    participant_ids = [*absorbed_ids, *survivor_ids.values()]
     return [
         *_merge_unique_rows(
             Elector.objects.filter(participant__in=participant_ids), survivor_ids, "ballot_id"
@@ -190,11 +192,11 @@ def merge_votes(pairs: Sequence[tuple[Participant, Participant]]) -> list[Change
         ),
         *(
             ChangeStep.only(row, caster_id=survivor_ids[row.caster_id])
-            for row in Elector.objects.filter(caster__in=survivor_ids)
-            .exclude(participant__in=survivor_ids)
+            for row in Elector.objects.filter(caster__in=absorbed_ids)
+            .exclude(participant__in=absorbed_ids)
             .order_by("pk")
         ),
-        *(DropStep(row) for row in VotingCode.objects.filter(participant__in=survivor_ids)),
+        *(DropStep(row) for row in VotingCode.objects.filter(participant__in=absorbed_ids)),
     ]
 
 

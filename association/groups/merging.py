@@ -4,7 +4,7 @@ from typing import Any
 
 from association.groups.models import Invitee
 from association.merging import registry
-from association.merging.registry import MergeRelation
+from association.merging.registry import MergeRelation, RelationLabels
 from association.merging.steps import (
     ChangeStep,
     ConflictNotice,
@@ -15,8 +15,8 @@ from association.merging.steps import (
     merge_periods,
 )
 
-ROLE_LABELS = {"singular": "rôle dans un groupe", "plural": "rôles dans un groupe"}
-INVITATION_LABELS = {"singular": "invitation à une réunion", "plural": "invitations à une réunion"}
+ROLE_LABELS = RelationLabels(singular="rôle dans un groupe", plural="rôles dans un groupe")
+INVITATION_LABELS = RelationLabels(singular="invitation à une réunion", plural="invitations à une réunion")
 
 
 def merge_roles(sides: MergeSides) -> list[DropStep | ChangeStep | MoveStep | ConflictNotice]:

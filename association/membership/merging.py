@@ -17,6 +17,7 @@ from association.merging.registry import (
     MergeRelation,
     RecordLabels,
     RecordSummary,
+    RelationLabels,
 )
 from association.merging.steps import (
     ConflictNotice,
@@ -212,7 +213,7 @@ def plan_partnerships_merge(sides: MergeSides) -> list:
 
 
 REPRESENTATIVE_RELATED_FIELDS = ("organisation", "person")
-REPRESENTATIVE_LABELS = {"singular": "mandat de représentant", "plural": "mandats de représentant"}
+REPRESENTATIVE_LABELS = RelationLabels(singular="mandat de représentant", plural="mandats de représentant")
 MERGE_RELATIONS = (
     MergeRelation(
         "membership.Membership",

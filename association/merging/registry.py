@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypedDict
 
 from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
@@ -56,6 +56,13 @@ class MergeField:
     display: Callable | None = None
     can_keep_both: bool = False
     is_absorbed_better: Callable = is_second_more_complete
+
+
+class RelationLabels(TypedDict):
+    """The French names of a table's rows, as keyword arguments for each `MergeRelation` of that table."""
+
+    singular: str
+    plural: str
 
 
 @dataclass(frozen=True)

@@ -170,7 +170,7 @@ class AgreementFilterSet(WagtailFilterSet):
 
     class Meta:
         model = Agreement
-        fields = []
+        fields: list[str] = []
 
     def only_running(self, rows, name, value):
         return rows.in_force() if value else rows

@@ -4,12 +4,11 @@ The text of the documents stays as it was issued.
 """
 
 from association.merging import registry
-from association.merging.registry import MergeRelation
+from association.merging.registry import MergeRelation, RelationLabels
 
-RELATION_LABELS = {
-    "singular": "devis ou convention de formation",
-    "plural": "devis et conventions de formation",
-}
+RELATION_LABELS = RelationLabels(
+    singular="devis ou convention de formation", plural="devis et conventions de formation"
+)
 registry.register_relations(
     "people.Person", MergeRelation("billing.BillingDocument", "person", **RELATION_LABELS)
 )

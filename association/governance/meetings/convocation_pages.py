@@ -20,10 +20,11 @@ from association.governance.meetings.answer_form import BLANK_PROXY_VALUE, Convo
 from association.governance.meetings.convocation import MEETING_DAY_PASSED_MESSAGE, Convocation
 from association.governance.meetings.services import answers, arrival_code, attendance, proxies
 from association.governance.meetings.services.document_bundles import get_bundle_path
-from association.governance.models import Answer, Meeting
+from association.governance.models import Answer, Meeting, Participant
 from association.governance.votes.services.written_votes import cast_written_votes, is_written_voting_open
 from association.governance.votes.written_vote_form import WrittenVoteForm
 from association.meetings.emails import make_calendar_file
+from association.people.models import Person
 from cms.backoffice.private_files import NO_STORE_HEADERS, stored_file_response
 from cms.backoffice.uploaded_documents import document_response
 from cms.core.errors import BusinessRuleError
@@ -41,6 +42,8 @@ class BaseConvocationView(TemplateView):
     message or raises BusinessRuleError.
     """
 
+    participant: Participant
+    person: Person
     refused = ""
 
     def post(self, request, *args, **kwargs):

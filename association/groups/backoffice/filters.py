@@ -29,7 +29,7 @@ class GroupFilterSet(AsOfDateFilterSet):
 
     class Meta:
         model = WorkingGroup
-        fields = []
+        fields: list[str] = []
 
     def filter_status(self, queryset, name, value):
         return queryset.filter(status=None if value == "closed" else value)

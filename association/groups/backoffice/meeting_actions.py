@@ -77,7 +77,7 @@ class PlanMeetingView(ActionView):
 class MeetingTransitionView(TransitionView):
     """Base view for an action on a meeting. The meeting rules decide whether it is allowed."""
 
-    transition = None
+    transition: GroupMeetingAction
 
     @classmethod
     def guard(cls, meeting: GroupMeeting) -> None:

@@ -84,7 +84,7 @@ class MeetingFilterSet(WagtailFilterSet):
 
     class Meta:
         model = GroupMeeting
-        fields = []
+        fields: list[str] = []
 
     def filter_when(self, queryset, name, value):
         now = timezone.now()

@@ -119,7 +119,7 @@ class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
 
     class Meta:
         model = Membership
-        fields = []
+        fields: list[str] = []
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)

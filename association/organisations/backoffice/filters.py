@@ -36,7 +36,7 @@ class OrganisationFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
 
     class Meta:
         model = Organisation
-        fields = []
+        fields: list[str] = []
 
     def filter_without_parent(self, queryset, name, value):
         return queryset.filter(kind=Organisation.Kind.SITE, parent__isnull=True) if value else queryset

@@ -21,7 +21,7 @@ class PartnershipFilterSet(WagtailFilterSet):
 
     class Meta:
         model = Partnership
-        fields = []
+        fields: list[str] = []
 
     def filter_running(self, queryset, name, value):
         return queryset.active() if value else queryset

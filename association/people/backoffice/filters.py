@@ -77,7 +77,7 @@ class PersonFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
 
     class Meta:
         model = Person
-        fields = []
+        fields: list[str] = []
 
     # The filters use EXISTS because joins would produce duplicate rows and require DISTINCT.
 
@@ -103,7 +103,8 @@ class PersonFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
         return queryset.working_at(value, self.day)
 
     def filter_account(self, queryset, name, value):
-        return queryset.filter(user__isnull=value == "no")
+        is_without_account = value == "no"
+        return queryset.filter(user__isnull=is_without_account)
 
     def filter_lacking(self, queryset, name, value):
         if value == "recognition":

@@ -55,7 +55,8 @@ class CachedPage:
             Whether this call set it.
         """
         now = int(time.time())
-        changed_at = max(map(versions.get_start_time, filter(None, self.dependencies.snapshot.values())))
+        known_versions = filter(None, self.dependencies.snapshot.values())
+        changed_at = max(versions.get_start_time(version) for version in known_versions)
         if self.written_at or now <= int(changed_at):
             return False
         self.written_at = now

@@ -55,7 +55,7 @@ class SharedItemFilterSet(WagtailFilterSet):
 
     class Meta:
         model = SharedItem
-        fields = []
+        fields: list[str] = []
 
     def only_new(self, items, name, value):
         return items.filter(is_seen=False) if value else items

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from decimal import Decimal
@@ -163,7 +164,8 @@ def credit_seats(registrations: Iterable[Registration], reason: str, user: User 
             reverse_write_off(invoice=invoice, user=user)
         issue_credit_note(invoice=invoice, reason=reason, line_amounts=amounts, in_background=True, user=user)
         if loss:
-            get_refusal(write_off, invoice=invoice, reason=loss.reason, user=user)  # Nothing may be left.
+            with suppress(BusinessRuleError):  # Nothing may be left.
+                write_off(invoice=invoice, reason=loss.reason, user=user)
 
 
 @transaction.atomic

@@ -79,7 +79,7 @@ class SeatFilterSet(AsOfDateFilterSet):
 
     class Meta:
         model = Seat
-        fields = []
+        fields: list[str] = []
 
     def filter_status(self, queryset, name, value):
         """Filter by status in Python, because the status depends on all the past mandates."""
@@ -102,7 +102,7 @@ class MandateFilterSet(TermFilterSet):
 
     class Meta:
         model = Mandate
-        fields = []
+        fields: list[str] = []
 
 
 # The dashboard panel of the seats that need attention.

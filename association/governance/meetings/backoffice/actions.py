@@ -35,7 +35,7 @@ class MeetingActionView(TransitionView):
             service checks more than that sets `guard` instead.
     """
 
-    meeting_action = None
+    meeting_action: MeetingAction
     service_argument = "meeting"
 
     @classmethod

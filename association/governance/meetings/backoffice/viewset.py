@@ -87,7 +87,7 @@ class MeetingFilterSet(WagtailFilterSet):
 
     class Meta:
         model = Meeting
-        fields = []
+        fields: list[str] = []
 
     def filter_when(self, queryset, name, value):
         """Filter on upcoming or past meetings. A meeting still open after its planned end is not past."""

@@ -100,7 +100,8 @@ def add_item(
     item.save()
     items = list(meeting.items.filter(regime=item.regime))
     if after in items:
-        items.insert(items.index(after) + 1, items.pop())
+        added = items.pop()
+        items.insert(items.index(after) + 1, added)
         _renumber_items(items)
     log_meeting_action(meeting, "governance.change_agenda", user, changes={"agenda": [None, item.title]})
     return item
@@ -159,6 +160,7 @@ def restore_item(*, item: AgendaItem, user: User | None = None) -> AgendaItem:
         removed_at = row.removed_at
         row.removed_at = None
         AgendaDocument.with_removed.filter(item=row, removed_at=removed_at).update(removed_at=None)
+        # The resolutions withdrawn with the item were stamped with the time of its removal.
         withdrawn = row.resolutions.filter(state=VoteState.WITHDRAWN, updated_at=removed_at)
         withdrawn.update(state=VoteState.PREPARED)
         row.save(update_fields=["removed_at"])

@@ -55,7 +55,7 @@ class ResolutionFilterSet(WagtailFilterSet):
 
     class Meta:
         model = Resolution
-        fields = []
+        fields: list[str] = []
 
     def filter_follow(self, queryset, name, value):
         if value == "done":

@@ -340,7 +340,7 @@ class ConfirmationFilterSet(WagtailFilterSet):
 
     class Meta:
         model = Confirmation
-        fields = []
+        fields: list[str] = []
 
 
 class ConfirmationViewSet(RecordViewSet):

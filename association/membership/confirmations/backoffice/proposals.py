@@ -195,7 +195,7 @@ class ProposalFilterSet(WagtailFilterSet):
 
     class Meta:
         model = ChangeProposal
-        fields = []
+        fields: list[str] = []
 
 
 def format_changed_fields(proposal: ChangeProposal) -> str:

@@ -139,7 +139,7 @@ class DueFilterSet(WagtailFilterSet):
 
     class Meta:
         model = Due
-        fields = []
+        fields: list[str] = []
 
     def filter_unpaid(self, queryset, name, value):
         return queryset.filter(pk__in=Due.objects.owed().order_by().values("pk")) if value else queryset

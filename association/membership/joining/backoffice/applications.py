@@ -189,7 +189,7 @@ class ApplicationFilterSet(WagtailFilterSet):
 
     class Meta:
         model = Application
-        fields = []
+        fields: list[str] = []
 
 
 class ApplicationViewSet(RecordViewSet):

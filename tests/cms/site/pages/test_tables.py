@@ -6,6 +6,7 @@ from hypothesis import strategies as st
 
 from cms.site.pages.blocks.figures import GridComparison, TableBlock
 from cms.site.pages.tables import clean_table, read_table
+from tests.whitespace import collapse_whitespace
 
 DOSES = (
     '<table><thead><tr><th rowspan="2">Protocole</th><th colspan="2">Dose</th></tr>'
@@ -66,12 +67,12 @@ def test_tab_separated_table_reads_the_same_once_edited():
     assert edited.startswith("<table><thead><tr><th>Seuil")
     before, after = (block.render(block.to_python({"cells": cells})) for cells in (former, edited))
     assert before == after
-    assert '<th scope="row">PNN &lt;b 1</th><td class="number">1\u202f200</td>' in before
+    assert '<th scope="row">PNN &lt;b 1</th><td class="number">1\u202f200</td>' in collapse_whitespace(before)
 
 
 def test_page_shows_merged_cells_and_citations():
     block = TableBlock()
-    page = block.render(block.to_python({"cells": DOSES}))
+    page = collapse_whitespace(block.render(block.to_python({"cells": DOSES})))
     assert '<th scope="col" colspan="2">Dose</th>' in page
     assert '<th scope="row" rowspan="2">FOLFOX <a href="#ref-4">[4]</a></th>' in page
     assert "<tr><td>PNN &lt; 10<sup>9</sup></td>" in page
