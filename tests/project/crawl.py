@@ -92,6 +92,7 @@ def get_export_text(visitor, url, kind):
     if "?" in url:
         return ""
     with skip_rendering(), visitor.request("get", f"{url}?export={kind}") as response:
+        assert response.status_code < 500, f"The {kind} export of {url} fails."
         return get_response_text(response) if "Content-Disposition" in response else ""
 
 

@@ -7,7 +7,7 @@ from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSect
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.errors import get_refusal
 from cms.core.french import format_large_count
-from newsletter.audiences.backoffice.segment_forms import get_condition_rows
+from newsletter.audiences.backoffice.segment_forms import describe_conditions, get_condition_rows
 from newsletter.audiences.backoffice.segment_views import RecipientCountView, SegmentFormView, preview_segment
 from newsletter.audiences.criteria import check_segments
 from newsletter.audiences.models import Contact, Segment
@@ -48,7 +48,7 @@ class SegmentViewSet(RecordViewSet):
     list_display = ["name", AbsoluteDateColumn("updated_at", label="Modifié le", sort_key="updated_at")]
     export = [
         ("Segment", "name"),
-        ("Conditions", lambda segment: [" ".join(line) for line in get_condition_rows(segment)]),
+        ("Conditions", lambda segment: describe_conditions(segment.lines)),
     ]
 
     def get_urlpatterns(self):

@@ -356,6 +356,11 @@ def test_segment_is_built_row_by_row_and_counted(manager_client, newsletter, doc
     assert manager_client.get(reverse("segment:edit", args=[segment.pk])).status_code == 200
 
 
+def test_export_of_segments_describes_their_conditions(manager_client, segment):
+    export = manager_client.get(reverse("segment:index"), {"export": "csv"})
+    assert "Médecins;Profession\u00a0: Médecin" in export.getvalue().decode()
+
+
 def test_changing_criterion_clears_selected_values(manager_client, newsletter, doctor):
     specialty = Specialty.objects.get(pk=doctor.pk)  # The same primary key, in another table.
     data = typed(("and", "specialty", [str(specialty.pk)], "profession"))
