@@ -51,7 +51,39 @@ def html_to_parts(html: str) -> list[str | dict]:
         if label in targets and link.text_content().strip():
             link.set("to", label)
             targets[label].set("label", label)
-    return _convert_children(root)
+    return _convert_block(root)
+
+
+def _convert_block(element: HtmlElement) -> list[str | dict]:
+    """Convert the children of an element that starts and ends a line, such as a paragraph or a cell."""
+    return _trim_spaces(_convert_children(element))
+
+
+def _trim_spaces(parts: list[str | dict]) -> list[str | dict]:
+    """Remove the spaces that a browser ignores but Typst would print, such as a template's indentation."""
+    previous = " "
+    texts = list(_find_texts(parts))
+    for siblings, index in texts:
+        if isinstance(siblings[index], dict):  # A line break.
+            previous = " "
+            continue
+        if previous.endswith(" "):
+            siblings[index] = siblings[index].lstrip(" ")
+        previous = siblings[index] or previous
+    for siblings, index in reversed(texts):
+        if isinstance(siblings[index], str) and siblings[index]:
+            siblings[index] = siblings[index].rstrip(" ")
+            break
+    return [part for part in parts if part]
+
+
+def _find_texts(parts: list) -> Iterator[tuple[list, int]]:
+    """Yield the list and the index of each string and line break, including those inside inline nodes."""
+    for index, part in enumerate(parts):
+        if isinstance(part, str) or part["tag"] == "break":
+            yield parts, index
+        elif _is_inline(part):
+            yield from _find_texts(part["children"])
 
 
 def _convert_children(element: HtmlElement) -> list[str | dict]:
@@ -89,6 +121,8 @@ def _collapse_whitespace(text: str | None) -> str:
 
 
 def _node(tag: str, children: list, **attributes: object) -> list[str | dict]:
+    if tag not in INLINE_NODE_TYPES | {"list", "enum", "table"}:
+        children = _trim_spaces(children)
     return [{"tag": tag, "children": children, **attributes}]
 
 
@@ -121,7 +155,7 @@ def _convert_element(element: HtmlElement) -> list[str | dict]:
     if tag in SCRIPT_CHARACTERS:
         return _convert_script(element)
     if tag in ("ul", "ol") and not element.get("data-part"):
-        items = [_convert_children(item) for item in element.findall("li")]
+        items = [_convert_block(item) for item in element.findall("li")]
         return _node("list" if tag == "ul" else "enum", items)
     if tag == "table":
         return _convert_table(element)
@@ -146,7 +180,7 @@ def _convert_script(element: HtmlElement) -> list[str | dict]:
 def _convert_table(element: HtmlElement) -> list[str | dict]:
     """Return a table whose children are its rows of cells. Every row must fill the width of the table."""
     rows = [[_convert_cell(cell) for cell in row.iterchildren("th", "td")] for row in element.iter("tr")]
-    caption = [_convert_children(child) for child in element.findall("caption")]
+    caption = [_convert_block(child) for child in element.findall("caption")]
     # Typst never breaks a header: one that could be taller than a page is printed as ordinary rows.
     header_rows = len(element.xpath("thead[string-length(normalize-space()) < 600][count(.//br) < 30]/tr"))
     return _node("table", rows, header_rows=header_rows, caption=caption) if any(rows) else []
@@ -154,4 +188,4 @@ def _convert_table(element: HtmlElement) -> list[str | dict]:
 
 def _convert_cell(cell: HtmlElement) -> dict:
     spans = {name: int(cell.get(name, 1)) for name in ("colspan", "rowspan")}
-    return {"children": _convert_children(cell), "is_title": cell.tag == "th", **spans}
+    return {"children": _convert_block(cell), "is_title": cell.tag == "th", **spans}

@@ -135,3 +135,11 @@ def test_large_picture_can_be_enlarged_except_on_paper(site, client):
     enlarged = image.renditions.get(filter_spec=ENLARGED_SPEC)
     assert f'href="{enlarged.url}">Voir l’image en grand' in client.get(page.url).text
     assert "en grand" not in parse_pdf(client.get(f"{page.url}a-imprimer/").content).words
+
+
+def test_pdf_does_not_print_the_indentation_of_a_template():
+    wrapped = "<ul>\n <li>\n Dose\n <b>\n 2 mg</b>\n <span>\n le soir<br>\n à jeun\n </span>\n </li>\n</ul>"
+    [bullets] = html_to_parts(wrapped)
+    dose = {"tag": "strong", "children": ["2 mg"]}
+    line_break = {"tag": "break", "children": []}
+    assert bullets["children"] == [["Dose ", dose, " ", "le soir", line_break, "à jeun"]]

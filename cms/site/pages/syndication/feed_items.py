@@ -10,9 +10,9 @@ from urllib.parse import urljoin
 from django.http import HttpRequest
 from django.template.loader import render_to_string
 from django.utils import timezone
-from django.utils.html import strip_tags
 
 from cms.core.cleaners import normalize_text
+from cms.core.rich_text import html_to_text
 from cms.site.pages.agenda import AgendaEntry, get_entries
 from cms.site.pages.agenda.listing import AgendaFilters
 from cms.site.pages.models import EventIndexPage, NewsIndexPage, NewsPage, Theme
@@ -71,8 +71,8 @@ def get_agenda_feed_items(request: HttpRequest, index: EventIndexPage) -> list[F
 
 
 def _make_agenda_item(entry: AgendaEntry, index_url: str) -> FeedItem:
-    when = strip_tags(render_to_string("cms/site/pages/includes/event_when.html", {"entry": entry}))
-    parts = [when.strip(), entry.place, f"organisé par {entry.organiser}" if entry.organiser else ""]
+    when = html_to_text(render_to_string("cms/site/pages/includes/event_when.html", {"entry": entry}))
+    parts = [when, entry.place, f"organisé par {entry.organiser}" if entry.organiser else ""]
     where_and_when = " · ".join(part for part in parts if part)
     return FeedItem(
         uid=entry.uid,
