@@ -90,7 +90,7 @@ def vote(browser: Browser, rank: int) -> None:
 
     def poll(page):
         time.sleep(POLL_SECONDS)
-        url = re.search(r'id="vote" hx-get="([^"]+)"', page)[1]
+        url = re.search(r'id="vote"\s+hx-get="([^"]+)"', page)[1]
         return browser.request(url, expected=(200, 204)) or page
 
     time.sleep(POLL_SECONDS * rank / PEOPLE)
@@ -100,7 +100,7 @@ def vote(browser: Browser, rank: int) -> None:
         if time.monotonic() > deadline:
             raise RefusedError("no ballot was shown")
         page = poll(page)
-    fields = dict(re.findall(r'name="(scrutin|envoi|pour)" value="(\w+)"', page))
+    fields = dict(re.findall(r'name="(scrutin|envoi|pour)"\s+value="(\w+)"', page))
     browser.request(VOTE, fields | {"choix": "for"}, expected=(302,))
     poll(poll(browser.request(VOTE)))
 

@@ -120,7 +120,7 @@ class Browser:
         """Load the page and store its form fields and CSRF cookie."""
         answer, page = send_request(port, "GET", self.path, {})
         csrf_cookie = re.search(r"csrftoken=[^;]+", "; ".join(answer.headers.get_all("Set-Cookie", ())))[0]
-        fields = re.findall(r'name="(csrfmiddlewaretoken|scrutin|envoi|pour)" value="(\w+)"', page)
+        fields = re.findall(r'name="(csrfmiddlewaretoken|scrutin|envoi|pour)"\s+value="(\w+)"', page)
         self.form = urlencode([*fields, *self.answers.items()])
         self.headers = {"Cookie": csrf_cookie, "Content-Type": "application/x-www-form-urlencoded"}
 

@@ -55,7 +55,7 @@ class _TextExtractor(HTMLParser):
         elif tag == "a" and self.link:
             url = self.link.removeprefix("mailto:")
             if url != self.link_text.strip():
-                self.blocks[-1] += f" :\n{url}\n"
+                self.blocks[-1] = self.blocks[-1].rstrip(" ") + f" :\n{url}\n"
             self.link = None
 
     def handle_data(self, data: str) -> None:

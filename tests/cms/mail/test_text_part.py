@@ -12,6 +12,7 @@ from cms.mail.rendering import render_email
         ("<p>Bonjour   <b>Éva</b>,\n   merci.</p><p>Fin</p>", "Bonjour Éva, merci.\n\nFin\n"),
         ("<h1>Titre</h1><ul><li>un</li><li>deux</li></ul>", "Titre\n\n– un\n– deux\n"),
         ('<p><a href="https://r.invalid/a">Lire</a></p>', "Lire :\nhttps://r.invalid/a\n"),
+        ('<p><a href="https://r.invalid/a">\n  Lire\n</a></p>', "Lire :\nhttps://r.invalid/a\n"),
         ('<p>Voir <a href="https://r.invalid/">https://r.invalid/</a></p>', "Voir https://r.invalid/\n"),
         ('<p>Écrire à <a href="mailto:a@r.invalid">a@r.invalid</a></p>', "Écrire à a@r.invalid\n"),
         (
