@@ -44,7 +44,8 @@ def collapse_whitespace(html: str) -> str:
         elif follows_text and is_space_pending and not token.startswith("</"):
             parts.append(" ")
             follows_text = False
-        parts.append(token if match["raw"] else _collapse_tag(token))
+        tag, bracket, raw_content = token.partition(">")
+        parts.append(_collapse_tag(tag + bracket) + raw_content)
     return "".join(parts)
 
 

@@ -287,7 +287,7 @@ def test_error_report_is_deduplicated_answered_then_purged(client, staff_client,
 def test_facility_shows_the_operation_and_the_ages_that_it_is_licensed_for(client):
     def get_tags(query):
         page = client.get(f"/etablissements/?{query}").text
-        return dict(re.findall(r'>(\w+)</a> (?:<span class="tag tag--teal">([^<]+)</span>)?</p>', page))
+        return dict(re.findall(r'>(\w+)</a>(?: <span class="tag tag--teal">([^<]+)</span>)?</p>', page))
 
     care_factories.create_facility("Tous", "PTS05", "ME030", "ME037")
     care_factories.create_facility("Chimio", "PTS05", "ME044")

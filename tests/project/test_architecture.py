@@ -77,13 +77,14 @@ def test_rules_import_only_pure_django_modules():
 
 
 def find_matching_lines(pattern, paths):
-    """Return the location and text of each line of these files that matches the pattern."""
-    return [
-        f"{path.relative_to(ROOT)}:{number}: {line.strip()}"
-        for path in paths
-        for number, line in enumerate(path.read_text().splitlines(), 1)
-        if pattern.search(line)
-    ]
+    """Return the location and text of each match in these files. A match may span lines, as a tag does."""
+    matches = []
+    for path in paths:
+        text = path.read_text()
+        for match in pattern.finditer(text):
+            number = text.count("\n", 0, match.start()) + 1
+            matches.append(f"{path.relative_to(ROOT)}:{number}: {match[0]}")
+    return matches
 
 
 def test_templates_carry_no_inline_script_style_or_handler():

@@ -11,7 +11,7 @@ from cms.core.french import add_article, elide, format_count
 
 #: A preposition typed before a variable that holds the name of a person, an organisation or a town.
 UNELIDED_NAME_PATTERN = re.compile(
-    r"\b(?:de|que|à) \{\{ (?:[\w.]+\.)?(?:person|formal_name|participant|organisation|town|town\.name) \}\}"
+    r"\b(?:de|que|à)\s+\{\{ (?:[\w.]+\.)?(?:person|formal_name|participant|organisation|town|town\.name) \}\}"
 )
 
 

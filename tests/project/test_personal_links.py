@@ -65,7 +65,19 @@ class Anything:
         return 0
 
     def __iter__(self):
-        return iter([(Anything("label"), Anything("address"))])
+        return iter([AnyRow((Anything("label"), Anything("address")))])
+
+
+class AnyRow(tuple):
+    """An item of a stubbed list, which a template may unpack as a pair or read as a record."""
+
+    @property
+    def session(self):
+        return Anything("session")
+
+    @property
+    def dates_display(self):
+        return Anything("dates")
 
 
 def render_with_stubs(template):
