@@ -37,7 +37,7 @@ def follow_email_link(page, subject):
 def set_up_totp(page):
     """Activate TOTP with the secret shown on the page."""
     secret = page.locator("#authenticator_secret").inner_text()
-    page.get_by_label(re.compile("^Code")).fill(get_totp_code(secret))
+    page.get_by_label(re.compile(r"^\s*Code")).fill(get_totp_code(secret))
     page.get_by_role("button", name="Activer").click()
 
 

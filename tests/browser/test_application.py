@@ -38,7 +38,7 @@ def open_mail(page, address, subject):
 def fill(page, fieldset, **values):
     group = page.get_by_role("group", name=fieldset, exact=True)
     for label, value in values.items():
-        group.get_by_label(re.compile(rf"^{label}")).fill(value)
+        group.get_by_label(re.compile(rf"^\s*{label}")).fill(value)
 
 
 def test_online_application_leads_to_membership(open_page, open_page_as_role, assert_accessible):

@@ -99,9 +99,18 @@ def test_other_modules_neither_modify_a_framework_nor_import_allauth_internals()
 
 
 #: Names that Django documents despite their underscore, and those of named tuples.
-DOCUMENTED_NAMES = {"_base_manager", "_default_manager", "_meta", "_state", "_asdict", "_fields", "_replace"}
+DOCUMENTED_NAMES = {
+    "_base_manager",
+    "_db",
+    "_default_manager",
+    "_meta",
+    "_state",
+    "_asdict",
+    "_fields",
+    "_replace",
+}
 #: The private names of other libraries, which docs/architecture.md lists.
-LIBRARY_NAMES = {"_create_connection", "_exit", "_inline", "_p", "_r", "_tbl", "_tr"}
+LIBRARY_NAMES = {"_Element", "_create_connection", "_exit", "_inline", "_p", "_r", "_tbl", "_tr"}
 
 
 @pytest.mark.lint

@@ -9,9 +9,8 @@ from django.utils import timezone
 from django.utils.formats import number_format
 from django.views.generic import TemplateView
 from django_tasks_db.models import DBTaskResult
-from wagtail.admin.views.generic import WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
-from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.modules import is_available
 from cms.ops.jobs import health, registry
 from cms.ops.jobs.late_jobs import get_job_states, is_late
