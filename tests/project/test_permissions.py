@@ -157,13 +157,14 @@ def test_only_expected_url_patterns_are_duplicated():
         "/_util/authenticate_with_password/<int:page_view_restriction_id>/<int:page_id>/",
         "/documents/authenticate_with_password/<int:restriction_id>/",
     ]
-    admin = ["/admin/account/", "/admin/collections/<int:pk>/", "/admin/documents/edit/<int:document_id>/"]
+    admin = ["/admin/reports/workflow_tasks/", "/admin/reports/workflow_tasks/results/"]
+    admin += ["/admin/collections/<int:pk>/", "/admin/documents/edit/<int:document_id>/"]
     admin += ["/admin/images/<int:image_id>/", "/admin/redirects/import/"]
     admin += ["/admin/reports/site-history/", "/admin/reports/site-history/results/"]
-    admin += ["/admin/reports/workflow_tasks/", "/admin/reports/workflow_tasks/results/"]
     admin += ["/admin/settings/<slug:app_name>/<slug:model_name>/<int:pk>/"]
-    served = ["/documents/<a>/<b>", *wrapped, "/<a>"]  # Our view of pages wraps Wagtail's.
-    assert duplicated == ["/admin/login/", "/_util/login/", *shared, *admin, *served]
+    accounts = ["/admin/login/", "/_util/login/", "/admin/account/", *wrapped]
+    served = ["/documents/<a>/<b>", *shared, "/<a>"]  # Our view of pages wraps Wagtail's.
+    assert duplicated == [*accounts, *admin, *served]
 
 
 def test_permission_table_has_no_errors_and_restricts_admin_urls():
