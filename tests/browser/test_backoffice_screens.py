@@ -65,7 +65,7 @@ def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(
     expect(summary).to_be_hidden()
 
     page.get_by_role("tab", name="Cotisations").click()
-    assert page.url.endswith("#onglet-cotisations-et-factures")
+    page.wait_for_url("**/*#onglet-cotisations-et-factures")
     page.reload()
     expect(dues).to_be_visible()
     expect(summary).to_be_hidden()

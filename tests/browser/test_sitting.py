@@ -22,6 +22,8 @@ SECRETARY = Role.GOVERNANCE_SECRETARY
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 #: Milliseconds. The console polls every four seconds, on a machine that may be busy.
 POLL_TIMEOUT_MS = 20_000
+#: Finds and measures in one step. `bounding_box()` takes two, and a poll may replace the element in between.
+READ_WIDTH = "(selector) => document.querySelector(selector).offsetWidth"
 
 
 @pytest.fixture
@@ -105,8 +107,9 @@ def test_item_in_hand_takes_the_main_column(open_page_as_role, meeting, assert_a
     expect(page.locator("#console-current-title")).to_be_in_viewport()
     page.set_viewport_size({"width": 1280, "height": 800})
     write_resolution(page, "Le rapport moral est approuvé.")
-    item, agenda = (page.get_by_role("region", name=name) for name in ("Rapport moral", "Ordre du jour"))
-    assert item.bounding_box()["width"] > agenda.bounding_box()["width"]
+    item = page.get_by_role("region", name="Rapport moral")
+    agenda = page.get_by_role("region", name="Ordre du jour")
+    assert page.evaluate(READ_WIDTH, ".console-current") > page.evaluate(READ_WIDTH, ".console-agenda")
     expect(agenda).to_be_in_viewport()
     with page.expect_response("**/note/"):
         item.get_by_label("Résumé des débats").fill("Aucune question.")
