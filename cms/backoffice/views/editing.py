@@ -1,8 +1,5 @@
 """Create, edit and delete views of `RecordViewSet`."""
 
-# Wagtail has no annotations, so mypy infers that its labels can only be lazy translations.
-# mypy: disable-error-code="assignment"
-
 from __future__ import annotations
 
 from typing import Any, cast
