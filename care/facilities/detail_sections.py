@@ -63,7 +63,7 @@ class FacilityRecordViewSet(RecordViewSet):
     edit_view_class = FacilityRecordEditView
 
 
-def _add_creation_link(
+def _offer_creation_or_hide(
     section: TableSection, model_name: str, label: str, organisation: Organisation, user: User
 ) -> TableSection | None:
     """Offer to add a row if the organisation is a health facility. Otherwise hide an empty section."""
@@ -87,7 +87,7 @@ def build_attachments_section(organisation: Organisation, user: User) -> TableSe
     ]
     headings = ["Établissement", "3C", "À partir du", "Jusqu’au"]
     section = TableSection("Rattachements aux 3C", headings, rows, "Aucun.", tab=OFFER_TAB)
-    return _add_creation_link(section, "centreattachment", "Rattacher à un 3C", organisation, user)
+    return _offer_creation_or_hide(section, "centreattachment", "Rattacher à un 3C", organisation, user)
 
 
 @sections.register_section_for("care.view_associatedsite")
@@ -106,7 +106,7 @@ def build_associated_sites_section(organisation: Organisation, user: User) -> Ta
     ]
     headings = ["Site associé", "Établissement autorisé", "Convention du", "Statut"]
     section = TableSection("Sites associés", headings, rows, "Aucun.", tab=OFFER_TAB)
-    return _add_creation_link(section, "associatedsite", "Ajouter un site associé", organisation, user)
+    return _offer_creation_or_hide(section, "associatedsite", "Ajouter un site associé", organisation, user)
 
 
 @sections.register_section_for("care.view_declaredactivity")
@@ -123,7 +123,7 @@ def build_declared_activity_section(organisation: Organisation, user: User) -> T
     ]
     headings = ["Activité", "Année", "Déclaré", "Seuil"]
     section = TableSection("Activité déclarée", headings, rows, "Aucune.", tab=OFFER_TAB)
-    return _add_creation_link(section, "declaredactivity", "Ajouter une activité", organisation, user)
+    return _offer_creation_or_hide(section, "declaredactivity", "Ajouter une activité", organisation, user)
 
 
 @sections.register_section_for("care.view_dccdeployment")
@@ -141,4 +141,4 @@ def build_dcc_section(organisation: Organisation, user: User) -> TableSection | 
     section = TableSection("Déploiement du DCC", headings, rows, "Non suivi.", tab=OFFER_TAB)
     if rows:
         return section
-    return _add_creation_link(section, "dccdeployment", "Suivre le déploiement", organisation, user)
+    return _offer_creation_or_hide(section, "dccdeployment", "Suivre le déploiement", organisation, user)

@@ -139,10 +139,15 @@ def _section(
 def _summary(session: CourseSession) -> Iterator[dict]:
     """Yield the table of what is missing for each kind of evidence."""
     [proofs] = get_session_proofs([session])
-    rows = [
-        [capfirst(proof.label), proofs.gaps.get(proof, "Aucun") or "En attente des noms des participants"]
-        for proof in ProofKind
-    ]
+    rows = []
+    for proof in ProofKind:
+        if proof not in proofs.gaps:
+            missing = "Aucun"
+        elif proofs.gaps[proof]:
+            missing = proofs.gaps[proof]
+        else:
+            missing = "En attente des noms des participants"
+        rows.append([capfirst(proof.label), missing])
     text = "Ce dossier est incomplet." if proofs.gaps else "Ce dossier est complet."
     if not _get_charter_in_force(session):
         text += "\nAucun dossier de financement n’était en vigueur le premier jour de la session."

@@ -101,8 +101,11 @@ def _read_camt_entry(entry: Element, account: str) -> list[Transaction]:
         raise BusinessRuleError("Le montant ou son sens manque.")
     for amount in _find_all(entry, "Amt"):
         check_currency(amount.get("Ccy", ""))
-    shares = [(_read_camt_amount(detail, direction) or 0, [detail]) for detail in details]
-    if not all(share for share, _ in shares) or sum(share for share, _ in shares) != total:
+    amounts = [_read_camt_amount(detail, direction) or Decimal(0) for detail in details]
+    details_add_up = all(amounts) and sum(amounts) == total
+    if details_add_up:
+        shares = [(share, [detail]) for share, detail in zip(amounts, details, strict=True)]
+    else:
         shares = [(total, details)]
     kind = KINDS_BY_CODE.get(_find_text(entry, "BkTxCd/Domn/Fmly/SubFmlyCd"), Kind.ORDINARY)
     if _find_text(entry, "RvslInd") in ("true", "1") or _find_all(entry, ".//RtrInf"):
@@ -117,7 +120,7 @@ def _read_camt_entry(entry: Element, account: str) -> list[Transaction]:
         label = join_label(
             *(text for text in texts if text != "NOTPROVIDED"), _find_text(entry, "AddtlNtryInf")
         )
-        transactions.append(Transaction(day, Decimal(share), label, kind, account))
+        transactions.append(Transaction(day, share, label, kind, account))
     return transactions
 
 

@@ -119,9 +119,10 @@ def change_item(*, item: AgendaItem, user: User | None = None, **values: object)
     changes = apply_changes(row, values)
     _check_item(meeting, row, is_new_decision=not {"title", "kind", "regime"}.isdisjoint(changes))
     is_made_public = "audience" in changes and row.audience == AgendaItem.Audience.EVERYONE
-    if is_made_public and (minutes := row.documents.exclude(source_meeting=None).first()):
+    if is_made_public and (members_document := row.documents.exclude(source_meeting=None).first()):
         raise BusinessRuleError(
-            f"« {minutes} » est réservé aux membres : retirez ce document avant de rendre le point public."
+            f"« {members_document} » est réservé aux membres : "
+            "retirez ce document avant de rendre le point public."
         )
     if "regime" in changes:
         row.order = _get_last_order(meeting, row.regime) + 1
