@@ -40,7 +40,7 @@ def test_page_opens_on_the_essential_and_the_contents_and_every_link_has_its_tar
     assert links - set(re.findall('id="([^"]+)"', html)) == {"ref-99"}
 
 
-def test_essentials_of_several_chapters_stay_in_their_place():
+def test_essentials_of_several_chapters_stay_in_their_place(db):
     displayed = public_page.load_stream_fields(GuidelinePage(body=[ESSENTIAL, ESSENTIAL]))
     assert (displayed["essential"], len(displayed["blocks"])) == (None, 2)
 

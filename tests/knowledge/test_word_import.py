@@ -337,7 +337,7 @@ def test_summary_is_a_box_only_if_whole_and_always_replaces_the_former_one(end, 
     assert "85" not in str(merged)
 
 
-def test_reviewers_see_a_dose_that_changes_column():
+def test_reviewers_see_a_dose_that_changes_column(db):
     before, after = (
         GuidelinePage(body=[{"type": "table", "value": {"cells": f"<table><tr>{cells}</tr></table>"}}])
         for cells in ("<td>85</td><td></td>", "<td></td><td>85</td>")
