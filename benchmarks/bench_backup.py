@@ -33,6 +33,7 @@ def benchmark():
 
 
 def measure_round_trip(folder, environment):
+    from django.core.cache import cache
     from django.db import connection
 
     from benchmarks.people import fill
@@ -42,6 +43,7 @@ def measure_round_trip(folder, environment):
     media.mkdir(parents=True)
     for rank in range(FILES):
         (media / f"{rank}.bin").write_bytes(os.urandom(FILE_BYTES))
+    cache.clear()  # A backup leaves the cache out.
     before = get_checksums(folder)
     connection.close()
 
