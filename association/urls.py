@@ -29,6 +29,7 @@ urlpatterns = [
     path("recherche/communes/", town_suggestions, name="town_suggestions"),
     path("reunions/sondage/<str:token>/", DatePollAnswerView.as_view(), name="date_poll_answer"),
     path("reunions/", include("association.groups.answer_page")),
+    path("rejoindre-un-groupe/", include("association.groups.join_pages")),
     path("vote/", include("association.governance.votes.voting_code_page")),
     path("seances/", include("association.governance.meetings.convocation_link")),
     path("seances/", include("association.governance.meetings.approval_pages")),

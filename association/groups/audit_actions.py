@@ -10,6 +10,9 @@ GROUP_ACTION_LABELS = {
     "groups.correct_history": "Correction de l’historique d’un groupe",
 }
 ROLE_ACTION_LABELS = {
+    "groups.request_to_join": "Demande pour rejoindre le groupe",
+    "groups.accept_request": "Demande acceptée",
+    "groups.decline_request": "Demande refusée",
     "groups.add_role": "Entrée dans un groupe",
     "groups.end_role": "Fin d’un rôle dans un groupe",
     "groups.correct_role": "Correction d’un rôle dans un groupe",

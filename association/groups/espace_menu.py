@@ -1,13 +1,17 @@
 """The menu entry and the dashboard tasks of working groups in Mon espace."""
 
+from typing import cast
+
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 
 from association.groups.espace.my_tasks import get_assigned_actions, get_upcoming_invitations
 from association.groups.espace.pages import get_accessible_groups
+from association.groups.models import JoinRequest, WorkingGroup
 from association.people.espace.pages import get_linked_person
 from association.people.espace.registry import EspacePanel, Section, register_entry, register_espace_panel
+from association.people.models import User
 from cms.core.dated import today
 
 
@@ -35,6 +39,21 @@ def get_invitation_tasks(request: HttpRequest) -> list[EspacePanel] | None:
             due=invitation.meeting.day,
         )
         for invitation in get_upcoming_invitations(person).filter(answer="")
+    ]
+
+
+@register_espace_panel(order=32)
+def get_join_request_tasks(request: HttpRequest) -> list[EspacePanel]:
+    """Return a task for each request to join a group that the signed-in person leads."""
+    led_groups = WorkingGroup.objects.led_by(cast(User, request.user))
+    return [
+        EspacePanel(
+            str(join_request),
+            "Cette personne demande à rejoindre le groupe.",
+            reverse("lead_join_request", args=[join_request.group.slug, join_request.pk]),
+            action="Répondre",
+        )
+        for join_request in JoinRequest.objects.pending().filter(group__in=led_groups).select_related("group")
     ]
 
 

@@ -15,4 +15,13 @@ for name, label in MEETING_MAIL_KIND_LABELS.items():
         f"groups.{name}", label, resend_advice="Relancez la personne depuis la fiche de la réunion."
     )
 kinds.register("groups.added", "Ajout à un groupe de travail")
+kinds.register(
+    "groups.join_confirmation", "Confirmation d’une demande pour rejoindre un groupe", is_secret=True
+)
+kinds.register(
+    "groups.join_request",
+    "Demande pour rejoindre un groupe",
+    resend_advice="Répondez à la demande depuis la fiche du groupe.",
+)
+kinds.register("groups.join_declined", "Refus d’une demande pour rejoindre un groupe")
 kinds.register("groups.digest", "Nouveaux documents et comptes rendus d’un groupe")

@@ -10,10 +10,11 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Q, QuerySet
 
-from association.groups.models import Action, GroupDocument, GroupMeeting, GroupRole, Invitee
+from association.groups.models import Action, GroupDocument, GroupMeeting, GroupRole, Invitee, JoinRequest
 from cms.backoffice.soft_deletion import declare_soft_deletable
 from cms.core.dated import ends_after_q, today
 from cms.privacy.mentions import Mentions
+from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, active_until, declare_table
 
 if TYPE_CHECKING:
@@ -64,6 +65,30 @@ declare_table(
     person=("person",),
     active_filter=active_until("end_on"),
     erase=end_roles,
+)
+declare_table(
+    "groups.JoinRequest",
+    "Demandes pour rejoindre un groupe de travail",
+    purpose=PROCESSING_PURPOSE,
+    retention="Six mois, ou sept jours si la demande n’est pas confirmée",
+    erasure=Erasure.DELETE,
+    address=("email",),
+)
+declare_retention(
+    "groups.join_requests",
+    "Demandes pour rejoindre un groupe",
+    months=6,
+    basis="Le temps de répondre à la demande et d’en assurer le suivi",
+    find_expired=lambda cutoff: JoinRequest.objects.filter(created_at__lt=cutoff),
+)
+declare_retention(
+    "groups.unconfirmed_requests",
+    "Demandes non confirmées pour rejoindre un groupe",
+    days=7,
+    basis="L’adresse a pu être saisie par un tiers",
+    find_expired=lambda cutoff: JoinRequest.objects.filter(
+        state=JoinRequest.State.UNCONFIRMED, created_at__lt=cutoff
+    ),
 )
 declare_table(
     "groups.Invitee",

@@ -87,6 +87,17 @@ class GroupRoleQuerySet(DatedQuerySet):
         )
 
 
+class JoinRequestQuerySet(models.QuerySet):
+    def confirmed(self) -> Self:
+        """Exclude the requests that anybody may have typed under another's address."""
+        return self.exclude(state=self.model.State.UNCONFIRMED)
+
+    def pending(self) -> Self:
+        """Filter on the confirmed requests that await an answer, in groups that are not closed."""
+        groups = self.model._meta.get_field("group").related_model.objects
+        return self.filter(state=self.model.State.PENDING, group__in=groups.running().values("pk"))
+
+
 class GroupMeetingQuerySet(models.QuerySet):
     def visible_to(self, user: User, on: date | None = None) -> Self:
         """Filter on the meetings of a user's groups, and those to which they have a valid invitation."""

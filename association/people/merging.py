@@ -85,7 +85,7 @@ def get_trust_rank(person: Person) -> tuple[int, int]:
     Verified records rank first, then those created by staff, then older ones. Somebody who signs up under a
     colleague's name therefore ranks below that colleague.
     """
-    is_external = person.source in (Person.SIGNED_UP, *PersonEmail.THIRD_PARTY_SOURCES)
+    is_external = person.source in (Person.SIGNED_UP, Person.NAMED_BY_LEAD, *PersonEmail.THIRD_PARTY_SOURCES)
     # Staff review an application without verifying identities.
     is_applicant = person.source == PersonEmail.FROM_APPLICATION
     unverified_count = 0

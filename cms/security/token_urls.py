@@ -36,6 +36,8 @@ TOKEN_PATH_PREFIXES = (
     "paiement/inscription",
     "paiement/retour",
     "presence",
+    "rejoindre-un-groupe/reponse",
+    "rejoindre-un-groupe/suivi",
     "reunions/fichier",
     "reunions/reponse",
     "reunions/sondage",

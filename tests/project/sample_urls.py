@@ -20,6 +20,7 @@ from wagtail.models import (
 
 from association.governance.models import Body, GovernancePage
 from association.groups.models import GroupMeeting, GroupsPage, WorkingGroup
+from association.groups.services.join_requests import ApplicantLink
 from association.groups.services.meeting_emails import MeetingAnswerLink
 from association.meetings.date_polls import DatePollLink
 from association.membership.joining.services.applications import ApplicationLink
@@ -39,7 +40,7 @@ from knowledge.models import GuidelinePage, GuidelineReview
 from newsletter.issues.models import Newsletter, NewsletterIndexPage
 from observatory.models import ObservatoryPage
 from steering.models import ProjectsPage
-from tests.association.groups.helpers import make_minutes_link
+from tests.association.groups.helpers import make_join_decision_link, make_minutes_link
 from tests.project.sample_data import billing as billing_data
 from tests.project.sample_data import care as care_data
 from tests.project.sample_data import finance as finance_data
@@ -222,6 +223,13 @@ VALUES = (
         ("/admin/groupmeeting/convoquer/", "pk"): lambda: get_meeting("draft").pk,
         ("/admin/groupmeeting/emarger/", "pk"): lambda: get_meeting("held").pk,
         ("/admin/groupmeeting/publier/", "pk"): lambda: get_meeting("held").pk,
+        ("/admin/group/demandes/", "pk"): lambda: get_first_pk("groups.JoinRequest"),
+        ("/espace/groupes/<slug:slug>/animer/demandes/", "pk"): lambda: get_first_pk("groups.JoinRequest"),
+        ("/rejoindre-un-groupe/", "slug"): lambda: get_active_group().slug,
+        ("/rejoindre-un-groupe/reponse/", "token"): lambda: make_join_decision_link().token,
+        ("/rejoindre-un-groupe/suivi/", "token"): lambda: (
+            ApplicantLink(get_first_row("groups.JoinRequest")).token
+        ),
         ("/reunions/fichier/", "token"): lambda: make_minutes_link().token,
         ("/reunions/reponse/", "token"): lambda: (
             MeetingAnswerLink(get_meeting("convened").invitees.get()).token

@@ -13,6 +13,7 @@ from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import Invoice
 from association.governance.meetings.services.meeting_emails import ConvocationLink
 from association.groups.models import GroupMeeting
+from association.groups.services.join_requests import ApplicantLink
 from association.groups.services.meeting_emails import MeetingAnswerLink
 from association.meetings.date_polls import DatePollLink
 from association.membership import models as members
@@ -30,7 +31,7 @@ from knowledge.models import GuidelineReview
 from newsletter.audiences.services import links as newsletter_links
 from newsletter.issues.models import Newsletter
 from tests import factories
-from tests.association.groups.helpers import make_minutes_link
+from tests.association.groups.helpers import make_join_decision_link, make_minutes_link
 from tests.cms.backoffice.helpers import get_html
 from tests.newsletter.footer_tokens import make_recipient_token
 from tests.project.routes import get_routes
@@ -85,6 +86,7 @@ def get_sent_links():
         "governance_link_vote": convocation,
         "meeting_answer": (MeetingAnswerLink(invitee).token, invitee.person),
         "group_file": (make_minutes_link().token, make_minutes_link().person),
+        "group_join_decision": (make_join_decision_link().token, make_join_decision_link().person),
         "date_poll_answer": (DatePollLink(polled).token, polled.person),
         "sign_texts": (SignatureLink(signing_link).token, representative_person),
         "confirm_organisation": (
@@ -121,6 +123,7 @@ def get_sent_links():
         "follow_application": application,
         "correct_application": application,
         "training_attendance_sheet": registration_data.get_attendance_sheet_token(),
+        "group_join_status": (ApplicantLink(get_first_row("groups.JoinRequest")).token, None),
         "sign_up_confirm": (SignUpLink(SignUpLink.get_queryset().get()).token, None),
         "order_page": (OrderLink(OrderLink.get_queryset().get()).token, None),
         "newsletter_confirm": (

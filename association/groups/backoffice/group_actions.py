@@ -1,23 +1,37 @@
 """Actions on a group: create, suspend, resume, close, correct its creation date."""
 
+from typing import Any
+
 from django import forms
 from django.urls import reverse
 
+from association.groups.join_forms import NameField
 from association.groups.models import StatusPeriod, WorkingGroup
 from association.groups.rules.periods import SOURCE_STATUSES, StatusAction
 from association.groups.services import groups
+from association.groups.services.colleagues import Colleague, find_email_owner
 from association.groups.services.default_groups import create_default_groups
 from association.groups.services.groups import get_meetings_convened_from
+from association.groups.services.new_groups import publish_groups_section, set_up_group
 from association.meetings.backoffice import report_emails
 from association.meetings.schedule import format_meeting_time
 from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.backoffice.transitions import ActionView, TransitionView
+from cms.core.cleaners import canonical_email
 from cms.core.dated import today
 
 DECISION_HELP = "Instance, date et numéro. Exemple : « Conseil d’administration du 12 mars 2026 »."
 
 
 class CreateGroupForm(forms.ModelForm):
+    lead_email = forms.EmailField(
+        label="Adresse e-mail de l’animateur",
+        max_length=254,
+        required=False,
+        help_text="Si le réseau ne connaît pas encore cette personne, indiquez aussi son nom.",
+    )
+    lead_first_name = NameField("Prénom de l’animateur", required=False)
+    lead_last_name = NameField("Nom de l’animateur", required=False)
     start_on = DatePickerField(
         "Actif à partir du",
         initial=today,
@@ -27,8 +41,28 @@ class CreateGroupForm(forms.ModelForm):
 
     class Meta:
         model = WorkingGroup
-        fields = ["name", "kind", "tumour_site", "mission"]
+        fields = ["name", "kind", "tumour_site", "mission", "is_published"]
         widgets = {"mission": forms.Textarea(attrs={"rows": 3})}
+
+    def clean(self) -> dict[str, Any]:
+        """Replace the three fields of the lead with `lead`, which is None if they are empty."""
+        super().clean()
+        data = self.cleaned_data
+        if self.errors:
+            return data
+        lead = Colleague(
+            canonical_email(data.pop("lead_email")), data.pop("lead_last_name"), data.pop("lead_first_name")
+        )
+        if not lead.email:
+            if lead.last_name or lead.first_name:
+                raise forms.ValidationError({"lead_email": "Indiquez l’adresse e-mail de l’animateur."})
+            return data | {"lead": None}
+        if not lead.last_name:
+            owner = find_email_owner(lead)
+            if owner is None:
+                raise forms.ValidationError({"lead_last_name": "Indiquez le nom de l’animateur."})
+            lead = Colleague(lead.email, owner.last_name, owner.first_name)
+        return data | {"lead": lead}
 
 
 class GroupTransitionForm(forms.Form):
@@ -70,12 +104,15 @@ class CreateGroupView(ActionView):
     form_class = CreateGroupForm
     success_message = "le groupe est créé."
     consequences = [
-        "Le groupe est actif à partir du jour choisi. Ajoutez-y ensuite son animateur et ses membres.",
-        "Une page lui est consacrée sur le site. Pour la masquer, modifiez sa fiche.",
+        "Le groupe est actif à partir du jour choisi.",
+        "Son animateur reçoit un e-mail qui lui ouvre le groupe dans Mon espace. Vous pouvez aussi le "
+        "désigner plus tard.",
+        "Sa page publique permet de demander à le rejoindre. La rubrique « Groupes de travail » du site est "
+        "publiée avec elle, si elle ne l’a jamais été.",
     ]
 
     def perform(self, data):
-        return groups.create_group(user=self.request.user, **data)
+        return set_up_group(user=self.request.user, **data)
 
 
 class CreateSuggestedGroupsView(ActionView):
@@ -88,11 +125,14 @@ class CreateSuggestedGroupsView(ActionView):
     success_message = "le premier des groupes proposés est créé, avec les autres."
     consequences = [
         "Onze groupes de spécialité et onze groupes transversaux sont créés, sans membres.",
+        "Chacun a sa page publique, dans la rubrique « Groupes de travail » du site.",
         "Vous pourrez renommer chacun, ou clore ceux que le réseau n’a pas.",
     ]
 
     def perform(self, data):
-        return create_default_groups(on=data["start_on"], user=self.request.user)[0]
+        created = create_default_groups(on=data["start_on"], user=self.request.user)
+        publish_groups_section(user=self.request.user)
+        return created[0]
 
     def get_detail_url(self, record):
         return reverse(self.index_url_name)

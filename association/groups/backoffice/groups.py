@@ -9,11 +9,12 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from association.groups.backoffice import group_actions
 from association.groups.backoffice.filters import GroupFilterSet
+from association.groups.backoffice.join_requests import AnswerJoinRequestView, build_join_request_sections
 from association.groups.backoffice.meetings import get_meeting_tone
-from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
+from association.groups.models import GroupRole, GroupsPage, StatusPeriod, WorkingGroup
 from association.organisations.models import Organisation
 from association.people.models import User
-from cms.backoffice.display import StatusColumn, link_to_record, status_tag, tone_by
+from cms.backoffice.display import StatusColumn, link, link_to_record, status_tag, tone_by
 from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.views.inspection import (
@@ -78,6 +79,16 @@ def format_group_status(group: WorkingGroup) -> str:
 
 def format_leads(group: WorkingGroup) -> str:
     return ", ".join(str(role.person) for role in group.leads)
+
+
+def format_public_page(group: WorkingGroup) -> str:
+    """Return the link to a group's page on the site, or the reason why it has none."""
+    if not WorkingGroup.objects.running().filter(pk=group.pk, is_published=True).exists():
+        return "Non"
+    section = GroupsPage.objects.live().first()
+    if section is None:
+        return "Non : publiez la rubrique « Groupes de travail » dans Site › Pages › Rubriques."
+    return link("Voir sur le site", f"{section.url}{group.slug}/")
 
 
 class GroupIndexView(RecordIndexView):
@@ -146,10 +157,12 @@ class GroupInspectView(RecordInspectView):
                     ("Statut", format_group_status),
                     "mission",
                     "referral_guidance",
-                    "is_published",
+                    ("Page publique", format_public_page),
                 ],
             )
         ]
+        if user.has_perm("groups.change_workinggroup"):
+            sections = [*build_join_request_sections(group), *sections]
         if user.has_perm("groups.view_grouprole"):
             sections += self.get_people_sections()
         if user.has_perm("groups.view_groupmeeting"):
@@ -249,7 +262,10 @@ class GroupViewSet(RecordViewSet):
     search_order = 50
     ordering = ("kind", "order", "name")
     transitions = group_actions.GROUP_ACTION_VIEWS
-    extra_views = [("proposer/", group_actions.CreateSuggestedGroupsView, "proposer")]
+    extra_views = [
+        ("proposer/", group_actions.CreateSuggestedGroupsView, "proposer"),
+        ("demandes/<int:pk>/", AnswerJoinRequestView, "join_request"),
+    ]
     panels = GROUP_FORM_PANELS
     list_display = [
         "name",

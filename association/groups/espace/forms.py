@@ -5,11 +5,13 @@ from django.core.exceptions import ValidationError
 
 from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE, find_verified_person
 from association.groups.forms import AttendanceForm, EndRoleForm
+from association.groups.join_forms import NameField
 from association.groups.models import Deliverable, GroupRole
+from association.groups.services.colleagues import Colleague
 from association.people.models import Person
 from cms.backoffice.fields import NativeDateField
 from cms.backoffice.uploaded_documents import clean_uploaded_document
-from cms.core.cleaners import MAX_URL_LENGTH
+from cms.core.cleaners import MAX_URL_LENGTH, canonical_email
 from cms.core.dated import today
 
 Role = GroupRole.Role
@@ -66,29 +68,45 @@ class MarkDeliveredForm(forms.Form):
 
 
 class PersonLookupForm(forms.Form):
-    """A form that finds a person by their full e-mail address or RPPS number.
+    """A form whose `person` is found by e-mail address or RPPS number or, given a name, is a Colleague.
 
-    A lead cannot search the directory, and must already know the identifier. The error is the same for a
-    person who is unknown, is not affiliated with a member, or shares their address, so that it does not
-    reveal who is in the database.
+    A lead cannot search the directory, and must already know the identifier. Without a name, the error is
+    the same for a person who is unknown, is not affiliated with a member, or shares their address.
     """
 
     person = forms.CharField(
         label=PERSON_LOOKUP_LABEL,
         max_length=254,
-        help_text="Saisissez l’adresse ou le numéro en entier : la recherche par nom n’est pas possible.",
+        help_text="Pour une personne inconnue du réseau, indiquez son adresse e-mail et son nom.",
     )
+    first_name = NameField("Prénom", required=False)
+    last_name = NameField("Nom", required=False)
 
     def clean(self):
         """Look the person up only if the other fields are valid.
 
         Otherwise, a lead could test e-mail addresses without leaving any trace.
         """
-        if not self.errors and (text := self.cleaned_data["person"]):
-            self.cleaned_data["person"] = find_verified_person(text)
-            if self.cleaned_data["person"] is None:
-                raise ValidationError({"person": PERSON_NOT_FOUND_MESSAGE})
+        data = self.cleaned_data
+        last_name = data.pop("last_name", "")
+        first_name = data.pop("first_name", "")
+        if not self.errors and (data["person"] or last_name):
+            try:
+                data["person"] = self.identify(data["person"], last_name, first_name)
+            except ValidationError as error:
+                raise ValidationError({"person": error}) from error
         return super().clean()
+
+    @staticmethod
+    def identify(text: str, last_name: str, first_name: str) -> Person | Colleague:
+        """Return whom the fields name, or raise ValidationError."""
+        if last_name and "@" in text:
+            email = forms.EmailField(max_length=254).clean(canonical_email(text))
+            return Colleague(email, last_name, first_name)
+        person = find_verified_person(text)
+        if person is None:
+            raise ValidationError(PERSON_NOT_FOUND_MESSAGE)
+        return person
 
 
 class LeadAttendanceForm(PersonLookupForm, AttendanceForm):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import cast
+
 from django.contrib import messages
 from django.db.models import Model, QuerySet
 from django.forms import Form
@@ -16,7 +18,9 @@ from association.groups.espace.lead_meeting_panel import LeadMeetingPanel
 from association.groups.espace.pages import GroupPage, get_accessible_groups
 from association.groups.figures.participation import get_participation_rows, get_past_invitees
 from association.groups.models import GroupMeeting, WorkingGroup
+from association.groups.services.colleagues import Colleague, get_or_create_colleague
 from association.people.espace.pages import ServiceFormView
+from association.people.models import Person, User
 from cms.forms.concurrent_edits import track_edits
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from cms.site.pages.models import NetworkSettings
@@ -79,6 +83,7 @@ class GroupManagementView(LeadPageMixin, TemplateView):
             "tab": tab,
             "forms": self.blank_forms() | meeting_forms | (bound or {}),
             "desk": desk,
+            "join_requests": group.join_requests.pending(),
             "settled": settled.order_by("-updated_at")[:MAX_CLOSED_ACTIONS_SHOWN],
             "removable_roles": () if self.suspended else forms.ASSIGNABLE_ROLES,
             "can_deliver": not self.suspended,
@@ -145,6 +150,14 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
         This is called before the form is read.
         """
         return self.group
+
+    def get_or_create_person(self, named: Person | Colleague) -> Person:
+        """Return the person of a PersonLookupForm. Call it in the transaction of the action."""
+        if isinstance(named, Person):
+            return named
+        return get_or_create_colleague(
+            group=self.group, colleague=named, source=Person.NAMED_BY_LEAD, user=cast(User, self.request.user)
+        )
 
     def post(self, request, *args, **kwargs):
         self.get_target()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from django.db import transaction
 from django.db.models import Model
 from django.forms import BaseForm
 from django.shortcuts import get_object_or_404
@@ -117,7 +118,9 @@ class InvitePersonView(NotifyInviteesView):
     anchor = "inviter"
     service = staticmethod(meetings.invite)
 
+    @transaction.atomic
     def perform(self, data):
+        data["person"] = self.get_or_create_person(data["person"])
         # As a guest, the lead could still read the meeting after their role ends.
         if data["person"] == self.person:
             raise BusinessRuleError("Vous ne pouvez pas vous inviter vous-même.")
@@ -152,7 +155,9 @@ class RecordAttendanceView(HeldMeetingView):
     def get_edited_record(self, form: BaseForm) -> Model | None:
         return self.meeting
 
+    @transaction.atomic
     def perform(self, data):
+        data["added"] = [(self.get_or_create_person(named), presence) for named, presence in data["added"]]
         take_attendance(meeting=self.meeting, user=self.request.user, **data)
 
 

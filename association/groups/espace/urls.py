@@ -28,6 +28,7 @@ lead_urls = [
     path("livrables/<int:pk>/livrer/", lead_work.MarkDeliveredView.as_view(), name="lead_deliver"),
     path("membres/", lead_members.AddMemberView.as_view(), name="lead_member"),
     path("membres/<int:pk>/fin/", lead_members.EndRoleView.as_view(), name="lead_member_end"),
+    path("demandes/<int:pk>/", lead_members.AnswerJoinRequestView.as_view(), name="lead_join_request"),
     path("sondage/", lead_meetings.GroupDatePollView.as_view(), name="lead_date_poll"),
     path("reunions/", lead_meetings.PlanMeetingView.as_view(), name="lead_plan"),
     path("reunions/<int:meeting>/modifier/", lead_meetings.EditMeetingView.as_view(), name="lead_change"),

@@ -3,6 +3,7 @@
 from association.groups.models.decisions_and_actions import Action, Decision, Deliverable
 from association.groups.models.documents import GroupDocument
 from association.groups.models.groups import StatusPeriod, WorkingGroup
+from association.groups.models.join_requests import JoinRequest
 from association.groups.models.meetings import GroupMeeting, Invitee
 from association.groups.models.pages import GroupsPage
 from association.groups.models.roles import GroupRole
@@ -16,6 +17,7 @@ __all__ = [
     "GroupRole",
     "GroupsPage",
     "Invitee",
+    "JoinRequest",
     "StatusPeriod",
     "WorkingGroup",
 ]

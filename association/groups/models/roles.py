@@ -2,6 +2,7 @@
 
 from typing import ClassVar, Self
 
+from django.conf import settings
 from django.db import models
 from django.db.models import Q
 from django.urls import reverse
@@ -21,6 +22,9 @@ class GroupRole(Dated):
     A PostgreSQL constraint (migration 0002) forbids overlapping rows for the same group, person and role. A
     person may hold two different roles at once (lead and expert), and is counted once in all statistics.
     """
+
+    #: The `source` of a role that its holder asked for.
+    FROM_REQUEST = "Demande sur le site"
 
     class Role(models.TextChoices):
         LEAD = "lead", "Animateur"
@@ -74,6 +78,16 @@ class GroupRole(Dated):
     def term(self) -> Term:
         """The role as the plain value that the overlap rules compare."""
         return Term(self.person_id, self.role, self.start_on, self.end_on, self.pk)
+
+    @property
+    def is_requested(self) -> bool:
+        return self.source == self.FROM_REQUEST
+
+    @property
+    def espace_url(self) -> str:
+        """The absolute URL of the page of Mon espace that this role opens."""
+        url_name = "espace_group_lead" if self.role == self.Role.LEAD else "espace_group"
+        return settings.SITE_URL + reverse(url_name, args=[self.group.slug])
 
     def get_backoffice_url(self) -> str:
         return reverse("grouprole:inspect", args=[self.pk])

@@ -9,10 +9,9 @@ from association.organisations.models import Organisation
 from association.people.models import Person, Profession
 from association.people.person_labels import format_person_with_email
 from association.people.services.duplicates import find_similar_person_ids
-from association.people.services.new_people import create_person
+from association.people.services.new_people import STAFF_ENTRY_SOURCE, create_person
 from cms.core.cleaners import INVALID_NAME_MESSAGE, is_invalid_name, normalize_line
 
-STAFF_ENTRY_SOURCE = "Saisie par l’équipe"
 #: If more workplaces than this match, the user is asked for more search words.
 MAX_WORKPLACE_CHOICES = 8
 ANSWER_REQUIRED_MESSAGE = "Répondez, puis enregistrez de nouveau."

@@ -40,6 +40,8 @@ class Person(CustomValuesModel, QuickClusterableModel):
     SIGNED_UP = "Inscription sur le site"
     #: The `source` of a person known only through an event for the general public, who may be a patient.
     GENERAL_PUBLIC = "Inscription à un événement grand public"
+    #: The `source` of a person whom the lead of a working group named.
+    NAMED_BY_LEAD = "Invitation par l’animateur d’un groupe"
 
     class Title(models.TextChoices):
         DOCTOR = "dr", "Dr"
@@ -223,7 +225,7 @@ class Person(CustomValuesModel, QuickClusterableModel):
     def may_be_impostor(self) -> bool:
         """Whether the identity is unverified and was given by the person or by a colleague."""
         return self.has_self_declared_identity or (
-            self.has_unverified_identity and self.source == PersonEmail.FROM_TRAINING
+            self.has_unverified_identity and self.source in (PersonEmail.FROM_TRAINING, self.NAMED_BY_LEAD)
         )
 
     @property

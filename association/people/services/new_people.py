@@ -16,6 +16,8 @@ if TYPE_CHECKING:
     from association.organisations.models import Organisation
     from association.people.models import Profession
 
+STAFF_ENTRY_SOURCE = "Saisie par l’équipe"
+
 
 @transaction.atomic
 def create_person(

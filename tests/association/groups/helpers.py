@@ -5,9 +5,10 @@ from datetime import timedelta
 from django.utils import timezone
 
 from association.groups.file_links import GroupFileLink
-from association.groups.models import GroupMeeting
+from association.groups.models import GroupMeeting, JoinRequest
 from association.groups.services import meetings
 from association.groups.services.attendance import take_attendance
+from association.groups.services.join_requests import JoinDecisionLink
 from association.groups.services.minutes import publish_minutes
 from cms.mail.models import Message
 from tests import factories
@@ -64,6 +65,12 @@ def get_group_emails(person, kind=""):
     """Return the group e-mails sent to a person, oldest first."""
     messages = Message.objects.filter(address=person.preferred_email, kind__startswith=f"groups.{kind}")
     return list(messages.order_by("pk"))
+
+
+def make_join_decision_link():
+    """Return the link to the first request to join a group, for the lead of that group."""
+    join_request = JoinRequest.objects.earliest("pk")
+    return JoinDecisionLink(join_request, join_request.group.roles.filter(role="lead").earliest("pk").person)
 
 
 def make_minutes_link():

@@ -8,7 +8,9 @@ from django.utils import timezone
 from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE
 from association.groups.models import GroupRole
 from association.groups.services.roles import roles
+from association.people.models import Person
 from tests import factories
+from tests.association.groups.helpers import create_planned_meeting, get_group_emails, move_to_past
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.mail.helpers import get_emails_to
 
@@ -88,3 +90,31 @@ def test_lead_member_additions_are_limited_per_day(lead_client, workspace, set_r
             f"{SCREEN}membres/", {"person": "paul@essais.invalid", "role": "expert"}, follow=True
         )
         assert expected in get_html(page)
+
+
+def test_lead_names_new_colleague_as_guest_or_attendee(lead_client, workspace):
+    meeting = create_planned_meeting(workspace.group)
+    url = f"{SCREEN}reunions/{meeting.pk}/"
+    lead_client.post(f"{url}inviter/", {"person": "zoe@chu.invalid", "last_name": "Faure"})
+    guest = meeting.invitees.get(role="guest").person
+    assert len(get_group_emails(guest, "convocation")) == 1
+    assert guest.may_be_impostor
+
+    move_to_past(meeting)
+    latecomer = {"person": "luc@chu.invalid", "last_name": "Morel"}
+    lead_client.post(f"{url}inviter/", latecomer)
+    assert not Person.objects.filter(last_name="Morel"), "a refused invitation creates nobody"
+    lead_client.post(f"{url}presence/", latecomer)
+    assert meeting.invitees.get(person__last_name="Morel").presence == "on_site"
+
+
+def test_lead_cannot_name_colleague_with_wrong_address_or_name(lead_client, workspace):
+    for email, name, error in (
+        ("paul@essais.invalid", "Faure", "sous un autre nom"),
+        ("zoe@chu", "Faure", "valide"),
+        ("zoe@chu.invalid", "https://faure.invalid", "n’a pas été enregistré"),
+    ):
+        page = lead_client.post(f"{SCREEN}membres/", {"person": email, "last_name": name, "role": "member"})
+        assert error in get_html(page)
+        assert "Blanc" not in page.text
+    assert (Person.objects.count(), GroupRole.objects.count()) == (4, 3)

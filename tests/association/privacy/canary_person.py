@@ -285,6 +285,7 @@ def mark_every_text(made):
 MACHINERY = {
     "people.Person": ("search_text", "name_key"),
     "organisations.OrganisationContact": ("email",),
+    "groups.JoinRequest": ("email",),
     "registration.SignUpRequest": ("email", "ip_key"),
     "socialaccount.SocialAccount": ("provider",),
     "audiences.Contact": ("address", "search_text"),

@@ -384,6 +384,7 @@ def create_group_workspace():
     lead = factories.create_group_role(
         group, factories.create_person(last_name=f"{CANARY} animatrice"), "lead"
     )
+    group.join_requests.create(last_name="Volontaire", email="volontaire@exemple.invalid", state="pending")
     meeting = factories.create_group_meeting(group, title=f"{CANARY} réunion")
     meeting.minutes.save("compte-rendu.pdf", ContentFile(b"%PDF-1.4 " + CANARY.encode()))
     document = group.documents.create(title=f"{CANARY} document")

@@ -36,7 +36,7 @@ class VisitorFormView(TemplateView):
         sent: True for the thank-you page, which accepts no POST: `as_view(sent=True)`.
     """
 
-    form_class = None
+    form_class: type[HoneypotForm]
     success_url_name = ""
     sent = False
 
