@@ -6,9 +6,9 @@ from association.meetings.models import BaseMeeting
 from association.meetings.schedule import format_meeting_place, format_meeting_time
 from cms.core.absolute_urls import get_original_host
 from cms.core.french import french_date
-from cms.mail.calendar import make_calendar_attachment
+from cms.mail.calendar import CalendarEvent, CalendarUser
 from cms.mail.counts import describe_email_count
-from cms.mail.services import AttachmentFile
+from cms.mail.invitations import get_network_organiser
 
 
 def get_email_context(meeting: BaseMeeting) -> dict:
@@ -21,22 +21,31 @@ def get_email_context(meeting: BaseMeeting) -> dict:
     }
 
 
-def make_calendar_file(meeting: BaseMeeting, *, withdrawn: bool = False) -> AttachmentFile:
-    """Return the .ics file of a meeting. Its UID never changes, so that calendars replace the former one.
+def get_organiser(meeting: BaseMeeting) -> CalendarUser:
+    """Return who reads the replies about a meeting: whoever set it up, or else the network."""
+    user = meeting.created_by
+    if user is None or not user.is_active:
+        return get_network_organiser()
+    return CalendarUser(user.get_full_name(), user.email)
+
+
+def get_calendar_event(meeting: BaseMeeting, *, withdrawn: bool = False) -> CalendarEvent:
+    """Return a meeting as an event. Its UID never changes, so that calendars replace the former one.
 
     Args:
         withdrawn: Remove the meeting from the recipient's calendar, although it is not cancelled.
     """
-    return make_calendar_attachment(
+    return CalendarEvent(
         uid=f"{meeting.calendar_uid_prefix}-{meeting.pk}@{get_original_host()}",
         summary=meeting.calendar_summary,
-        start=meeting.starts_at,
-        end=meeting.ends_at,
+        starts_at=meeting.starts_at,
+        ends_at=meeting.ends_at,
         place=meeting.place or meeting.link,
         description=meeting.calendar_description,
         url=meeting.link,
         sequence=meeting.sequence,
         cancelled=withdrawn or meeting.state == meeting.State.CANCELLED,
+        changed_at=meeting.updated_at,
     )
 
 

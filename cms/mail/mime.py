@@ -28,6 +28,7 @@ COMMON_HEADERS = {
     "MIME-Version": "1.0",
 }
 TEXT_HEADERS = b"Content-Type: text/%s; charset=utf-8\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n"
+MEETING_REQUEST_TYPES = ("text/calendar; method=REQUEST;", "text/calendar; method=CANCEL;")
 BARE_LINE_FEED_PATTERN = re.compile(rb"(?<!\r)\n")
 LEADING_DOT_PATTERN = re.compile(rb"(?m)^\.")
 
@@ -66,15 +67,27 @@ def build_message(
 ) -> bytes:
     """Join encoded headers, encoded texts and attachments into an e-mail.
 
+    A meeting request has the shape that Google Calendar writes. It is the last alternative of the text, where
+    mail clients act on it, and also a file of another type, for the clients that do not.
+
     Args:
         headers: Values in ASCII. A header whose value is None is left out.
         html: Empty for an e-mail in plain text.
         boundary: Letters, digits and hyphens that identify this e-mail.
     """
     content = TEXT_HEADERS % b"plain" + text
-    if html:
-        content = _build_multipart("alternative", boundary, [content, TEXT_HEADERS % b"html" + html])
-    if files := [_build_attachment(file) for file in attachments]:
+    alternatives = [TEXT_HEADERS % b"html" + html] if html else []
+    files = []
+    for file in attachments:
+        data = bytes(file.content)
+        if file.content_type.startswith(MEETING_REQUEST_TYPES):
+            alternatives.append(_build_part(file.content_type, data))
+            files.append(_build_part("application/ics", data, file.name))
+        else:
+            files.append(_build_part(file.content_type, data, file.name))
+    if alternatives:
+        content = _build_multipart("alternative", boundary, [content, *alternatives])
+    if files:
         content = _build_multipart("mixed", boundary, [content, *files])
     lines = [
         f"{name}: {value}\r\n" for name, value in (headers | COMMON_HEADERS).items() if value is not None
@@ -89,12 +102,13 @@ def _build_multipart(subtype: str, boundary: str, parts: Iterable[bytes]) -> byt
     return f"\r\n--{boundary}\r\n".encode().join([header, *parts]) + f"\r\n--{boundary}--\r\n".encode()
 
 
-def _build_attachment(file: Attachment) -> bytes:
+def _build_part(content_type: str, content: bytes, file_name: str | None = None) -> bytes:
     part = Message()
-    is_valid_type = file.content_type.isascii() and "/" in file.content_type
-    part["Content-Type"] = file.content_type if is_valid_type else "application/octet-stream"
-    part.set_payload(bytes(file.content))
+    is_valid_type = content_type.isascii() and "/" in content_type
+    part["Content-Type"] = content_type if is_valid_type else "application/octet-stream"
+    part.set_payload(content)
     encoders.encode_base64(part)
-    name = file.name if file.name.isascii() else ("utf-8", "", file.name)
-    part.add_header("Content-Disposition", "attachment", filename=name)
+    if file_name is not None:
+        name = file_name if file_name.isascii() else ("utf-8", "", file_name)
+        part.add_header("Content-Disposition", "attachment", filename=name)
     return part.as_bytes(policy=compat32.clone(linesep="\r\n"))

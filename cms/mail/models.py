@@ -97,6 +97,9 @@ class Message(QueuedEmail):
     #: The idempotency key: code that may run twice sets it, so that the second run creates no message.
     key = models.CharField(max_length=200, unique=True, null=True, blank=True, editable=False)
     message_id = models.CharField("identifiant", max_length=200, unique=True, editable=False)
+    #: For a meeting request: a keyed hash of its event and address, and what it said (invitations.py).
+    invitation_key = models.CharField(max_length=24, blank=True, db_index=True, editable=False)
+    invitation = models.JSONField(default=dict, blank=True, editable=False)
 
     state = models.CharField("statut", max_length=10, choices=State, default=State.QUEUED)
     attempts = models.PositiveSmallIntegerField("tentatives", default=0)

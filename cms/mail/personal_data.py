@@ -70,6 +70,8 @@ def redact_messages(mentions: Mentions) -> None:
     others = Message.objects.exclude(
         kind__in=kinds.get_warning_codes(), state__in=(State.QUEUED, State.CLAIMED)
     )
+    invitations = others.exclude(invitation_key="")
+    mentions.redact_rows(mentions.rows(invitations, "invitation"), "invitation")
     rows = mentions.rows(others, "subject", "text", "html", "reply_to")
     mentions.redact_rows(rows, "subject", "text", "reply_to")
     # Tags and entities can split a name in HTML, so that body is dropped. The plain text has the same
@@ -98,6 +100,8 @@ def erase_message_contents(rows: QuerySet[Message]) -> int:
         reply_to="",
         reply="",
         headers={},
+        invitation_key="",
+        invitation={},
         key=None,
     )
 

@@ -20,7 +20,8 @@ from django.utils import timezone
 from cms.core.cleaners import canonical_email, strip_plus_tag
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import is_mail_kind_available
-from cms.mail import identity, rules
+from cms.mail import calendar, identity, rules
+from cms.mail.invitations import Invitation, prepare_meeting_request
 from cms.mail.kinds import get_kind, get_resend_advice, get_warning_codes
 from cms.mail.models import Attachment, Message, MessageEvent, State, get_reference
 from cms.mail.personal_links import has_personal_link
@@ -81,6 +82,7 @@ def queue_raw_email(
     recipient: Model | None = None,
     related_record: Model | None = None,
     attachments: Collection[AttachmentFile] = (),
+    invitation: Invitation | None = None,
     headers: Mapping[str, object] | None = None,
     key: str | None = None,
     not_before: datetime | None = None,
@@ -101,6 +103,7 @@ def queue_raw_email(
         text: The plain-text body. If it is empty, it is derived from `html`.
         recipient: The record of the addressee, whose detail page lists the message.
         related_record: The record that the message delivers, whose pages show a warning if delivery fails.
+        invitation: Makes the e-mail a meeting request. Replies go to its organiser by default.
         key: An idempotency key. If a message already has it, that message is returned.
         not_before: An aware datetime before which the message is not sent.
         has_unverified_recipient: The address is unverified, so the daily limit applies even if the kind does
@@ -112,8 +115,17 @@ def queue_raw_email(
     """
     message_kind = get_kind(kind)
     is_unverified = has_unverified_recipient or message_kind.has_unverified_recipient
-    is_secret = message_kind.is_secret or has_personal_link(text, html, *map(_get_calendar_text, attachments))
     address = extract_email_address(to)
+    invitation_fields: dict[str, object] = {}
+    if invitation:
+        request = prepare_meeting_request(invitation, address)
+        attachments = [
+            AttachmentFile(calendar.FILE_NAME, request.content_type, request.content),
+            *attachments,
+        ]
+        reply_to = reply_to or invitation.organiser.email
+        invitation_fields = {"invitation_key": request.key, "invitation": request.details}
+    is_secret = message_kind.is_secret or has_personal_link(text, html, *map(_get_calendar_text, attachments))
     recipient_type = ContentType.objects.get_for_model(recipient) if recipient else None
     content = {
         "kind": kind,
@@ -129,6 +141,7 @@ def queue_raw_email(
         "headers": _clean_headers(headers or {}),
         "is_secret": is_secret,
         "not_before": not_before,
+        **invitation_fields,
     }
     if key:
         message, created = Message.objects.get_or_create(

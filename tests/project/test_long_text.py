@@ -12,11 +12,12 @@ from icalendar import Calendar
 from wagtail import blocks
 
 from association.groups.services.meetings import convene
-from association.meetings.emails import make_calendar_file
+from association.meetings.emails import get_calendar_event
 from association.meetings.forms import MeetingScheduleForm
 from cms.core.cleaners import MAX_URL_LENGTH, clean_website
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.fields import validate_indexed_url
+from cms.mail.calendar import build_calendar
 from cms.mail.models import Message
 from tests import factories
 from tests.packages import PACKAGES
@@ -103,6 +104,6 @@ def test_longest_link_reaches_an_invitee_in_the_email_and_its_calendar_file():
     convene(meeting=meeting)
     message = Message.objects.get(kind="groups.convocation")
     assert LINK in message.text and LINK in message.html
-    calendar = make_calendar_file(meeting).content
+    calendar = build_calendar([get_calendar_event(meeting)])
     assert max(map(len, calendar.splitlines())) <= 75
     assert Calendar.from_ical(calendar).walk("VEVENT")[0]["url"] == LINK

@@ -9,9 +9,10 @@ from icalendar import Calendar
 from association.groups.models import GroupMeeting
 from association.meetings.schedule import format_meeting_time, make_slot
 from association.privacy.models import Purge
+from cms.mail.calendar import build_calendar
 from cms.site.pages.agenda import AgendaEntry
+from cms.site.pages.agenda.calendar_events import to_calendar_events
 from cms.site.pages.agenda.event_entries import event_to_agenda_entry
-from cms.site.pages.agenda.ics import build_icalendar
 from cms.site.pages.models import EventPage
 from tests.training import factories as training_factories
 from training.billing.content import get_session_details
@@ -40,7 +41,8 @@ def test_time_is_typed_shown_and_exported_in_the_zone_of_the_network(settings, z
     assert format_meeting_time(GroupMeeting(mode="mixed", **evening)) == f"{hours} ({name})"
     assert str(Purge(ran_at=instant)) == "Purge du 08/06/2027"
     assert next(iter(get_log_time_zones())) == zone
-    calendar = Calendar.from_ical(build_icalendar([AgendaEntry(uid="1", title="Soirée", url="", **evening)]))
+    events = to_calendar_events([AgendaEntry(uid="1", title="Soirée", url="", **evening)])
+    calendar = Calendar.from_ical(build_calendar(events))
     assert calendar.events[0].start == instant
 
 

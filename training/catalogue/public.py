@@ -7,8 +7,9 @@ from django.shortcuts import get_object_or_404
 from django.urls import path
 from django.utils import timezone
 
+from cms.mail.calendar import MEDIA_TYPE, build_calendar
 from cms.site.pages.agenda import AgendaQuery
-from cms.site.pages.agenda.ics import MEDIA_TYPE, build_icalendar
+from cms.site.pages.agenda.calendar_events import to_calendar_events
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.serving.page_lookup import get_public_page_or_404
 from training.catalogue import agenda_source
@@ -27,7 +28,8 @@ def catalogue_calendar(request: HttpRequest, index: str) -> HttpResponse:
         AgendaQuery(now=timezone.now() - CALENDAR_HISTORY, limit=MAX_CALENDAR_ENTRIES), request
     )
     name = f"{NetworkSettings.current().name} – {page.title}"
-    return HttpResponse(build_icalendar(entries, name=name), content_type=MEDIA_TYPE)
+    events = to_calendar_events(entries)
+    return HttpResponse(build_calendar(events, name=name), content_type=MEDIA_TYPE)
 
 
 def session_calendar(request: HttpRequest, index: str, pk: int) -> HttpResponse:
@@ -38,7 +40,8 @@ def session_calendar(request: HttpRequest, index: str, pk: int) -> HttpResponse:
     )
     course_session = get_object_or_404(sessions, pk=pk)
     entry = agenda_source.build_session_entry(course_session, page.get_url(request))
-    response = HttpResponse(build_icalendar([entry]), content_type=MEDIA_TYPE)
+    events = to_calendar_events([entry])
+    response = HttpResponse(build_calendar(events), content_type=MEDIA_TYPE)
     response["Content-Disposition"] = f'attachment; filename="{course_session.course.slug}.ics"'
     return response
 

@@ -5,6 +5,7 @@ from cms.mail import kinds
 MAIL_KIND_LABELS = {
     "pending": "Demande d’inscription à une formation, reçue",
     "confirmed": "Inscription à une formation",
+    "day": "Autre date d’une formation, pour l’agenda",
     "waiting": "Liste d’attente d’une formation",
     "offered": "Place proposée dans une formation",
     "called": "Place libre dans une formation, proposée à toute la liste d’attente",

@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 from django import forms
 from django.conf import settings
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest
 from django.urls import reverse
-from django.utils.http import content_disposition_header
 
 from cms.core.errors import BusinessRuleError
 from cms.documents.qr_codes import qr_code_data_url
+from cms.mail.calendar import make_download_response
 from training.catalogue.agenda_source import get_catalogue_url
 from training.registration.forms import ColleagueForm, ParticipantNeedsForm
 from training.registration.models import Registration
@@ -21,7 +21,8 @@ from training.registration.rules.lifecycle import State
 from training.registration.services import cancelling, registering, replacing, seats, waiting_list
 from training.registration.services.attendance import EXPECTED_STATES, make_badge_code
 from training.registration.services.feedback import get_open_questionnaire
-from training.registration.services.notifications import build_calendar_files, get_cancellation_deadline
+from training.registration.services.invitations import get_calendar_events
+from training.registration.services.notifications import get_cancellation_deadline
 from training.registration.services.options import change_choices
 from training.registration.services.terms import get_sign_up_terms
 
@@ -69,11 +70,9 @@ class RegistrationActionsMixin:
         """Show the page or, with `?agenda=1`, download the calendar file of the first day."""
         if "agenda" not in request.GET:
             return super().get(request, *args, **kwargs)
-        files = build_calendar_files(self.registration, self.registration.session)
-        for number, file in enumerate(files, 1):
+        for number, event in enumerate(get_calendar_events(self.registration), 1):
             if request.GET["agenda"] == str(number):
-                headers = {"Content-Disposition": content_disposition_header(True, file.name)}
-                return HttpResponse(file.content, file.content_type, headers=headers)
+                return make_download_response(event)
         raise Http404
 
     def get_context_data(self, **kwargs):

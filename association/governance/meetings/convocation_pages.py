@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from django.contrib import messages
 from django.core.files.storage import storages
-from django.http import Http404, HttpResponse, QueryDict
+from django.http import Http404, QueryDict
 from django.shortcuts import redirect
 from django.utils.text import slugify
 from django.views.generic import TemplateView
@@ -23,12 +23,13 @@ from association.governance.meetings.services.document_bundles import get_bundle
 from association.governance.models import Answer, Meeting, Participant
 from association.governance.votes.services.written_votes import cast_written_votes, is_written_voting_open
 from association.governance.votes.written_vote_form import WrittenVoteForm
-from association.meetings.emails import make_calendar_file
+from association.meetings.emails import get_calendar_event
 from association.people.models import Person
 from cms.backoffice.private_files import NO_STORE_HEADERS, stored_file_response
 from cms.backoffice.uploaded_documents import document_response
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide
+from cms.mail.calendar import make_download_response
 from cms.security.rate_limits import is_rate_limited
 
 if TYPE_CHECKING:
@@ -210,9 +211,4 @@ class BaseCalendarView(TemplateView):
     """The download of the meeting as an iCalendar file, with the same UID as in the e-mails."""
 
     def get(self, request, *args, **kwargs):
-        calendar_file = make_calendar_file(self.participant.meeting)
-        return HttpResponse(
-            calendar_file.content,
-            content_type=calendar_file.content_type,
-            headers={"Content-Disposition": f'attachment; filename="{calendar_file.name}"'},
-        )
+        return make_download_response(get_calendar_event(self.participant.meeting))

@@ -12,8 +12,15 @@ from django.utils import timezone
 
 from association.groups.models import GroupMeeting, Invitee
 from association.groups.rules.meetings import split_agenda
-from association.meetings.emails import NotificationResult, get_email_context, make_calendar_file
+from association.meetings.emails import (
+    NotificationResult,
+    get_calendar_event,
+    get_email_context,
+    get_organiser,
+)
 from cms.links.tokens import PersonalLink
+from cms.mail.calendar import ParticipationStatus
+from cms.mail.invitations import Invitation
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
@@ -22,6 +29,12 @@ if TYPE_CHECKING:
 
 #: The link expires this long after the meeting, because a group often reuses its videoconference URL.
 LINK_LIFETIME_AFTER_MEETING = timedelta(days=1)
+STATUS_BY_ANSWER = {
+    "": ParticipationStatus.NEEDS_ACTION,
+    Invitee.Answer.ON_SITE: ParticipationStatus.ACCEPTED,
+    Invitee.Answer.REMOTE: ParticipationStatus.ACCEPTED,
+    Invitee.Answer.NO: ParticipationStatus.DECLINED,
+}
 
 
 class MeetingAnswerLink(PersonalLink):
@@ -57,7 +70,8 @@ def send_emails(
         **context: Extra template context.
     """
     result = NotificationResult(meeting)
-    calendar = make_calendar_file(meeting, withdrawn=withdrawn)
+    event = get_calendar_event(meeting, withdrawn=withdrawn)
+    organiser = get_organiser(meeting)
     for invitee in invitees:
         email = invitee.person.preferred_email
         if not email:
@@ -69,7 +83,13 @@ def send_emails(
             template=f"association/groups/emails/{kind}.html",
             context=get_invitee_email_context(meeting, invitee) | context,
             recipient=invitee.person,
-            attachments=[calendar],
+            invitation=Invitation(
+                event=event,
+                organiser=organiser,
+                attendee_name=str(invitee.person),
+                status=STATUS_BY_ANSWER[invitee.answer],
+                record=invitee,
+            ),
             key=f"groups.{kind}:{invitee.pk}:{occasion}",
         )
         result.queued_count += 1

@@ -21,7 +21,8 @@ from cms.core.absolute_urls import get_original_host
 from cms.core.dated import today
 from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
-from cms.site.pages.agenda.ics import MEDIA_TYPE, build_icalendar
+from cms.mail.calendar import MEDIA_TYPE, build_calendar
+from cms.site.pages.agenda.calendar_events import to_calendar_events
 from cms.site.pages.agenda.registry import AgendaEntry
 from cms.site.pages.sections.site_sections import get_section_page
 from cms.site.pages.serving.cacheable import cacheable
@@ -70,7 +71,8 @@ def serve_calendar(request: HttpRequest, kind: str, slug: str) -> HttpResponse:
         sessions = [get_object_or_404(sessions, pk=parse_pk(request.GET["seance"]))]
     url = page.get_url(request)
     entries = [_build_agenda_entry(session, boards[session.board_id], url) for session in sessions]
-    return HttpResponse(build_icalendar(entries, name=name), content_type=MEDIA_TYPE)
+    events = to_calendar_events(entries)
+    return HttpResponse(build_calendar(events, name=name), content_type=MEDIA_TYPE)
 
 
 def _build_agenda_entry(session: BoardSession, board: TumorBoard, url: str) -> AgendaEntry:

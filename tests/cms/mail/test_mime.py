@@ -1,22 +1,17 @@
-"""MIME structure of e-mails: headers, both parts, attachments and calendar invitations."""
+"""MIME structure of e-mails: headers, both parts and attachments."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from email import message_from_bytes, policy
-from zoneinfo import ZoneInfo
 
 import pytest
 from django.core.mail import EmailMessage, EmailMultiAlternatives, send_mail
 from hypothesis import given
 from hypothesis import strategies as st
-from icalendar import Calendar
 
 from cms.mail import rules
-from cms.mail.calendar import make_calendar_attachment
 from cms.mail.message_queue import compose_message
 from cms.mail.models import Attachment, Message, State
 from cms.mail.services import AttachmentFile
-
-PARIS = ZoneInfo("Europe/Paris")
 
 
 def compose_and_parse(message):
@@ -201,47 +196,6 @@ class TestFromDjango:
             ).send()
         assert Message.objects.count() == 1
         assert "X-Outbox-Key" not in get_only_message().headers
-
-
-@pytest.mark.django_db
-class TestAppointments:
-    def event(self, file):
-        (event,) = Calendar.from_ical(file.content).walk("VEVENT")
-        return event
-
-    def test_invitation_is_valid_icalendar(self, make_message):
-        start = datetime(2026, 3, 29, 1, 30, tzinfo=PARIS)  # The night of the change to summer time.
-        file = make_calendar_attachment(
-            uid="reunion-12@reseau", summary="Réunion; suite, fin", start=start,
-            end=start.replace(hour=3), place="Toulouse", sequence=2,
-        )  # fmt: skip
-        make_message(attachments=[file])
-        (part,) = compose_and_parse(get_only_message()).iter_attachments()
-        assert part.get_content_type() == "text/calendar"
-        assert part.get_param("method") == "PUBLISH"
-        assert part.get_param("charset") == "utf-8"
-        assert part.get_filename() == "rendez-vous.ics"
-        event = self.event(file)
-        assert event.decoded("dtstart") == start.astimezone(UTC)
-        assert event.decoded("dtend") - event.decoded("dtstart") == timedelta(hours=1), "an hour is skipped"
-        assert (str(event["summary"]), event["sequence"]) == ("Réunion; suite, fin", 2)
-        assert str(event["organizer"]).startswith("mailto:")
-
-    def test_cancellation_is_set_in_content_type_and_calendar(self):
-        start = datetime(2026, 5, 4, 14, tzinfo=PARIS)
-        file = make_calendar_attachment(
-            uid="a", summary="Réunion", start=start, end=start, sequence=3, cancelled=True
-        )
-        assert "method=CANCEL" in file.content_type
-        assert b"METHOD:CANCEL" in file.content
-        assert str(self.event(file)["status"]) == "CANCELLED"
-
-    def test_naive_start_or_end_before_start_is_rejected(self):
-        start = datetime(2026, 5, 4, 14, tzinfo=PARIS)
-        with pytest.raises(ValueError, match="aware"):
-            make_calendar_attachment(uid="a", summary="R", start=start.replace(tzinfo=None), end=start)
-        with pytest.raises(ValueError, match="later"):
-            make_calendar_attachment(uid="a", summary="R", start=start, end=start - timedelta(minutes=1))
 
 
 @pytest.mark.django_db

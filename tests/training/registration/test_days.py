@@ -5,9 +5,9 @@ from datetime import timedelta
 import pytest
 import time_machine
 from django.urls import reverse
-from icalendar import Calendar
 
 from tests import factories
+from tests.calendar_client import CalendarClient
 from tests.clock import advance_clock
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.mail.helpers import get_emails_to
@@ -31,11 +31,9 @@ def session(site, course, immediate_notifications):
     return training_factories.create_two_day_session(course)
 
 
-def appointments(message):
-    """Yield (uid, start, location, is cancelled) for each calendar attachment of an e-mail."""
-    for file in message.attachments.all():
-        [event] = Calendar.from_ical(file.content).walk("VEVENT")
-        yield str(event["uid"]), event["dtstart"].dt, str(event["location"]), event["status"] == "CANCELLED"
+def get_appointments():
+    events = CalendarClient.from_outbox("pro1@exemple.invalid").events
+    return [(event.starts_at, event.place) for event in events]
 
 
 def test_each_email_lists_days_and_venues(session):
@@ -43,23 +41,19 @@ def test_each_email_lists_days_and_venues(session):
     first, second = session.sittings
     advance_clock(session.starts_at - timedelta(days=1))
     notifications.send_session_reminders()
-    for message in get_emails_to("pro1@exemple.invalid"):
+    second_day, confirmation, reminder = get_emails_to("pro1@exemple.invalid")
+    assert second_day.subject.startswith("Pour votre agenda")
+    for message in (confirmation, reminder):
         text = " ".join(message.text.split())
         assert "de 9 h à 17 h : Salle Garonne, Albi" in text
         assert "de 9 h à 12 h" in text and "Hôpital d’essai, Rodez" in text
-        events = list(appointments(message))
-        assert [event[1:] for event in events] == [
-            (first.starts_at, first.place, False),
-            (second.starts_at, second.place, False),
-        ]
-        assert len({uid for uid, *_ in events}) == 2
+    assert get_appointments() == [(first.starts_at, first.place), (second.starts_at, second.place)]
 
     # The second day is removed, so its calendar event is cancelled.
     session.slots.last().delete()
     session = update_session_dates(session)
     assert changes.notify_session_changes(session=session) == 1
-    events = list(appointments(get_emails_to("pro1@exemple.invalid")[-1]))
-    assert [cancelled for *_, cancelled in events] == [False, True]
+    assert get_appointments() == [(first.starts_at, first.place)]
     assert not changes.get_unnotified_changes(session)
 
 

@@ -19,7 +19,6 @@ from django_tasks import task
 
 from association.people.models import PersonEmail
 from cms.core.french import format_list
-from cms.mail.calendar import make_calendar_attachment
 from cms.mail.services import queue_email
 from cms.ops.jobs.recovery import resumable
 from cms.reminders import get_due_reminder
@@ -30,13 +29,13 @@ from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.deadlines import compute_cancellation_deadline, has_missed_too_many_offers
 from training.registration.rules.lifecycle import State
 from training.registration.services import seats
+from training.registration.services.invitations import get_invitations, send_day_invitation
 from training.registration.services.links import RegistrationLink
 from training.registration.services.terms import get_sign_up_terms, get_workshops
 
 if TYPE_CHECKING:
     from association.people.models import Person
     from cms.mail.models import Message
-    from cms.mail.services import AttachmentFile
 
 
 #: The states that have an e-mail template of the same name in training/registration/emails/.
@@ -150,6 +149,9 @@ def send_registration_email(
     is_unverified = email.is_unverified_third_party and not confirmed.filter(email=email.address).exists()
     if template in CONVOCATION_TEMPLATES:
         Registration.objects.filter(pk=registration.pk, convened_at=None).update(convened_at=timezone.now())
+    invitations = get_invitations(registration, days_known)
+    for invitation in invitations[1:]:
+        send_day_invitation(registration, invitation, to=email.address, is_unverified=is_unverified)
     return queue_email(
         kind=f"registration.{template}",
         to=email.address,
@@ -157,7 +159,7 @@ def send_registration_email(
         template=f"training/registration/emails/{template}.html",
         context=get_registration_email_context(registration) | extra_context,
         recipient=person,
-        attachments=build_calendar_files(registration, session, days_known),
+        invitation=invitations[0] if invitations else None,
         key=f"registration:{registration.pk}:{template}:{key_suffix}",
         not_before=not_before,
         reply_to=session.course.contact_email,
@@ -230,39 +232,6 @@ def _get_registrar_name(registration: Registration) -> str:
     if registrar is None or registrar == registration.participant.user:
         return ""
     return registrar.get_full_name() or "le réseau"
-
-
-def build_calendar_files(
-    registration: Registration, session: CourseSession, days_known: int = 0
-) -> list[AttachmentFile]:
-    """Return one iCalendar attachment per day of the session, for a confirmed or cancelled registration.
-
-    Each day has its own file because many calendar applications read only the first event of a file.
-    """
-    sittings = session.sittings
-    title = session.course.public_title()
-    if not sittings or registration.state not in (State.CONFIRMED, State.CANCELLED):
-        return []
-    removed_days = [sittings[-1]] * (days_known - len(sittings))
-    files = []
-    for index, sitting in enumerate([*sittings, *removed_days]):
-        cancelled = registration.state == State.CANCELLED or index >= len(sittings)
-        video_url = "" if cancelled else sitting.slots[0].connection
-        day_suffix = f"-{index + 1}" if index else ""
-        files.append(
-            make_calendar_attachment(
-                uid=f"{session.uid}-{registration.pk}{day_suffix}",
-                summary=title,
-                start=sitting.starts_at,
-                end=sitting.ends_at,
-                place=sitting.place,
-                description=f"Lien de connexion : {video_url}" if video_url else "",
-                url=video_url,
-                sequence=registration.change_count,
-                cancelled=cancelled,
-            )
-        )
-    return files
 
 
 def notify_of_programme(course: Course, news: Sequence[str]) -> None:

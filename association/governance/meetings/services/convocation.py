@@ -40,12 +40,13 @@ from association.governance.meetings.services.second_call import (
     get_too_early_message,
 )
 from association.governance.models import ItemKind, Meeting, Participant, Proxy, Resolution, WrittenVote
-from association.meetings.emails import NotificationResult, make_calendar_file
+from association.meetings.emails import NotificationResult, get_calendar_event
 from association.meetings.services import get_location_errors, record_cancellation, record_reminder
 from association.people.models import Person, User
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
-from cms.mail.services import queue_email
+from cms.mail.calendar import FILE_NAME, MEDIA_TYPE, build_calendar
+from cms.mail.services import AttachmentFile, queue_email
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -188,6 +189,8 @@ def send_convocation_preview(
     """E-mail a preview of the convocation to the user only, and return their e-mail address."""
     meeting.convocation_note = note.strip()
     meeting.short_notice_reason = short_notice_reason
+    # A meeting request would put the draft in the user's calendar.
+    calendar_file = AttachmentFile(FILE_NAME, MEDIA_TYPE, build_calendar([get_calendar_event(meeting)]))
     queue_email(
         kind="governance.convocation_copy",
         to=user.email,
@@ -198,7 +201,7 @@ def send_convocation_preview(
             "participant": Participant(meeting=meeting),
             "link": settings.SITE_URL + meeting.get_backoffice_url(),
         },
-        attachments=[make_calendar_file(meeting), make_convocation_attachment(meeting)],
+        attachments=[calendar_file, make_convocation_attachment(meeting)],
     )
     return user.email
 

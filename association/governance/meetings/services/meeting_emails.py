@@ -17,10 +17,12 @@ from association.governance.meetings.services.participants import (
     get_representatives,
 )
 from association.governance.models import Answer, Meeting, Participant
-from association.meetings.emails import get_email_context, make_calendar_file
+from association.meetings.emails import get_calendar_event, get_email_context, get_organiser
 from association.people.models import Person
 from cms.core import merged_records
 from cms.links.tokens import RevocableLink
+from cms.mail.calendar import ParticipationStatus
+from cms.mail.invitations import Invitation
 from cms.mail.models import Message, State
 from cms.mail.services import queue_email
 
@@ -132,9 +134,10 @@ def make_email_sender(
 
     The attachments and the shared context are built only once.
     """
-    attachments = []
+    make_invitation = None
     if not meeting.is_consultation and kind not in KINDS_WITHOUT_CALENDAR_FILE:
-        attachments.append(make_calendar_file(meeting))
+        make_invitation = _make_invitation_builder(meeting)
+    attachments = []
     if kind in KINDS_WITH_PDF:
         attachments.append(make_convocation_attachment(meeting))
     if kind == "consultation":
@@ -154,10 +157,43 @@ def make_email_sender(
             recipient=person,
             related_record=recipient.participant if is_tracked else None,
             attachments=attachments,
+            invitation=make_invitation(recipient) if make_invitation else None,
             key=f"{get_message_key_prefix(meeting)}{kind}:{recipient.participant.pk}:{person.pk}:{occasion}",
         )
 
     return write_to
+
+
+def _make_invitation_builder(
+    meeting: Meeting, *, withdrawn: bool = False
+) -> Callable[[Recipient], Invitation]:
+    """Return a function that gives the meeting request of a recipient without running a query."""
+    event = get_calendar_event(meeting, withdrawn=withdrawn)
+    organiser = get_organiser(meeting)
+    answers = Answer.objects.valid().filter(participant__meeting=meeting).order_by("pk")
+    latest_answers = {answer.participant_id: answer for answer in answers}
+
+    def make_invitation(recipient: Recipient) -> Invitation:
+        answer = latest_answers.get(recipient.participant.pk)
+        return Invitation(
+            event=event,
+            organiser=organiser,
+            attendee_name=str(recipient.person),
+            status=get_participation_status(answer, cast(Person, recipient.person)),
+            record=recipient.participant,
+        )
+
+    return make_invitation
+
+
+def get_participation_status(answer: Answer | None, person: Person) -> ParticipationStatus:
+    """Return what a member's answer means for the calendar of its representative or deputy."""
+    if answer is None:
+        return ParticipationStatus.NEEDS_ACTION
+    is_expected_deputy = answer.kind == Answer.Kind.DEPUTY and answer.deputy_id == person.pk
+    if is_expected_deputy or answer.kind in (Answer.Kind.PRESENT, Answer.Kind.REMOTE):
+        return ParticipationStatus.ACCEPTED
+    return ParticipationStatus.DECLINED
 
 
 def get_meeting_messages(meeting: Meeting) -> QuerySet[Message]:

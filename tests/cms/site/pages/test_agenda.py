@@ -10,9 +10,10 @@ from hypothesis import strategies as st
 from icalendar import Calendar
 
 from cms.core.query_filters import UnknownChoiceError
+from cms.mail.calendar import build_calendar
 from cms.site.pages import agenda
 from cms.site.pages.agenda import registry
-from cms.site.pages.agenda.ics import build_icalendar
+from cms.site.pages.agenda.calendar_events import to_calendar_events
 from cms.site.pages.agenda.listing import AgendaFilters, group_entries_by_month
 from cms.site.pages.models import EventIndexPage, EventPage, Theme
 from cms.site.pages.serving import scheduled_changes
@@ -178,12 +179,12 @@ def test_event_exports_to_icalendar(client, index):
     calendar = calendar_at(client, f"{event.url}rendez-vous.ics")
     (vevent,) = calendar.walk("VEVENT")
     assert str(vevent["summary"]) == "Journée ; « soins »"
-    assert vevent["dtstart"].params["TZID"] == "Europe/Paris"
+    assert vevent["dtstart"].to_ical().endswith(b"Z")
     assert vevent["dtstart"].dt == event.starts_at
     assert vevent["dtend"].dt == event.ends_at
     assert str(vevent["location"]) == "Albi, 1 rue de l’Exemple 81000 Albi"
     assert str(vevent["url"]) == f"http://testserver{event.url}"
-    assert [str(zone["tzid"]) for zone in calendar.walk("VTIMEZONE")] == ["Europe/Paris"]
+    assert not calendar.walk("VTIMEZONE")
 
 
 def test_icalendar_uid_is_stable_and_sequence_increases(client, index):
@@ -239,7 +240,8 @@ def test_any_event_round_trips_through_icalendar(title, start, length):
     entry = agenda.AgendaEntry(
         uid="a@b", title=title, starts_at=start, ends_at=start + length, url="/agenda/x/", changed_at=start
     )
-    data = build_icalendar([entry])
+    events = to_calendar_events([entry])
+    data = build_calendar(events)
     (vevent,) = Calendar.from_ical(data).walk("VEVENT")
     assert str(vevent["summary"]) == title
     assert vevent["dtstart"].dt == start.replace(microsecond=0)
