@@ -11,6 +11,7 @@ from association.organisations.views import town_suggestions
 from association.people.accounts.backoffice.own_name import AccountView
 from association.people.declaration_link_views import RequestedDeclarationView
 from association.people.experts import ExpertsView
+from association.people.personal_calendar.views import CalendarFeedView, CalendarPageView
 from association.people.public_profile import PublicProfileView
 
 urlpatterns = [
@@ -26,6 +27,8 @@ urlpatterns = [
     path("personnes/", ExpertsView.as_view(), name="experts"),
     path("personnes/<slug:slug>/", PublicProfileView.as_view(), name="public_profile"),
     path("declaration/<str:token>/", RequestedDeclarationView.as_view(), name="requested_declaration"),
+    path("mon-agenda/<str:token>/", CalendarPageView.as_view(), name="personal_calendar"),
+    path("mon-agenda/flux/<str:token>.ics", CalendarFeedView.as_view(), name="personal_calendar_feed"),
     path("recherche/communes/", town_suggestions, name="town_suggestions"),
     path("reunions/sondage/<str:token>/", DatePollAnswerView.as_view(), name="date_poll_answer"),
     path("reunions/", include("association.groups.answer_page")),

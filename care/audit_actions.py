@@ -12,6 +12,8 @@ audit.register(
         "care.add_session": "Séance ajoutée",
         "care.cancel_sessions": "Séances annulées",
         "care.restore_session": "Séance rétablie",
+        "care.follow": "RCP ajoutée à son agenda",
+        "care.unfollow": "RCP retirée de son agenda",
         "care.review": "Bilan annuel transmis",
         "care.make_batch": "Nouveau lot",
         "care.send_batch": "Envoi du lot à l’autorité",

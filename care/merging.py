@@ -1,5 +1,7 @@
 """Rules that update the directories when two people or two organisations are merged."""
 
+from operator import attrgetter
+
 from association.merging import registry
 from association.merging.registry import MergeRelation, RelationLabels
 from association.merging.steps import (
@@ -57,6 +59,13 @@ registry.register_relations(
     "people.Person",
     MergeRelation("care.TumorBoard", "coordinator", singular="RCP coordonnée", plural="RCP coordonnées"),
     MergeRelation("care.DirectoryContact", "person", **CONTACT_LABELS),
+    MergeRelation(
+        "care.TumorBoard_followers",
+        "person",
+        drop_duplicates(lambda row: row.tumorboard_id),
+        singular="RCP suivie",
+        plural="RCP suivies",
+    ),
 )
 registry.register_relations(
     "organisations.Organisation",
@@ -64,7 +73,7 @@ registry.register_relations(
     MergeRelation("care.TumorBoard", "centre", singular="RCP du 3C", plural="RCP du 3C"),
     MergeRelation("care.Change", "former_centre"),
     MergeRelation(
-        "care.TumorBoard_co_organisers", "organisation", drop_duplicates(lambda row: row.tumorboard_id)
+        "care.TumorBoard_co_organisers", "organisation", drop_duplicates(attrgetter("tumorboard_id"))
     ),
     MergeRelation("care.AssociatedSite", "partner", singular="site associé", plural="sites associés"),
     MergeRelation(

@@ -64,6 +64,15 @@ declare_table(
     active_filter=active_until("closed_on"),
     export_columns={"RCP": "title", "Établissement": "organisation"},
 )
+declare_table(
+    "care.TumorBoard_followers",
+    "RCP que la personne suit dans son agenda",
+    purpose=PROCESSING_PURPOSE,
+    retention="Aussi longtemps que la fiche de la personne",
+    erasure=Erasure.DELETE,
+    person=("person",),
+    export_columns={"RCP": "tumorboard__title"},
+)
 
 
 SERVICE_TEXT_FIELDS = (

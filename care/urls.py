@@ -3,6 +3,7 @@
 from django.urls import include, path
 
 from care.boards.public.calendars import serve_calendar
+from care.boards.public.following import FollowBoardRedirectView, FollowedBoardsView
 from care.care_services.public import contact_views, joining
 from care.entries.public import BatchValidationView, ErrorReportView
 from care.sharing import views as sharing
@@ -34,6 +35,8 @@ public_patterns = [
 
 urlpatterns = [
     path("annuaires/", include(public_patterns)),
+    path("mon-agenda/<str:token>/rcp/", FollowedBoardsView.as_view(), name="followed_boards"),
+    path("espace/agenda/rcp/", FollowBoardRedirectView.as_view(), name="espace_follow_board"),
     path("espace/besoins/", include("care.coverage.espace")),
     path("espace/rcp/", include("care.boards.espace")),
 ]

@@ -234,6 +234,30 @@ class ParticipantQuerySet(models.QuerySet):
             invited_at__isnull=False,
         )
 
+    def convening(self, person: Person) -> Self:
+        """Keep the invited participants for which a person is asked to come, as of the day of `visible_to()`.
+
+        A guest and a holder always are. A deputy is if the answer names them, or if there is no holder.
+        """
+        representatives, mandates = self._get_representation_subqueries()
+        organisation = self.model._meta.get_field("organisation").related_model
+        memberships = organisation._meta.get_field("memberships").related_model.objects
+        representatives = representatives.filter(organisation__in=memberships.open().values("organisation"))
+
+        def is_expected(roles: QuerySet) -> Q:
+            other_holders = roles.filter(kind="holder").exclude(person=person)
+            comes_first = Q(~Exists(other_holders)) | Q(answer="deputy", answer_deputy=person.pk)
+            return Q(Exists(roles.filter(person=person)), comes_first)
+
+        participants = self.on_roll().with_seat_changes().with_answer()
+        return participants.filter(
+            Q(is_guest=True, person=person)
+            | Q(is_expected(representatives), is_guest=False, seat=None)
+            | Q(is_expected(mandates), is_current=True)
+            | Q(remaining_person=person.pk),
+            invited_at__isnull=False,
+        )
+
     def with_right_to_answer(self, user: User) -> Self:
         """Annotate `can_answer`: whether the user is the guest, the holder, or a deputy with no holder."""
         representatives, mandates = self._get_representation_subqueries()

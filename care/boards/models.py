@@ -98,6 +98,10 @@ class TumorBoard(Entry):
     )
     #: One address per line. The list is never published, so it is saved without review.
     participant_emails = models.TextField("adresses e-mail des participants", blank=True, editable=False)
+    #: The people who have the board's sessions in « Mon agenda ». Following gives no other access.
+    followers = models.ManyToManyField(
+        Person, blank=True, editable=False, related_name="followed_boards", verbose_name="suivie par"
+    )
     cutoff_hours = models.PositiveSmallIntegerField(
         "clôture des inscriptions, en heures avant la séance", default=48, validators=[MaxValueValidator(720)]
     )

@@ -82,6 +82,8 @@ def get_merged_person_pks(model: type[Model], subject: Subject) -> list[int]:
 def get_personal_data_tables() -> list[tuple[TablePolicy, ContentType]]:
     """Return the declaration and content type of every table with personal data, except the audit log."""
     others = [handling for handling in get_table_policies() if handling.model_class is not AuditEntry]
+    # The table of a many-to-many field has no content type, and no history of its own.
+    others = [handling for handling in others if not handling.model_class._meta.auto_created]
     content_types = ContentType.objects.get_for_models(*(handling.model_class for handling in others))
     return [(handling, content_types[handling.model_class]) for handling in others]
 

@@ -64,7 +64,7 @@ def queue_email(
     """
     if key and (existing := Message.objects.filter(key=_shorten_key(key)).first()):
         return existing
-    rendered = render_email(template, context)
+    rendered = render_email(template, {**context, "recipient_email": extract_email_address(options["to"])})
     return queue_raw_email(
         subject=rendered.subject, text=rendered.text, html=rendered.html, key=key, **options
     )

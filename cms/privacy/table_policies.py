@@ -215,5 +215,6 @@ def _check_not_declared(model: str) -> None:
 
 def get_table_policies() -> list[TablePolicy]:
     """Return every policy, in the order of Django's model registry."""
-    order = {model._meta.label_lower: rank for rank, model in enumerate(apps.get_models())}
+    models = apps.get_models(include_auto_created=True)
+    order = {model._meta.label_lower: rank for rank, model in enumerate(models)}
     return sorted(_policies.values(), key=lambda policy: order.get(policy.model.lower(), 0))

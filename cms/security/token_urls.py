@@ -32,6 +32,7 @@ TOKEN_PATH_PREFIXES = (
     "lettre/choix",
     "lettre/confirmer",
     "lettre/stop",
+    "mon-agenda",
     "paiement/facture",
     "paiement/inscription",
     "paiement/retour",

@@ -28,6 +28,7 @@ from association.membership.models import Signature
 from association.merging.models import Merge, PossibleDuplicate
 from association.organisations.models import Organisation
 from association.people.models import Invitation, Person, PublicProfile, RoleAssignment, User
+from association.people.personal_calendar.services import CalendarFeedLink, CalendarPageLink
 from association.people.services.declaration_requests import DeclarationLink
 from care.models import BoardsPage, FacilitiesPage, HelpPage
 from cms.imports.models import ImportBatch, ImportRow
@@ -211,6 +212,12 @@ VALUES = (
         ("/admin/declarations/<int:pk>/demander/", "pk"): lambda: get_first_pk(Person),
         ("/declaration/", "token"): lambda: (
             DeclarationLink(training_data.get_pending_declaration().person).token
+        ),
+        ("/mon-agenda/", "token"): lambda: (
+            CalendarPageLink(get_meeting("convened").invitees.get().person).token
+        ),
+        ("/mon-agenda/flux/", "token"): lambda: (
+            CalendarFeedLink.get_current(get_meeting("convened").invitees.get().person).token
         ),
         ("/espace/interets/", "pk"): lambda: get_first_pk("people.InterestDeclaration"),
         ("/espace/profil/adresses/", "pk"): lambda: get_first_pk("people.PersonEmail"),

@@ -21,6 +21,7 @@ from association.membership.joining.services.applications import ApplicationLink
 from association.membership.joining.services.signing import SignatureLink
 from association.merging.services.merging import merge
 from association.people.models import PersonEmail
+from association.people.personal_calendar.services import CalendarFeedLink, CalendarPageLink
 from association.people.services.account_detaching import secure_reclaimed_person
 from association.people.services.declaration_requests import DeclarationLink
 from association.privacy.services.erasure import erase_person
@@ -98,6 +99,9 @@ def get_sent_links():
         "programme_interests": (InterestsLink(speaker).token, speaker.person),
         "guideline_review": (ReviewLink(reviewer).token, reviewer.person),
         "requested_declaration": (DeclarationLink(representative_person).token, representative_person),
+        "personal_calendar": (CalendarPageLink(invitee.person).token, invitee.person),
+        "personal_calendar_feed": (CalendarFeedLink.get_current(invitee.person).token, invitee.person),
+        "followed_boards": (CalendarPageLink(invitee.person).token, invitee.person),
         "sentinel_answer": (observatory_data.get_sentinel_token(), observatory_data.get_sentinel().person),
         "acknowledgement_link": (
             steering_data.get_acknowledgement_token(),

@@ -1,4 +1,4 @@
-"""Back-office actions that remove a person's e-mail address, or record the confirmation of their details."""
+"""Back-office actions on a person's e-mail addresses, calendar feed and confirmation of details."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from django import forms
 
 from association.people.backoffice.actions import PersonActionView
 from association.people.models import PersonEmail
+from association.people.personal_calendar.services import revoke_calendar_links
 from association.people.services import account_detaching, affiliations, emails
 from cms.backoffice.fields import DatePickerField
 from cms.core.dated import today
@@ -57,6 +58,22 @@ class RemoveEmailView(PersonActionView):
     def perform(self, data):
         remove = account_detaching.remove_compromised_email if data["is_compromised"] else emails.remove_email
         return remove(email=data["email"], user=self.request.user)
+
+
+class RevokeCalendarView(PersonActionView):
+    slug = "revoquer-agenda"
+    label = "Révoquer l’adresse de son agenda"
+    icon = "calendar"
+    is_destructive = True
+    service = staticmethod(revoke_calendar_links)
+    service_argument = "person"
+    success_message = "l’adresse de son agenda est révoquée."
+    consequences = [
+        "Les agendas abonnés à cette adresse ne sont plus mis à jour, et les liens « Mon agenda » déjà "
+        "envoyés ne fonctionnent plus.",
+        "Aucun e-mail n’est envoyé. La personne trouvera le nouveau lien dans Mon espace et dans sa "
+        "prochaine invitation.",
+    ]
 
 
 class ConfirmProfileView(PersonActionView):

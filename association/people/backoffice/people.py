@@ -67,6 +67,7 @@ PERSON_ACTION_VIEWS = (
     actions.EndAffiliationView,
     actions.MainAffiliationView,
     contact_actions.RemoveEmailView,
+    contact_actions.RevokeCalendarView,
     contact_actions.ConfirmProfileView,
     actions.RecordConsentView,
     EnterSignedDeclarationView,

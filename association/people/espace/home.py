@@ -4,6 +4,7 @@ from django.views.generic import TemplateView
 
 from association.people.espace import registry
 from association.people.espace.pages import PersonalAreaMixin
+from association.people.personal_calendar.sources import has_calendar_sources
 
 
 class MemberAreaHomeView(PersonalAreaMixin, TemplateView):
@@ -12,4 +13,8 @@ class MemberAreaHomeView(PersonalAreaMixin, TemplateView):
 
     def get_context_data(self, **kwargs):
         panels = registry.get_espace_panels(self.request)
-        return super().get_context_data(**kwargs) | {"to_do": panels.tasks, "to_know": panels.information}
+        return super().get_context_data(**kwargs) | {
+            "to_do": panels.tasks,
+            "to_know": panels.information,
+            "has_calendar": has_calendar_sources(),
+        }

@@ -9,6 +9,7 @@ from django.urls import path
 from association.people.espace import consents, declarations, profile, public_profile
 from association.people.espace.home import MemberAreaHomeView
 from association.people.espace.security import AccountSecurityView
+from association.people.personal_calendar.views import MyCalendarView
 from association.people.services import email_verification, emails
 
 if TYPE_CHECKING:
@@ -34,6 +35,7 @@ resend_verification_view = profile.EmailActionView.as_view(
 
 urlpatterns = [
     path("", MemberAreaHomeView.as_view(), name="espace_home"),
+    path("agenda/", MyCalendarView.as_view(), name="espace_calendar"),
     path("profil/", profile.ProfileView.as_view(), name="espace_profile"),
     path("profil/modifier/", profile.EditProfileView.as_view(), name="espace_profile_edit"),
     path("profil/confirmer/", profile.ConfirmProfileView.as_view(), name="espace_profile_confirm"),

@@ -70,12 +70,13 @@ def serve_calendar(request: HttpRequest, kind: str, slug: str) -> HttpResponse:
         name = ""
         sessions = [get_object_or_404(sessions, pk=parse_pk(request.GET["seance"]))]
     url = page.get_url(request)
-    entries = [_build_agenda_entry(session, boards[session.board_id], url) for session in sessions]
+    entries = [build_agenda_entry(session, boards[session.board_id], url) for session in sessions]
     events = to_calendar_events(entries)
     return HttpResponse(build_calendar(events, name=name), content_type=MEDIA_TYPE)
 
 
-def _build_agenda_entry(session: BoardSession, board: TumorBoard, url: str) -> AgendaEntry:
+def build_agenda_entry(session: BoardSession, board: TumorBoard, url: str) -> AgendaEntry:
+    """Return a session as calendars show it. `url` is that of the directory's page."""
     return AgendaEntry(
         uid=f"rcp-{session.pk}@{get_original_host()}",
         title=str(board),

@@ -20,6 +20,7 @@ PARTS = {
     "association/people/accounts/emails/not_you.html",
     "association/people/accounts/emails/not_your_factor.html",
     "association/people/accounts/emails/other_sign_in_methods.html",
+    "association/people/personal_calendar/emails/offer.html",
     "association/groups/emails/meeting_details.html",
     "care/emails/includes/otherwise.html",
     "association/groups/emails/answers.html",

@@ -20,11 +20,17 @@ def get_calendar_events(registration: Registration, days_known: int = 0) -> list
     Args:
         days_known: The number of days that the person was last sent. Those in excess come back cancelled.
     """
+    if registration.state not in (State.CONFIRMED, State.CANCELLED):
+        return []
+    return build_day_events(registration, registration.session.course.public_title(), days_known)
+
+
+def build_day_events(registration: Registration, title: str, days_known: int = 0) -> list[CalendarEvent]:
+    """Return the events of a registration in any state, without a query if its half-days are prefetched."""
     session = registration.session
     sittings = session.sittings
-    if not sittings or registration.state not in (State.CONFIRMED, State.CANCELLED):
+    if not sittings:
         return []
-    title = session.course.public_title()
     removed_days = [sittings[-1]] * (days_known - len(sittings))
     events = []
     for index, sitting in enumerate([*sittings, *removed_days]):
