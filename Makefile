@@ -15,6 +15,7 @@ unexport PYTHONDONTWRITEBYTECODE
 VENV := .venv
 BIN := $(VENV)/bin
 BIOME := .ci/biome/node_modules/.bin/biome
+ICAL_JS := .ci/ical/node_modules/ical.js/package.json
 OIDC_PROVIDER := .ci/oidc/node_modules/oidc-provider/package.json
 MANAGE := $(BIN)/python manage.py
 PIP_INSTALL := $(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r
@@ -62,7 +63,7 @@ test: $(VENV)/.dev ## Run the quick tests (APP=training: those of one app)
 	@echo "These were the quick tests. The others: make test-slow $(if $(APP),APP=$(APP))"
 
 .PHONY: test-screens
-test-screens: $(VENV)/.dev $(TEST_SCHEMA)/sqlite.sql ## Run the slow tests that SQLite is enough for: screens, the permission crawl, commands
+test-screens: $(VENV)/.dev $(ICAL_JS) $(TEST_SCHEMA)/sqlite.sql ## Run the slow tests that SQLite is enough for: screens, the permission crawl, commands
 	DATABASE_URL= $(SLOW_ENV) $(PYTEST) -m "slow and not production_database and $(STAGE)" $(UNLESS_EMPTY)
 
 .PHONY: test-system
@@ -277,6 +278,10 @@ $(BIOME): .ci/biome/package-lock.json
 		{ echo "Biome, the linter of JavaScript and CSS, is installed with npm: apt-get install npm"; exit 1; }
 	npm ci --prefix .ci/biome --ignore-scripts --no-audit --no-fund
 	@touch $@
+
+# Without npm, the test of the calendar readers is skipped, and says so.
+$(ICAL_JS): .ci/ical/package-lock.json
+	! command -v npm >/dev/null || { npm ci --prefix .ci/ical --ignore-scripts --no-audit --no-fund && touch $@; }
 
 # Without npm, the one test that needs this provider is skipped, and says so.
 $(OIDC_PROVIDER): .ci/oidc/package-lock.json

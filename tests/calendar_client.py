@@ -8,6 +8,7 @@ from email.message import EmailMessage
 from django.utils import timezone
 from icalendar import Calendar, Event
 
+from cms.mail import bounces
 from cms.mail.message_queue import compose_message
 from cms.mail.models import Message, State
 
@@ -119,3 +120,19 @@ class CalendarClient:
         email.set_content(comment)
         email.add_alternative(calendar.to_ical().decode(), subtype="calendar", params={"method": method})
         return email.as_bytes()
+
+
+def use_mailbox(settings):
+    settings.NEWSLETTER_BOUNCE_ADDRESS = "retours@reseau.invalid"
+    settings.NEWSLETTER_BOUNCE_MAILBOX = "imap://retours@reseau.invalid/INBOX"
+
+
+def send_reply(address, status, **options):
+    """Answer the only appointment of an address, and have the site read the answer."""
+    client = CalendarClient.from_outbox(address)
+    [appointment] = client.events
+    assert bounces.record_reply(client.reply(appointment, status, **options))
+
+
+def get_forwards():
+    return Message.objects.filter(kind="outbox.invitation_reply")

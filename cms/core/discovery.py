@@ -19,6 +19,7 @@ DISCOVERED_MODULES = {
     "agenda_source": "dates of the agenda of the site (cms.site.pages.agenda)",
     "api_rights": "the credit and licence the API gives with a file (cms.site.pages.api)",
     "audit_actions": "what the audit log may say of a record (cms.core.audit)",
+    "calendar_answers": "how an answer sent from a calendar is recorded (cms.mail.calendar_replies)",
     "confirmed_parts": "what members read again each year (association.membership.confirmations)",
     "crisis_part": "what begins and ends with a crisis (cms.site.editorial.crisis_kit)",
     "file_sources": "records that make their documents and images public (cms.site.pages.files)",

@@ -28,6 +28,7 @@ from django.dispatch import Signal
 
 from cms.mail import oauth
 from cms.mail.bounce_reports import parse_bounce
+from cms.mail.calendar_replies import handle_reply
 from cms.mail.queues import QUEUES_BY_NAME
 from cms.mail.rules import to_envelope_address
 from cms.mail.transports import uses_oauth
@@ -91,15 +92,17 @@ class ShortHeaderPolicy(Compat32):
 
 
 def read_mailbox() -> tuple[int, int]:
-    """Record then delete the bounces in the mailbox. Other messages are marked as read and left for a person.
+    """Handle then delete the bounces and the replies to invitations that are in the mailbox.
+
+    Other messages are marked as read and left for a person.
 
     Returns:
-        The number of bounces and the number of other messages.
+        The number of handled messages and the number of other messages.
 
     Raises:
         OSError, imaplib.IMAP4.error: The mailbox cannot be opened.
     """
-    bounce_count = other_count = 0
+    handled_count = other_count = 0
     deadline = time.monotonic() + MAX_SECONDS
     with _open_mailbox(settings.NEWSLETTER_BOUNCE_MAILBOX) as imap:
         _, [uids] = imap.uid("search", "UNSEEN")
@@ -108,20 +111,20 @@ def read_mailbox() -> tuple[int, int]:
                 break
             _, [(_, raw), *_] = imap.uid("fetch", uid, "(BODY.PEEK[])")
             try:
-                is_bounce = record_report(raw)
+                is_handled = record_report(raw) or record_reply(raw)
             except Error:
                 raise
             except Exception as error:  # noqa: BLE001 (anybody can write here: skip it, read the rest)
                 logger.warning("A message that came back cannot be read (%s)", type(error).__name__)
-                is_bounce = False
-            if is_bounce:
+                is_handled = False
+            if is_handled:
                 imap.uid("store", uid, "+FLAGS", r"(\Deleted)")
-                bounce_count += 1
+                handled_count += 1
             else:
                 imap.uid("store", uid, "+FLAGS", r"(\Seen)")
                 other_count += 1
         imap.expunge()
-    return bounce_count, other_count
+    return handled_count, other_count
 
 
 def record_report(raw: bytes) -> bool:
@@ -135,6 +138,11 @@ def record_report(raw: bytes) -> bool:
     queue_name, pk = reference
     QUEUES_BY_NAME[queue_name].record_bounce(pk, report.kind, report.status)
     return True
+
+
+def record_reply(raw: bytes) -> bool:
+    """Record or forward a reply to an invitation. Return False if the message must stay in the mailbox."""
+    return handle_reply(email=email.message_from_bytes(raw, policy=ShortHeaderPolicy()), raw=raw)
 
 
 @contextmanager

@@ -51,6 +51,11 @@ def get_network_organiser(email: str = "") -> CalendarUser:
     return CalendarUser(identity.name, email or identity.email or _get_site_address())
 
 
+def make_invitation_key(uid: str, address: str) -> str:
+    """Return the secret that identifies the invitation of one mailbox to one event."""
+    return make_stable_hash("invitation", f"{uid} {canonical_email(address)}")
+
+
 def get_invitation_messages(key: str) -> QuerySet[Message]:
     """Return the e-mails that carried one event to one mailbox, latest first."""
     return Message.objects.filter(invitation_key=key).defer("text", "html").order_by("-pk")
@@ -58,7 +63,7 @@ def get_invitation_messages(key: str) -> QuerySet[Message]:
 
 def is_up_to_date(event: CalendarEvent, address: str) -> bool:
     """Return whether a mailbox was last sent an event with its present time, place, link and status."""
-    latest = get_invitation_messages(_make_key(event, address)).first()
+    latest = get_invitation_messages(make_invitation_key(event.uid, address)).first()
     if latest is None or latest.state in (State.REJECTED, State.CANCELLED):
         return False
     return bool(latest.invitation["digest"] == _make_digest(event))
@@ -67,7 +72,7 @@ def is_up_to_date(event: CalendarEvent, address: str) -> bool:
 def prepare_meeting_request(invitation: Invitation, address: str) -> MeetingRequest:
     """Write an invitation for an address, as an update of whatever it was sent about the same event."""
     event = invitation.event
-    key = _make_key(event, address)
+    key = make_invitation_key(event.uid, address)
     previous = get_invitation_messages(key).values_list("invitation", flat=True).first() or {}
     sequence = _get_next_sequence(event, previous)
     organiser = CalendarUser(*previous.get("organiser", ("", "")))
@@ -116,10 +121,6 @@ def _choose_organiser(organiser: CalendarUser, address: str, key: str) -> Calend
 
 def _get_site_address() -> str:
     return parseaddr(settings.DEFAULT_FROM_EMAIL)[1]
-
-
-def _make_key(event: CalendarEvent, address: str) -> str:
-    return make_stable_hash("invitation", f"{event.uid} {canonical_email(address)}")
 
 
 def _make_digest(event: CalendarEvent) -> str:

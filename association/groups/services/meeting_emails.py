@@ -20,6 +20,7 @@ from association.meetings.emails import (
 )
 from cms.links.tokens import PersonalLink
 from cms.mail.calendar import ParticipationStatus
+from cms.mail.identity import cache_identity
 from cms.mail.invitations import Invitation
 from cms.mail.services import queue_email
 
@@ -53,6 +54,7 @@ class MeetingAnswerLink(PersonalLink):
         return self.target.person
 
 
+@cache_identity()
 def send_emails(
     meeting: GroupMeeting,
     invitees: Iterable[Invitee],

@@ -19,6 +19,7 @@ from django_tasks import task
 
 from association.people.models import PersonEmail
 from cms.core.french import format_list
+from cms.mail.identity import cache_identity
 from cms.mail.services import queue_email
 from cms.ops.jobs.recovery import resumable
 from cms.reminders import get_due_reminder
@@ -119,6 +120,7 @@ def notify_later(key: int) -> None:
     notify(key)
 
 
+@cache_identity()
 def send_registration_email(
     registration: Registration,
     template: str,

@@ -114,6 +114,7 @@ class Answer(models.Model):
         LINK = "link", "Lien de la convocation"
         SPACE = "space", "Mon espace"
         STAFF = "staff", "Secrétariat"
+        CALENDAR = "agenda", "Agenda"
 
     participant = models.ForeignKey(
         Participant, models.CASCADE, related_name="answers", verbose_name="membre convoqué"
