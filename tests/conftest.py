@@ -21,6 +21,7 @@ from hypothesis import settings as hypothesis_settings
 from cms.core import modules, shared_cache
 from cms.ops.installation import snapshot
 from cms.ops.installation.database import without_site_setup
+from tests.chromium import CHROMIUM, launch_chromium
 from tests.clock import ForwardClockGuard, fixed_clock
 from tests.scheduling import FolderScheduling
 from tests.search_index import indexing_disabled
@@ -33,9 +34,6 @@ from tests.shared_fixtures import (
 )
 from tests.table_rows import get_primary_keys, read_rows, write_rows
 
-#: The headless shell is the same engine without a user interface, and is about an eighth faster.
-BROWSERS = ("chromium-headless-shell", "chromium", "chromium-browser")
-CHROMIUM = next(filter(None, map(shutil.which, BROWSERS)), None)
 PRIVATE_STORAGE = storages["private"]
 #: A test that uses one of these fixtures is slow: it makes HTTP requests, commits, or starts processes.
 SLOW_FIXTURES = {
@@ -51,7 +49,7 @@ REAL_CLOCK_FIXTURES = {"scratch_database", "installation", "damaged_installation
 #: The slow tests of these folders lock many rows: they run on PostgreSQL, which is stricter than SQLite.
 LOCKING_FOLDERS = {"governance", "merging"}
 #: Search indexing stays enabled in these folders, whose tests use search or scan every table for a secret.
-INDEXED_FOLDERS = {"browser", "demo", "privacy", "project", "search"}
+INDEXED_FOLDERS = {"browser", "demo", "journeys", "privacy", "project", "search"}
 SHARED_FIXTURES = pytest.StashKey[list[SharedFixture]]()
 NEXT_SHARED_FIXTURES = pytest.StashKey[list[SharedFixture]]()
 
@@ -255,6 +253,13 @@ def load_content_types():
     """Fill Django's cache of content types, so that a count of queries does not depend on earlier tests."""
     ContentType.objects.clear_cache()
     ContentType.objects.get_for_models(*apps.get_models(), for_concrete_models=False)
+
+
+@pytest.fixture(scope="session")
+def chromium():
+    """The browser that tests/browser and tests/journeys share, because a process runs one Playwright."""
+    with launch_chromium() as browser:
+        yield browser
 
 
 @shared_fixture

@@ -5,7 +5,7 @@ from xdist.scheduler import LoadScopeScheduling
 #: The tests of these files are long and independent, so they are handed out one at a time.
 BY_TEST = ("tests/project/test_benchmarks.py", "tests/project/test_permissions.py")
 #: These folders take too long for one process, so they are handed out file by file.
-BY_FILE = ("tests/browser/", "tests/cms/ops/", "tests/project/")
+BY_FILE = ("tests/journeys/", "tests/browser/", "tests/cms/ops/", "tests/project/")
 #: These files use the same S3 server, which takes several seconds to start.
 WITH_OBJECT_STORE = ("tests/cms/ops/backup/test_offsite.py", "tests/cms/storage/test_object_store.py")
 #: These tests take long for their number. Started last, one would keep a core busy and the others idle.

@@ -1,18 +1,16 @@
 """Fixtures for Chromium against a live server. Third-party requests and CSP violations fail the test."""
 
-import os
 from unittest.mock import patch
 
 import pytest
 from django.conf import settings
 from django.contrib.staticfiles.handlers import StaticFilesHandler
 from django.test import Client
-from playwright.sync_api import expect, sync_playwright
+from playwright.sync_api import expect
 
 from association.membership.representatives.services import representatives
 from tests import factories
 from tests.browser.axe import find_violations
-from tests.conftest import CHROMIUM
 from tests.public_site import add_member, make_site, make_territory
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import run_notifications_inline
@@ -21,22 +19,6 @@ PASSWORD = "un mot de passe de test"
 
 WIDE = {"width": 1280, "height": 900}
 NARROW = {"width": 390, "height": 844}
-#: Chromium only reads the last --disable-features flag, so Playwright's own list (chromiumSwitches.ts) is
-#: repeated here.
-DISABLED = (
-    "AvoidUnnecessaryBeforeUnloadCheckSync", "DestroyProfileOnBrowserClose", "HttpsUpgrades",
-    "HttpsFirstBalancedModeAutoEnable", "LensOverlay", "MediaRouter", "PaintHolding",
-    "ThirdPartyStoragePartitioning", "AvoidCorsURLLoaderRestartOnRedirect", "OptimizationHints",
-    "NetworkTimeServiceQuerying", "AimEnabled", "PreconnectToSearch",
-    # Address bar suggestions are never shown, and loading them took two thirds of the time to open a window.
-    "WebUIOmniboxPopup", "WebUIOmniboxAimPopup",
-)  # fmt: skip
-#: A page lives for a second or two, so script optimisation and early garbage collection cost more than they
-#: save.
-SHORT_LIVED = (
-    "--no-turbofan", "--no-maglev", "--no-flush-bytecode", "--single-threaded-gc", "--min-semi-space-size=32",
-    "--max-semi-space-size=64",
-)  # fmt: skip
 WATCH_POLICY = """
 window.refusals = [];
 document.addEventListener("securitypolicyviolation", (event) => {
@@ -57,26 +39,6 @@ document.addEventListener("DOMContentLoaded", () => {
 
 # Match Playwright's click timeout: a slow machine needs more than the default five seconds to render a PDF.
 expect.set_options(timeout=30_000)
-
-
-@pytest.fixture(scope="session")
-def chromium():
-    # Playwright runs its own event loop, so Django would otherwise raise SynchronousOnlyOperation.
-    os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "true"
-    with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(
-            executable_path=CHROMIUM,
-            args=[
-                "--no-sandbox",
-                "--disable-gpu",
-                "--disable-background-networking",
-                f"--js-flags={' '.join(SHORT_LIVED)}",
-                f"--disable-features={','.join(DISABLED)}",
-            ],
-        )
-        yield browser
-        browser.close()
-    del os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"]
 
 
 @pytest.fixture(scope="session", autouse=True)
