@@ -28,6 +28,16 @@ def make_link_field() -> forms.URLField:
     )
 
 
+def make_notify_field() -> forms.BooleanField:
+    """Return the unticked box that announces an edit which would otherwise send no e-mail."""
+    return forms.BooleanField(
+        label="Prévenir les invités",
+        required=False,
+        help_text="Un changement de date, de lieu ou de lien leur est toujours annoncé. Les autres "
+        "modifications ne le sont que si vous cochez cette case.",
+    )
+
+
 class MeetingScheduleForm(forms.Form):
     """A form for the date, times and place of a meeting. Its cleaned data are fields of the meeting."""
 
