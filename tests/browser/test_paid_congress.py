@@ -92,7 +92,7 @@ def publish_congress(page):
 
 
 @indexing_disabled()
-@patch.object(notifications, "send_registration_email", lambda *args: None)
+@patch.object(notifications, "send_registration_email", lambda *args, **kwargs: None)
 @transaction.atomic
 def sell_the_other_seats(session, helloasso):
     """Have hospitals order seats in the large workshop, and pay without coming back to the site.

@@ -148,7 +148,7 @@ def test_amendment_replaces_previous_version_and_lists_changes(
 ):
     notified_changes = []
     monkeypatch.setattr(
-        notifications, "notify_of_programme", lambda course, news: notified_changes.append(news)
+        notifications, "apply_programme_changes", lambda course, news, notify: notified_changes.append(news)
     )
     course = training_factories.create_course()
     training_factories.publish_with_charter(course)

@@ -222,7 +222,7 @@ def test_workshop_ends_after_its_start(start):
 def test_workshop_change_reaches_once_only_those_who_chose_it(congress):
     def move(room):
         Option.objects.filter(pk=congress.food.pk).update(room=room)
-        return changes.get_unnotified_changes(congress.session)
+        return changes.get_unnotified_changes(congress.session, automatic=True)
 
     chooser = choose(congress, 1, congress.food)
     other = choose(congress, 2, congress.pain)
@@ -233,4 +233,7 @@ def test_workshop_change_reaches_once_only_those_who_chose_it(congress):
     assert not Registration.objects.get(pk=chooser.pk).can_cancel_freely
     change_choices(registration=other, options=[congress.food], answers=[])
     assert move("Salle A") == {}
+    Option.objects.filter(pk=congress.food.pk).update(speakers="Dr Roux")
+    assert move("Salle A") == {}, "a new speaker is announced only on request"
+    Option.objects.filter(pk=congress.food.pk).update(speakers="")
     assert move("Salle B")[other] == ["« Nutrition » : Salle B, au lieu de Salle A."]

@@ -121,17 +121,35 @@ def test_quickly_reverted_change_notifies_nobody(site, course):
     assert changes.notify_all_session_changes(later()) == 0
 
 
-def test_unpublishing_course_notifies_participants(site, course, manager, client):
+def test_unpublishing_course_notifies_participants_on_request(site, course, manager, client):
     session = training_factories.create_session(course)
     register_people(session, create_professional())
     charter = FundingCharter.objects.get()
     page = manager.get(reverse("fundingcharter:clore", args=[charter.pk]))
     assert "aux personnes inscrites ou en attente" in page.text
-    approval.close(charter=charter)
-    assert changes.notify_all_session_changes(later()) == 1
+    manager.post(reverse("fundingcharter:clore", args=[charter.pk]), {"notify": "on", "note": "Fin"})
     assert "La formation n’est plus sur le site" in last_mail(1).text
     registration_html = client.get(extract_link(last_mail(1), "/inscription/")).text
     assert f"/formations/{course.slug}/" not in registration_html, "that page is gone"
+
+
+def test_other_change_than_date_place_or_link_waits_for_staff(site, course, manager):
+    session = training_factories.create_session(course)
+    register_people(session, create_professional())
+    approval.close(charter=FundingCharter.objects.get())
+    assert changes.notify_all_session_changes(later()) == 0
+    assert "Aucun e-mail ne partira" in manager.get(session.get_backoffice_url()).text
+
+
+@pytest.mark.parametrize(("data", "kind"), [({}, "confirmed"), ({"notify": "on"}, "programme")])
+def test_new_programme_is_emailed_only_on_request(site, course, manager, data, kind):
+    session = training_factories.create_session(course)
+    register_people(session, create_professional())
+    training_factories.add_funding_line(course, training_factories.create_funder())
+    charter = training_factories.review_and_sign(training_factories.complete_next_charter(course))
+    manager.post(reverse("fundingcharter:publier", args=[charter.pk]), data)
+    assert last_mail(1).kind == f"registration.{kind}"
+    assert session.registrations.get().can_cancel_freely
 
 
 def test_cancellation_notice_lists_other_dates_and_no_health_data(site, course, manager):

@@ -20,6 +20,7 @@ from training.catalogue.backoffice.trainers_and_providers import trainer_chooser
 from training.catalogue.models import Course, CourseSession, Trainer
 from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import DECLARATION, publish_on_declaration, require_review
+from training.registration.backoffice.notification_recipients import add_notify_field
 
 DECLARATION_NOTICE = "Votre nom figure avec cette déclaration dans le registre public des financements."
 COURSE_FIELDS = (
@@ -200,8 +201,13 @@ class DeclareNoFundingView(MissingSectionMixin, TransitionView):
         charter = latest_charter(course)
         return charter is not None and not charter.is_signed
 
+    def get_form(self, form_class: type[forms.BaseForm] | None = None) -> forms.BaseForm:
+        return add_notify_field(super().get_form(form_class), self.object)
+
     def perform(self, data):
-        publish_on_declaration(charter=latest_charter(self.object), user=self.request.user)
+        publish_on_declaration(
+            charter=latest_charter(self.object), notify=data.get("notify", False), user=self.request.user
+        )
         return self.object
 
 

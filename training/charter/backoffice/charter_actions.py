@@ -1,5 +1,6 @@
 """The actions on a funding charter. Each is a confirmation page that states its consequences."""
 
+from django.forms import BaseForm
 from django.utils import timezone
 from django.utils.functional import cached_property
 from wagtail.admin import messages
@@ -24,8 +25,8 @@ from training.charter.services.content import (
 from training.charter.services.transitions import check_action_allowed, check_unsigned
 from training.charter.services.turns import get_next_approvers
 from training.charter.version_changes import describe_version_changes
-from training.registration.backoffice.notification_recipients import describe_notified_registrants
-from training.registration.models import Registration
+from training.registration.backoffice.notification_recipients import add_notify_field
+from training.registration.services import changes
 
 
 class CharterActionView(TransitionView):
@@ -238,6 +239,9 @@ class SignCharterView(MissingSectionMixin, CharterApprovalView):
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"signatories": approval.get_possible_signatories(self.object)}
 
+    def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
+        return add_notify_field(super().get_form(form_class), self.object.course)
+
     def get_consequences(self):
         if reason := approval.get_signing_objection(self.object, self.request.user):
             return [reason]
@@ -249,7 +253,9 @@ class SignCharterView(MissingSectionMixin, CharterApprovalView):
 
     def perform(self, data):
         arguments = {"signatory": int(data["signatory"]), "expected_checksum": data["seen"]}
-        charter = approval.sign_and_publish(charter=self.object, user=self.request.user, **arguments)
+        charter = approval.sign_and_publish(
+            charter=self.object, notify=data.get("notify", False), user=self.request.user, **arguments
+        )
         if charter.state == CharterState.SIGNED:
             self.success_message = "le dossier est signé, mais ne peut pas encore être mis en ligne."
         return charter
@@ -267,6 +273,9 @@ class PublishCharterView(MissingSectionMixin, TransitionView):
     guard = staticmethod(approval.check_can_publish)
     success_message = "la formation est en ligne."
 
+    def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
+        return add_notify_field(super().get_form(form_class), self.object.course)
+
     def get_consequences(self):
         sentences = [
             "La formation sera publiée dans le catalogue, avec ses financements et les liens d’intérêts de "
@@ -274,9 +283,7 @@ class PublishCharterView(MissingSectionMixin, TransitionView):
             "Ses financements seront inscrits au registre public, avec un lien permanent.",
         ]
         if self.object.version > 1:
-            sentences.append(
-                "Cette version remplace celle en ligne, et les personnes inscrites sont prévenues."
-            )
+            sentences.append("Cette version remplace celle en ligne.")
         return sentences
 
 
@@ -325,7 +332,6 @@ class CloseCharterView(CharterActionView):
     states = (CharterState.PUBLISHED,)
     is_destructive = True
     form_class = forms.CloseCharterForm
-    service = staticmethod(approval.close)
     success_message = "la formation n’est plus en ligne."
     consequences = [
         "La formation sera retirée du catalogue. Ses financements resteront au registre public, avec les "
@@ -333,14 +339,18 @@ class CloseCharterView(CharterActionView):
         "Pour la remettre en ligne, il faudra une nouvelle version de son dossier de financement.",
     ]
 
-    def get_consequences(self):
-        if self.object.state != CharterState.PUBLISHED:
-            return super().get_consequences()
-        registrations = Registration.objects.filter(session__course=self.object.course_id)
-        return [
-            *self.consequences,
-            describe_notified_registrants(registrations.filter(session__starts_at__gt=timezone.now())),
-        ]
+    def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
+        form: BaseForm = super().get_form(form_class)
+        if self.object.state == CharterState.PUBLISHED:
+            add_notify_field(form, self.object.course, "Les inscriptions sont maintenues.")
+        return form
+
+    def perform(self, data: dict) -> FundingCharter:
+        charter = approval.close(charter=self.object, note=data.get("note", ""), user=self.request.user)
+        if data.get("notify"):
+            for session in charter.course.sessions.not_cancelled().filter(starts_at__gt=timezone.now()):
+                changes.notify_session_changes_later.enqueue(session.pk)
+        return charter
 
 
 class DiscardSignedVersionView(CloseCharterView):

@@ -239,7 +239,12 @@ def seal(charter: FundingCharter, action: CharterAction, *, content: dict, user:
 
 
 def sign_and_publish(
-    *, charter: FundingCharter, signatory: int, expected_checksum: str | None = None, user: User
+    *,
+    charter: FundingCharter,
+    signatory: int,
+    expected_checksum: str | None = None,
+    user: User,
+    notify: bool = False,
 ) -> FundingCharter:
     """Sign a charter as sign() does, publish it unless publish() refuses, and e-mail its preparers.
 
@@ -247,7 +252,7 @@ def sign_and_publish(
     """
     charter = sign(charter=charter, signatory=signatory, expected_checksum=expected_checksum, user=user)
     with suppress(BusinessRuleError):
-        charter = publish(charter=charter, user=user)
+        charter = publish(charter=charter, notify=notify, user=user)
     notify_preparers(charter, "training/charter/emails/approved.html")
     return charter
 
@@ -290,10 +295,13 @@ def check_can_publish(charter: FundingCharter) -> None:
 
 
 @transaction.atomic
-def publish(*, charter: FundingCharter, user: User | None = None) -> FundingCharter:
+def publish(*, charter: FundingCharter, notify: bool = False, user: User | None = None) -> FundingCharter:
     """Publish the course under a signed charter, replacing the charter that is currently published.
 
-    Registered participants are notified of any change to the programme or its funding.
+    A change to the programme or its funding lets registered people cancel freely.
+
+    Args:
+        notify: Also e-mail them that change.
 
     Raises:
         BusinessRuleError: The charter is not signed, has expired, or is for a later year than the
@@ -316,7 +324,9 @@ def publish(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     if previous and (
         changes := describe_programme_changes(previous.signed_content, published.signed_content)
     ):
-        transaction.on_commit(lambda: notifications.notify_of_programme(published.course, changes))
+        transaction.on_commit(
+            lambda: notifications.apply_programme_changes(published.course, changes, notify=notify)
+        )
     return published
 
 

@@ -77,7 +77,7 @@ def require_review(*, charter: FundingCharter, has_company: bool, user: User) ->
 
 
 @transaction.atomic
-def publish_on_declaration(*, charter: FundingCharter, user: User) -> FundingCharter:
+def publish_on_declaration(*, charter: FundingCharter, notify: bool = False, user: User) -> FundingCharter:
     """Sign a charter in the user's own name, as having no industry funding, and publish its course.
 
     The speakers who have no valid declaration of interests are asked for one, which does not delay
@@ -105,4 +105,4 @@ def publish_on_declaration(*, charter: FundingCharter, user: User) -> FundingCha
         "valid_until": valid_until.isoformat(),
     }
     charter = approval.seal(charter, CharterAction.SELF_DECLARE, content=content, user=user)
-    return approval.publish(charter=charter, user=user)
+    return approval.publish(charter=charter, notify=notify, user=user)

@@ -47,16 +47,28 @@ class RegistrationsPart(DetailPart):
         self.rows = record.registrations.values_list(*columns, named=True) if self.can_view else []
         self.states = Counter(row.state for row in self.rows)
 
-    def notices(self):
-        notices = []
-        if self.can_change and self.states and (stale := len(get_unnotified_changes(self.record))):
+    def get_changes_notice(self, unnotified_count: int) -> Notice:
+        """Say whether the changes to the session will be e-mailed unasked, and offer to send them now."""
+        link = link_to("registration:notify_changes", self.record, "Prévenir maintenant")
+        if automatic := get_unnotified_changes(self.record, automatic=True):
             text = format_html(
                 "{} à prévenir d’un changement : l’e-mail partira 15 à 20 minutes après la dernière "
                 "modification. {}",
-                format_count(stale, "personne"),
-                link_to("registration:notify_changes", self.record, "Prévenir maintenant"),
+                format_count(len(automatic), "personne"),
+                link,
             )
-            notices.append(Notice(text))
+            return Notice(text)
+        text = format_html(
+            "Un changement concerne {}. Aucun e-mail ne partira sans votre demande. {}",
+            format_count(unnotified_count, "personne"),
+            link,
+        )
+        return Notice(text, "info")
+
+    def notices(self):
+        notices = []
+        if self.can_change and self.states and (stale := len(get_unnotified_changes(self.record))):
+            notices.append(self.get_changes_notice(stale))
         called = self.record.registrations.exclude(offered_to_all_at=None).count() if self.states else 0
         if called:
             notices.append(

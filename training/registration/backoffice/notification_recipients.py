@@ -4,15 +4,23 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from django import forms
 from django.db.models import QuerySet
+from django.utils import timezone
 
 from cms.mail.counts import describe_email_count
+from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
 from training.registration.services.notifications import needs_phone_call
 
 if TYPE_CHECKING:
-    from training.registration.models import Registration
+    from training.catalogue.models import Course
     from training.registration.querysets import RegistrationQuerySet
+
+PROGRAMME_ADVICE = (
+    "L’e-mail ne part que si le titre, les objectifs, les intervenants ou les financements changent. Il est "
+    "recommandé pour un nouveau financeur."
+)
 
 
 def describe_notified_registrants(registrations: QuerySet[Registration]) -> str:
@@ -23,6 +31,22 @@ def describe_notified_registrants(registrations: QuerySet[Registration]) -> str:
     if number == 0:
         return "Aucune personne à prévenir par e-mail."
     return f"{describe_email_count(number)} aux personnes inscrites ou en attente."
+
+
+def add_notify_field(form: forms.BaseForm, course: Course, advice: str = PROGRAMME_ADVICE) -> forms.BaseForm:
+    """Add the unticked box « Prévenir les inscrits » to a form, if the course has upcoming registrations."""
+    registrations = Registration.objects.filter(
+        state__in=State.upcoming(),
+        session__course=course,
+        session__starts_at__gt=timezone.now(),
+    )
+    if registrations.exists():
+        form.fields["notify"] = forms.BooleanField(
+            label="Prévenir les inscrits",
+            required=False,
+            help_text=f"{describe_notified_registrants(registrations)} {advice}",
+        )
+    return form
 
 
 def get_registrations_to_call(registrations: RegistrationQuerySet) -> list[Registration]:

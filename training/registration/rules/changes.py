@@ -10,6 +10,9 @@ from decimal import Decimal
 
 from cms.core.french import euros, format_list, french_date, french_time
 
+#: The dates, the place, the link, and the price that staff corrected for this one person.
+ALWAYS_ANNOUNCED = ("half_days", "where", "modality", "link", "price")
+
 
 def describe_session_changes(before: dict, now: dict) -> list[str]:
     """Return one sentence per difference between two snapshots: « Prix : 390,00 €, au lieu de 320,00 €. »."""
@@ -34,6 +37,20 @@ def describe_workshop_changes(before: dict, now: dict, chosen: dict[str, str]) -
             ending = f", au lieu de {known[pk]}." if pk in known else "."
             sentences.append(f"« {chosen[pk]} » : {details}{ending}")
     return sentences
+
+
+def must_be_announced(before: dict, now: dict, chosen: Iterable[str] = ()) -> bool:
+    """Return whether a person is told of the changes even if staff do not ask for it.
+
+    Args:
+        chosen: The IDs of the person's options. The hours and room of these workshops count too.
+    """
+    essentials = {name: value for name, value in before.items() if name in ALWAYS_ANNOUNCED}
+    if describe_session_changes(essentials, now):
+        return True
+    schedules = now["workshop_schedules"]
+    known = before.get("workshop_schedules", schedules)
+    return any(known.get(pk) != schedules.get(pk) for pk in chosen)
 
 
 def format_session_days(half_days: Iterable[Sequence[str]]) -> str:

@@ -1,7 +1,8 @@
 """Automatic notification of session changes to registered people, who may then cancel freely.
 
-Each registration stores a snapshot of the session as last notified. Differences are e-mailed 15 minutes after
-the last edit, so that a mistake corrected at once sends nothing.
+Each registration stores a snapshot of the session as last notified. A new date, place or link is e-mailed
+15 minutes after the last edit, so that a mistake corrected at once sends nothing. Other differences wait for
+staff to ask.
 """
 
 from __future__ import annotations
@@ -19,7 +20,11 @@ from cms.core.errors import BusinessRuleError
 from cms.core.pacing import pace
 from cms.ops.jobs.recovery import resumable
 from training.catalogue.models import CourseSession
-from training.registration.rules.changes import describe_session_changes, describe_workshop_changes
+from training.registration.rules.changes import (
+    describe_session_changes,
+    describe_workshop_changes,
+    must_be_announced,
+)
 from training.registration.rules.lifecycle import State
 from training.registration.services.notifications import (
     add_agreed_price,
@@ -28,7 +33,6 @@ from training.registration.services.notifications import (
     send_registration_email,
 )
 from training.registration.services.order_notifications import notify_payers_and_orderers
-from training.registration.services.registering import STARTED_OR_CANCELLED
 from training.registration.services.transitions import lock_and_reload
 
 if TYPE_CHECKING:
@@ -40,20 +44,38 @@ if TYPE_CHECKING:
 CHANGE_NOTIFICATION_DELAY = timedelta(minutes=15)
 
 
-def get_unnotified_changes(session: CourseSession) -> dict[Registration, list[str]]:
-    """Return the registrations with changes still to be notified, each with its French sentences."""
-    if session.status() in STARTED_OR_CANCELLED:
+def get_unnotified_changes(
+    session: CourseSession, *, automatic: bool = False
+) -> dict[Registration, list[str]]:
+    """Return the registrations with changes still to be notified, each with its French sentences.
+
+    Args:
+        automatic: Keep only the people who are told even if staff do not ask for it.
+    """
+    if session.cancelled_on or session.has_ended():
         return {}
     snapshot = get_session_snapshot(session)
     upcoming = session.registrations.filter(
         state__in=State.upcoming(), needs_notification=False, person__isnull=False
     )
+    if session.has_started():
+        upcoming = upcoming.filter(state=State.CONFIRMED)
     changes = {}
     for registration in upcoming.select_related("fee").prefetch_related("options"):
         own_snapshot = add_agreed_price(snapshot, registration.agreed_price)
+        if automatic and not _must_be_notified(registration, own_snapshot):
+            continue
         if sentences := _describe_changes(registration, own_snapshot):
             changes[registration] = sentences
     return changes
+
+
+def _must_be_notified(registration: Registration, snapshot: dict) -> bool:
+    before = registration.notified_snapshot
+    if registration.state != State.CONFIRMED:
+        return must_be_announced(_without_video_link(before), snapshot)
+    chosen = [str(option.pk) for option in registration.options.all()]
+    return must_be_announced(before, snapshot, chosen)
 
 
 def _describe_changes(registration: Registration, snapshot: dict) -> list[str]:
@@ -70,10 +92,10 @@ def _without_video_link(snapshot: dict) -> dict:
     return {name: value for name, value in snapshot.items() if name != "link"}
 
 
-def notify_session_changes(*, session: CourseSession) -> int:
+def notify_session_changes(*, session: CourseSession, automatic: bool = False) -> int:
     """E-mail the changes to the participants, payers and orderers not yet notified, and count the e-mails."""
     count = 0
-    for registration in pace(get_unnotified_changes(session)):
+    for registration in pace(get_unnotified_changes(session, automatic=automatic)):
         if _notify_participant(registration):
             count += 1
     return count + notify_payers_and_orderers(session=session)
@@ -101,8 +123,8 @@ def _notify_participant(registration: Registration) -> bool:
     if not news:
         return False
     registration.change_count += 1
-    appointments = registration.notified_snapshot.get("appointments", 1)
-    if describe_session_changes(_without_video_link(registration.notified_snapshot), snapshot):
+    before = registration.notified_snapshot
+    if describe_session_changes(_without_video_link(before), snapshot):
         registration.can_cancel_freely = True
     registration.notified_snapshot = snapshot
     registration.needs_notification = needs_phone_call(registration.person)
@@ -110,7 +132,7 @@ def _notify_participant(registration: Registration) -> bool:
         update_fields=["change_count", "notified_snapshot", "needs_notification", "can_cancel_freely"]
     )
     message = send_registration_email(
-        registration, "moved", registration.change_count, days_known=appointments, news=news
+        registration, "moved", registration.change_count, previous_snapshot=before, news=news
     )
     return message is not None
 
@@ -146,13 +168,13 @@ def mark_as_notified(*, registration: Registration, user: User | None = None) ->
 
 
 def notify_all_session_changes(now: datetime | None = None) -> int:
-    """Notify the changes of the upcoming sessions not edited recently and return the number of e-mails."""
+    """Notify the changes of the unfinished sessions not edited recently and return the number of e-mails."""
     now = now or timezone.now()
-    upcoming = CourseSession.objects.not_cancelled().filter(Q(starts_at__gt=now) | Q(starts_at=None))
+    upcoming = CourseSession.objects.not_cancelled().filter(Q(ends_at__gt=now) | Q(starts_at=None))
     sessions = upcoming.filter(registrations__state__in=State.upcoming()).distinct().select_related("course")
     count = 0
     for session in sessions:
         last_edited_at = max(session.updated_at, session.course.updated_at)
         if last_edited_at + CHANGE_NOTIFICATION_DELAY <= now:
-            count += notify_session_changes(session=session)
+            count += notify_session_changes(session=session, automatic=True)
     return count

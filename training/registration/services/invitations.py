@@ -4,6 +4,8 @@ Outlook acts on one event per e-mail. The e-mails about the registration carry t
 has a short e-mail of its own, sent only when that day is new, changed or cancelled.
 """
 
+from datetime import datetime
+
 from django.utils import timezone
 
 from cms.core.french import french_date
@@ -14,26 +16,20 @@ from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
 
 
-def get_calendar_events(registration: Registration, days_known: int = 0) -> list[CalendarEvent]:
-    """Return one event per day of the session, for a confirmed or cancelled registration.
-
-    Args:
-        days_known: The number of days that the person was last sent. Those in excess come back cancelled.
-    """
+def get_calendar_events(registration: Registration) -> list[CalendarEvent]:
+    """Return one event per day of the session, for a confirmed or cancelled registration."""
     session = registration.session
     sittings = session.sittings
     if not sittings or registration.state not in (State.CONFIRMED, State.CANCELLED):
         return []
     title = session.course.public_title()
-    removed_days = [sittings[-1]] * (days_known - len(sittings))
+    cancelled = registration.state == State.CANCELLED
     events = []
-    for index, sitting in enumerate([*sittings, *removed_days]):
-        cancelled = registration.state == State.CANCELLED or index >= len(sittings)
+    for index, sitting in enumerate(sittings):
         video_url = "" if cancelled else sitting.slots[0].connection
-        day_suffix = f"-{index + 1}" if index else ""
         events.append(
             CalendarEvent(
-                uid=f"{session.uid}-{registration.pk}{day_suffix}",
+                uid=_make_uid(registration, index),
                 summary=title,
                 starts_at=sitting.starts_at,
                 ends_at=sitting.ends_at,
@@ -48,11 +44,40 @@ def get_calendar_events(registration: Registration, days_known: int = 0) -> list
     return events
 
 
-def get_invitations(registration: Registration, days_known: int = 0) -> list[Invitation]:
+def _make_uid(registration: Registration, day_index: int) -> str:
+    day_suffix = f"-{day_index + 1}" if day_index else ""
+    return f"{registration.session.uid}-{registration.pk}{day_suffix}"
+
+
+def _get_removed_events(registration: Registration, snapshot: dict) -> list[CalendarEvent]:
+    """Return a cancelled event for each day that the session has lost since a snapshot.
+
+    Calendars find an event by its UID, so they all take the hours of the snapshot's last half-day.
+    """
+    session = registration.session
+    indexes = range(len(session.sittings), snapshot.get("appointments", 0))
+    if not indexes or registration.state not in (State.CONFIRMED, State.CANCELLED):
+        return []
+    day, start, end, *_ = snapshot["half_days"][-1]
+    return [
+        CalendarEvent(
+            uid=_make_uid(registration, index),
+            summary=session.course.public_title(),
+            starts_at=timezone.make_aware(datetime.fromisoformat(f"{day} {start}")),
+            ends_at=timezone.make_aware(datetime.fromisoformat(f"{day} {end}")),
+            place=snapshot["where"],
+            sequence=registration.change_count,
+            cancelled=True,
+        )
+        for index in indexes
+    ]
+
+
+def get_invitations(registration: Registration, previous_snapshot: dict | None = None) -> list[Invitation]:
     """Return the meeting requests of a registration. They ask for no answer: the person has signed up."""
     if registration.state == State.CANCELLED and registration.convened_at is None:
         return []  # The person was never told of a seat, so their calendar has nothing to remove.
-    events = get_calendar_events(registration, days_known)
+    events = get_calendar_events(registration) + _get_removed_events(registration, previous_snapshot or {})
     if not events or registration.session.has_ended():
         return []
     organiser = get_network_organiser(registration.session.course.contact_email)

@@ -63,6 +63,7 @@ def get_session_snapshot(session: CourseSession) -> dict:
             half_days.append(half_day)
     if not place:
         place = "plusieurs lieux" if sittings else session.location_display
+    workshops = get_workshops(session.course)
     return {
         "half_days": half_days,
         "where": place,
@@ -71,7 +72,12 @@ def get_session_snapshot(session: CourseSession) -> dict:
         "session_hours": f"{session.hours:.2f}",
         "online": seats.is_online(session),
         "appointments": len(sittings),
-        "workshops": {str(option.pk): option.details for option in get_workshops(session.course)},
+        "workshops": {str(option.pk): option.details for option in workshops},
+        "workshop_schedules": {
+            str(option.pk): f"{option.start} {option.end} {option.room}"
+            for option in workshops
+            if option.start or option.room
+        },
     }
 
 
@@ -109,6 +115,7 @@ def notify(registration_id: int) -> Message | None:
         registration,
         "called" if registration.offered_to_all_at else registration.state,
         registration.change_count,
+        previous_snapshot=registration.notified_snapshot,
     )
 
 
@@ -125,7 +132,7 @@ def send_registration_email(
     key_suffix: str | int,
     *,
     not_before: datetime | None = None,
-    days_known: int = 0,
+    previous_snapshot: dict | None = None,
     **extra_context: object,
 ) -> Message | None:
     """Queue an e-mail about a registration, or return None if the person has no e-mail address.
@@ -133,8 +140,7 @@ def send_registration_email(
     Args:
         key_suffix: The end of the deduplication key. A registration gets one e-mail per template and suffix.
         not_before: The earliest time to send it.
-        days_known: The number of calendar events in the previous e-mail. Those that no longer exist are
-            cancelled.
+        previous_snapshot: The session as the person knew it. The days that it has lost are cancelled.
     """
     person = registration.person
     session = registration.session
@@ -149,7 +155,7 @@ def send_registration_email(
     is_unverified = email.is_unverified_third_party and not confirmed.filter(email=email.address).exists()
     if template in CONVOCATION_TEMPLATES:
         Registration.objects.filter(pk=registration.pk, convened_at=None).update(convened_at=timezone.now())
-    invitations = get_invitations(registration, days_known)
+    invitations = get_invitations(registration, previous_snapshot)
     for invitation in invitations[1:]:
         send_day_invitation(registration, invitation, to=email.address, is_unverified=is_unverified)
     return queue_email(
@@ -234,11 +240,12 @@ def _get_registrar_name(registration: Registration) -> str:
     return registrar.get_full_name() or "le réseau"
 
 
-def notify_of_programme(course: Course, news: Sequence[str]) -> None:
-    """E-mail registered people the changes to a course's signed programme and let them cancel freely.
+def apply_programme_changes(course: Course, news: Sequence[str], *, notify: bool) -> None:
+    """Let registered people cancel freely after a change to a course's signed programme.
 
     Args:
         news: One French sentence per change.
+        notify: Also e-mail them the changes.
     """
     if not news:
         return
@@ -250,7 +257,10 @@ def notify_of_programme(course: Course, news: Sequence[str]) -> None:
         with transaction.atomic():
             seats.lock_session(registration.session_id)
             Registration.objects.filter(pk=registration.pk).update(can_cancel_freely=True)
-            send_registration_email(registration, "programme", f"{timezone.now():%Y%m%d%H%M%S}", news=news)
+            if notify:
+                send_registration_email(
+                    registration, "programme", f"{timezone.now():%Y%m%d%H%M%S}", news=news
+                )
 
 
 def send_missed_notifications(now: datetime | None = None) -> int:

@@ -110,7 +110,9 @@ def change_choices(
         if registration.notified_snapshot:  # The person chose this price, so no e-mail announces it.
             registration.notified_snapshot["price"] = f"{price:.2f}"
     if registration.notified_snapshot:  # The form has just shown the workshops as they are.
-        registration.notified_snapshot["workshops"] = get_session_snapshot(session)["workshops"]
+        snapshot = get_session_snapshot(session)
+        for name in ("workshops", "workshop_schedules"):
+            registration.notified_snapshot[name] = snapshot[name]
     registration.answers = answers
     registration.save(update_fields=["answers", "notified_snapshot", "changed_at"])
     audit.record(registration, "registration.change_choices", user=user)
