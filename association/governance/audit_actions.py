@@ -26,6 +26,8 @@ MEETING_ACTION_LABELS = {
     "governance.change_agenda": "Ordre du jour modifié",
     "governance.convene": "Séance convoquée",
     "governance.convene_newcomers": "Liste des convoqués mise à jour",
+    "governance.announce_documents": "Nouveaux documents annoncés",
+    "governance.convene_representatives": "Nouveaux représentants convoqués",
     "governance.invite_guest": "Invité ajouté",
     "governance.move_meeting": "Séance déplacée",
     "governance.remind": "Relance des réponses",

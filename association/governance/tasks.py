@@ -3,6 +3,7 @@
 from association.governance.bodies.services.seat_notifications import notify_expired_mandates
 from association.governance.meetings.services.document_bundles import build_document_bundles
 from association.governance.meetings.services.email_batches import resume_stalled_email_batches
+from association.governance.meetings.services.roll_updates import update_all_invitations
 from association.governance.votes.services.consultations import process_open_consultations
 from cms.ops.jobs.registry import periodic
 
@@ -31,3 +32,8 @@ def follow_up_consultations() -> None:
 def resume_email_batches() -> None:
     """Resume the e-mail batches that were left unfinished."""
     resume_stalled_email_batches()
+
+
+@periodic("governance.invitations", label="Mise à jour des invitations aux séances", cron="*/15 * * * *")
+def update_invitations() -> None:
+    update_all_invitations()

@@ -146,7 +146,7 @@ def meeting_of_four():
     return create_assembly(per_college=2)
 
 
-def test_only_new_member_is_emailed_when_joining_after_convocation(meeting_of_four, secretary_client):
+def test_roll_update_emails_only_those_who_join_or_leave(meeting_of_four, secretary_client):
     meeting = meeting_of_four
     assert "déjà à jour" in get_html(secretary_client.get(meeting_action_url(meeting, "nouveaux")))
     assert "est à jour" in get_html(secretary_client.post(meeting_action_url(meeting, "nouveaux")))
@@ -163,7 +163,8 @@ def test_only_new_member_is_emailed_when_joining_after_convocation(meeting_of_fo
     )
     secretary_client.post(meeting_action_url(meeting, "nouveaux"))
     assert set(sent("convocation")[:2]) == {"successeur@membres.invalid", "nouveau@membres.invalid"}
-    assert Message.objects.count() == 6
+    assert sent("invitation_withdrawn") == ["hôpitaux-1@membres.invalid"]
+    assert Message.objects.count() == 7
     assert "Depuis la convocation" not in get_meeting_detail(secretary_client, meeting)
 
 

@@ -12,7 +12,7 @@ from wagtail.admin.widgets.button import Button
 from association.governance.meetings.backoffice import forms
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import agendas, convocation, past_meetings
-from association.governance.meetings.services.meeting_emails import Recipient, get_meeting_recipients
+from association.governance.meetings.services.meeting_emails import Recipient, get_expected_recipients
 from association.governance.meetings.services.meeting_state import check_action_allowed
 from association.governance.models import EX_OFFICIO, GUESTS, Body, Meeting
 from association.meetings.backoffice import Addressee, BaseCancelView, NotifyInviteesView
@@ -44,11 +44,11 @@ class MeetingActionView(TransitionView):
 
 
 class NotifyParticipantsView(NotifyInviteesView, MeetingActionView):
-    """An action that e-mails `recipients`, by default all the participants."""
+    """An action that e-mails `recipients`, by default all the participants and the announced deputies."""
 
     @cached_property
     def recipients(self) -> list[Recipient]:
-        return get_meeting_recipients(self.object)
+        return get_expected_recipients(self.object)
 
     @cached_property
     def addressees(self) -> list[Addressee]:

@@ -27,6 +27,7 @@ from association.governance.models import AgendaDocument, AgendaItem, ItemKind, 
 from association.governance.votes.backoffice.item_texts import ItemTextsForm, get_model_facts
 from association.governance.votes.rules.model_resolutions import get_model_resolutions
 from association.governance.votes.services import resolutions
+from association.meetings.backoffice import report_emails
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
@@ -175,6 +176,7 @@ class EditAgendaView(MeetingActionView):
             "texts": self.add_texts,
             "usual": self.keep_as_usual,
             "join": self.join,
+            "announce": self.announce,
             "rename": self.rename,
             "withdraw": self.withdraw,
             "restore_document": self.restore_document,
@@ -281,6 +283,11 @@ class EditAgendaView(MeetingActionView):
         for title, upload in form.cleaned_data["files"]:
             agenda_documents.add_document(item=item, title=title, upload=upload, user=self.request.user)
         return f"point-{item.pk}"
+
+    def announce(self) -> str:
+        result = agenda_documents.announce_documents(meeting=self.object, user=self.request.user)
+        report_emails(self.request, result)
+        return ""
 
     def rename(self) -> str:
         document = self.get_posted_document()
@@ -389,6 +396,7 @@ class EditAgendaView(MeetingActionView):
             "meeting": meeting,
             "parts": parts,
             "editable": self.editable,
+            "unannounced_documents": agenda_documents.get_unannounced_documents(meeting),
             "rule_error": self.rule_error,
             "removed": self.removed.annotate(document_count=Count("documents")) if self.editable else [],
             "new": self.invalid_forms.get("new") or NewAgendaItemForm(prefix="new", parts=self.regimes),

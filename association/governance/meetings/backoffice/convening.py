@@ -185,6 +185,8 @@ class UpdateParticipantsView(ParticipantListView):
         sentences.append(roll_updates.describe_votes_set_aside(self.object, self.changes))
         if self.recipients:
             sentences.append(f"{self.email_count_display} pour convoquer les nouveaux membres.")
+        if self.object.state == self.object.State.CONVENED and not self.object.is_consultation:
+            sentences.append("Un e-mail retire la séance de l’agenda des personnes qui ne siègent plus.")
         if self.object.opened_at:
             sentences.append(
                 "Les votes déjà ouverts ne changent pas. Qui ne siège plus cesse d’être compté parmi les "

@@ -12,6 +12,7 @@ from django.utils import timezone
 from association.governance.meetings.rules.meetings import get_convocation_deadline
 from association.governance.meetings.services.meeting_state import is_left_open, is_over
 from association.governance.meetings.services.quorum import is_quorum_expected
+from association.governance.meetings.services.roll_updates import get_roll_changes
 from association.governance.models import Meeting
 from association.meetings.schedule import format_meeting_time
 from cms.backoffice import dashboard
@@ -81,7 +82,16 @@ def _get_task_links(meeting: Meeting) -> list[tuple[str, str]]:
         return [("Suivre la consultation écrite", meeting.get_backoffice_url())]
     if meeting.state == State.DRAFT:
         return [*_get_agenda_links(meeting), *_get_convocation_links(meeting)]
-    return [*_get_agenda_links(meeting), *_get_attendance_links(meeting)]
+    return [*_get_agenda_links(meeting), *_get_newcomer_links(meeting), *_get_attendance_links(meeting)]
+
+
+def _get_newcomer_links(meeting: Meeting) -> list[tuple[str, str]]:
+    """Return a (label, URL) link if members who joined since the convocation have not been convened."""
+    additions = [change for change in get_roll_changes(meeting) if change.is_addition]
+    if not additions:
+        return []
+    label = f"{format_count(len(additions), 'membre')} à ajouter aux convoqués"
+    return [(label, reverse("meeting:nouveaux", args=[meeting.pk]))]
 
 
 def _get_deadline(meeting: Meeting) -> date:

@@ -1,4 +1,4 @@
-"""Services that add, rename, remove and restore the documents of an agenda."""
+"""Services that add, rename, remove, restore and announce the documents of an agenda."""
 
 from __future__ import annotations
 
@@ -11,8 +11,14 @@ from django.utils import timezone
 from django.utils.text import capfirst
 
 from association.governance.meetings.rules.meetings import MeetingAction
+from association.governance.meetings.services.email_batches import send_emails
+from association.governance.meetings.services.meeting_emails import (
+    get_expected_recipients,
+    get_meeting_messages,
+)
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.models import AgendaDocument, AgendaItem, Meeting
+from association.meetings.emails import NotificationResult
 from cms.core.errors import BusinessRuleError, check_length
 
 if TYPE_CHECKING:
@@ -87,6 +93,38 @@ def restore_document(*, document: AgendaDocument, user: User | None = None) -> N
     removed = AgendaDocument.with_removed.filter(pk=document.pk).exclude(removed_at=None)
     if removed.update(removed_at=None, uploaded_at=timezone.now()):
         _log(meeting, document, user, [None, document.title])
+
+
+def get_unannounced_documents(meeting: Meeting) -> list[AgendaDocument]:
+    """Return the documents added since the convocation or the last announcement, except confidential ones."""
+    if meeting.state != Meeting.State.CONVENED or meeting.outside_convocation:
+        return []
+    announcement = get_meeting_messages(meeting).filter(kind="governance.documents_added").first()
+    since = announcement.created_at if announcement else meeting.convened_at
+    items = meeting.items.exclude(audience=AgendaItem.Audience.CONFIDENTIAL)
+    return list(AgendaDocument.objects.filter(item__in=items, uploaded_at__gt=since))
+
+
+@transaction.atomic
+def announce_documents(*, meeting: Meeting, user: User | None = None) -> NotificationResult:
+    """E-mail those convened the titles of the documents that they have not been told of.
+
+    Raises:
+        BusinessRuleError: There is no such document.
+    """
+    meeting = lock_meeting(meeting, MeetingAction.CHANGE_DOCUMENTS)
+    documents = get_unannounced_documents(meeting)
+    if not documents:
+        raise BusinessRuleError("Tous les documents ont déjà été annoncés.")
+    log_meeting_action(meeting, "governance.announce_documents", user)
+    last_upload = max(document.uploaded_at for document in documents)
+    return send_emails(
+        meeting,
+        "documents_added",
+        get_expected_recipients(meeting),
+        occasion=str(last_upload.timestamp()),
+        titles=[document.title for document in documents],
+    )
 
 
 def _lock_editable_document(document: AgendaDocument) -> tuple[Meeting, AgendaDocument]:

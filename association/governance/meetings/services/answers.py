@@ -15,6 +15,7 @@ from association.governance.meetings.services.meeting_emails import (
 )
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.meetings.services.participants import get_holders_and_deputies
+from association.governance.meetings.services.withdrawn_invitations import withdraw_invitations
 from association.governance.models import Answer, Meeting, Participant, Proxy
 from cms.core.errors import BusinessRuleError
 
@@ -118,6 +119,7 @@ def withdraw_deputy(
         meeting, "governance.answer", user, data={"participant": participant.pk, "answer": absence.pk}
     )
     notify_participant(participant, "deputy_away", absence.pk, deputy=deputy)
+    withdraw_invitations(meeting)
     return absence
 
 

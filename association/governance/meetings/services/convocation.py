@@ -23,7 +23,7 @@ from association.governance.meetings.services.document_bundles import build_docu
 from association.governance.meetings.services.email_batches import send_convocations, send_emails
 from association.governance.meetings.services.meeting_emails import (
     Recipient,
-    get_expected_deputies,
+    get_expected_recipients,
     get_meeting_email_context,
     get_meeting_recipients,
 )
@@ -39,6 +39,7 @@ from association.governance.meetings.services.second_call import (
     get_earliest_day_after_first_call,
     get_too_early_message,
 )
+from association.governance.meetings.services.withdrawn_invitations import withdraw_invitations
 from association.governance.models import ItemKind, Meeting, Participant, Proxy, Resolution, WrittenVote
 from association.meetings.emails import NotificationResult, get_calendar_event
 from association.meetings.services import get_location_errors, record_cancellation, record_reminder
@@ -280,11 +281,12 @@ def cancel(*, meeting: Meeting, reason: str, user: User | None = None) -> Notifi
     meeting = lock_meeting(meeting, MeetingAction.CANCEL)
     convened = meeting.state == Meeting.State.CONVENED
     record_cancellation(meeting, reason)
+    withdraw_invitations(meeting)
+    everybody = get_expected_recipients(meeting)
     change_state(meeting, MeetingAction.CANCEL, "governance.cancel_meeting", user=user)
     if not convened:
         return NotificationResult(meeting)
     Proxy.objects.filter(giver__meeting=meeting).update(instruction="")
-    everybody = [*get_meeting_recipients(meeting), *get_expected_deputies(meeting)]
     return send_emails(meeting, "cancelled", everybody, occasion="once")
 
 

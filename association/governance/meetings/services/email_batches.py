@@ -63,11 +63,11 @@ def send_emails(
 
 
 def send_convocations(
-    meeting: Meeting, participants: Sequence[Participant] | None = None
+    meeting: Meeting, participants: Sequence[Participant] | None = None, *, occasion: str = "first"
 ) -> NotificationResult:
     """E-mail the convocation, or the texts of a consultation, to some participants or else to all."""
     kind = "consultation" if meeting.is_consultation else "convocation"
-    return send_emails(meeting, kind, get_meeting_recipients(meeting, participants), occasion="first")
+    return send_emails(meeting, kind, get_meeting_recipients(meeting, participants), occasion=occasion)
 
 
 @resumable

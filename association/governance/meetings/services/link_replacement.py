@@ -50,8 +50,7 @@ def replace_links(*, meeting: Meeting, participant: Participant, user: User | No
     else:
         meeting_emails.ConvocationLink.revoke(meeting, people)
         kind = "new_link"
-        recipients = meeting_emails.get_meeting_recipients(meeting)
-        recipients += meeting_emails.get_expected_deputies(meeting)
+        recipients = meeting_emails.get_expected_recipients(meeting)
     data = {"participant": participant.pk, "people": [person.pk for person in people]}
     entry = log_meeting_action(meeting, "governance.replace_links", user, data=data)
     write_to = meeting_emails.make_email_sender(meeting, kind, occasion=entry.pk)

@@ -29,7 +29,7 @@ from cms.mail.services import queue_email
 #: E-mails sent without a calendar file, because they change who attends or votes and not the meeting.
 KINDS_WITHOUT_CALENDAR_FILE = (
     "deputy_released", "deputy_away", "proxy_refused", "proxy_taken_back", "new_link", "minutes",
-    "text_changed",
+    "text_changed", "documents_added",
 )  # fmt: skip
 #: E-mails that have the convocation attached as a PDF.
 KINDS_WITH_PDF = ("convocation", "meeting_changed")
@@ -65,13 +65,24 @@ def get_meeting_recipients(meeting: Meeting, lines: Iterable[Participant] | None
 
 
 def get_expected_deputies(meeting: Meeting) -> list[Recipient]:
-    """Return the deputies announced by the latest answers, in a constant number of queries."""
+    """Return the announced deputies who still hold that role, in a constant number of queries."""
     participants = list(
         meeting.participants.on_roll().with_names().with_answer().filter(answer=Answer.Kind.DEPUTY)
     )
-    people = Person.objects.in_bulk([participant.answer_deputy for participant in participants])
-    prefetch_related_objects(list(people.values()), "emails")
-    return [Recipient(participant, people[participant.answer_deputy]) for participant in participants]
+    representatives = get_holders_and_deputies(meeting, participants)
+    deputies = [
+        Recipient(participant, deputy)
+        for participant, people in zip(participants, representatives, strict=True)
+        for deputy in people.deputies
+        if deputy.pk == participant.answer_deputy
+    ]
+    prefetch_related_objects([recipient.person for recipient in deputies if recipient.person], "emails")
+    return deputies
+
+
+def get_expected_recipients(meeting: Meeting) -> list[Recipient]:
+    """Return those who should have the meeting in their calendar: the roll, guests and announced deputies."""
+    return [*get_meeting_recipients(meeting), *get_expected_deputies(meeting)]
 
 
 class ConvocationLink(RevocableLink[Participant]):
@@ -132,10 +143,13 @@ def make_email_sender(
 ) -> Callable[[Recipient], None]:
     """Return a function that queues an e-mail of this kind for a recipient, who must have an address.
 
-    The attachments and the shared context are built only once.
+    The attachments and the shared context are built only once. With `withdrawn=True` in the context, the
+    e-mail removes the meeting from the calendar.
     """
     make_invitation = None
-    if not meeting.is_consultation and kind not in KINDS_WITHOUT_CALENDAR_FILE:
+    if context.get("withdrawn"):
+        make_invitation = _make_invitation_builder(meeting, withdrawn=True)
+    elif not meeting.is_consultation and kind not in KINDS_WITHOUT_CALENDAR_FILE:
         make_invitation = _make_invitation_builder(meeting)
     attachments = []
     if kind in KINDS_WITH_PDF:
@@ -209,6 +223,21 @@ def get_meeting_messages(meeting: Meeting) -> QuerySet[Message]:
     return messages.defer("text", "html").order_by("-created_at", "-pk")
 
 
+def get_latest_invitations(meeting: Meeting) -> dict[str, Message]:
+    """Map each address to the last meeting request or cancellation that it was sent for a meeting."""
+    messages = get_meeting_messages(meeting).exclude(invitation_key="").order_by("pk")
+    return {message.address: message for message in messages}
+
+
+def get_withdrawals(meeting: Meeting) -> dict[str, Message]:
+    """Map each address from whose calendar the meeting is now removed to the e-mail that removed it."""
+    return {
+        address: message
+        for address, message in get_latest_invitations(meeting).items()
+        if message.invitation["method"] == "CANCEL"
+    }
+
+
 def get_message_key_prefix(meeting: Meeting) -> str:
     """Return the prefix shared by the outbox keys of all the e-mails about a meeting."""
     return f"governance:{meeting.pk}:"
@@ -225,7 +254,9 @@ def notify_participant(
 
 def notify_deputy(answer: Answer, kind: str, deputy: Person) -> None:
     """E-mail a deputy that they are expected at the meeting, or no longer are."""
-    _notify(Recipient(answer.participant, deputy), kind, answer.pk)
+    expected = {recipient.email for recipient in get_expected_recipients(answer.participant.meeting)}
+    recipient = Recipient(answer.participant, deputy)
+    _notify(recipient, kind, answer.pk, withdrawn=recipient.email not in expected)
 
 
 def _notify(recipient: Recipient, kind: str, occasion: str | int, **context: object) -> None:

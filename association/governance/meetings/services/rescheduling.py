@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -17,15 +18,17 @@ from association.governance.meetings.services.convocation import (
 from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import (
     get_expected_deputies,
-    get_meeting_recipients,
+    get_expected_recipients,
 )
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
+from association.governance.meetings.services.withdrawn_invitations import withdraw_invitations
 from association.governance.models import Meeting, Presence, Proxy, VotingCode
+from association.meetings.changes import describe_changes, get_logistics
+from association.meetings.emails import NotificationResult
 from association.meetings.services import validate_meeting
 from association.records.changes import apply_changes
 
 if TYPE_CHECKING:
-    from association.meetings.emails import NotificationResult
     from association.people.models import User
 
 
@@ -33,7 +36,7 @@ if TYPE_CHECKING:
 def move_meeting(
     *, meeting: Meeting, short_notice_reason: str = "", user: User | None = None, **values: object
 ) -> NotificationResult:
-    """Change the time or place of a convened meeting, and e-mail everybody an updated calendar file.
+    """Change the time or place of a convened meeting, and e-mail everybody what changed.
 
     If the day changes, the notice is checked again. The roll and the rules stay those of the convocation.
     Answers, proxies and arrivals are reset if the day changes, or if the new mode removes a way of attending.
@@ -48,6 +51,7 @@ def move_meeting(
     """
     meeting = lock_meeting(meeting, MeetingAction.MOVE)
     day = meeting.day
+    before = get_logistics(meeting)
     changes = apply_changes(meeting, values)
     validate_meeting(meeting)
     another_day = meeting.day != day
@@ -60,13 +64,23 @@ def move_meeting(
     must_answer_again = another_day or ("mode" in changes and meeting.mode != Meeting.Mode.MIXED)
     if must_answer_again:
         _reset_answers(meeting)
-    meeting.sequence += 1
+    news = [asdict(change) for change in describe_changes(before, get_logistics(meeting))]
+    if news:
+        meeting.sequence += 1
     meeting.save()
     log_meeting_action(meeting, "governance.move_meeting", user, changes=changes)
-    everybody = [*deputies, *get_meeting_recipients(meeting)]
-    return send_emails(
-        meeting, "meeting_changed", everybody, occasion=meeting.sequence, again=must_answer_again
-    )
+    if not news:
+        return NotificationResult(meeting)
+    context = {"changes": news, "again": must_answer_again}
+    expected = get_expected_recipients(meeting)
+    result = send_emails(meeting, "meeting_changed", expected, occasion=meeting.sequence, **context)
+    addresses = {recipient.email for recipient in expected}
+    if released := [deputy for deputy in deputies if deputy.email not in addresses]:
+        result += send_emails(
+            meeting, "meeting_changed", released, occasion=meeting.sequence, withdrawn=True, **context
+        )
+    withdraw_invitations(meeting)
+    return result
 
 
 def _reset_answers(meeting: Meeting) -> None:

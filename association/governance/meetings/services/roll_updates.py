@@ -18,6 +18,7 @@ from association.governance.meetings.convocation_document import format_particip
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.attendance import record_departure
 from association.governance.meetings.services.email_batches import send_convocations
+from association.governance.meetings.services.meeting_emails import get_meeting_recipients, get_withdrawals
 from association.governance.meetings.services.meeting_state import (
     add_later_change,
     is_action_allowed,
@@ -29,6 +30,7 @@ from association.governance.meetings.services.vote_warnings import (
     notify_of_renamed_holders,
     notify_vote_activity,
 )
+from association.governance.meetings.services.withdrawn_invitations import withdraw_invitations
 from association.governance.models import (
     Ballot,
     Candidate,
@@ -162,7 +164,7 @@ def writes_to_newcomers(meeting: Meeting) -> bool:
 def update_roll(
     *, meeting: Meeting, with_rules: bool = False, user: User | None = None
 ) -> NotificationResult:
-    """Apply `get_roll_changes()`, note them for the minutes, and convene the newcomers.
+    """Apply `get_roll_changes()`, note them for the minutes, and update the invitations.
 
     Nothing is deleted: a member who no longer sits keeps its answers and written votes, which stop counting.
     Ballots that have already opened keep their electors. A consultation passes to today's president.
@@ -204,7 +206,46 @@ def update_roll(
         _apply(meeting, change, f"roll{entry.pk}", user)
     notify_of_renamed_holders(meeting)
     newcomers = [change.new for change in changes if change.is_newcomer and writes_to_newcomers(meeting)]
-    return send_convocations(meeting, newcomers) if newcomers else NotificationResult(meeting)
+    withdraw_invitations(meeting)
+    if not newcomers:
+        return NotificationResult(meeting)
+    return send_convocations(meeting, newcomers, occasion=f"roll{entry.pk}")
+
+
+@transaction.atomic
+def update_invitations(*, meeting: Meeting) -> None:
+    """Make the calendars follow who represents each entry of the roll. The roll and its votes do not change.
+
+    An organisation's new representative is convened, and so is somebody whose role was ended by mistake.
+    Those who left get a cancellation. A new member or seat holder waits for `update_roll()`.
+    """
+    meeting = lock_meeting(meeting)
+    withdraw_invitations(meeting)
+    if meeting.state != Meeting.State.CONVENED or not writes_to_newcomers(meeting):
+        return
+    replacements = {change.old: change for change in get_roll_changes(meeting) if change.is_newcomer}
+    withdrawals = get_withdrawals(meeting)
+    to_convene = [
+        recipient.participant
+        for recipient in get_meeting_recipients(meeting)
+        if recipient.email and (recipient.participant in replacements or recipient.email in withdrawals)
+    ]
+    if not to_convene:
+        return
+    _replace_representatives([change for old, change in replacements.items() if old in to_convene])
+    entry = log_meeting_action(meeting, "governance.convene_representatives", None)
+    send_convocations(meeting, to_convene, occasion=f"roll{entry.pk}")
+
+
+def update_all_invitations() -> None:
+    """Run `update_invitations()` for the convened meetings that have not begun."""
+    upcoming = Meeting.objects.filter(
+        state=Meeting.State.CONVENED,
+        is_consultation=False,
+        starts_at__gt=timezone.now(),
+    )
+    for meeting in upcoming:
+        update_invitations(meeting=meeting)
 
 
 def _switch_rules(meeting: Meeting, rule_set: RuleSet) -> None:

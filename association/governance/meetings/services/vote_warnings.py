@@ -45,6 +45,7 @@ CONFIDENTIAL_EVENTS = {"withdraws_from", "called", "receipt"}
 KINDS_WITH_ANSWER_LINK = (
     "convocation",
     "reminder",
+    "documents_added",
     "meeting_changed",
     "new_link",
     "deputy_expected",

@@ -11,6 +11,7 @@ from association.governance.meetings.services.meeting_state import is_action_all
 from association.governance.models import ItemKind
 from association.governance.votes.backoffice import forms
 from association.governance.votes.services import resolutions
+from association.governance.votes.services.written_votes import is_written_voting_open
 from cms.backoffice.transitions import TransitionView
 
 
@@ -58,7 +59,12 @@ class EditResolutionTextView(ResolutionActionView):
     edits_record = True
 
     def get_consequences(self):
-        return list(filter(None, [self.object.amendment_warning]))
+        warning = self.object.amendment_warning
+        if not warning:
+            return ["Aucun e-mail n’est envoyé."]
+        if is_written_voting_open(self.object.item.meeting):
+            return [warning, "Un e-mail invite à voter de nouveau les seuls membres qui avaient voté."]
+        return [warning]
 
     def get_initial(self):
         return {"text": self.object.text}
