@@ -25,7 +25,8 @@ class EditFeeView(ActionView):
     permission_required = "manage"
     form_class = FeeForm
     consequences = [
-        "Les devis et conventions déjà établis ne sont pas modifiés. Établissez-en de nouveaux si nécessaire.",
+        "Les devis et conventions déjà établis ne sont pas modifiés. Établissez-en de nouveaux si "
+        "nécessaire.",
         "Avant la fin de la session, un changement de prix est annoncé par e-mail à la personne inscrite.",
     ]
     edits_record = True

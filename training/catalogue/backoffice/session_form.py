@@ -137,8 +137,8 @@ SESSION_FORM_PANELS = [
             "remote_link",
         ],
         heading="Lieu",
-        help_text="Si un créneau a lieu ailleurs, indiquez son lieu dans « Créneaux ». Un changement de date, "
-        "de lieu ou de lien est annoncé aux inscrits par e-mail, un quart d’heure après.",
+        help_text="Si un créneau a lieu ailleurs, indiquez son lieu dans « Créneaux ». Un changement de "
+        "date, de lieu ou de lien est annoncé aux inscrits par e-mail, un quart d’heure après.",
     ),
     MultiFieldPanel(
         [
