@@ -20,7 +20,7 @@ from demo import steering
 from demo.association import custom_fields
 from demo.association.finance import bank_statements
 from demo.association.governance import bodies
-from demo.association.groups import deliverables, working_groups
+from demo.association.groups import actions, working_groups
 from demo.association.groups import meetings as group_meetings
 from demo.association.membership import applications, confirmations, dues, memberships, network, proposals
 from demo.association.organisations import care_statuses, organisations, real_facilities
@@ -158,7 +158,7 @@ def _create_data(begin):
     declarations.create_declarations_and_consents(posts)
     proposals.create_proposals(accounts, secretary)
     group_meetings.create_meetings(secretary)
-    deliverables.create_deliverables_and_actions()
+    actions.create_actions()
     begin("Cotisations")
     applications.create_applications_and_campaign(colleges, secretary)
     dues.create_dues(colleges)

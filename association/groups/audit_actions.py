@@ -31,12 +31,13 @@ MEETING_ACTION_LABELS = {
 WORK_ACTION_LABELS = {
     "groups.add_document": "Document déposé",
     "groups.remove_document": "Document retiré",
-    "groups.add_action": "Action attribuée",
+    "groups.add_action": "Action ajoutée",
+    "groups.change_action": "Action modifiée",
     "groups.finish_action": "Action terminée",
     "groups.drop_action": "Action abandonnée",
+    # Only earlier versions logged these actions.
     "groups.add_deliverable": "Livrable prévu",
     "groups.deliver": "Livrable livré",
-    # Only version 1.0 logged this action.
     "groups.ask_coordination": "Demande à la coordination",
 }
 #: The French labels of the logged values that are not fields of the record.
@@ -55,6 +56,8 @@ AUDIT_FIELD_LABELS = {
     "done_on": "terminée le",
     "dropped_on": "abandonnée le",
     "delivered_on": "livré le",
+    "owner": "responsable",
+    "deliverable": "livrable",
     "link": "adresse",
     "is_public": "visible sur le site",
 }

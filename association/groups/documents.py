@@ -43,7 +43,11 @@ def build_minutes_data(
         for decision in meeting.decisions.all()
     ]
     actions = [
-        {"text": action.text, "owner": action.owner.formal_name, "due": format_due_date(action)}
+        {
+            "text": action.text,
+            "owner": action.owner.formal_name if action.owner else "Le groupe",
+            "due": format_due_date(action),
+        }
         for action in meeting.actions.all()
     ]
     return {
@@ -65,7 +69,8 @@ def build_minutes_data(
 def format_due_date(action: Action) -> str:
     """Format the due date of an action: "04/05/2027", or "04/05/2027, abandonnée le 12/04/2027"."""
     dropped_note = f", abandonnée le {action.dropped_on:%d/%m/%Y}" if action.dropped_on else ""
-    return f"{action.due_on:%d/%m/%Y}{dropped_note}"
+    due_date = f"{action.due_on:%d/%m/%Y}" if action.due_on else "Sans échéance"
+    return f"{due_date}{dropped_note}"
 
 
 def format_minutes_version(

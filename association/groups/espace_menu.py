@@ -8,7 +8,6 @@ from association.groups.espace.my_tasks import get_assigned_actions, get_upcomin
 from association.groups.espace.pages import get_accessible_groups
 from association.people.espace.pages import get_linked_person
 from association.people.espace.registry import EspacePanel, Section, register_entry, register_espace_panel
-from cms.core.dated import today
 
 
 def has_groups(request: HttpRequest) -> bool:
@@ -51,7 +50,7 @@ def get_action_tasks(request: HttpRequest) -> list[EspacePanel] | None:
             reverse("espace_group", args=[action.group.slug]) + "#actions",
             action="Voir",
             due=action.due_on,
-            is_urgent=action.due_on < today(),
+            is_urgent=action.is_overdue,
         )
         for action in get_assigned_actions(person, get_accessible_groups(request.user).values("pk"))
     ]

@@ -133,7 +133,4 @@ declare_table(
     **GROUP_DATA_POLICY,
     texts=("decision", "reason"),
 )
-declare_table(
-    "groups.Deliverable", "Livrable d’un groupe qui cite la personne", **GROUP_DATA_POLICY, texts=("title",)
-)
 declare_soft_deletable(GroupDocument, "Documents de groupe retirés")

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from django.db.models import F, QuerySet
 
 from association.groups.figures.composition import get_member_roles
-from association.groups.models.decisions_and_actions import Deliverable
+from association.groups.models.decisions_and_actions import Action
 from association.groups.models.groups import WorkingGroup
 from association.groups.models.roles import GroupRole
 from association.people.models import Person, PublicProfile
@@ -96,18 +96,18 @@ def get_public_members(group: WorkingGroup) -> PublicGroupMembers:
 
 
 @dataclass(frozen=True)
-class PublicDeliverables:
-    pending: list[Deliverable]
-    delivered: list[Deliverable]
+class PublicActions:
+    pending: list[Action]
+    done: list[Action]
 
 
-def get_public_deliverables(group: WorkingGroup) -> PublicDeliverables:
-    """Return a group's public deliverables: those pending (soonest first) and delivered (latest first)."""
+def get_public_actions(group: WorkingGroup) -> PublicActions:
+    """Return a group's public actions: those pending (soonest first) and done (latest first)."""
     rows = list(
-        Deliverable.objects.filter(group=group, is_public=True).order_by(
-            F("delivered_on").desc(nulls_first=True), F("due_on").asc(nulls_last=True), "pk"
+        Action.objects.filter(group=group, is_public=True, dropped_on=None).order_by(
+            F("done_on").desc(nulls_first=True), F("due_on").asc(nulls_last=True), "pk"
         )
     )
-    pending = [row for row in rows if row.delivered_on is None]
-    delivered = [row for row in rows if row.delivered_on is not None]
-    return PublicDeliverables(pending, delivered)
+    pending = [row for row in rows if row.done_on is None]
+    done = [row for row in rows if row.done_on is not None]
+    return PublicActions(pending, done)

@@ -200,9 +200,6 @@ VALUES = (
         ("/espace/groupes/<slug:slug>/animer/documents/", "pk"): lambda: (
             get_active_group().documents.get().pk
         ),
-        ("/espace/groupes/<slug:slug>/animer/livrables/", "pk"): lambda: (
-            get_active_group().deliverables.get().pk
-        ),
         ("/espace/groupes/<slug:slug>/animer/membres/", "pk"): lambda: get_active_group().roles.get().pk,
         ("/admin/versions-de-documents/", "pk"): lambda: get_first_pk("knowledge.DocumentVersion"),
         ("/admin/donnees/durees/", "code"): lambda: "outbox.messages",
@@ -248,7 +245,7 @@ VALUES = (
 
 
 def get_active_group():
-    """Return the working group that has a meeting, a document, an action and a deliverable."""
+    """Return the working group that has a meeting, a document and an action."""
     return WorkingGroup.objects.get(slug="groupe-d-essai")
 
 

@@ -8,7 +8,7 @@ from django.core.files.base import ContentFile
 from association.governance.meetings.services import answers
 from association.governance.meetings.services.meeting_emails import ConvocationLink
 from association.governance.meetings.services.participants import get_holders_and_deputies
-from association.groups.services import actions, active_groups, deliverables, documents, meetings
+from association.groups.services import actions, active_groups, documents, meetings
 from care.entries.services import changes
 from care.models import TumorBoard
 from cms.core.errors import BusinessRuleError
@@ -23,10 +23,6 @@ def create_action(role):
     actions.add_action(group=role.group, text="Relire", owner=role.person, due_on=factories.today())
 
 
-def create_deliverable(role):
-    deliverables.add_deliverable(group=role.group, title="Fiche", kind="other")
-
-
 def create_meeting(role):
     now = factories.now()
     meetings.plan(
@@ -38,7 +34,7 @@ def create_document(role):
     documents.add_document(group=role.group, title="Note", upload=ContentFile(b"%PDF-1", "a.pdf"))
 
 
-@pytest.mark.parametrize("add", [create_action, create_deliverable, create_meeting, create_document])
+@pytest.mark.parametrize("add", [create_action, create_meeting, create_document])
 def test_group_rows_are_limited(add, monkeypatch, media):
     monkeypatch.setattr(active_groups, "MAX_ROWS_PER_GROUP", 1)
     role = factories.create_group_role()

@@ -8,9 +8,11 @@ from wagtail.admin.ui.tables import Column, NumberColumn
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.groups.backoffice import group_actions
+from association.groups.backoffice.action_items import ActionItemView, build_actions_section
 from association.groups.backoffice.filters import GroupFilterSet
 from association.groups.backoffice.meetings import get_meeting_tone
 from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
+from association.groups.permissions import can_view_meeting_details
 from association.organisations.models import Organisation
 from association.people.models import User
 from cms.backoffice.display import StatusColumn, link_to_record, status_tag, tone_by
@@ -154,6 +156,8 @@ class GroupInspectView(RecordInspectView):
             sections += self.get_people_sections()
         if user.has_perm("groups.view_groupmeeting"):
             sections.append(build_meetings_section(group, user))
+        if can_view_meeting_details(user):
+            sections.append(build_actions_section(group, user))
         return [
             *sections,
             build_history_section(group),
@@ -248,7 +252,7 @@ class GroupViewSet(RecordViewSet):
     search_fields = ("name", "mission")
     search_order = 50
     ordering = ("kind", "order", "name")
-    transitions = group_actions.GROUP_ACTION_VIEWS
+    transitions = [ActionItemView, *group_actions.GROUP_ACTION_VIEWS]
     extra_views = [("proposer/", group_actions.CreateSuggestedGroupsView, "proposer")]
     panels = GROUP_FORM_PANELS
     list_display = [

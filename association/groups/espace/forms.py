@@ -1,15 +1,12 @@
-"""Forms for the lead of a group: documents, actions, deliverables and members."""
+"""Forms for the lead of a group: documents and members."""
 
 from django import forms
 from django.core.exceptions import ValidationError
 
 from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE, find_verified_person
 from association.groups.forms import AttendanceForm, EndRoleForm
-from association.groups.models import Deliverable, GroupRole
-from association.people.models import Person
-from cms.backoffice.fields import NativeDateField
+from association.groups.models import GroupRole
 from cms.backoffice.uploaded_documents import clean_uploaded_document
-from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.dated import today
 
 Role = GroupRole.Role
@@ -37,32 +34,6 @@ class UploadDocumentForm(forms.Form):
 
     def clean_file(self):
         return clean_uploaded_document(self.cleaned_data["file"])
-
-
-class ActionItemForm(forms.Form):
-    text = forms.CharField(label="Action à réaliser", max_length=300)
-    owner = forms.ModelChoiceField(label="Responsable", queryset=None, empty_label="Choisissez")
-    due_on = NativeDateField("Échéance")
-
-    def __init__(self, *args, group, **kwargs):
-        super().__init__(*args, **kwargs)
-        member_ids = group.roles.active().excluding_guests().order_by().values("person")
-        self.fields["owner"].queryset = Person.objects.filter(pk__in=member_ids)
-
-
-class DeliverableForm(forms.Form):
-    title = forms.CharField(label="Livrable", max_length=200)
-    kind = forms.ChoiceField(label="Nature", choices=Deliverable.Kind.choices)
-    due_on = NativeDateField("Prévu le", required=False)
-
-
-class MarkDeliveredForm(forms.Form):
-    on = NativeDateField("Livré le", initial=today)
-    link = forms.URLField(
-        label="Lien", max_length=MAX_URL_LENGTH, required=False, assume_scheme="https",
-        help_text="Adresse web du livrable, s’il est publié.",
-    )  # fmt: skip
-    is_public = forms.BooleanField(label="Afficher sur la page publique du groupe", required=False)
 
 
 class PersonLookupForm(forms.Form):

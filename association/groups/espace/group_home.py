@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 from django.db.models import QuerySet
@@ -11,7 +12,6 @@ from django.views.generic import TemplateView, View
 from association.groups.espace.my_tasks import (
     can_answer,
     filter_upcoming_meetings,
-    get_open_actions,
 )
 from association.groups.espace.pages import GroupPage, get_accessible_groups, is_group_lead
 from association.groups.models import Action, GroupDocument, GroupMeeting, GroupRole, Invitee, WorkingGroup
@@ -66,12 +66,14 @@ class FinishOwnActionView(PersonalAreaMixin, View):
 
 def get_group_context(group: WorkingGroup) -> dict[str, Any]:
     """Return the template context that the page of a group and its lead's page share."""
+    all_actions = group.actions.select_related("owner")
+    closed_actions = [action for action in all_actions if not action.is_open]
     return {
         "documents": group.documents.select_related("meeting").defer("meeting__agenda", "meeting__summary"),
         "removed_documents": GroupDocument.with_removed.filter(group=group).exclude(removed_at=None),
         "members": get_members_by_role(group),
-        "actions": get_open_actions().filter(group=group).select_related("owner"),
-        "deliverables": group.deliverables.all(),
+        "actions": [action for action in all_actions if action.is_open],
+        "closed_actions": sorted(closed_actions, key=attrgetter("updated_at"), reverse=True),
         "today": today(),
     }
 

@@ -10,6 +10,7 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.views.generic import TemplateView
 
+from association.groups.action_form import ActionItemForm
 from association.groups.espace import forms
 from association.groups.espace.group_home import get_group_context
 from association.groups.espace.lead_meeting_panel import LeadMeetingPanel
@@ -21,14 +22,12 @@ from cms.forms.concurrent_edits import track_edits
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from cms.site.pages.models import NetworkSettings
 
-MAX_CLOSED_ACTIONS_SHOWN = 10
 #: The tabs of the page: {anchor of the section: label}.
 TABS = {
     "prochaine": "Prochaine réunion",
     "derniere": "Présence et compte rendu",
     "action": "Actions",
     "document": "Documents",
-    "livrable": "Livrables",
     "membre": "Membres",
     "participation": "Participation",
 }
@@ -70,7 +69,6 @@ class GroupManagementView(LeadPageMixin, TemplateView):
         meeting_forms = desk.blank_forms()
         for form in meeting_forms.values():
             track_edits(form)
-        settled = group.actions.exclude(done_on=None, dropped_on=None).select_related("owner")
         return super().get_context_data(**kwargs) | {
             **get_group_context(group),
             "page_title": f"Animer : {group}",
@@ -79,9 +77,8 @@ class GroupManagementView(LeadPageMixin, TemplateView):
             "tab": tab,
             "forms": self.blank_forms() | meeting_forms | (bound or {}),
             "desk": desk,
-            "settled": settled.order_by("-updated_at")[:MAX_CLOSED_ACTIONS_SHOWN],
             "removable_roles": () if self.suspended else forms.ASSIGNABLE_ROLES,
-            "can_deliver": not self.suspended,
+            "can_edit_actions": not self.suspended,
             "network_email": NetworkSettings.load().email,
             "participation": self.get_participation() if tab == "participation" else None,
         }
@@ -104,8 +101,7 @@ class GroupManagementView(LeadPageMixin, TemplateView):
         group = self.group
         return {
             "document": forms.UploadDocumentForm(group=group, auto_id="document-%s"),
-            "action": forms.ActionItemForm(group=group, auto_id="action-%s"),
-            "deliverable": forms.DeliverableForm(auto_id="livrable-%s"),
+            "action": ActionItemForm(group=group, auto_id="action-%s"),
             "member": forms.AddMemberForm(auto_id="membre-%s"),
         }
 

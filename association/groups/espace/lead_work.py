@@ -1,11 +1,15 @@
-"""Actions of a lead on documents, tasks and deliverables."""
+"""Actions of a lead on documents and action items."""
+
+from functools import cached_property
+from typing import Any
 
 from django.shortcuts import get_object_or_404
 
+from association.groups.action_form import ActionItemForm
 from association.groups.espace import forms
 from association.groups.espace.lead import LeadActionView, LeadFormView
-from association.groups.models import Deliverable, GroupDocument
-from association.groups.services import actions, deliverables, documents
+from association.groups.models import Action, GroupDocument
+from association.groups.services import actions, documents
 
 
 class AddDocumentView(LeadActionView):
@@ -51,10 +55,10 @@ class RestoreDocumentView(LeadActionView):
 
 
 class AddActionView(LeadActionView):
-    form_class = forms.ActionItemForm
+    form_class = ActionItemForm
     name = "action"
     anchor = "action"
-    success_message = "L’action est enregistrée : son responsable la voit dans son espace."
+    success_message = "L’action est enregistrée."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"group": self.group}
@@ -84,30 +88,20 @@ class DropActionView(CloseActionItemView):
     success_message = "L’action est abandonnée."
 
 
-class AddDeliverableView(LeadActionView):
-    form_class = forms.DeliverableForm
-    name = "deliverable"
-    anchor = "livrable"
-    success_message = "Le livrable est enregistré."
+class EditActionView(LeadFormView):
+    form_class = ActionItemForm
+    anchor = "action"
+    success_message = "L’action est enregistrée."
 
-    def perform(self, data):
-        deliverables.add_deliverable(group=self.group, user=self.request.user, **data)
+    @cached_property
+    def action_item(self) -> Action:
+        return get_object_or_404(self.group.actions.filter(dropped_on=None), pk=self.kwargs["pk"])
 
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"group": self.group, "action": self.action_item}
 
-class MarkDeliveredView(LeadFormView):
-    """The page that marks a deliverable as delivered, with its date, its URL and whether it is public."""
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(**kwargs) | {"page_title": "Modifier l’action"}
 
-    form_class = forms.MarkDeliveredForm
-    anchor = "livrable"
-    success_message = "Le livrable est marqué comme livré."
-
-    @property
-    def deliverable(self) -> Deliverable:
-        return get_object_or_404(self.group.deliverables.select_related("group"), pk=self.kwargs["pk"])
-
-    def get_context_data(self, **kwargs):
-        title = str(self.deliverable)
-        return super().get_context_data(**kwargs) | {"page_title": "Marquer comme livré", "lead": title}
-
-    def perform(self, data):
-        deliverables.deliver(deliverable=self.deliverable, user=self.request.user, **data)
+    def perform(self, data: dict[str, Any]) -> None:
+        actions.change_action(action=self.action_item, user=self.request.user, **data)

@@ -1,6 +1,6 @@
 """The models of the working groups: groups, roles, meetings, decisions, documents and the public page."""
 
-from association.groups.models.decisions_and_actions import Action, Decision, Deliverable
+from association.groups.models.decisions_and_actions import Action, Decision
 from association.groups.models.documents import GroupDocument
 from association.groups.models.groups import StatusPeriod, WorkingGroup
 from association.groups.models.meetings import GroupMeeting, Invitee
@@ -10,7 +10,6 @@ from association.groups.models.roles import GroupRole
 __all__ = [
     "Action",
     "Decision",
-    "Deliverable",
     "GroupDocument",
     "GroupMeeting",
     "GroupRole",

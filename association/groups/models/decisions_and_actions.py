@@ -1,13 +1,14 @@
-"""Decisions, actions and deliverables of a working group."""
+"""Decisions and actions of a working group."""
 
 from django.db import models
-from django.db.models import Q
+from django.db.models import F, Q
 
 from association.groups.models.groups import WorkingGroup
 from association.groups.models.meetings import GroupMeeting
 from association.people.models import Person
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.dated import today
+from cms.core.french import french_date
 
 
 class Decision(models.Model):
@@ -35,7 +36,15 @@ class Decision(models.Model):
 
 
 class Action(models.Model):
-    """An action item: a task assigned to a member of the group, with a due date."""
+    """An action item: a task of the group or, if it has a `kind`, something that the group produces."""
+
+    class Kind(models.TextChoices):
+        GUIDELINE = "guideline", "Référentiel"
+        TOOL = "tool", "Outil pratique"
+        SURVEY = "survey", "Enquête"
+        TRAINING = "training", "Formation"
+        PUBLICATION = "publication", "Publication"
+        OTHER = "other", "Autre"
 
     group = models.ForeignKey(WorkingGroup, models.PROTECT, related_name="actions", verbose_name="groupe")
     meeting = models.ForeignKey(
@@ -48,9 +57,17 @@ class Action(models.Model):
     )
     text = models.CharField("action", max_length=300)
     owner = models.ForeignKey(
-        Person, models.PROTECT, related_name="group_actions", verbose_name="responsable"
+        Person,
+        models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="group_actions",
+        verbose_name="responsable",
     )
-    due_on = models.DateField("échéance")
+    due_on = models.DateField("échéance", null=True, blank=True)
+    kind = models.CharField("livrable", max_length=12, choices=Kind, blank=True)
+    link = models.URLField("lien", max_length=MAX_URL_LENGTH, blank=True)
+    is_public = models.BooleanField("visible sur le site", default=False)
     done_on = models.DateField("terminée le", null=True, blank=True, editable=False)
     dropped_on = models.DateField("abandonnée le", null=True, blank=True, editable=False)
     created_at = models.DateTimeField("créée le", auto_now_add=True)
@@ -59,7 +76,7 @@ class Action(models.Model):
     class Meta:
         verbose_name = "action"
         verbose_name_plural = "actions"
-        ordering = ["due_on", "id"]
+        ordering = [F("due_on").asc(nulls_last=True), "id"]
         constraints = [
             models.CheckConstraint(
                 condition=Q(done_on__isnull=True) | Q(dropped_on__isnull=True),
@@ -71,44 +88,22 @@ class Action(models.Model):
     def __str__(self) -> str:
         return self.text
 
-
-class Deliverable(models.Model):
-    """A planned output of a group, such as a guideline, a leaflet or a survey."""
-
-    class Kind(models.TextChoices):
-        GUIDELINE = "guideline", "Référentiel"
-        TOOL = "tool", "Outil pratique"
-        SURVEY = "survey", "Enquête"
-        TRAINING = "training", "Formation"
-        PUBLICATION = "publication", "Publication"
-        OTHER = "other", "Autre"
-
-    group = models.ForeignKey(
-        WorkingGroup, models.PROTECT, related_name="deliverables", verbose_name="groupe"
-    )
-    title = models.CharField("livrable", max_length=200)
-    kind = models.CharField("nature", max_length=12, choices=Kind, default=Kind.GUIDELINE)
-    due_on = models.DateField("prévu le", null=True, blank=True)
-    delivered_on = models.DateField("livré le", null=True, blank=True)
-    link = models.URLField(
-        "adresse",
-        max_length=MAX_URL_LENGTH,
-        blank=True,
-        help_text="Adresse web du livrable, une fois publié.",
-    )
-    is_public = models.BooleanField("visible sur le site", default=False)
-    updated_at = models.DateTimeField("modifié le", auto_now=True)
-
-    class Meta:
-        verbose_name = "livrable"
-        verbose_name_plural = "livrables"
-        ordering = ["delivered_on", "due_on", "id"]
-
-    def __str__(self) -> str:
-        return self.title
+    @property
+    def is_open(self) -> bool:
+        return self.done_on is None and self.dropped_on is None
 
     @property
     def is_overdue(self) -> bool:
-        if self.delivered_on or self.due_on is None:
+        if not self.is_open or self.due_on is None:
             return False
         return self.due_on < today()
+
+    @property
+    def status_display(self) -> str:
+        if self.done_on:
+            return f"terminée le {french_date(self.done_on, 'j F Y')}"
+        if self.dropped_on:
+            return f"abandonnée le {french_date(self.dropped_on, 'j F Y')}"
+        if self.due_on:
+            return f"pour le {french_date(self.due_on, 'j F Y')}"
+        return "sans échéance"

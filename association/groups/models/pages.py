@@ -46,16 +46,16 @@ class GroupsPage(RoutablePageMixin, BasePage):
         group = public_directory.get_public_groups().select_related("tumour_site").filter(slug=slug).first()
         if group is None:
             raise Http404
-        deliverables = public_directory.get_public_deliverables(group)
+        actions = public_directory.get_public_actions(group)
         return self.render(
             request,
             template="association/groups/group.html",
             context_overrides={
                 "group": group,
                 "people": public_directory.get_public_members(group),
-                "pending": deliverables.pending,
-                "delivered": deliverables.delivered,
-                "has_presentation": bool(group.mission or deliverables.pending or deliverables.delivered),
+                "pending": actions.pending,
+                "done": actions.done,
+                "has_presentation": bool(group.mission or actions.pending or actions.done),
                 "breadcrumbs": [*self.breadcrumbs(request), (group.name, "")],
             },
         )

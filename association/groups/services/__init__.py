@@ -1,4 +1,4 @@
-"""The services that change working groups, their roles, meetings, actions, deliverables and documents.
+"""The services that change working groups, their roles, meetings, actions and documents.
 
 They check the business rules, raise BusinessRuleError, send the e-mails and write the audit log. Both the
 back office and Mon espace call them.

@@ -15,8 +15,7 @@ if TYPE_CHECKING:
     from association.people.models import Person
 
 
-#: The limit per group for each of: actions, meetings and documents created within a year, and deliverables in
-#: total.
+#: The limit per group for each of: actions, meetings and documents created within a year.
 MAX_ROWS_PER_GROUP = 300
 
 

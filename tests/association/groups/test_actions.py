@@ -1,9 +1,10 @@
-"""Tests of a group's action items and deliverables."""
+"""Tests of a group's action items."""
 
 import pytest
+from django.urls import reverse
 
-from association.groups.models import Action, Deliverable
-from association.groups.services import actions, deliverables, groups
+from association.groups.models import Action
+from association.groups.services import actions, groups
 from cms.core.errors import BusinessRuleError
 from tests.association.groups.helpers import create_planned_meeting, in_days
 from tests.cms.backoffice.helpers import get_html
@@ -103,20 +104,39 @@ def test_suspended_group_actions_are_read_only(client, workspace, action):
             service(action=action)
 
 
-def test_deliverable_is_created_then_marked_as_delivered(client, lead_client, workspace):
-    data = {"title": "Référentiel sein", "kind": "guideline", "due_on": in_days(30)}
-    client.post(f"{SCREEN}livrables/", data)
-    deliverable = Deliverable.objects.get()
-    url = f"{SCREEN}livrables/{deliverable.pk}/livrer/"
+def test_action_without_owner_or_date_is_finished_with_its_link(client, lead_client, workspace):
+    data = {"text": "Référentiel sein", "kind": "guideline"}
+    assert "sans échéance" in get_html(client.post(f"{SCREEN}actions/", data, follow=True))
+    action = Action.objects.get()
+    url = f"{SCREEN}actions/{action.pk}/modifier/"
     assert "Référentiel sein" in get_html(client.get(url))
-    future_date_response = client.post(url, {"on": in_days(1)})
-    assert "dans le futur" in get_html(future_date_response)
+    assert "dans le futur" in get_html(client.post(url, data | {"done_on": in_days(1)}))
     link = "https://exemple.invalid/referentiel"
-    page = client.post(url, {"on": in_days(0), "link": link, "is_public": "on"}, follow=True)
-    assert "marqué comme livré" in get_html(page)
-    deliverable.refresh_from_db()
-    assert (deliverable.delivered_on, deliverable.link, deliverable.is_public) == (in_days(0), link, True)
-    with pytest.raises(BusinessRuleError, match="déjà livré"):
-        deliverables.deliver(deliverable=deliverable, on=in_days(0))
+    client.post(url, data | {"done_on": in_days(-1), "link": link, "is_public": "on"})
+    action.refresh_from_db()
+    assert (action.done_on, action.link, action.is_public) == (in_days(-1), link, True)
     client.force_login(workspace.marc.user)
     assert link in client.get(ROOM).text
+
+
+def test_owner_sees_action_without_due_date(client, workspace, action):
+    actions.add_action(group=workspace.group, text="Écrire la fiche", owner=workspace.marc)
+    client.force_login(workspace.marc.user)
+    assert "Écrire la fiche" in get_html(client.get("/espace/"))
+
+
+def test_overdue_action_of_former_member_can_be_corrected(lead_client, workspace, action):
+    Action.objects.update(owner=workspace.paul, due_on=in_days(-3))
+    data = {"text": "Relire la fiche", "owner": workspace.paul.pk, "due_on": in_days(-3)}
+    lead_client.post(f"{SCREEN}actions/{action.pk}/modifier/", data)
+    assert Action.objects.get().text == "Relire la fiche"
+
+
+def test_staff_add_and_change_action(backoffice_client, workspace):
+    url = reverse("group:action", args=[workspace.group.pk])
+    page = backoffice_client.post(url, {"text": "Enquête"}, follow=True)
+    edit_url = f"{url}?action={Action.objects.get().pk}"
+    assert edit_url in page.text
+    assert 'value="Enquête"' in backoffice_client.get(edit_url).text
+    backoffice_client.post(edit_url, {"text": "Enquête", "owner": workspace.marc.pk})
+    assert Action.objects.get().owner == workspace.marc

@@ -157,7 +157,7 @@ def test_page_query_counts_are_bounded(client, workspace, django_assert_max_num_
         factories.create_group_role(workspace.group, colleague, "expert")
         workspace.group.actions.create(text=f"Écrire {rank}", owner=colleague, due_on=today)
         workspace.group.documents.create(title=f"Note {rank}", file="groups/note.pdf")
-        workspace.group.deliverables.create(title=f"Livrable {rank}")
+        workspace.group.actions.create(done_on=today, text=f"Livrable {rank}")
         move_to_past(create_planned_meeting(workspace.group, days=rank + 1), 40)
     workspace.group.meetings.update(state="held")
     meeting = create_planned_meeting(workspace.group)

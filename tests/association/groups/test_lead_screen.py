@@ -184,7 +184,7 @@ def test_query_parameter_selects_meeting_of_own_group_only(lead_client, workspac
 
 
 #: The URLs of the lead's actions that do not target an existing object.
-BEGINNINGS = ("documents/", "actions/", "livrables/", "membres/", "reunions/")
+BEGINNINGS = ("documents/", "actions/", "membres/", "reunions/")
 
 
 def get_lead_action_requests(group, member):
@@ -192,13 +192,12 @@ def get_lead_action_requests(group, member):
     meeting = create_planned_meeting(group)
     action = group.actions.create(text="x", owner=member.person, due_on=timezone.localdate())
     document = group.documents.create(title="x", file="groups/x.pdf")
-    deliverable = group.deliverables.create(title="x")
     yield "get", f"membres/{member.pk}/fin/"
-    yield "get", f"livrables/{deliverable.pk}/livrer/"
+    yield "get", f"actions/{action.pk}/modifier/"
     yield "post", f"documents/{document.pk}/retirer/"
     yield "post", f"actions/{action.pk}/faite/"
     yield "post", f"actions/{action.pk}/abandonner/"
-    yield "post", f"livrables/{deliverable.pk}/livrer/"
+    yield "post", f"actions/{action.pk}/modifier/"
     yield "post", f"membres/{member.pk}/fin/"
     for name in ("modifier", "convoquer", "inviter", "relancer", "annuler", "presence", "decisions",
                  "compte-rendu"):  # fmt: skip
@@ -256,7 +255,7 @@ def test_screen_query_count_is_bounded(lead_client, workspace, django_assert_max
         factories.create_group_role(workspace.group, colleague, "expert")
         workspace.group.actions.create(text=f"Écrire {rank}", owner=colleague, due_on=timezone.localdate())
         workspace.group.documents.create(title=f"Note {rank}", file="groups/note.pdf")
-        workspace.group.deliverables.create(title=f"Livrable {rank}")
+        workspace.group.actions.create(done_on=timezone.localdate(), text=f"Livrable {rank}")
         create_planned_meeting(workspace.group, days=100 + rank, convened=False)
     last = move_to_past(create_planned_meeting(workspace.group))
     for rank in range(20):

@@ -1,4 +1,4 @@
-"""Tests of which groups, members and deliverables the public site lists."""
+"""Tests of which groups, members and actions the public site lists."""
 
 import pytest
 
@@ -64,12 +64,13 @@ def test_group_names_the_current_members_who_agreed_and_only_counts_the_others()
     assert (people.total, people.unlisted_count) == (5, 3)
 
 
-def test_group_shows_only_its_own_public_deliverables():
+def test_group_shows_only_its_own_public_actions():
     thorax = create_group()
-    delivered = thorax.deliverables.create(title="Fiche", is_public=True, delivered_on=days_from_today(-1))
-    pending = thorax.deliverables.create(title="Arbre", is_public=True)
-    thorax.deliverables.create(title="Note interne")
-    create_group("Sein").deliverables.create(title="Guide", is_public=True)
-    deliverables = public_directory.get_public_deliverables(thorax)
-    assert deliverables.pending == [pending]
-    assert deliverables.delivered == [delivered]
+    done = thorax.actions.create(text="Fiche", is_public=True, done_on=days_from_today(-1))
+    pending = thorax.actions.create(text="Arbre", is_public=True)
+    thorax.actions.create(text="Note interne")
+    thorax.actions.create(text="Enquête", is_public=True, dropped_on=days_from_today(-1))
+    create_group("Sein").actions.create(text="Guide", is_public=True)
+    actions = public_directory.get_public_actions(thorax)
+    assert actions.pending == [pending]
+    assert actions.done == [done]

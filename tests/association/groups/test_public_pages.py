@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from association.groups.models import Deliverable, GroupsPage, StatusPeriod
+from association.groups.models import Action, GroupsPage, StatusPeriod
 from association.people.services.public_profiles import set_public_profile
 from tests import factories
 from tests.association.groups.factories import Role, create_group, create_professional, create_role
@@ -72,16 +72,14 @@ def test_group_page_names_only_members_who_consented(client, site):
     assert "et 2 autres" in page
 
 
-def test_group_page_shows_only_public_deliverables(client, site):
+def test_group_page_shows_only_public_actions(client, site):
     thorax = create_group()
-    Deliverable.objects.create(
-        group=thorax, title="Fiche dépistage", is_public=True, delivered_on=date(2025, 3, 1),
+    Action.objects.create(
+        group=thorax, text="Fiche dépistage", is_public=True, done_on=date(2025, 3, 1),
         link="https://exemple.invalid/fiche",
     )  # fmt: skip
-    Deliverable.objects.create(
-        group=thorax, title="Arbre décisionnel", is_public=True, due_on=date(2027, 1, 1)
-    )
-    Deliverable.objects.create(group=thorax, title="Note interne")
+    Action.objects.create(group=thorax, text="Arbre décisionnel", is_public=True, due_on=date(2027, 1, 1))
+    Action.objects.create(group=thorax, text="Note interne")
     page = client.get("/groupes/thorax/").text
     assert 'href="https://exemple.invalid/fiche"' in page
     assert "prévu en janvier 2027" in page

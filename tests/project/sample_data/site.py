@@ -181,7 +181,7 @@ def create_groups_page():
         person=factories.create_person(last_name=f"{CANARY} membre"),
         start_on=date(2022, 1, 3),
     )
-    groups.Deliverable.objects.create(group=listed_group, title=f"{CANARY} livrable interne")
+    groups.Action.objects.create(group=listed_group, text=f"{CANARY} livrable interne")
 
 
 def create_uploads():
@@ -389,7 +389,6 @@ def create_group_workspace():
     document = group.documents.create(title=f"{CANARY} document")
     document.file.save("document.pdf", ContentFile(b"%PDF-1.4 " + CANARY.encode()))
     group.actions.create(text=f"{CANARY} action", owner=lead.person, due_on=date(2030, 1, 1))
-    group.deliverables.create(title=f"{CANARY} livrable")
 
 
 def create_membership_year():

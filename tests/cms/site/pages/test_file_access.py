@@ -16,7 +16,7 @@ from django.utils import timezone
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Page
 
-from association.groups.models import Deliverable
+from association.groups.models import Action
 from association.membership.models import FoundingText
 from cms.backoffice.models import DeletedRecord
 from cms.backoffice.roles import Role
@@ -276,12 +276,12 @@ def test_file_of_the_charter_is_public_once_it_is_adopted(site):
 
 
 @pytest.mark.parametrize("is_public", [True, False])
-def test_file_of_a_deliverable_is_as_public_as_it_is(site, is_public):
+def test_file_of_a_group_action_is_as_public_as_it_is(site, is_public):
     file = create_document()
-    Deliverable.objects.create(
+    Action.objects.create(
         group=factories.create_working_group(is_published=True),
         link=f"http://testserver{file.url}",
-        delivered_on=today(),
+        done_on=today(),
         is_public=is_public,
     )
     assert can_read(file) is is_public

@@ -1,13 +1,13 @@
-"""Fictitious deliverables and action items of the working groups."""
+"""Fictitious action items of the working groups."""
 
 from datetime import date
 
-from association.groups.models import Action, Deliverable, GroupRole, WorkingGroup
+from association.groups.models import Action, GroupRole, WorkingGroup
 
-Kind = Deliverable.Kind
+Kind = Action.Kind
 
 #: (group slug, title, kind, delivery date, due date if not delivered).
-DELIVERABLES = (
+PUBLIC_ACTIONS = (
     ("thorax", "Parcours du nodule découvert par hasard", Kind.GUIDELINE, date(2025, 10, 15), None),
     ("thorax", "Fiche de préparation d’une réunion de concertation", Kind.TOOL, date(2026, 4, 2), None),
     ("thorax", "Radiothérapie stéréotaxique en commun", Kind.GUIDELINE, None, date(2027, 3, 31)),
@@ -28,20 +28,20 @@ ACTIONS = (
 )
 
 
-def create_deliverables_and_actions():
-    """Create the deliverables, and assign the actions to each group's first lead or first member."""
+def create_actions():
+    """Create the public actions, and assign the others to each group's first lead or first member."""
     groups = {group.slug: group for group in WorkingGroup.objects.all()}
-    Deliverable.objects.bulk_create(
+    Action.objects.bulk_create(
         [
-            Deliverable(
+            Action(
                 group=groups[slug],
-                title=f"{title}",
+                text=title,
                 kind=kind,
-                delivered_on=delivered,
+                done_on=delivered,
                 due_on=due,
                 is_public=True,
             )
-            for slug, title, kind, delivered, due in DELIVERABLES
+            for slug, title, kind, delivered, due in PUBLIC_ACTIONS
             if slug in groups
         ]
     )
