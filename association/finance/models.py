@@ -155,6 +155,12 @@ class Invoice(CustomerRecord):
         return self.corrected_invoice_id is not None
 
     @property
+    def is_unpaid_call(self) -> bool:
+        if self.source != Source.DUES or self.is_credit_note:
+            return False
+        return self.outstanding > 0
+
+    @property
     def title(self) -> str:
         if self.is_credit_note:
             return "Avoir"

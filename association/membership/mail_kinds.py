@@ -3,6 +3,7 @@
 from cms.mail import kinds
 
 kinds.register("membership.message", "Message aux adhérents", permission="membership.view_membership")
+kinds.register("membership.welcome", "Bienvenue à un nouvel adhérent")
 kinds.register("membership.proposal_answer", "Réponse à une proposition de modification")
 kinds.register(
     "membership.confirmation",

@@ -14,7 +14,7 @@ current_request = ContextVar("current_request", default=None)
 ADMIN_PATH_PREFIX = "/admin/"
 
 # Inline styles are allowed only on the screens that show previews, and in forms that load Draftail.
-PREVIEW_PATH_PREFIXES = ("/admin/pages/", "/admin/crisis/")
+PREVIEW_PATH_PREFIXES = ("/admin/pages/", "/admin/crisis/", "/admin/textes-des-e-mails/")
 DRAFTAIL_SCRIPT_PATH = b"/wagtailadmin/js/draftail."
 
 

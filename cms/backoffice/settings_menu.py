@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from cms.backoffice.screens import Screen, Section, Subject, make_settings_screen
 from cms.imports.formats import get_allowed_formats
+from cms.mail.openings import can_edit_openings
 from cms.mail.transports import is_sending_disabled
 
 if TYPE_CHECKING:
@@ -54,6 +55,8 @@ SETTINGS = Section(
     Subject(
         Screen("E-mails envoyés", "message:index", "outbox.view_message", "messages courriels"),
         Screen("Boîte locale", "local_mailbox", can_read_local_mailbox, "e-mails"),
+        Screen("Textes des e-mails", "email_openings", can_edit_openings, "personnaliser modèles bienvenue"),
+        listed_for="outbox.view_message",
     ),
     Subject(
         Screen(

@@ -26,6 +26,7 @@ from cms.core.detail_pages import DetailPageMixin
 from cms.core.errors import get_refusal
 from cms.core.refusals import shows_refusal_on_form
 from cms.forms.views import ConcurrentEditsMixin
+from cms.mail.openings import get_editable_openings
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -66,6 +67,8 @@ class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTempl
     #: For an action on many records: reject the submission if the consequences, or the `rows` of the template
     #: context, have changed since the confirmation page was shown.
     reject_stale_preview = False
+    #: The opening of the e-mail that the action sends (cms.mail.openings). The page links to its setting.
+    email_opening = ""
     template_name = "cms/backoffice/transition.html"
     index_url_name: str | None = None
     inspect_url_name: str | None = None
@@ -73,6 +76,12 @@ class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTempl
     def get_consequences(self) -> list[str]:
         """Return the French sentences that tell the user what confirming will do."""
         return list(self.consequences)
+
+    def get_email_opening_url(self) -> str:
+        """Return the URL where the user can change the opening of the action's e-mail, or ""."""
+        if self.email_opening and self.email_opening in get_editable_openings(self.request.user):
+            return reverse("email_openings", fragment=self.email_opening)
+        return ""
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         submitted_hash = request.POST.get("preview_hash") if self.reject_stale_preview else None
@@ -134,6 +143,7 @@ class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTempl
             "label": self.label,
             "button_label": self.button_label or self.label,
             "is_destructive": self.is_destructive,
+            "email_opening_url": self.get_email_opening_url(),
             "back_url": self.get_back_url(),
         }
 

@@ -21,6 +21,7 @@ DISCOVERED_MODULES = {
     "audit_actions": "what the audit log may say of a record (cms.core.audit)",
     "confirmed_parts": "what members read again each year (association.membership.confirmations)",
     "crisis_part": "what begins and ends with a crisis (cms.site.editorial.crisis_kit)",
+    "email_openings": "e-mails that the network may open with its own words (cms.mail.openings)",
     "file_sources": "records that make their documents and images public (cms.site.pages.files)",
     "first_steps": "what a new network does first, on the home page of the back office (cms.backoffice)",
     "feed": "a feed in RSS and JSON (cms.site.pages.syndication.feed_items)",

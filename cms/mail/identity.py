@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from django.conf import settings
 
@@ -20,6 +20,8 @@ class SenderIdentity:
     legal_details: str = ""
     #: The colour of buttons and links in e-mails.
     colour: str = "#0b6e6e"
+    #: The plain text of each opening of an e-mail, by name (cms.mail.openings).
+    openings: Mapping[str, str] = field(default_factory=dict, hash=False)
 
 
 _providers: list[Callable] = []

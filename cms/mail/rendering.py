@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from functools import partial
 from html import unescape
 
 from django.conf import settings
@@ -11,6 +12,7 @@ from django.template.loader import render_to_string
 
 from cms.core.french import spell_out_greeting
 from cms.mail import identity
+from cms.mail.openings import format_opening
 from cms.mail.plain_text import html_to_plain_text
 from cms.mail.rules import clean_header_text
 
@@ -27,9 +29,13 @@ def render_email(template: str, context: Mapping[str, object]) -> RenderedEmail:
 
     The subject is also the heading at the top of both bodies. The plain text is derived from the HTML.
     """
+    sender = identity.get_current_identity()
+    # A template calls only the function of the opening that it shows.
+    openings = {name: partial(format_opening, text) for name, text in sender.openings.items()}
     full_context = {
+        **openings,
         **context,
-        "identity": identity.get_current_identity(),
+        "identity": sender,
         "demo": settings.DEMO,
         "site_url": settings.SITE_URL,
     }

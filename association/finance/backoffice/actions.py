@@ -156,6 +156,7 @@ class RecordPaymentView(InvoiceTransition):
 class RemindView(InvoiceTransition):
     slug = "relancer"
     label = "Relancer"
+    email_opening = "dues_reminder_opening"
     icon = "mail"
     service = staticmethod(sending.send_reminder)
     guard = staticmethod(sending.check_late)
@@ -165,6 +166,9 @@ class RemindView(InvoiceTransition):
     def get_consequences(self):
         invoice = self.object
         return [f"{invoice.customer_name} doit {euros(invoice.outstanding)}.", self.describe_delivery()]
+
+    def get_email_opening_url(self) -> str:
+        return super().get_email_opening_url() if self.object.is_unpaid_call else ""
 
 
 class ResendView(InvoiceTransition):

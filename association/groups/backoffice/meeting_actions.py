@@ -115,6 +115,7 @@ class BaseNotifyInviteesView(NotifyInviteesView, MeetingTransitionView):
 class ConveneMeetingView(RecipientListView, BaseNotifyInviteesView):
     slug = "convoquer"
     label = "Convoquer"
+    email_opening = "group_convocation_opening"
     icon = "mail"
     transition = GroupMeetingAction.CONVENE
     service = staticmethod(meetings.convene)

@@ -95,6 +95,7 @@ class RecordSignatureView(MembershipTransition):
 class AdmitMemberView(MembershipEventView):
     slug = "admit"
     label = "Admettre"
+    email_opening = "welcome_opening"
     kind = EventKind.ADMISSION
     is_primary = True
     form_class = forms.DecisionForm
@@ -112,7 +113,17 @@ class AdmitMemberView(MembershipEventView):
         return [
             "L’organisation est admise et devient membre immédiatement : aucune signature ne manque.",
             "Elle apparaît sur le site public, dans la liste et sur la carte.",
+            self.describe_welcome(),
         ]
+
+    def describe_welcome(self) -> str:
+        recipient = signing.get_signing_recipient(self.object)
+        if recipient is None:
+            return "Aucune adresse e-mail n’est connue : l’e-mail de bienvenue ne sera pas envoyé."
+        return (
+            f"Un e-mail de bienvenue sera envoyé à {recipient.name}, {recipient.address}, sauf si "
+            f"l’admission date de plus de {admissions.MAX_WELCOME_DELAY_DAYS} jours."
+        )
 
     def describe_email(self) -> str:
         recipient = signing.get_signing_recipient(self.object)
@@ -124,6 +135,7 @@ class AdmitMemberView(MembershipEventView):
 class SendLinkView(MembershipTransition):
     slug = "signing-link"
     label = "Envoyer le lien de signature"
+    email_opening = "welcome_opening"
     icon = "mail"
     permission_required = "sign"
     service = staticmethod(signing.send_signing_link)
@@ -155,7 +167,17 @@ class RefuseMembershipView(MembershipEventView):
             "La candidature est close ; l’organisation pourra en déposer une autre.",
             REPRESENTATION_ENDS_NOTICE,
             self.describe_email(),
+            self.describe_welcome(),
         ]
+
+    def describe_welcome(self) -> str:
+        recipient = signing.get_signing_recipient(self.object)
+        if recipient is None:
+            return "Aucune adresse e-mail n’est connue : l’e-mail de bienvenue ne sera pas envoyé."
+        return (
+            f"Un e-mail de bienvenue sera envoyé à {recipient.name}, {recipient.address}, sauf si "
+            f"l’admission date de plus de {admissions.MAX_WELCOME_DELAY_DAYS} jours."
+        )
 
     def describe_email(self) -> str:
         application = getattr(self.object, "application", None)

@@ -142,6 +142,10 @@ class BulkTransitionView(ActionView):
             return self.redirect_to_result()
         return super().post(request, *args, **kwargs) if self.possible_views else self.refuse_selection()
 
+    def get_email_opening_url(self) -> str:
+        urls = (view.get_email_opening_url() for view in self.possible_views)
+        return next(filter(None, urls), "")
+
     def refuse_selection(self) -> HttpResponse:
         messages.warning(self.request, f"« {self.label} » n’est possible pour aucune ligne sélectionnée.")
         return redirect(self.get_back_url())

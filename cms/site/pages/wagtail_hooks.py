@@ -14,6 +14,7 @@ from cms.site.pages.editing import bulk_publishing as bulk_publishing
 from cms.site.pages.editing import copying as copying  # Importing these registers their hooks.
 from cms.site.pages.editing import page_editor as page_editor
 from cms.site.pages.editing.listings import PageTreeView, event_listing, news_listing
+from cms.site.pages.email_settings import EmailOpeningsView
 from cms.site.pages.files.access import is_hidden_from
 from cms.site.pages.files.backoffice import public_links
 from cms.site.pages.restrictions import inherited_restrictions as inherited_restrictions
@@ -21,7 +22,10 @@ from cms.site.pages.restrictions import inherited_restrictions as inherited_rest
 
 @hooks.register("register_admin_urls")
 def register_urls():
-    return [path("pages-du-site/", PageTreeView.as_view(), name="site_pages")]
+    return [
+        path("pages-du-site/", PageTreeView.as_view(), name="site_pages"),
+        path("textes-des-e-mails/", EmailOpeningsView.as_view(), name="email_openings"),
+    ]
 
 
 @hooks.register("register_admin_viewset")

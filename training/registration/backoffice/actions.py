@@ -61,6 +61,7 @@ class RegistrationTransitionView(TransitionView):
 class ApproveRegistrationView(RegistrationTransitionView):
     slug = "valider"
     label = "Valider"
+    email_opening = "registration_opening"
     icon = "check"
     guard = staticmethod(registering.check_can_approve)
     is_primary = True
@@ -109,6 +110,7 @@ class GiveSeatForm(forms.Form):
 class GiveSeatView(RegistrationTransitionView):
     slug = "placer"
     label = "Attribuer une place"
+    email_opening = "registration_opening"
     icon = "plus"
     form_class = GiveSeatForm
     guard = staticmethod(registering.check_can_place)

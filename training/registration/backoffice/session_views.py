@@ -53,6 +53,7 @@ class StaffRegistrationView(CourseSessionActionView):
 
     permission_required = "add"
     label = "Inscrire une personne"
+    email_opening = "registration_opening"
     icon = "plus"
     form_class = StaffRegistrationForm
 

@@ -47,6 +47,7 @@ class ParticipantListView(RecipientListView, NotifyParticipantsView):
 class ConveneMeetingView(ParticipantListView):
     slug = "convoquer"
     label = "Convoquer"
+    email_opening = "body_convocation_opening"
     icon = "mail"
     meeting_action = MeetingAction.CONVENE
     service = staticmethod(convocation.convene)

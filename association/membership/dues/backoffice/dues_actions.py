@@ -99,6 +99,7 @@ class DueTransitionView(TransitionView):
 class CallDueView(PaymentInstructionsMixin, DueTransitionView):
     slug = "appeler"
     label = "Envoyer l’appel"
+    email_opening = "dues_call_opening"
     icon = "mail"
     service = staticmethod(dues.call_due)
     guard = staticmethod(dues.check_to_call)

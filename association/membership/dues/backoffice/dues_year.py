@@ -340,6 +340,7 @@ class PrepareDuesView(DuesYearActionView):
 class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
     name = "call_all"
     label = "Appeler les cotisations"
+    email_opening = "dues_call_opening"
     icon = "mail"
     form_class = forms.DeadlineForm
     headings = ("Adhérent", "Montant", "Destinataire", "À compléter")

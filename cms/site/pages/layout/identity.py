@@ -1,6 +1,6 @@
 """The provider of the network's name and contact details for e-mails and documents."""
 
-from cms.mail import identity
+from cms.mail import identity, openings
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.rules import get_colour_tokens
 
@@ -17,4 +17,5 @@ def get_network_identity() -> identity.SenderIdentity:
         postal_address=settings.address,
         legal_details=settings.legal_line(),
         colour=get_colour_tokens(settings.accent)["teal"],
+        openings={name: getattr(settings, name) for name in openings.registry},
     )

@@ -14,6 +14,7 @@ from cms.site.pages import rules
 from cms.site.pages.fields import optional_foreign_key
 
 DEFAULT_SHORT_NAME = "Réseau"
+MAX_OPENING_LENGTH = 3000
 #: The relations that the header and footer of every page need, loaded with select_related().
 LAYOUT_RELATIONS = ("logo", "menuandfootersettings", "alertbanner__link_page")
 
@@ -97,6 +98,24 @@ class NetworkSettings(BaseGenericSetting):
     privacy_page = optional_foreign_key("wagtailcore.Page", "données personnelles")
     accessibility_page = optional_foreign_key("wagtailcore.Page", "accessibilité")
     contact_page = optional_foreign_key("wagtailcore.Page", "contact")
+
+    # These have their own screen. See cms.mail.openings.
+    dues_call_opening = models.TextField("appel de cotisation", max_length=MAX_OPENING_LENGTH, blank=True)
+    dues_reminder_opening = models.TextField(
+        "relance d’une cotisation", max_length=MAX_OPENING_LENGTH, blank=True
+    )
+    welcome_opening = models.TextField(
+        "bienvenue à un nouvel adhérent", max_length=MAX_OPENING_LENGTH, blank=True
+    )
+    body_convocation_opening = models.TextField(
+        "convocation d’une instance", max_length=MAX_OPENING_LENGTH, blank=True
+    )
+    group_convocation_opening = models.TextField(
+        "convocation d’un groupe de travail", max_length=MAX_OPENING_LENGTH, blank=True
+    )
+    registration_opening = models.TextField(
+        "confirmation d’une inscription", max_length=MAX_OPENING_LENGTH, blank=True
+    )
 
     panels = [
         MultiFieldPanel(["name", "short_name"], heading="Le réseau"),
