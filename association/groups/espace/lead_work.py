@@ -10,6 +10,7 @@ from association.groups.espace import forms
 from association.groups.espace.lead import LeadActionView, LeadFormView
 from association.groups.models import Action, GroupDocument
 from association.groups.services import actions, documents
+from cms.backoffice.views.base import AuthenticatedRequest
 
 
 class AddDocumentView(LeadActionView):
@@ -89,6 +90,7 @@ class DropActionView(CloseActionItemView):
 
 
 class EditActionView(LeadFormView):
+    request: AuthenticatedRequest
     form_class = ActionItemForm
     anchor = "action"
     success_message = "L’action est enregistrée."

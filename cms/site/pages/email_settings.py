@@ -39,7 +39,7 @@ class EmailOpeningsView(ConcurrentEditsMixin, WagtailAdminTemplateMixin, FormVie
     def get_form_class(self) -> type[forms.ModelForm]:
         editable = openings.get_editable_openings(self.request.user)
         names = [field.name for field in NetworkSettings._meta.fields if field.name in editable]
-        widgets = {name: forms.Textarea(attrs={"rows": 4}) for name in names}
+        widgets: dict[str, Any] = {name: forms.Textarea(attrs={"rows": 4}) for name in names}
         return forms.modelform_factory(NetworkSettings, fields=names, widgets=widgets)
 
     def get_form_kwargs(self) -> dict[str, Any]:

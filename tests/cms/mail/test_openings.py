@@ -67,6 +67,7 @@ def test_recent_admission_with_nothing_to_sign_sends_welcome(days_ago, count):
     assert Message.objects.filter(kind="membership.welcome", text__contains="sommes ravis").count() == count
 
 
-def test_sending_screen_links_to_its_opening(backoffice_client):
-    page = backoffice_client.get(reverse("membership:admit", args=[factories.create_candidate().pk]))
+def test_sending_screen_links_to_its_opening(staff_client):
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    page = client.get(reverse("membership:admit", args=[factories.create_candidate().pk]))
     assert f"{URL}#welcome_opening" in page.text
