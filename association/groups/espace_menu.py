@@ -12,7 +12,6 @@ from association.groups.models import JoinRequest, WorkingGroup
 from association.people.espace.pages import get_linked_person
 from association.people.espace.registry import EspacePanel, Section, register_entry, register_espace_panel
 from association.people.models import User
-from cms.core.dated import today
 
 
 def has_groups(request: HttpRequest) -> bool:
@@ -70,7 +69,7 @@ def get_action_tasks(request: HttpRequest) -> list[EspacePanel] | None:
             reverse("espace_group", args=[action.group.slug]) + "#actions",
             action="Voir",
             due=action.due_on,
-            is_urgent=action.due_on < today(),
+            is_urgent=action.is_overdue,
         )
         for action in get_assigned_actions(person, get_accessible_groups(request.user).values("pk"))
     ]
