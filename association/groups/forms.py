@@ -9,13 +9,16 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, cast
 
 from django import forms
+from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import UploadedFile
 from django.http import QueryDict
 
 from association.groups.models import Decision, GroupMeeting, Invitee
 from association.groups.services import recipients
 from association.groups.services.decisions import save_meeting_notes
-from association.meetings.forms import MeetingScheduleForm
+from association.meetings.forms import MeetingScheduleForm, make_notify_field
 from cms.backoffice.fields import NativeLastDayField
+from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.cleaners import max_lines_validator
 from cms.core.dated import today
 from cms.forms.field_values import RowsValues
@@ -31,10 +34,11 @@ DEFAULT_PRESENCE_BY_ANSWER: dict[str, str] = {
     Invitee.Answer.NO: Presence.EXCUSED,
 }
 BLANK_DECISION_ROWS = 2
+MINUTES_EXTENSIONS = (".docx", ".odt", ".pdf")
 
 
 class MeetingForm(MeetingScheduleForm):
-    """The form that plans or changes a meeting."""
+    """The form that plans a meeting."""
 
     field_order = ["group", "title"]
 
@@ -54,6 +58,36 @@ class MeetingForm(MeetingScheduleForm):
 
     def clean_agenda(self) -> str:
         return self.cleaned_data["agenda"].replace("\r\n", "\n")
+
+
+class EditMeetingForm(MeetingForm):
+    """The form that changes a meeting and, once it is convened, offers to tell the invitees."""
+
+    notify = make_notify_field()
+
+    def __init__(self, *args: Any, meeting: GroupMeeting, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.initial = self.get_initial_for(meeting)
+        if meeting.state == GroupMeeting.State.DRAFT:
+            del self.fields["notify"]
+
+
+class GuestField(forms.ModelChoiceField):
+    def label_from_instance(self, obj: Invitee) -> str:
+        return obj.person.formal_name
+
+
+class RemoveGuestForm(forms.Form):
+    """The form that chooses which guest of a meeting is no longer invited."""
+
+    def __init__(self, *args: Any, meeting: GroupMeeting, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["guest"] = GuestField(
+            label="Personne à retirer",
+            queryset=recipients.get_guests(meeting),
+            empty_label="Choisissez",
+            help_text="Si elle a reçu la convocation, un e-mail retire la réunion de son agenda.",
+        )
 
 
 class HeldMeetingForm(forms.Form):
@@ -94,6 +128,16 @@ class AttendanceForm(HeldMeetingForm):
     def lines(self) -> list[tuple[Invitee, forms.BoundField]]:
         """Each invitee, saved or not, with its field."""
         return [(invitee, self[name]) for name, invitee in self.rows.items()]
+
+    @property
+    def answered_lines(self) -> list[tuple[Invitee, forms.BoundField]]:
+        """The lines that are filled in from the invitee's answer."""
+        return [(invitee, field) for invitee, field in self.lines if invitee.answer and not invitee.presence]
+
+    @property
+    def other_lines(self) -> list[tuple[Invitee, forms.BoundField]]:
+        """The lines that are blank, or that show the attendance already recorded."""
+        return [(invitee, field) for invitee, field in self.lines if invitee.presence or not invitee.answer]
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
@@ -193,16 +237,57 @@ class NotesForm(HeldMeetingForm):
 
 
 class PublishMinutesForm(HeldMeetingForm):
-    """The form that asks what a new version of the minutes corrects. It is empty for the first version."""
+    """The form that publishes the minutes, from the author's own file or else from the notes."""
 
+    upload = forms.FileField(
+        label="Votre compte rendu (Word ou PDF)",
+        required=False,
+        widget=forms.FileInput(attrs={"accept": ",".join(MINUTES_EXTENSIONS)}),
+        help_text="20 Mo au plus, sans aucune donnée de patient. Sans fichier, le site produit un PDF avec "
+        "les présences, les décisions et le résumé des débats.",
+    )
     correction = forms.CharField(
-        label="Objet de la correction", max_length=300, help_text="Affiché en tête du compte rendu."
+        label="Objet de la correction",
+        max_length=300,
+        required=False,
+        help_text="À indiquer si vous ne joignez pas de fichier : il figure en tête du PDF.",
+    )
+    notify = forms.BooleanField(
+        label="Prévenir les membres",
+        required=False,
+        help_text="Ils recevront un e-mail demain matin. Dans tous les cas, le lien déjà envoyé ouvre la "
+        "nouvelle version.",
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if not self.meeting.minutes_version:
             del self.fields["correction"]
+            del self.fields["notify"]
+
+    def clean_upload(self) -> UploadedFile | None:
+        upload = self.cleaned_data["upload"]
+        if not upload:
+            return None
+        if not upload.name.lower().endswith(MINUTES_EXTENSIONS):
+            raise ValidationError("Enregistrez le compte rendu au format Word (.docx), .odt ou PDF.")
+        return clean_uploaded_document(upload)
+
+    def clean_correction(self) -> str:
+        correction = self.cleaned_data["correction"]
+        if not correction and not self["upload"].data:
+            raise ValidationError("Champ requis si vous ne joignez pas de fichier.")
+        return correction
+
+    @property
+    def notice(self) -> str:
+        """The French sentences that say how members learn of the minutes that this valid form publishes."""
+        if self.cleaned_data.get("notify", True):
+            return (
+                "Les membres en recevront le lien demain matin, et l’ouvriront sans compte. Ils peuvent le "
+                "lire dès maintenant dans Mon espace."
+            )
+        return "Aucun e-mail n’annonce la correction : le lien des membres ouvre la nouvelle version."
 
 
 class EndRoleForm(forms.Form):

@@ -1,16 +1,23 @@
 """Spreadsheet imports for working groups."""
 
-from django.db.models import Min
+from collections.abc import Iterable
+
+from django.db.models import Min, QuerySet
 from import_export import resources
 
-from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
+from association.groups.models import GroupMeeting, GroupRole, StatusPeriod, WorkingGroup
+from association.groups.services.invitations import sync_invitations
 from association.groups.services.roles import roles
 from association.organisations.imports.organisation_matching import IDENTIFIER_FIELDS
 from association.people.imports.shared_columns import behalf_columns, person_columns, term_columns
 from association.people.imports.terms import TermFormat, TermReader
+from association.people.models import User
 from cms.core.dated import today
+from cms.core.models import AuditEntry
+from cms.imports.audit_entries import ImportAuditBuilder
 from cms.imports.columns import Column
-from cms.imports.formats import INFO
+from cms.imports.formats import INFO, WrittenRows
+from cms.imports.models import ImportEffect, ImportRow
 from cms.imports.records import State
 from cms.imports.widgets import AmbiguousCellError, ChoiceCellWidget, LookupCellWidget, TextCellWidget
 
@@ -99,6 +106,39 @@ class RolesFormat(TermFormat):
     def get_new_values(self, row):
         source = {"source": f"Import du {today():%d/%m/%Y}"} if row.state == State.NEW else {}
         return super().get_new_values(row) | source
+
+    def get_preview_warnings(self, rows: QuerySet[ImportRow]) -> list[str]:
+        warnings = super().get_preview_warnings(rows)
+        group_ids = {values.get("group") for values in rows.values_list("values", flat=True)}
+        if GroupMeeting.objects.awaited().filter(group__in=group_ids).exists():
+            warnings.append(
+                "Des réunions sont déjà convoquées : les personnes qui entrent dans leur groupe recevront "
+                "l’invitation par e-mail, et celles qui le quittent une annulation."
+            )
+        return warnings
+
+    def write(self, rows: list[ImportRow], audit_builder: ImportAuditBuilder) -> WrittenRows:
+        written = super().write(rows, audit_builder)
+        self._sync_invitations(self._get_convening_groups(written.effects), audit_builder.user)
+        return written
+
+    def restore(self, effects: list[ImportEffect], audit_builder: ImportAuditBuilder) -> list[AuditEntry]:
+        groups = self._get_convening_groups(effects)
+        entries = super().restore(effects, audit_builder)
+        self._sync_invitations(groups, audit_builder.user)
+        return entries
+
+    def _get_convening_groups(self, effects: Iterable[ImportEffect]) -> list[WorkingGroup]:
+        """Return the groups of the imported roles that have convened a future meeting."""
+        groups = WorkingGroup.objects.filter(
+            roles__in=[effect.object_id for effect in effects],
+            pk__in=GroupMeeting.objects.awaited().values("group"),
+        )
+        return list(groups.distinct())
+
+    def _sync_invitations(self, groups: Iterable[WorkingGroup], user: User | None) -> None:
+        for group in groups:
+            sync_invitations(group=group, user=user)
 
 
 class RoleReader(TermReader):

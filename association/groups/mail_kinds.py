@@ -6,7 +6,7 @@ MEETING_MAIL_KIND_LABELS = {
     "convocation": "Convocation à une réunion de groupe",
     "meeting_changed": "Réunion de groupe modifiée",
     "meeting_cancelled": "Réunion de groupe annulée",
-    "invitation_withdrawn": "Convocation annulée après un départ du groupe",
+    "invitation_withdrawn": "Convocation à une réunion de groupe retirée",
     "meeting_reminder": "Relance pour une réunion de groupe",
 }
 

@@ -6,6 +6,7 @@ from typing import Self
 from django.db import models
 from django.db.models import Count, Exists, OuterRef, Prefetch, Subquery
 from django.db.models.functions import Coalesce, TruncDate
+from django.utils import timezone
 
 from association.people.models import Affiliation, User
 from cms.core.dated import DatedQuerySet, active_on_q, ends_after_q, today
@@ -88,6 +89,10 @@ class GroupRoleQuerySet(DatedQuerySet):
 
 
 class GroupMeetingQuerySet(models.QuerySet):
+    def awaited(self) -> Self:
+        """Filter on the meetings that are convened and have not started."""
+        return self.filter(state=self.model.State.CONVENED, starts_at__gt=timezone.now())
+
     def visible_to(self, user: User, on: date | None = None) -> Self:
         """Filter on the meetings of a user's groups, and those to which they have a valid invitation."""
         group = self.model._meta.get_field("group").related_model

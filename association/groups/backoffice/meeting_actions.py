@@ -2,12 +2,21 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django import forms
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from wagtail.admin import messages
 
-from association.groups.forms import AttendanceForm, MeetingForm, NotesForm, PublishMinutesForm
+from association.groups.forms import (
+    AttendanceForm,
+    EditMeetingForm,
+    MeetingForm,
+    NotesForm,
+    PublishMinutesForm,
+    RemoveGuestForm,
+)
 from association.groups.models import GroupMeeting, WorkingGroup
 from association.groups.rules.meetings import GroupMeetingAction
 from association.groups.services import meetings, recipients
@@ -24,11 +33,6 @@ from association.meetings.schedule import format_meeting_time
 from association.meetings.services import get_location_errors
 from association.people.backoffice.fields import PersonField, validate_not_impostor
 from cms.backoffice.transitions import ActionView, TransitionView
-
-MINUTES_NOTICE = (
-    "Les membres du groupe en seront informés demain matin. Ils peuvent le lire dès maintenant dans Mon "
-    "espace ou, jusqu’à 24 heures après la réunion, depuis le lien de leur convocation."
-)
 
 
 class PlanMeetingForm(MeetingForm):
@@ -128,7 +132,13 @@ class ConveneMeetingView(RecipientListView, BaseNotifyInviteesView):
             return redirect(self.viewset.get_url_name(EditMeetingView.slug), self.object.pk)
         return super().get(request, *args, **kwargs)
 
+    @cached_property
+    def can_send(self) -> bool:
+        return bool(self.addressees)
+
     def get_consequences(self):
+        if not self.addressees:
+            return [meetings.EMPTY_GROUP_MESSAGE]
         without_email = sum(1 for addressee in self.addressees if not addressee.email)
         sentences = [
             f"Réunion du groupe {self.object.group} : {format_meeting_time(self.object)}.",
@@ -151,19 +161,18 @@ class EditMeetingView(BaseNotifyInviteesView):
     icon = "edit"
     transition = GroupMeetingAction.CHANGE
     service = staticmethod(meetings.change)
-    form_class = MeetingForm
+    form_class = EditMeetingForm
     success_message = "la réunion est modifiée."
     edits_record = True
 
-    def get_initial(self):
-        return self.form_class.get_initial_for(self.object)
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"meeting": self.object}
 
     def get_consequences(self):
         if self.object.state == State.DRAFT:
             return ["Aucun e-mail n’est envoyé : la réunion n’est pas encore convoquée."]
         return [
-            f"{self.email_count_display} pour annoncer le changement ; l’invitation jointe remplace la "
-            "précédente.",
+            f"Si la date, le lieu ou le lien change, les invités sont prévenus : {self.email_count_display}.",
             "Si l’heure ou la modalité change, les réponses sont effacées et redemandées.",
         ]
 
@@ -184,6 +193,22 @@ class InvitePersonView(BaseNotifyInviteesView):
                 "pour le moment."
             ]
         return ["La convocation est envoyée immédiatement, à cette personne uniquement."]
+
+
+class RemoveGuestView(BaseNotifyInviteesView):
+    slug = "retirer"
+    label = "Retirer un invité"
+    icon = "user"
+    transition = GroupMeetingAction.INVITE
+    service = staticmethod(meetings.remove_guest)
+    form_class = RemoveGuestForm
+    success_message = "l’invitation est retirée."
+    consequences = [
+        "Seuls les invités extérieurs au groupe sont proposés. Pour retirer un membre, terminez son rôle."
+    ]
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"meeting": self.object}
 
 
 class RemindInviteesView(BaseRemindView, BaseNotifyInviteesView):
@@ -220,7 +245,7 @@ class RecordAttendanceView(HeldMeetingView):
             "Si aucune case n’est cochée, la personne est considérée comme absente, ou excusée si elle "
             "avait décliné l’invitation.",
         ]
-        if self.object.minutes_version:
+        if self.object.minutes_version and not self.object.has_uploaded_minutes:
             sentences.append("Le compte rendu publié devra être corrigé.")
         return sentences
 
@@ -259,7 +284,12 @@ class PublishMinutesView(HeldMeetingView):
     transition = GroupMeetingAction.PUBLISH
     service = staticmethod(publish_minutes)
     form_class = PublishMinutesForm
-    success_message = f"le compte rendu est publié. {MINUTES_NOTICE}"
+    success_message = "le compte rendu est publié."
+
+    def perform(self, data: dict[str, Any]) -> GroupMeeting:
+        meeting = super().perform(data)
+        messages.info(self.request, self.form.notice)
+        return meeting
 
     @classmethod
     def is_next_step(cls, meeting: GroupMeeting) -> bool:
@@ -267,16 +297,10 @@ class PublishMinutesView(HeldMeetingView):
 
     def get_consequences(self):
         if self.object.minutes_version:
-            return [
-                f"La version {self.object.minutes_version + 1} remplace celle qui est publiée, et indique "
-                "en tête l’objet de la correction.",
-                MINUTES_NOTICE,
-            ]
+            return [f"La version {self.object.minutes_version + 1} remplace celle qui est publiée."]
         return [
-            "Le PDF généré contient les présents, l’ordre du jour, le compte rendu, les décisions et les "
-            "actions.",
-            "Il est disponible dans l’espace des membres du groupe et n’est pas public.",
-            MINUTES_NOTICE,
+            "Le compte rendu est disponible dans l’espace des membres du groupe et n’est pas public.",
+            "Les membres en recevront le lien demain matin.",
         ]
 
 
@@ -287,6 +311,7 @@ MEETING_ACTION_VIEWS = (
     PublishMinutesView,
     EditMeetingView,
     InvitePersonView,
+    RemoveGuestView,
     RemindInviteesView,
     CancelMeetingView,
 )

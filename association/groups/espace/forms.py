@@ -25,7 +25,12 @@ class UploadDocumentForm(forms.Form):
         help_text="PDF, image PNG ou JPEG, ou document de bureautique sans macro. 20 Mo au plus.",
     )
     meeting = forms.ModelChoiceField(
-        label="Pour la réunion", queryset=None, required=False, empty_label="Aucune en particulier"
+        label="Pour la réunion",
+        queryset=None,
+        required=False,
+        empty_label="Aucune en particulier",
+        help_text="Le document d’une réunion s’ouvre depuis sa convocation et accompagne son compte rendu, "
+        "sans autre e-mail. Tout autre document est annoncé aux membres le lendemain.",
     )
 
     def __init__(self, *args, group, **kwargs):
@@ -34,6 +39,9 @@ class UploadDocumentForm(forms.Form):
         self.fields["meeting"].label_from_instance = lambda meeting: (
             f"{meeting.day:%d/%m/%Y}, {meeting.title}"
         )
+        if not self.is_bound:
+            upcoming = group.meetings.filter(starts_at__date__gte=today()).exclude(state="cancelled")
+            self.fields["meeting"].initial = upcoming.order_by("starts_at").first
 
     def clean_file(self):
         return clean_uploaded_document(self.cleaned_data["file"])

@@ -34,7 +34,7 @@ TABS = {
 }
 #: The tab of each anchor that is inside a section.
 TAB_BY_ANCHOR = {
-    **dict.fromkeys(("preparer", "modifier", "inviter", "annuler"), "prochaine"),
+    **dict.fromkeys(("preparer", "modifier", "inviter", "retirer", "annuler"), "prochaine"),
     **dict.fromkeys(("presence", "releve", "compte-rendu"), "derniere"),
 }
 GROUP_SUSPENDED_MESSAGE = "Ce groupe est suspendu : son espace est en lecture seule."

@@ -90,6 +90,11 @@ class LeadMeetingPanel:
         return list(recipients.get_invited(self.next))
 
     @property
+    def has_guests(self) -> bool:
+        """Whether somebody from outside the group is on the list of the next meeting."""
+        return self.next is not None and recipients.get_guests(self.next).exists()
+
+    @property
     def accepted(self) -> list[Invitee]:
         return [row for row in self.invited if row.answer in (Invitee.Answer.ON_SITE, Invitee.Answer.REMOTE)]
 
@@ -109,8 +114,8 @@ class LeadMeetingPanel:
     def blank_forms(self) -> dict[str, Form]:
         forms_by_name: dict[str, Form] = {"plan": forms.MeetingForm(auto_id="preparer-%s")}
         if self.next:
-            initial = forms.MeetingForm.get_initial_for(self.next)
-            forms_by_name["change"] = forms.MeetingForm(initial=initial, auto_id="modifier-%s")
+            forms_by_name["change"] = forms.EditMeetingForm(meeting=self.next, auto_id="modifier-%s")
+            forms_by_name["remove_guest"] = forms.RemoveGuestForm(meeting=self.next, auto_id="retirer-%s")
             forms_by_name["cancel"] = CancelMeetingForm(auto_id="annuler-%s")
             forms_by_name["guest"] = PersonLookupForm(auto_id="inviter-%s")
         if self.last:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
+from django.db import transaction
 from django.db.models import Model
 from django.forms import BaseForm
 from django.shortcuts import get_object_or_404
@@ -22,6 +23,9 @@ from cms.security.rate_limits import is_rate_limited
 
 if TYPE_CHECKING:
     from association.groups.models import GroupMeeting, WorkingGroup
+
+
+MAILING_LIMIT_MESSAGE = "Vous avez atteint le nombre maximal d’envois pour aujourd’hui."
 
 
 class PlanMeetingView(LeadActionView):
@@ -49,7 +53,7 @@ class GroupDatePollView(DatePollMixin, LeadFormView):
 
     def propose_dates(self, form):
         if is_rate_limited(self.request, "group_mailing"):
-            raise BusinessRuleError("Vous avez atteint le nombre maximal d’envois pour aujourd’hui.")
+            raise BusinessRuleError(MAILING_LIMIT_MESSAGE)
         return super().propose_dates(form)
 
     def get_people(self):
@@ -86,16 +90,25 @@ class NotifyInviteesView(LeadMeetingActionView):
         return f"{self.success_message} : {result}."
 
 
-class EditMeetingView(NotifyInviteesView):
-    form_class = forms.MeetingForm
+class EditMeetingView(LeadMeetingActionView):
+    """The action that changes a meeting. Only a change that sends e-mails counts towards the daily limit."""
+
+    form_class = forms.EditMeetingForm
     name = "change"
     anchor = "modifier"
-    service = staticmethod(meetings.change)
-    success_message = "La réunion est modifiée"
     edits_record = True
 
-    def get_initial(self) -> dict[str, object]:
-        return self.form_class.get_initial_for(self.meeting)
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"meeting": self.meeting}
+
+    @transaction.atomic
+    def perform(self, data: dict[str, Any]) -> str:
+        result = meetings.change(meeting=self.meeting, user=self.request.user, **data)
+        if not result:
+            return "La réunion est modifiée. Aucun e-mail n’a été envoyé."
+        if is_rate_limited(self.request, "group_mailing"):
+            raise BusinessRuleError(MAILING_LIMIT_MESSAGE)
+        return f"La réunion est modifiée : {result}."
 
     def get_edited_record(self, form: BaseForm) -> Model | None:
         return self.meeting
@@ -123,6 +136,19 @@ class InvitePersonView(NotifyInviteesView):
             raise BusinessRuleError("Vous ne pouvez pas vous inviter vous-même.")
         self.success_message = f"{data['person'].formal_name} est dans la liste des invités"
         return super().perform(data)
+
+
+class RemoveGuestView(NotifyInviteesView):
+    form_class = forms.RemoveGuestForm
+    name = "remove_guest"
+    anchor = "retirer"
+    service = staticmethod(meetings.remove_guest)
+    success_message = "L’invitation est retirée"
+    # The invitation already counted towards the limit.
+    rate_limit = ""
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"meeting": self.meeting}
 
 
 class CancelMeetingView(NotifyInviteesView):
@@ -175,11 +201,7 @@ class PublishMinutesView(HeldMeetingView):
     name = "minutes"
     anchor = "compte-rendu"
     rate_limit = "group_mailing"
-    success_message = (
-        "Le compte rendu est publié : les membres en seront informés demain matin. Ils peuvent le lire dès "
-        "maintenant dans Mon espace ou, jusqu’à 24 heures après la réunion, depuis le lien de leur "
-        "convocation."
-    )
 
     def perform(self, data):
         publish_minutes(meeting=self.meeting, user=self.request.user, **data)
+        return f"Le compte rendu est publié. {self.form.notice}"

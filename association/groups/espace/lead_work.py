@@ -29,6 +29,9 @@ class AddDocumentView(LeadActionView):
             meeting=data["meeting"],
             user=self.request.user,
         )
+        if data["meeting"]:
+            return "Le document est ajouté à la réunion. Aucun e-mail n’a été envoyé."
+        return None
 
 
 class RemoveDocumentView(LeadActionView):

@@ -35,6 +35,9 @@ lead_urls = [
         "reunions/<int:meeting>/convoquer/", lead_meetings.ConveneMeetingView.as_view(), name="lead_convene"
     ),
     path("reunions/<int:meeting>/inviter/", lead_meetings.InvitePersonView.as_view(), name="lead_invite"),
+    path(
+        "reunions/<int:meeting>/retirer/", lead_meetings.RemoveGuestView.as_view(), name="lead_remove_guest"
+    ),
     path("reunions/<int:meeting>/relancer/", lead_meetings.RemindInviteesView.as_view(), name="lead_remind"),
     path("reunions/<int:meeting>/annuler/", lead_meetings.CancelMeetingView.as_view(), name="lead_cancel"),
     path(

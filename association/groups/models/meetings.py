@@ -4,6 +4,7 @@ from typing import Self
 
 from django.db import models
 from django.db.models import F, Q
+from django.utils import timezone
 
 from association.groups.models.groups import WorkingGroup
 from association.groups.models.roles import GroupRole
@@ -46,6 +47,12 @@ class GroupMeeting(BaseMeeting):
     #: True when the content (attendance, decisions…) has changed since the minutes were published, so that a
     #: corrected version is needed.
     has_outdated_minutes = models.BooleanField("compte rendu à corriger", default=False, editable=False)
+    #: True when the minutes are somebody's own file, which does not follow the attendance or the notes.
+    has_uploaded_minutes = models.BooleanField("compte rendu déposé", default=False, editable=False)
+    #: Set only after a silent correction: when the last version that the digest announces was published.
+    announced_minutes_published_at = models.DateTimeField(
+        "version annoncée publiée le", null=True, blank=True, editable=False
+    )
     created_at = models.DateTimeField("créée le", auto_now_add=True)
 
     objects = GroupMeetingQuerySet.as_manager()
@@ -84,6 +91,11 @@ class GroupMeeting(BaseMeeting):
     def is_announced(self) -> bool:
         """Whether the meeting was convened or held. Otherwise, other members than the leads cannot see it."""
         return self.convened_at is not None or self.state == self.State.HELD
+
+    @property
+    def is_awaited(self) -> bool:
+        """Whether the meeting is convened and has not started."""
+        return self.state == self.State.CONVENED and self.starts_at > timezone.now()
 
     @property
     def is_awaiting_minutes(self) -> bool:

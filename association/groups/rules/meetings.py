@@ -6,6 +6,7 @@ it as held even if it was never convened, because it may have been arranged by t
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from datetime import datetime
 
@@ -63,6 +64,8 @@ ANSWERS_BY_MODE = {
 }
 #: A person with several roles is invited once, in the role that comes first here.
 ROLE_PRECEDENCE = ("lead", "patient", "expert", "member", "guest")
+#: A typed bullet or number: « - », « 1. », « 2) », « 3 - », but not the start of « 5-FU » or « 1.2 ».
+LIST_MARKER = re.compile(r"^(?:[-–—•·*]\s|\d{1,2}\s?(?:[.)/°]+(?!\d)|[-–]\s(?!\d)))\s*")
 
 
 def get_action_error(
@@ -90,5 +93,6 @@ def get_main_role(roles: Iterable[str]) -> str:
 
 
 def split_agenda(agenda: str) -> list[str]:
-    """Return the items of an agenda: its non-empty lines."""
-    return [line.strip() for line in agenda.splitlines() if line.strip()]
+    """Return the items of an agenda: its non-empty lines, without their typed numbers or bullets."""
+    items = [LIST_MARKER.sub("", line.strip()) for line in agenda.splitlines()]
+    return [item for item in items if item]

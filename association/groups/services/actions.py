@@ -79,7 +79,7 @@ def drop_action(*, action: Action, user: User | None = None) -> Action:
 
 def _outdate_minutes(action: Action) -> None:
     published = GroupMeeting.objects.filter(actions=action, minutes_version__gt=0)
-    published.update(has_outdated_minutes=True)
+    published.filter(has_uploaded_minutes=False).update(has_outdated_minutes=True)
 
 
 def _close_action(action: Action, date_field: str, audit_action: str, user: User | None) -> Action:

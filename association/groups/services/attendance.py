@@ -68,8 +68,8 @@ def take_attendance(
 
 
 def mark_minutes_outdated(meeting: GroupMeeting) -> None:
-    """Mark the minutes as outdated if they are published. The caller must save the meeting."""
-    meeting.has_outdated_minutes = meeting.minutes_version > 0
+    """Mark generated minutes as outdated if they are published. The caller must save the meeting."""
+    meeting.has_outdated_minutes = meeting.minutes_version > 0 and not meeting.has_uploaded_minutes
 
 
 def _validate_presences(

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 
 from django.db import IntegrityError, transaction
 from django.db.models import QuerySet
-from django.utils import timezone
 from django.utils.text import slugify
 
 from association.groups.models import GroupMeeting, StatusPeriod, WorkingGroup
@@ -22,8 +21,8 @@ from association.groups.rules.periods import (
 )
 from association.groups.services import meetings
 from association.groups.services.active_groups import lock_group
+from association.groups.services.invitations import sync_invitations
 from association.groups.services.roles import roles
-from association.groups.services.withdrawn_invitations import withdraw_invitations
 from association.records.changes import apply_changes
 from cms.core import audit
 from cms.core.dated import has_ended
@@ -242,8 +241,7 @@ def make_unique_slug(name: str) -> str:
 
 def get_meetings_convened_from(group: WorkingGroup, on: date) -> QuerySet[GroupMeeting]:
     """Return the future meetings that a group has convened for a day or later."""
-    upcoming = {"starts_at__date__gte": on, "starts_at__gt": timezone.now()}
-    return group.meetings.filter(state=GroupMeeting.State.CONVENED, **upcoming).order_by("starts_at")
+    return group.meetings.awaited().filter(starts_at__date__gte=on).order_by("starts_at")
 
 
 def _cancel_meetings(
@@ -269,7 +267,7 @@ def _end_roles(group: WorkingGroup, on: date, user: User | None) -> list[int]:
         )
     for row in running:
         roles.end_locked(row, on, user)
-    withdraw_invitations(group=group, user=user)
+    sync_invitations(group=group, user=user)
     return [row.pk for row in running]
 
 

@@ -16,8 +16,9 @@ from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingG
 from association.groups.rules.meetings import ANSWERS_BY_MODE, GroupMeetingAction, get_action_error
 from association.groups.services import recipients
 from association.groups.services.active_groups import check_row_limit, filter_last_year, lock_group
+from association.groups.services.invitations import sync_meeting_invitations, withdraw_invitations
 from association.groups.services.meeting_emails import send_emails
-from association.groups.services.withdrawn_invitations import withdraw_invitations
+from association.meetings.changes import describe_changes, get_logistics
 from association.meetings.emails import NotificationResult
 from association.meetings.services import (
     get_location_errors,
@@ -37,6 +38,9 @@ State = GroupMeeting.State
 EDITABLE_FIELDS = ("title", "starts_at", "ends_at", "mode", "place", "link", "agenda")
 #: Changing one of these fields resets the invitees' answers.
 FIELDS_RESETTING_ANSWERS = {"starts_at", "ends_at", "mode"}
+EMPTY_GROUP_MESSAGE = (
+    "Le groupe n’a aucun membre ce jour-là : il n’y a personne à convoquer. Ajoutez d’abord ses membres."
+)
 
 
 @transaction.atomic
@@ -60,7 +64,7 @@ def plan(
 
     Raises:
         BusinessRuleError: The title is empty, the end is not after the start, or the group is closed on that
-            day or has too many meetings.
+            day, has too many meetings or already has this one.
     """
     group = lock_group(group)
     meeting = GroupMeeting(
@@ -77,6 +81,7 @@ def plan(
     validate_meeting(meeting, allow_past=True)
     _check_group_exists(meeting)
     check_row_limit(filter_last_year(group.meetings.all()), "réunions préparées en un an")
+    _check_not_duplicate(meeting)
     meeting.save()
     _log(meeting, "groups.plan_meeting", user)
     return meeting
@@ -84,13 +89,16 @@ def plan(
 
 @transaction.atomic
 def change(
-    *, meeting: GroupMeeting, user: User | None = None, **values: str | datetime
+    *, meeting: GroupMeeting, notify: bool = False, user: User | None = None, **values: str | datetime
 ) -> NotificationResult:
     """Change any of the EDITABLE_FIELDS of a meeting.
 
-    If the meeting is convened, the invitees get an e-mail with an updated calendar file, and their answers
-    are reset if the time or the mode changes. Those who are not members on the new day are notified that
-    their invitation is withdrawn.
+    If the date, place or link of a convened meeting changes, the invitees get an e-mail that says how, with
+    an updated calendar file. Their answers are reset if the time or the mode changes, and the list follows
+    the members of the new day.
+
+    Args:
+        notify: E-mail the invitees even though only the title or the agenda changes.
 
     Raises:
         BusinessRuleError: The meeting is held or cancelled, nothing changes, a value is invalid, or the new
@@ -103,6 +111,7 @@ def change(
     meeting = lock_group_meeting(meeting)
     check_action_allowed(meeting, GroupMeetingAction.CHANGE)
     values = {name: value.strip() if isinstance(value, str) else value for name, value in values.items()}
+    before = get_logistics(meeting)
     changes = apply_changes(meeting, values)
     validate_meeting(meeting, allow_past=meeting.state == State.DRAFT)
     if meeting.state == State.DRAFT:
@@ -114,15 +123,26 @@ def change(
     _check_location(meeting)
     if "starts_at" in changes:
         _check_group_is_active(meeting)
+    announced_changes = describe_changes(before, get_logistics(meeting))
+    if not announced_changes and not notify:
+        meeting.save()
+        _log(meeting, "groups.change_meeting", user, changes=changes)
+        return NotificationResult(meeting)
     meeting.sequence += 1
-    meeting.save()
     again = bool(FIELDS_RESETTING_ANSWERS & set(changes))
     if again:
         meeting.invitees.update(answer="", answered_at=None)
+    meeting.save()
     result = send_emails(
-        meeting, recipients.get_invited(meeting), "meeting_changed", occasion=meeting.sequence, again=again
+        meeting,
+        recipients.get_invited(meeting),
+        "meeting_changed",
+        occasion=meeting.sequence,
+        again=again,
+        changes=announced_changes,
+        changed_fields=list(changes),
     )
-    result = sum(withdraw_invitations(group=meeting.group, user=user), start=result)
+    result += sync_meeting_invitations(meeting=meeting, user=user)
     _log(meeting, "groups.change_meeting", user, changes=changes, data=_get_email_counts(result))
     return result
 
@@ -144,7 +164,7 @@ def convene(*, meeting: GroupMeeting, user: User | None = None) -> NotificationR
     _check_group_is_active(meeting)
     everybody = recipients.get_invitees_to_convene(meeting)
     if not everybody:
-        raise BusinessRuleError("Le groupe n’a aucun membre ce jour-là : il n’y a personne à convoquer.")
+        raise BusinessRuleError(EMPTY_GROUP_MESSAGE)
     now = timezone.now()
     meeting.state = State.CONVENED
     meeting.convened_at = now
@@ -192,6 +212,21 @@ def invite(*, meeting: GroupMeeting, person: Person, user: User | None = None) -
         data=_get_email_counts(result) | {"invitee": invitee.pk, "person": person.pk},
     )
     return result
+
+
+@transaction.atomic
+def remove_guest(*, meeting: GroupMeeting, guest: Invitee, user: User | None = None) -> NotificationResult:
+    """Take a guest off the list of a meeting. If it is convened, they get a calendar cancellation.
+
+    Raises:
+        BusinessRuleError: The meeting has started or is cancelled, or the person is not one of its guests.
+    """
+    meeting = lock_group_meeting(meeting)
+    check_action_allowed(meeting, GroupMeetingAction.INVITE)
+    guests = list(recipients.get_guests(meeting).filter(pk=guest.pk))
+    if not guests:
+        raise BusinessRuleError("Cette personne ne figure pas parmi les invités extérieurs au groupe.")
+    return withdraw_invitations(meeting=meeting, invitees=guests, user=user)
 
 
 @transaction.atomic
@@ -279,6 +314,15 @@ def check_action_allowed(meeting: GroupMeeting, action: GroupMeetingAction) -> N
 def is_action_allowed(meeting: GroupMeeting, action: GroupMeetingAction) -> bool:
     """Return whether an action is allowed now. It runs no query, so listings can call it for each row."""
     return not get_refusal(check_action_allowed, meeting, action)
+
+
+def _check_not_duplicate(meeting: GroupMeeting) -> None:
+    others = meeting.group.meetings.exclude(state=State.CANCELLED)
+    if others.filter(title=meeting.title, starts_at=meeting.starts_at).exists():
+        raise BusinessRuleError(
+            f"La réunion « {meeting.title} » est déjà enregistrée à cette date et à cette heure. Pour la "
+            "corriger, utilisez « Modifier la réunion »."
+        )
 
 
 def _check_group_exists(meeting: GroupMeeting) -> None:

@@ -39,7 +39,7 @@ def get_invitees_to_convene(meeting: GroupMeeting) -> list[Invitee]:
     """Return everybody who would get the invitation: the members, then the guests already listed."""
     members = build_member_invitees(meeting)
     member_ids = {invitee.person_id for invitee in members}
-    guests = meeting.invitees.filter(role=GroupRole.Role.GUEST).select_related("organisation", "person")
+    guests = get_guests(meeting)
     return [
         *members,
         *(
@@ -60,6 +60,11 @@ def get_invited(meeting: GroupMeeting) -> QuerySet[Invitee]:
     """Return the invitees whose invitation is still valid, with their e-mail addresses prefetched."""
     rows = meeting.invitees.still_valid().select_related("person", "organisation")
     return rows.prefetch_related("person__emails")
+
+
+def get_guests(meeting: GroupMeeting) -> QuerySet[Invitee]:
+    """Return the people on the list of a meeting who are not members of its group."""
+    return meeting.invitees.filter(role=GroupRole.Role.GUEST).select_related("organisation", "person")
 
 
 def get_unanswered(meeting: GroupMeeting) -> QuerySet[Invitee]:

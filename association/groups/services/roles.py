@@ -10,7 +10,7 @@ from django.db import transaction
 
 from association.groups.models import GroupRole, WorkingGroup
 from association.groups.rules.periods import exists_throughout
-from association.groups.services.withdrawn_invitations import withdraw_invitations
+from association.groups.services.invitations import sync_invitations
 from association.records.term_services import TermService
 from association.records.terms import TermConflict
 from cms.core.dated import has_ended, today
@@ -27,8 +27,8 @@ MAX_NOTICE_DELAY = timedelta(days=31)
 class RoleService(TermService[GroupRole, WorkingGroup]):
     """The term service for group roles.
 
-    A person cannot hold the same role twice on one day, nor a role while the group does not exist. When their
-    last role ends, their invitations to later meetings are withdrawn.
+    A person cannot hold the same role twice on one day, nor a role while the group does not exist. Their
+    invitations to future meetings follow their roles.
     """
 
     model = GroupRole
@@ -62,6 +62,7 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
                 recipient=row.person,
                 key=f"groups.added:{row.group_id}:{row.person_id}:{row.role}:{today()}",
             )
+        self.after_change(row, user)
         return row
 
     def end(self, *, row: GroupRole, on: date, user: User | None = None, **values: object) -> GroupRole:
@@ -81,7 +82,7 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
         return "Le groupe n’existe pas pendant toute cette période : vérifiez sa date de création."
 
     def after_change(self, row: GroupRole, user: User | None) -> None:
-        withdraw_invitations(group=row.group, user=user)
+        sync_invitations(group=row.group, user=user)
 
     def get_warnings(self, *, person: Person, start_on: date) -> list[str]:
         """Return the French warnings to show staff before a person joins a group."""

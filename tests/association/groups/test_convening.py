@@ -5,6 +5,7 @@ from functools import partial
 
 import pytest
 import time_machine
+from django.urls import reverse
 from django.utils import timezone
 from icalendar import Calendar
 
@@ -132,7 +133,7 @@ def test_convocation_email_has_date_place_agenda_and_answer_links(breast, settin
     message = Message.objects.get()
     assert message.subject == "Sein : réunion du 11 mars 2027"
     for part in (message.text, message.html):
-        assert "jeudi 11 mars 2027, de 18 h 30 à 20 h 30" in part
+        assert "Jeudi 11 mars 2027, de 18 h 30 à 20 h 30" in part
         assert "Salle Garonne, ou à distance" in part
         assert "https://visio.exemple.invalid/salle" in part
         assert "Les délais" in part
@@ -157,6 +158,18 @@ def test_change_notifies_invitees_and_replaces_calendar_event(meeting):
     assert after["uid"] == before["uid"]
     assert after["sequence"] == 1
     assert after["location"] == "Salle Tarn"
+
+
+def test_only_date_place_or_link_is_announced_unasked(meeting):
+    assert not meetings.change(meeting=meeting, title="Bilan", agenda="Les délais.")
+    assert Message.objects.count() == 1
+    meetings.change(meeting=meeting, agenda="Le budget", notify=True)
+    assert "Son ordre du jour a été modifié" in Message.objects.latest("pk").text
+    meetings.change(meeting=meeting, place="Salle Tarn")
+    text = Message.objects.latest("pk").text
+    assert "Salle Garonne, ou à distance → Salle Tarn, ou à distance" in text
+    assert text.count("→") == 1
+    assert meetings.change(meeting=meeting, link="https://visio.exemple.invalid/autre").queued_count == 1
 
 
 def test_date_change_resets_answers_but_room_change_does_not(meeting):
@@ -262,6 +275,13 @@ def test_suspension_keeps_convened_meetings_by_default(breast, meeting):
 def test_meeting_of_empty_group_cannot_be_convened(breast):
     with pytest.raises(BusinessRuleError, match="personne à convoquer"):
         meetings.convene(meeting=factories.create_group_meeting(breast))
+
+
+def test_convening_page_says_that_the_group_is_empty(breast, backoffice_client):
+    draft = factories.create_group_meeting(breast)
+    page = backoffice_client.get(reverse("groupmeeting:convoquer", args=[draft.pk]))
+    assert "aucun membre" in page.text
+    assert not page.context["can_send"]
 
 
 def test_members_sharing_email_address_each_get_a_message(breast):

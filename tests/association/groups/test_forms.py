@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.core.files.base import ContentFile
 from django.urls import reverse
 from django.utils import timezone
 
@@ -22,6 +23,7 @@ from tests.association.groups.helpers import (
 )
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.forms.helpers import answer_conflicts, read_form
+from tests.cms.site.search.files import make_docx
 
 pytestmark = pytest.mark.django_db
 
@@ -47,6 +49,8 @@ def test_attendance_is_prefilled_from_answers_and_offers_members_who_were_not_in
         {f"p{invitee.person_id}": "absent", f"p{newcomer.pk}": "on_site"}, meeting=meeting
     )
     assert form[f"p{invitee.person_id}"].initial == "remote"
+    assert [row for row, field in form.answered_lines] == [invitee]
+    assert len(form.other_lines) == 2
     assert form.is_valid()
     assert form.cleaned_data == {"presences": {invitee.pk: "absent"}, "added": [(newcomer, "on_site")]}
 
@@ -89,6 +93,10 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
         "Budget",
     )
 
+    post("groupmeeting:inviter", "lead_invite", meeting.pk, person=paul)
+    post("groupmeeting:retirer", "lead_remove_guest", meeting.pk, guest=meeting.invitees.get().pk)
+    assert not meeting.invitees.exists()
+
     move_to_past(meeting)
     post("groupmeeting:emarger", "lead_attendance", meeting.pk, person=paul, presence="remote")
     assert list(meeting.invitees.values_list("person", "presence")) == [(workspace.paul.pk, "remote")]
@@ -114,6 +122,17 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
     for data in ({}, {}, {"correction": "Une faute"}):
         post("groupmeeting:publier", "lead_minutes", meeting.pk, **data)
     assert GroupMeeting.objects.get().minutes_version == 2
+    for name, content, message in (
+        ("cr.doc", b"texte", "au format Word"),
+        ("cr.pdf", b"texte", "ni un PDF"),
+        ("cr.docx", make_docx(""), "ouvre la nouvelle version"),
+    ):
+        page = post("groupmeeting:publier", "lead_minutes", meeting.pk, upload=ContentFile(content, name))
+        assert message in get_html(page)
+    assert GroupMeeting.objects.get().minutes_version == 3
+    download = client.get(reverse("espace_minutes", args=[meeting.pk]))
+    assert ".docx" in download["Content-Disposition"]
+    assert download.getvalue() == content
 
     post("grouprole:add", "lead_member", person=paul, role="expert", start_on=in_days(0))
     assert len(get_group_emails(workspace.paul, "added")) == 1

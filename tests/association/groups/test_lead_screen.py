@@ -200,8 +200,8 @@ def get_lead_action_requests(group, member):
     yield "post", f"actions/{action.pk}/abandonner/"
     yield "post", f"livrables/{deliverable.pk}/livrer/"
     yield "post", f"membres/{member.pk}/fin/"
-    for name in ("modifier", "convoquer", "inviter", "relancer", "annuler", "presence", "decisions",
-                 "compte-rendu"):  # fmt: skip
+    for name in ("modifier", "convoquer", "inviter", "retirer", "relancer", "annuler", "presence",
+                 "decisions", "compte-rendu"):  # fmt: skip
         yield "post", f"reunions/{meeting.pk}/{name}/"
 
 
@@ -289,3 +289,17 @@ def test_lead_sees_the_attendance_of_their_group_by_person_and_year(workspace, l
     assert get_cells() == ["2", "0", "0"]
     assert get_cells(annee=year - 1) == ["0", "1", "0"]
     assert get_cells(annee="x") == []
+
+
+def test_lead_announces_a_new_agenda_only_by_ticking_the_box(lead_client, workspace, set_rate_limit):
+    set_rate_limit("group_mailing", "1/d/user")
+    lead_client.post(f"{SCREEN}reunions/", typed())
+    meeting = GroupMeeting.objects.get()
+    meetings.convene(meeting=meeting)
+    page = post_action(lead_client, meeting, "modifier", **typed(agenda="Bilan."))
+    assert "Prévenir les invités" in page.text
+    assert page.context["forms"]["document"]["meeting"].value() == meeting.pk
+    post_action(lead_client, meeting, "modifier", **typed(agenda="Budget", notify="on"))
+    assert "nombre maximal" in post_action(lead_client, meeting, "modifier", **typed(notify="on")).text
+    (email,) = get_group_emails(workspace.marc, "meeting_changed")
+    assert "Budget" in email.text

@@ -136,3 +136,25 @@ class TestPlanning:
             meetings.change(meeting=meeting, starts_at=timezone.now() - timedelta(days=1))
         meeting.refresh_from_db()
         assert meeting.starts_at > timezone.now()
+
+
+@given(
+    marker=st.sampled_from(["", "1. ", "1.", "12) ", "3 - ", "4/ ", "1° ", "- ", "•\t"]),
+    item=st.sampled_from(["Référentiel", "État des 3C"]),
+)
+def test_split_agenda_drops_typed_numbers_and_bullets(marker, item):
+    assert split_agenda(marker + item) == [item]
+
+
+def test_split_agenda_keeps_numbers_that_belong_to_the_item():
+    items = ["5-FU", "3C", "1.2 Délais", "14 h Accueil", "14 - 15 h Bilan", "12/03 Journée", "2027. Projets"]
+    assert split_agenda("\n".join(items)) == items
+
+
+@pytest.mark.django_db
+def test_same_meeting_is_planned_again_only_once_cancelled():
+    meeting = factories.create_group_meeting()
+    with pytest.raises(BusinessRuleError, match="déjà enregistrée"):
+        factories.create_group_meeting(meeting.group, starts_at=meeting.starts_at)
+    meetings.cancel(meeting=meeting, reason="Erreur")
+    assert factories.create_group_meeting(meeting.group, starts_at=meeting.starts_at) != meeting

@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 import pytest
+from django.core.files.base import ContentFile
 from django.db import connection
 
 from association.groups.models import Action, GroupMeeting
@@ -188,3 +189,15 @@ def test_erasure_warns_that_published_minutes_keep_name():
     assert erase_person(person=durand)["groups.GroupMeeting"] == ["keep", 1]
     publish_minutes(meeting=meeting, correction="Un nom est effacé")
     assert "Durand" not in words(meeting).words
+
+
+def test_uploaded_minutes_are_not_doubled_outdated_or_replaced_by_an_empty_pdf():
+    meeting = create_held_meeting("Durand")
+    upload = ContentFile(b"%PDF-1", "cr.pdf")
+    publish_minutes(meeting=meeting, upload=upload)
+    with pytest.raises(BusinessRuleError, match="déjà le compte rendu"):
+        publish_minutes(meeting=meeting, upload=upload)
+    with pytest.raises(BusinessRuleError, match="Choisissez le fichier"):
+        publish_minutes(meeting=meeting, correction="Une faute")
+    meeting = take_attendance(meeting=meeting, presences={meeting.invitees.get().pk: "remote"})
+    assert not meeting.has_outdated_minutes
