@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from django.conf import settings
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from association.groups.models import GroupMeeting, Invitee
+from association.groups.file_links import GroupFileLink
+from association.groups.models import GroupDocument, GroupMeeting, GroupRole, Invitee
 from association.groups.rules.meetings import split_agenda
 from association.meetings.emails import (
     NotificationResult,
@@ -18,14 +18,12 @@ from association.meetings.emails import (
     get_email_context,
     get_organiser,
 )
+from association.people.models import Person
+from association.people.services.departures import get_email_before_departure
 from cms.links.tokens import PersonalLink
 from cms.mail.calendar import ParticipationStatus
 from cms.mail.invitations import Invitation
 from cms.mail.services import queue_email
-
-if TYPE_CHECKING:
-    from association.people.models import Person
-
 
 #: The link expires this long after the meeting, because a group often reuses its videoconference URL.
 LINK_LIFETIME_AFTER_MEETING = timedelta(days=1)
@@ -72,8 +70,11 @@ def send_emails(
     result = NotificationResult(meeting)
     event = get_calendar_event(meeting, withdrawn=withdrawn)
     organiser = get_organiser(meeting)
+    documents = list(meeting.documents.all())
     for invitee in invitees:
         email = invitee.person.preferred_email
+        if withdrawn and invitee.person.departure_reason == Person.DepartureReason.LEFT:
+            email = get_email_before_departure(invitee.person)
         if not email:
             result.without_email.append(invitee.person)
             continue
@@ -81,7 +82,7 @@ def send_emails(
             kind=f"groups.{kind}",
             to=email,
             template=f"association/groups/emails/{kind}.html",
-            context=get_invitee_email_context(meeting, invitee) | context,
+            context=get_invitee_email_context(meeting, invitee, documents) | context,
             recipient=invitee.person,
             invitation=Invitation(
                 event=event,
@@ -96,11 +97,20 @@ def send_emails(
     return result
 
 
-def get_invitee_email_context(meeting: GroupMeeting, invitee: Invitee) -> dict:
+def get_invitee_email_context(
+    meeting: GroupMeeting, invitee: Invitee, documents: Iterable[GroupDocument] = ()
+) -> dict:
     """Return the template context of the e-mails about a meeting, for one invitee."""
+    is_guest = invitee.role == GroupRole.Role.GUEST
+    links = [
+        (document.title, GroupFileLink(meeting.group, invitee.person, document).url) for document in documents
+    ]
     path = MeetingAnswerLink(invitee).path
     return get_email_context(meeting) | {
         "person": invitee.person,
+        "is_guest": is_guest,
+        "documents": [] if is_guest else links,
+        "meeting_url": f"{settings.SITE_URL}{path}",
         "agenda": split_agenda(meeting.agenda),
         "answer": invitee.get_answer_display(),
         "answers": [

@@ -71,6 +71,7 @@ def record_departure(*, person: Person, reason: str, on: date, user: User | None
     # address.
     person.departed_on = on
     person.departure_reason = reason
+    person.departure_undo_data = {LAST_EMAIL_KEY: email}
     person.save(update_fields=DEPARTURE_FIELDS)
     undo_data = {handler.code: handler.end(person, on, user) for handler in get_departure_handlers()}
     person.departure_undo_data = {code: rows for code, rows in undo_data.items() if rows} | {

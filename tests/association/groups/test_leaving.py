@@ -34,7 +34,7 @@ def invitation(meeting, person):
 
 
 def over_since(row, day):
-    """End a role directly in the database, as an import does, without withdrawing invitations."""
+    """End a role directly in the database, without withdrawing invitations."""
     GroupRole.objects.filter(pk=row.pk).update(end_on=day)
 
 
