@@ -7,7 +7,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('groups', '0006_missions_by_name'),
+        ('groups', '0009_delete_deliverable'),
     ]
 
     operations = [
