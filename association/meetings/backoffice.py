@@ -1,8 +1,8 @@
 """Back-office views for the actions that e-mail the invitees of a meeting."""
 
 from dataclasses import dataclass
+from datetime import datetime
 
-from django.http import HttpRequest
 from django.utils.functional import cached_property
 from wagtail.admin import messages
 
@@ -10,8 +10,9 @@ from association.meetings.emails import NotificationResult
 from association.meetings.forms import CancelMeetingForm
 from association.meetings.models import BaseMeeting
 from association.meetings.services import get_reminder_error
-from cms.backoffice.transitions import TransitionView
-from cms.mail.counts import describe_email_count
+from cms.backoffice.mail.local_mailbox import get_local_mailbox_buttons
+from cms.backoffice.transitions import ActionView, TransitionView
+from cms.mail.counts import describe_planned_emails
 
 
 @dataclass(frozen=True)
@@ -25,14 +26,27 @@ class Addressee:
     heading: str = "Destinataires"
 
 
-def report_emails(request: HttpRequest, result: NotificationResult, prefix: str = "") -> None:
-    """Add a message with the number of queued e-mails, and the people who must be contacted another way."""
-    if result:
-        show = messages.warning if result.without_email else messages.info
-        show(request, f"{prefix}{result}.")
+class EmailReportMixin(ActionView):
+    """An action that reports its result and its e-mails in a single banner."""
+
+    has_unreached_people = False
+
+    def report_emails(self, result: NotificationResult, prefix: str = "") -> None:
+        """Add to the success message the number of e-mails, and who must be contacted another way."""
+        if result:
+            self.success_message = f"{self.success_message} {prefix}{result}."
+            self.success_counts_emails = True
+        if result.without_email:
+            self.has_unreached_people = True
+
+    def report_success(self, text: str, started_at: datetime) -> None:
+        if self.has_unreached_people:
+            messages.warning(self.request, text, buttons=get_local_mailbox_buttons(since=started_at))
+        else:
+            super().report_success(text, started_at)
 
 
-class NotifyInviteesView(TransitionView):
+class NotifyInviteesView(TransitionView, EmailReportMixin):
     """An action whose service e-mails the invitees and returns a NotificationResult.
 
     A subclass provides `addressees`, the list of the Addressee objects that the action concerns.
@@ -40,12 +54,12 @@ class NotifyInviteesView(TransitionView):
 
     def perform(self, data: dict) -> BaseMeeting:
         result = self.service(meeting=self.object, user=self.request.user, **data)
-        report_emails(self.request, result)
+        self.report_emails(result)
         return result.meeting
 
     @property
     def email_count_display(self) -> str:
-        return describe_email_count(sum(1 for addressee in self.addressees if addressee.email))
+        return describe_planned_emails(sum(1 for addressee in self.addressees if addressee.email))
 
 
 class RecipientListView(NotifyInviteesView):

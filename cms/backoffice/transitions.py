@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime
 from hashlib import sha256
 from typing import TYPE_CHECKING, Any, cast
 
@@ -20,7 +21,7 @@ from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.views.generic.base import BaseObjectMixin
 from wagtail.permissions import policy_registry
 
-from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
+from cms.backoffice.mail.local_mailbox import get_local_mailbox_buttons, warn_if_emails_not_sent
 from cms.backoffice.views.base import AuthenticatedRequest, PermissionCheckedMixin
 from cms.core.detail_pages import DetailPageMixin
 from cms.core.errors import get_refusal
@@ -59,6 +60,8 @@ class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTempl
     #: The success message. It must not claim that an e-mail was sent, because sending may be disabled:
     #: warn_if_emails_not_sent() reports that.
     success_message = "modification enregistrée."
+    #: Whether the success message includes `describe_email_count()`, which makes that warning needless.
+    success_counts_emails = False
     #: A bulk action turns this off, because it reports all its results on one page.
     shows_success_message = True
     #: The consequences of the action as French sentences, when they are always the same.
@@ -93,9 +96,16 @@ class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTempl
         record = self.perform(form.cleaned_data)
         if self.shows_success_message:
             subject = "" if record is None else f"« {record} » : "
-            messages.success(self.request, capfirst(f"{subject}{self.success_message}"))
-            warn_if_emails_not_sent(self.request, since=started_at)
+            self.report_success(capfirst(f"{subject}{self.success_message}"), started_at)
         return redirect(self.get_back_url() if record is None else self.get_detail_url(record))
+
+    def report_success(self, text: str, started_at: datetime) -> None:
+        """Show the success message, and say once if the action's e-mails stay in the local mailbox."""
+        if self.success_counts_emails:
+            messages.success(self.request, text, buttons=get_local_mailbox_buttons(since=started_at))
+        else:
+            messages.success(self.request, text)
+            warn_if_emails_not_sent(self.request, since=started_at)
 
     def perform(self, data: dict[str, Any]) -> Model | None:
         """Call the service, and return the record to redirect to, or None to redirect to `get_back_url()`."""

@@ -8,7 +8,7 @@ from association.groups.rules.periods import SOURCE_STATUSES, StatusAction
 from association.groups.services import groups
 from association.groups.services.default_groups import create_default_groups
 from association.groups.services.groups import get_meetings_convened_from
-from association.meetings.backoffice import report_emails
+from association.meetings.backoffice import EmailReportMixin
 from association.meetings.schedule import format_meeting_time
 from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.backoffice.transitions import ActionView, TransitionView
@@ -113,13 +113,13 @@ class GroupTransitionView(TransitionView):
         return self.service(group=self.object, user=self.request.user, **data)
 
 
-class BaseStopGroupView(GroupTransitionView):
+class BaseStopGroupView(GroupTransitionView, EmailReportMixin):
     """Base view for suspending or closing a group. It lists the upcoming meetings before confirmation."""
 
     def perform(self, data):
         stopped = super().perform(data)
         for report in stopped.cancellations:
-            report_emails(self.request, report, f"« {report.meeting.title} », annulée : ")
+            self.report_emails(report, f"« {report.meeting.title} », annulée : ")
         return stopped.group
 
     def describe_convened_meetings(self) -> list[str]:

@@ -73,7 +73,7 @@ def test_preview_lists_recipients_and_members_who_cannot_vote(secretary_client):
     secretary_client.post(meeting_action_url(meeting, "inviter"), {"person": guest.pk, "organisation": ""})
     page = get_html(secretary_client.get(meeting_action_url(meeting, "convoquer")))
     for expected in (
-        "6 e-mails non envoyés (l’envoi d’e-mails est désactivé)",
+        "Envoi de 6 e-mails (vers la boîte locale)",
         "Hôpitaux (2)",
         "hôpitaux-1@membres.invalid",
         "Sans adresse e-mail, à prévenir autrement (1)",
@@ -158,7 +158,7 @@ def test_only_new_member_is_emailed_when_joining_after_convocation(meeting_of_fo
         organisation=former.organisation, person=successor, start_on=timezone.localdate() + timedelta(days=1)
     )
     assert "Nouveau siège désormais, avec 1 voix" in get_meeting_detail(secretary_client, meeting)
-    assert "2 e-mails non envoyés (l’envoi d’e-mails est désactivé)" in get_html(
+    assert "Envoi de 2 e-mails (vers la boîte locale)" in get_html(
         secretary_client.get(meeting_action_url(meeting, "nouveaux"))
     )
     secretary_client.post(meeting_action_url(meeting, "nouveaux"))
@@ -243,7 +243,7 @@ def test_switch_to_remote_meeting_asks_for_answers_again(meeting):
 
 def test_only_non_respondents_are_reminded_once_a_day(meeting, secretary_client):
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
-    assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in get_html(
+    assert "Envoi d’un e-mail (vers la boîte locale)" in get_html(
         secretary_client.get(meeting_action_url(meeting, "relancer"))
     )
     for _ in ("once", "a second click"):

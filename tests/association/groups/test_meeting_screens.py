@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.contrib.messages import get_messages
 from django.urls import reverse
 from django.utils import timezone
 
@@ -75,7 +76,7 @@ def test_convene_page_previews_recipients_and_sends_only_once(backoffice_client)
     factories.create_group_role(group, factories.create_person(last_name="Petit", phone="05 61 00 00 00"))
     meeting = factories.create_group_meeting(group)
     page = get_html(backoffice_client.get(action_url(meeting, "convoquer")))
-    assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in page
+    assert "Envoi d’un e-mail (vers la boîte locale)" in page
     assert "durand@chu.invalid" in page
     assert "Sans adresse e-mail, à prévenir autrement (1)" in page
     assert "Une personne n’a pas d’adresse e-mail : prévenez-la par un autre moyen" in page
@@ -106,10 +107,19 @@ def test_detail_page_shows_answers_and_available_actions(backoffice_client):
     ]
 
 
+def test_convening_ends_with_one_banner(backoffice_client):
+    meeting = factories.create_group_meeting(factories.create_group())
+    factories.create_group_role(meeting.group, factories.create_person(email="durand@chu.invalid"))
+    response = backoffice_client.post(action_url(meeting, "convoquer"))
+    (banner,) = get_messages(response.wsgi_request)
+    assert "convoquée. Un e-mail non envoyé" in banner.message
+    assert "/boite-locale/" in banner.message
+
+
 def test_moving_convened_meeting_notifies_invitees(backoffice_client):
     meeting = create_convened_meeting("Durand")
     page = backoffice_client.get(action_url(meeting, "modifier"))
-    assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in get_html(page)
+    assert "Envoi d’un e-mail (vers la boîte locale)" in get_html(page)
     initial = page.context["form"].initial
     day = initial["on"] + timedelta(days=1)
     data = form_data(day, title=initial["title"], mode="mixed", link="https://visio.exemple.invalid/salle")
@@ -141,7 +151,7 @@ def test_staff_invite_guest_send_reminder_and_cancel_meeting(backoffice_client):
     backoffice_client.post(action_url(meeting, "inviter"), {"person": guest.pk})
     assert Message.objects.filter(address="passant@chu.invalid").count() == 1
     page = get_html(backoffice_client.get(action_url(meeting, "relancer")))
-    assert "2 e-mails non envoyés (l’envoi d’e-mails est désactivé)" in page
+    assert "Envoi de 2 e-mails (vers la boîte locale)" in page
     assert "passant@chu.invalid" in page
     backoffice_client.post(action_url(meeting, "relancer"))
     assert Message.objects.filter(kind="groups.meeting_reminder").count() == 2

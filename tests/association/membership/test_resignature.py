@@ -80,7 +80,7 @@ def test_staff_create_preview_and_open_campaign(backoffice_client, new_text):
         assert expected in detail, expected
     assert not Message.objects.exists(), "a preview sends nothing"
     page = get_html(backoffice_client.get(reverse("signaturecampaign:ouvrir", args=[campaign.pk])))
-    assert "Un e-mail non envoyé" in page
+    assert "Envoi d’un e-mail (vers la boîte locale)" in page
     assert "à prévenir par courrier" in page
     backoffice_client.post(reverse("signaturecampaign:ouvrir", args=[campaign.pk]))
     message = Message.objects.get(kind="membership.resignature")

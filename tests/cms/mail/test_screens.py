@@ -197,6 +197,13 @@ class TestLocalMailbox:
             page = client.get(f"/boite-locale/{message.uuid}/{subpath}").text
             assert f'href="http://localhost:{port}/lien/"' in page
 
+    def test_local_mailbox_shows_reply_address_and_state_once(self, client, make_message):
+        message = make_message(reply_to="eva@reseau.invalid")
+        in_state(message, State.ACCEPTED, reply=LOCAL_DELIVERY_REPLY)
+        page = client.get(f"/boite-locale/{message.uuid}/").text
+        assert "<dd>eva@reseau.invalid</dd>" in page
+        assert page.count(LOCAL_DELIVERY_REPLY) == 1
+
     def test_local_mailbox_is_searched_by_email(self, client, make_message):
         make_message(subject="Pour Éva")
         make_message(subject="Pour Hugo", to="hugo@chu.invalid")

@@ -54,6 +54,7 @@ class SendAttendanceSheetView(CourseSessionActionView):
     def perform(self, data):
         count = send_attendance_sheet_links(session=self.session)
         self.success_message = f"{describe_email_count(count).lower()}."
+        self.success_counts_emails = True
         return self.session
 
 

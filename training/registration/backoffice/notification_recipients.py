@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
 
-from cms.mail.counts import describe_email_count
+from cms.mail.counts import describe_planned_emails
 from training.registration.rules.lifecycle import State
 from training.registration.services.notifications import needs_phone_call
 
@@ -22,7 +22,7 @@ def describe_notified_registrants(registrations: QuerySet[Registration]) -> str:
     number = sum(1 for person in people if person.preferred_email is not None)
     if number == 0:
         return "Aucune personne à prévenir par e-mail."
-    return f"{describe_email_count(number)} aux personnes inscrites ou en attente."
+    return f"{describe_planned_emails(number)} aux personnes inscrites ou en attente."
 
 
 def get_registrations_to_call(registrations: RegistrationQuerySet) -> list[Registration]:

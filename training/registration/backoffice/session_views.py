@@ -6,7 +6,7 @@ from django.utils.functional import cached_property
 from association.people.backoffice.fields import PersonField
 from cms.backoffice.transitions import ActionView
 from cms.core.errors import BusinessRuleError
-from cms.mail.counts import describe_email_count
+from cms.mail.counts import describe_planned_emails
 from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import CourseSession
 from training.registration.question_fields import QuestionAndPayerFields
@@ -93,7 +93,7 @@ class NotifyChangesView(CourseSessionActionView):
         changed = changes.get_unnotified_changes(self.session)
         news = dict.fromkeys(sentence for sentences in changed.values() for sentence in sentences)
         return [
-            f"{describe_email_count(len(changed))}, avec la nouvelle invitation pour l’agenda.",
+            f"{describe_planned_emails(len(changed))}, avec la nouvelle invitation pour l’agenda.",
             *news,
             "Si les dates ou le lieu changent, les auteurs de commandes et les payeurs qui ont reçu un "
             "document sont aussi prévenus.",

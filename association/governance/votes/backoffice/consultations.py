@@ -20,7 +20,7 @@ from association.governance.meetings.services.roll_updates import describe_pendi
 from association.governance.models import Answer, Body, DecisionRule, Meeting, WrittenVote
 from association.governance.votes.services import consultations, written_votes
 from association.governance.votes.written_vote_form import WrittenVoteForm
-from association.meetings.backoffice import report_emails
+from association.meetings.backoffice import EmailReportMixin
 from association.meetings.schedule import format_meeting_time
 from cms.backoffice import detail_buttons
 from cms.backoffice.fields import DatePickerField
@@ -82,7 +82,7 @@ class ConsultationForm(forms.Form):
         return data | {"texts": list(filter(None, texts)), "documents": documents}
 
 
-class StartConsultationView(ActionView):
+class StartConsultationView(EmailReportMixin, ActionView):
     model = Meeting
     label = START_LABEL
     button_label = "Envoyer la consultation"
@@ -102,7 +102,7 @@ class StartConsultationView(ActionView):
 
     def perform(self, data):
         result = consultations.start_consultation(user=self.request.user, **data)
-        report_emails(self.request, result)
+        self.report_emails(result)
         return result.meeting
 
 

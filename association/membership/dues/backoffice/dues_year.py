@@ -443,3 +443,4 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
         result = dues.call_all(year=self.year, user=self.request.user, **data)
         called = format_count(result.called_count, "cotisation appelée")
         self.success_message = f"{called}. {describe_email_count(result.email_count)}. {result.errors}"
+        self.success_counts_emails = True

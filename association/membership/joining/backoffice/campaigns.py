@@ -15,7 +15,7 @@ from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectVi
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date
-from cms.mail.counts import describe_email_count
+from cms.mail.counts import describe_email_count, describe_planned_emails
 
 
 class CampaignForm(WagtailAdminModelForm):
@@ -49,6 +49,7 @@ class CampaignMailingView(SignatureCampaignTransitionView):
     def perform(self, data):
         sent = self.service(campaign=self.object, user=self.request.user)
         self.success_message = f"{self.success_prefix}{describe_email_count(sent).lower()}."
+        self.success_counts_emails = True
         return self.object
 
 
@@ -78,7 +79,7 @@ class OpenCampaignView(CampaignMailingView):
         sent = sum(1 for line in rows if line.recipient is not None)
         sentences = [
             (
-                f"{describe_email_count(sent)}, avec un lien de signature personnel. La liste des "
+                f"{describe_planned_emails(sent)}, avec un lien de signature personnel. La liste des "
                 "destinataires est sur la fiche."
             ),
             "Tous restent membres : leur signature précédente reste valable.",
