@@ -6,8 +6,11 @@ BENCH_EMAILS (2,000) personalised e-mails of typical size are sent by one proces
 delivery attempt is committed before its content is sent. The baseline, measured before and after, is one
 connection that sends the same prebuilt bytes and records nothing. `ratio_1` and `ratio_2` are the
 rates over that of the baseline.
+
+The `write_` figures are those of the « Écrire » screen: see benchmarks/writing.py.
 """
 
+from benchmarks.writing import measure_writing
 import os
 import smtplib
 import statistics
@@ -25,7 +28,7 @@ EMAIL_COUNT = get_size("BENCH_EMAILS", 2_000, smoke=20)
 
 
 def benchmark():
-    with databases.scratch_database() as environment, sink() as port:
+    with databases.scratch_database(serving=True) as environment, sink() as port:
         from django.db import connection
 
         from benchmarks.mailing_drill import campaign as exercise
@@ -44,6 +47,7 @@ def benchmark():
         two_process_rate, _ = measure_senders(2, environment)
         limits.append(measure_smtplib(port, emails))
         limit = statistics.median(limits)
+        writing = measure_writing()
     print(f"bare smtplib loop: {', '.join(f'{rate:.0f}' for rate in limits)} a second")
     return {
         "emails": EMAIL_COUNT,
@@ -55,6 +59,7 @@ def benchmark():
         "ratio_1": round(rate / limit, 2),
         "ratio_2": round(two_process_rate / limit, 2),
         "peak_mb": round(peak_mb),
+        **writing,
     }
 
 

@@ -35,7 +35,7 @@ bench-import: $(VENV)/.dev ## The import of 2,000 facilities, beside a bare bulk
 	$(BENCH).bench_import
 
 .PHONY: bench-newsletter
-bench-newsletter: $(VENV)/.dev ## 2,000 e-mails to a fast mail server, beside a bare smtplib loop
+bench-newsletter: $(VENV)/.dev ## 2,000 e-mails to a fast mail server, beside a bare smtplib loop; « Écrire » to 20 and 2,000
 	FSYNC=on $(BENCH).bench_newsletter
 
 .PHONY: bench-observatory

@@ -19,6 +19,7 @@ MAIL_KIND_LABELS = {
 #: One of these e-mails may be a member's only warning that nobody will cast its vote.
 WARNING_KINDS = ("meeting_changed", "deputy_away", "proxy_refused", "new_link", "text_changed")
 RESEND_HINT = "Relancez la personne depuis la fiche de la séance."
+REWRITE_HINT = "Écrivez de nouveau à cette personne, avec « Reprendre un message »."
 
 for name, label in MAIL_KIND_LABELS.items():
     kinds.register(
@@ -27,6 +28,9 @@ for name, label in MAIL_KIND_LABELS.items():
 kinds.register(
     "governance.acted_for_you", "Pouvoir ou présence enregistrés par un tiers", is_security_warning=True
 )
+kinds.register("governance.body_message", "Message à une instance", resend_advice=REWRITE_HINT)
+kinds.register("governance.mandate_message", "Message à des membres d’instances", resend_advice=REWRITE_HINT)
+kinds.register("governance.meeting_message", "Message au sujet d’une séance", resend_advice=REWRITE_HINT)
 kinds.register("governance.seat_changed", "Changement des mandats d’un siège", is_security_warning=True)
 kinds.register("governance.mandate_started", "Élection ou nomination dans une instance")
 kinds.register("governance.mandate_ended", "Fin d’un mandat dans une instance", is_security_warning=True)

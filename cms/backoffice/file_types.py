@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import lzma
 import zipfile
 import zlib
@@ -44,6 +45,10 @@ UTF_16_BOMS = (b"\xff\xfe", b"\xfe\xff")
 UTF_8_BOM = b"\xef\xbb\xbf"
 #: The only control characters allowed in a text file: tab, line endings, form feed and escape.
 TEXT_CONTROL_BYTES = frozenset(b"\t\n\r\f\x1b")
+#: The signature of a compound file (MS-CFB), which is the container of Outlook's .msg and of Word's .doc.
+COMPOUND_FILE_SIGNATURE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+#: A mail server may write several kilobytes of its own headers before « From ».
+EMAIL_HEADER_PATTERN = re.compile(rb"^(from|received|return-path|mime-version):", re.IGNORECASE | re.MULTILINE)
 
 
 def content_matches_extension(upload: File) -> bool:
@@ -145,6 +150,33 @@ def is_zip_archive(upload: File | BinaryIO) -> bool:
         return zipfile.is_zipfile(upload)
     finally:
         upload.seek(0)
+
+
+def is_saved_email(upload: File | BinaryIO) -> bool:
+    """Return whether a file starts with the headers of an e-mail (RFC 5322), as an .eml file does."""
+    head = read_head(upload).removeprefix(UTF_8_BOM)
+    return is_text(head) and EMAIL_HEADER_PATTERN.search(head) is not None
+
+
+def is_outlook_message(upload: File | BinaryIO) -> bool:
+    """Return whether a file is a message that Outlook saved (MS-OXMSG)."""
+    return _has_stream(upload, "__properties_version1.0")
+
+
+def is_legacy_word_document(upload: File | BinaryIO) -> bool:
+    """Return whether a file is a Word 97-2003 document (MS-DOC) without macros."""
+    return _has_stream(upload, "WordDocument") and not _has_stream(upload, "_VBA_PROJECT")
+
+
+def _has_stream(upload: File | BinaryIO, name: str) -> bool:
+    """Return whether a file is a compound file in which the name of a stream occurs."""
+    if not read_head(upload).startswith(COMPOUND_FILE_SIGNATURE):
+        return False
+    return count_occurrences(upload, name.encode("utf-16-le")) > 0
+
+
+def is_tiff(upload: File | BinaryIO) -> bool:
+    return read_head(upload).startswith((b"II*\0", b"MM\0*"))
 
 
 def is_pdf(head: bytes) -> bool:

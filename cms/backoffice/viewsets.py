@@ -19,7 +19,7 @@ from cms.backoffice.display import detail_url_names
 from cms.backoffice.search import Number, search_numbers, search_words
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.trash.deletions import enable_trash
-from cms.backoffice.views.bulk import BulkTransitionView
+from cms.backoffice.views.bulk import BulkTransitionView, ListActionView
 from cms.backoffice.views.editing import RecordCreateView, RecordDeleteView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import RecordInspectView
@@ -92,6 +92,8 @@ class RecordViewSet(ModelViewSet):
     import_format_name = ""
     #: TransitionView classes, in the order of their buttons.
     transitions: Sequence[type[TransitionView]] = ()
+    #: The « Écrire » screen for the filtered or the selected rows. The list shows its buttons.
+    write_view_class: type[ListActionView] | None = None
     #: Additional views: (URL route, view class, URL name).
     extra_views: Sequence[tuple[str, type[View], str]] = ()
     #: The label of the add button, such as "Ajouter une organisation". It cannot be generated, because French
@@ -178,6 +180,8 @@ class RecordViewSet(ModelViewSet):
                     permission_required=transition.permission_required,
                 )
                 urlpatterns.append(path(f"{transition.slug}/", bulk_view, name=f"{transition.slug}_bulk"))
+        if self.write_view_class:
+            urlpatterns.append(path("ecrire/", self.construct_view(self.write_view_class), name="write"))
         for route, view, name in self.extra_views:
             urlpatterns.append(path(route, self.construct_view(view), name=name))
         return urlpatterns

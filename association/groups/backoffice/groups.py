@@ -1,5 +1,6 @@
 """Back-office list, edit form and detail page of working groups."""
 
+from association.groups.backoffice.writing import WriteToGroupView
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
@@ -248,7 +249,7 @@ class GroupViewSet(RecordViewSet):
     search_fields = ("name", "mission")
     search_order = 50
     ordering = ("kind", "order", "name")
-    transitions = group_actions.GROUP_ACTION_VIEWS
+    transitions = (WriteToGroupView, *group_actions.GROUP_ACTION_VIEWS)
     extra_views = [("proposer/", group_actions.CreateSuggestedGroupsView, "proposer")]
     panels = GROUP_FORM_PANELS
     list_display = [

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from association.groups.backoffice.writing import WriteToInviteesView
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
@@ -227,7 +228,7 @@ class MeetingViewSet(RecordViewSet):
     search_fields = ("title", "group__name")
     search_order = 55
     ordering = ("-starts_at", "-pk")
-    transitions = MEETING_ACTION_VIEWS
+    transitions = (*MEETING_ACTION_VIEWS, WriteToInviteesView)
     form_fields = []
     list_display = [
         "title",

@@ -1,5 +1,6 @@
 """Back-office list and detail page of group roles."""
 
+from association.groups.backoffice.writing import WriteToRolesView
 from django.db.models import OuterRef, Subquery
 from wagtail.admin.ui.tables import Column
 
@@ -63,6 +64,7 @@ class RoleViewSet(RecordViewSet):
     add_label = "Ajouter une personne à un groupe"
     add_view_class = AddRoleView
     inspect_view_class = RoleInspectView
+    write_view_class = WriteToRolesView
     filterset_class = RoleFilterSet
     search_fields = ("person__search_text", "group__name")
     ordering = ("person__search_text", "group__name", "start_on", "pk")

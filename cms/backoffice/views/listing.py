@@ -48,8 +48,6 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
 
     template_name = "cms/backoffice/lists/index.html"
     results_template_name = "cms/backoffice/lists/results.html"
-    #: The links that act on all the listed records. They receive the list's query string.
-    list_buttons: Sequence[Button] = ()
 
     def get_base_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)
@@ -149,6 +147,14 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
             return self.columns
         first, *others = self.available_columns
         return [first, *(column for column in others if column.name in names)]
+
+    @cached_property
+    def list_buttons(self) -> list[Button]:
+        """The links that act on all the listed records. They receive the list's query string."""
+        view = self.viewset.write_view_class
+        if view is None or not self.user_has_permission(view.permission_required):
+            return []
+        return [Button(view.label, url=reverse(self.viewset.get_url_name("write")))]
 
     @cached_property
     def bulk_buttons(self) -> list[Button]:

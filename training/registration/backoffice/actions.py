@@ -1,4 +1,4 @@
-"""Staff actions on a registration, and the e-mail to a list of them."""
+"""Staff actions on a registration."""
 
 from collections import Counter
 from functools import partial
@@ -27,7 +27,6 @@ from training.registration.services.waiting_list import OfferMode
 
 NOTIFIED_MESSAGE = "La personne est prévenue par e-mail."
 NO_EMAIL_MESSAGE = "La personne n’a pas d’adresse e-mail : prévenez-la autrement."
-NO_RECIPIENT = "Aucun destinataire."
 IN_TIME_MESSAGE = "L’annulation est sans frais. Une place facturée fait l’objet d’un avoir."
 LATE_MESSAGE = (
     "Le délai d’annulation est passé : le prix reste dû. Si vous y renoncez, une place facturée fait l’objet "
@@ -165,76 +164,6 @@ class CancelRegistrationView(RegistrationTransitionView):
             by_staff=True,
             keeps_fee=data.get("keeps_fee", False),
             user=self.request.user,
-        )
-
-
-class MessageForm(forms.Form):
-    subject = forms.CharField(label="Objet", max_length=150)
-    text = forms.CharField(
-        label="Message",
-        max_length=5000,
-        widget=forms.Textarea(attrs={"rows": 6}),
-        help_text="« Bonjour » et le nom de la personne sont ajoutés automatiquement.",
-    )
-    confirms_companies = forms.BooleanField(
-        label="Si ce message cite une entreprise de santé, je confirme qu’elle ne paie et n’offre rien.",
-        required=False,
-    )
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        if not self.is_bound:  # It is only needed once the message was refused.
-            del self.fields["confirms_companies"]
-
-
-class WriteToRegistrantsView(ListActionView):
-    """The form that e-mails the people of the list, whose status and workshop filters it shows."""
-
-    label = "Écrire aux inscrits"
-    button_label = "Envoyer"
-    icon = "mail"
-    form_class = MessageForm
-    template_name = "training/registration/backoffice/write.html"
-
-    @cached_property
-    def registrations(self) -> list[Registration]:
-        """The listed registrations. Somebody who cancelled and registered again counts once."""
-        rows = (
-            self.get_listed_records()
-            .filter(person__isnull=False)
-            .prefetch_related("session__slots__trainers__person")
-        )
-        return list({(row.session_id, row.person_id): row for row in rows}.values())
-
-    @cached_property
-    def recipients(self) -> list[Registration]:
-        return [row for row in self.registrations if row.participant.preferred_email]
-
-    def get_page_subtitle(self) -> str:
-        return str(self.index.session or "")
-
-    def get_consequences(self) -> list[str]:
-        states = Counter(row.get_state_display().lower() for row in self.recipients)
-        detail = ", ".join(f"{state} : {count}" for state, count in sorted(states.items()))
-        names = [str(row.person) for row in self.registrations if not row.participant.preferred_email]
-        count = format_count(len(self.recipients), "destinataire")
-        consequences = [f"{count} ({detail})." if states else NO_RECIPIENT]
-        if names:
-            consequences.append(f"Sans adresse e-mail, à prévenir autrement : {', '.join(names)}.")
-        return [
-            *consequences,
-            "Une personne qui a déjà reçu ce message aujourd’hui ne le reçoit pas de nouveau.",
-            "Les réponses arrivent au contact de la formation.",
-        ]
-
-    def perform(self, data):
-        """Use one transaction for each person, so that hundreds of e-mails do not lock the database."""
-        if not self.recipients:
-            raise BusinessRuleError(NO_RECIPIENT)
-        for registration in pace(self.recipients):
-            staff_messages.send_message(registration=registration, user=self.request.user, **data)
-        self.success_message = (
-            f"Votre message est enregistré pour {format_count(len(self.recipients), 'destinataire')}."
         )
 
 

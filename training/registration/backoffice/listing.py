@@ -81,11 +81,6 @@ class RegistrationIndexView(RecordIndexView):
             ]
         return buttons
 
-    @cached_property
-    def list_buttons(self) -> list[Button]:
-        button = Button("Écrire aux inscrits", url=reverse("registration:write"))
-        return [button] if self.user_has_permission("change") else []
-
     def order_queryset(self, queryset: QuerySet) -> QuerySet:
         """Order a session by status, cancellations last, and its waiting list as seats will be offered."""
         if self.session is None or "ordering" in self.parameters:

@@ -1,5 +1,6 @@
 """The « Inscriptions » viewset, with the list of registrations and their detail page."""
 
+from training.registration.backoffice.writing import WriteToParticipantsView, WriteToParticipantView
 import django_filters
 from django import forms
 from django.db.models import QuerySet
@@ -23,7 +24,6 @@ from training.registration.backoffice import attendance_views, check_in, session
 from training.registration.backoffice.actions import (
     REGISTRATION_ACTION_VIEWS,
     ReissueCertificateView,
-    WriteToRegistrantsView,
 )
 from training.registration.backoffice.detail_parts import link_to
 from training.registration.backoffice.listing import RegistrationIndexView, get_state_tone
@@ -195,9 +195,9 @@ class RegistrationViewSet(EventScopeViewSet):
     search_numbers = (Number(r"(?P<certificates__code>[0-9A-Z]{12})"), Number.stored_in("fee__order_number"))
     select_related = ("session__course", "person", "organisation", "profession", "fee", "replaced_by__person")
     ordering = ("-asked_at", "-pk")
-    transitions = REGISTRATION_ACTION_VIEWS
+    transitions = (*REGISTRATION_ACTION_VIEWS, WriteToParticipantView)
+    write_view_class = WriteToParticipantsView
     extra_views = (
-        ("ecrire/", WriteToRegistrantsView, "write"),
         ("certificat/<int:pk>/", attendance_views.CertificateDownloadView, "certificate"),
         ("refaire-le-certificat/<int:pk>/", ReissueCertificateView, "certify_again"),
         ("session/<int:pk>/inscrire/", StaffRegistrationView, "sign_up"),

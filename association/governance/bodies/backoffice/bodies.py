@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from association.correspondence.entry_points import RecordWriteView
+from association.governance.mail_audiences import BODY_MEMBERS
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -390,6 +392,10 @@ def build_meetings_section(body: Body) -> TableSection:
     return TableSection("Séances", ["Objet", "Date", "Statut"], rows, "Aucune séance.")
 
 
+class WriteToBodyView(RecordWriteView):
+    audience = BODY_MEMBERS
+
+
 class BodyViewSet(RecordViewSet):
     """The viewset of governing bodies. Seats and mandates are changed through actions, not in this form."""
 
@@ -400,7 +406,7 @@ class BodyViewSet(RecordViewSet):
     inspect_view_class = BodyInspectView
     search_fields = ("name", "short_name")
     ordering = ("order", "name")
-    transitions = BODY_ACTION_VIEWS
+    transitions = (*BODY_ACTION_VIEWS, WriteToBodyView)
     edit_handler = ObjectList(BODY_FORM_PANELS, base_form_class=BodyForm)
     list_display = [
         "name",

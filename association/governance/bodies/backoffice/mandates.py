@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from association.correspondence.entry_points import TermListWriteView
+from association.governance.mail_audiences import MANDATE_HOLDERS
 from typing import TYPE_CHECKING
 
 from wagtail.admin.ui.tables import Column
@@ -57,6 +59,10 @@ class MandateInspectView(RecordInspectView):
         ]
 
 
+class WriteToMandatesView(TermListWriteView):
+    audience = MANDATE_HOLDERS
+
+
 class MandateViewSet(RecordViewSet):
     """The viewset of mandates, without add or edit forms.
 
@@ -68,6 +74,7 @@ class MandateViewSet(RecordViewSet):
     add_enabled = False
     edit_enabled = False
     inspect_view_class = MandateInspectView
+    write_view_class = WriteToMandatesView
     filterset_class = MandateFilterSet
     search_fields = ("person__search_text", "organisation__search_text", "seat__label")
     ordering = ("seat__body__order", "person__search_text", "-start_on", "pk")

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from association.correspondence.entry_points import RecordWriteView
+from association.governance.mail_audiences import MEETING_PARTICIPANTS
 from datetime import datetime
 
 import django_filters
@@ -116,6 +118,10 @@ def count_participants_per_meeting(rows: QuerySet, meeting_lookup: str) -> Coale
     return Coalesce(Subquery(rows.annotate(number=Count(field, distinct=True)).values("number")), 0)
 
 
+class WriteToParticipantsView(RecordWriteView):
+    audience = MEETING_PARTICIPANTS
+
+
 class MeetingViewSet(RecordViewSet):
     """The viewset of meetings. It has no edit view: a meeting changes only through its actions."""
 
@@ -155,6 +161,7 @@ class MeetingViewSet(RecordViewSet):
         convening.UpdateParticipantsView,
         actions.InviteGuestView,
         ReplaceLinkView,
+        WriteToParticipantsView,
         actions.CancelMeetingView,
     )
     list_display = [
