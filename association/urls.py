@@ -5,6 +5,7 @@ from django.views.decorators.cache import never_cache
 from django.views.generic import RedirectView
 from wagtail.admin.auth import require_admin_access
 
+from association.correspondence.views import LinkedFileView
 from association.meetings.date_poll_views import DatePollAnswerView
 from association.membership.confirmations.public_page import ConfirmationView
 from association.organisations.views import town_suggestions
@@ -26,6 +27,7 @@ urlpatterns = [
     path("personnes/", ExpertsView.as_view(), name="experts"),
     path("personnes/<slug:slug>/", PublicProfileView.as_view(), name="public_profile"),
     path("declaration/<str:token>/", RequestedDeclarationView.as_view(), name="requested_declaration"),
+    path("piece-jointe/<str:token>/", LinkedFileView.as_view(), name="linked_file"),
     path("recherche/communes/", town_suggestions, name="town_suggestions"),
     path("reunions/sondage/<str:token>/", DatePollAnswerView.as_view(), name="date_poll_answer"),
     path("reunions/", include("association.groups.answer_page")),

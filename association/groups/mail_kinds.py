@@ -2,6 +2,12 @@
 
 from cms.mail import kinds
 
+kinds.register(
+    "groups.message",
+    "Message à un groupe de travail",
+    resend_advice="Écrivez de nouveau à cette personne, avec « Reprendre un message ».",
+)
+
 MEETING_MAIL_KIND_LABELS = {
     "convocation": "Convocation à une réunion de groupe",
     "meeting_changed": "Réunion de groupe modifiée",

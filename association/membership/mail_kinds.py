@@ -2,7 +2,12 @@
 
 from cms.mail import kinds
 
-kinds.register("membership.message", "Message aux adhérents", permission="membership.view_membership")
+kinds.register(
+    "membership.message",
+    "Message aux adhérents",
+    permission="membership.view_membership",
+    resend_advice="Écrivez de nouveau à cet adhérent, avec « Reprendre un message ».",
+)
 kinds.register("membership.proposal_answer", "Réponse à une proposition de modification")
 kinds.register(
     "membership.confirmation",

@@ -66,6 +66,10 @@ class DocumentField(forms.FileField):
         return clean_uploaded_document(file) if file else None
 
 
+class MultipleFileInput(forms.FileInput):
+    allow_multiple_selected = True
+
+
 class StoredFileInput(forms.ClearableFileInput):
     """File input that shows that a file exists but does not link to it, because private files have no URL."""
 

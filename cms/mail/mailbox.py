@@ -16,7 +16,7 @@ from django.views.generic import DetailView, ListView, View
 from cms.core.absolute_urls import update_local_links
 from cms.core.cleaners import canonical_email
 from cms.mail import preview
-from cms.mail.models import Attachment, Message
+from cms.mail.models import Message
 
 MAX_LISTED_MESSAGES = 100
 LINK_PATTERN = re.compile(r"^https?://\S+$", re.MULTILINE)
@@ -55,12 +55,13 @@ class MailboxMessageView(LocalMailboxView, DetailView):
     template_name = "cms/mail/local_message.html"
     context_object_name = "email"
     slug_field = slug_url_kwarg = "uuid"
-    queryset = Message.objects.prefetch_related("attachments")
+    model = Message
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         self.object.text = update_local_links(self.object.text)
         return super().get_context_data(**kwargs) | {
             "links": extract_links(self.object),
+            "attachments": self.object.get_attachments().defer("content"),
             "sandbox": preview.SANDBOX,
         }
 
@@ -77,7 +78,8 @@ class MessageHtmlView(LocalMailboxView):
 
 class MailboxAttachmentView(LocalMailboxView):
     def get(self, request: HttpRequest, uuid: UUID, pk: int) -> HttpResponse:
-        file = get_object_or_404(Attachment, message__uuid=uuid, pk=pk)
+        message = get_object_or_404(Message, uuid=uuid)
+        file = get_object_or_404(message.get_attachments(), pk=pk)
         response = HttpResponse(bytes(file.content), content_type="application/octet-stream")
         response.headers["Content-Disposition"] = cast(str, content_disposition_header(True, file.name))
         return response

@@ -119,7 +119,7 @@ def compose_message(message: Message) -> bytes:
         headers,
         text=mime.encode_text(message.text),
         html=mime.encode_text(message.html),
-        attachments=message.attachments.all(),
+        attachments=message.get_attachments(),
         boundary=message.uuid.hex,
     )
 

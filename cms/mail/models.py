@@ -143,6 +143,14 @@ class Message(QueuedEmail):
         """Whether the message is confidential and its body has been erased, so it cannot be resent."""
         return self.is_secret and not self.text
 
+    def get_attachments(self) -> models.QuerySet["Attachment"]:
+        """Return the message's own files, and those that all the messages of its related record share."""
+        if not self.related_record:
+            return self.attachments.all()
+        return Attachment.objects.filter(
+            Q(message=self) | Q(related_record=self.related_record, is_linked=False)
+        )
+
     def get_backoffice_url(self) -> str:
         return reverse("message:inspect", args=[self.pk])
 
@@ -150,7 +158,13 @@ class Message(QueuedEmail):
 class Attachment(models.Model):
     """A file attached to a message. It is stored in the database, so sending needs no file storage."""
 
-    message = models.ForeignKey(Message, models.CASCADE, related_name="attachments", verbose_name="message")
+    message = models.ForeignKey(
+        Message, models.CASCADE, null=True, blank=True, related_name="attachments", verbose_name="message"
+    )
+    #: A file without a message belongs to this record, and goes with every message that delivers it.
+    related_record = models.CharField(max_length=100, blank=True, db_index=True, editable=False)
+    #: Whether the messages of that record hold a link to the file instead of the file.
+    is_linked = models.BooleanField("envoyée par un lien", default=False)
     name = models.CharField("nom", max_length=150)
     content_type = models.CharField("type", max_length=150)
     content = models.BinaryField("contenu")

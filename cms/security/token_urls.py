@@ -35,6 +35,7 @@ TOKEN_PATH_PREFIXES = (
     "paiement/facture",
     "paiement/inscription",
     "paiement/retour",
+    "piece-jointe",
     "presence",
     "reunions/fichier",
     "reunions/reponse",

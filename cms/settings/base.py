@@ -57,6 +57,7 @@ INSTALLED_APPS = [
     "association.merging.apps.MergingConfig",
     "association.organisations.apps.OrganisationsConfig",
     "association.people.apps.PeopleConfig",
+    "association.correspondence.apps.CorrespondenceConfig",
     "association.privacy.apps.PrivacyConfig",
     "association.finance.apps.FinanceConfig",
     "association.membership.apps.MembershipConfig",

@@ -8,6 +8,7 @@ from association.groups.espace import (
     lead,
     lead_meetings,
     lead_members,
+    lead_messages,
     lead_work,
     meetings,
     my_groups,
@@ -16,6 +17,7 @@ from association.groups.espace import (
 #: The lead's page and its actions, under /espace/groupes/<slug>/animer/.
 lead_urls = [
     path("", lead.GroupManagementView.as_view(), name="espace_group_lead"),
+    path("ecrire/", lead_messages.LeadWriteView.as_view(), name="lead_write"),
     path("documents/", lead_work.AddDocumentView.as_view(), name="lead_document"),
     path("documents/<int:pk>/retirer/", lead_work.RemoveDocumentView.as_view(), name="lead_document_remove"),
     path(

@@ -3,31 +3,29 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING
 
-from django import forms
 from django.db.models import Prefetch
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button, HeaderButton
 
+from association.correspondence.backoffice import WriteView
 from association.finance.models import BankLine
 from association.membership.backoffice.activities import get_activities
 from association.membership.backoffice.requirements import get_missing_requirements
+from association.membership.mail_audiences import MEMBERS
 from association.membership.models import Due, Membership
 from association.membership.representatives.models import Representative
-from association.membership.representatives.services import Recipient, get_organisation_recipients
 from association.membership.rules.lifecycle import Status
-from association.membership.services.messages import write_to_members
 from association.people.models import Affiliation
-from cms.backoffice.display import EuroColumn, link_to_record
+from cms.backoffice.display import EuroColumn
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.views.bulk import ListActionView
-from cms.backoffice.views.inspection import CollapsedTableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.core.french import format_count
 
@@ -147,50 +145,25 @@ class MemberListView(RecordIndexView):
         return [Button(WriteToMembersView.label, url=reverse("membership:write"))] if can_write else []
 
 
-class MessageForm(forms.Form):
-    subject = forms.CharField(label="Objet", max_length=200)
-    text = forms.CharField(
-        label="Message",
-        max_length=20_000,
-        widget=forms.Textarea(attrs={"rows": 8}),
-        help_text="« Bonjour » et le nom du destinataire sont ajoutés au début du message.",
-    )
-
-
-class WriteToMembersView(ListActionView):
-    """The form that e-mails the members of the list's query string: its selection, or else all its pages."""
+class WriteToMembersView(WriteView, ListActionView):
+    """« Écrire », for the members of the list's query string: its selection, or else all its pages."""
 
     model = Membership
     label = "Écrire à ces adhérents"
-    button_label = "Envoyer"
-    form_class = MessageForm
-    template_name = "association/membership/backoffice/write.html"
+    audience = MEMBERS
 
-    @cached_property
-    def memberships(self) -> list[Membership]:
-        """One membership for each listed organisation: its latest."""
-        rows = self.get_listed_records().prefetch_related(None)
-        return list({membership.organisation_id: membership for membership in rows}.values())
+    def get_recipient_keys(self) -> Iterable[int]:
+        return (
+            self.get_listed_records().prefetch_related(None).order_by().values_list("organisation", flat=True)
+        )
 
-    @cached_property
-    def recipients(self) -> dict[int, Recipient]:
-        return get_organisation_recipients(membership.organisation_id for membership in self.memberships)
+    def get_page_subtitle(self) -> str:
+        return format_count(len(self.recipient_keys), "organisation")
 
-    def get_page_subtitle(self):
-        return format_count(len(self.memberships), "organisation")
-
-    def get_consequences(self):
-        address_count = len({recipient.address for recipient in self.recipients.values()})
-        sentences = [
-            f"{format_count(address_count, 'e-mail')} : au représentant ou, à défaut, à l’organisation.",
-            f"Les réponses arrivent à votre adresse, {self.request.user.email}.",
-        ]
-        if count := len(self.memberships) - len(self.recipients):
-            sentences.append(
-                f"Sans adresse e-mail, à prévenir autrement : {format_count(count, 'organisation')}."
-            )
-        inactive = [membership for membership in self.memberships if membership.status != Status.ACTIVE]
-        if count := len(inactive):
+    def get_warnings(self) -> list[str]:
+        sentences = []
+        active = Membership.objects.filter(status=Status.ACTIVE).values_list("organisation", flat=True)
+        if count := len(set(self.recipient_keys) - set(active)):
             sentences.append(
                 f"La liste comprend {format_count(count, 'organisation')} dont l’adhésion n’est pas active. "
                 "Pour n’écrire qu’aux membres, revenez à la liste et choisissez le statut « Actif »."
@@ -206,17 +179,3 @@ class WriteToMembersView(ListActionView):
                     "ont peut-être déjà payé."
                 )
         return sentences
-
-    def get_context_data(self, **kwargs):
-        rows = []
-        for membership in sorted(self.memberships, key=lambda row: row.organisation_id in self.recipients):
-            recipient = self.recipients.get(membership.organisation_id, Recipient("Aucune adresse", "", None))
-            name = link_to_record(membership.organisation)
-            rows.append([name, membership.get_status_display(), recipient.name, recipient.address])
-        headings = ["Organisation", "Statut", "Destinataire", "Adresse e-mail"]
-        section = CollapsedTableSection("Destinataires", headings, rows, "Aucun.")
-        return super().get_context_data(**kwargs) | {"rows": rows, "section": section}
-
-    def perform(self, data):
-        count = write_to_members(organisation_ids=self.recipients, user=self.request.user, **data)
-        self.success_message = f"Votre message est enregistré pour {format_count(count, 'destinataire')}."

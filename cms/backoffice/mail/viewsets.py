@@ -106,7 +106,7 @@ class MessageInspectView(RecordInspectView):
                 ("Réponse du serveur", lambda message: f"{message.smtp_code or ''} {message.reply}".strip()),
                 (
                     "Pièces jointes",
-                    lambda message: [file.name for file in message.attachments.defer("content")],
+                    lambda message: [file.name for file in message.get_attachments().defer("content")],
                 ),
             ],
         )

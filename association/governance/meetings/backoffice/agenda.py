@@ -27,7 +27,7 @@ from association.governance.models import AgendaDocument, AgendaItem, ItemKind, 
 from association.governance.votes.backoffice.item_texts import ItemTextsForm, get_model_facts
 from association.governance.votes.rules.model_resolutions import get_model_resolutions
 from association.governance.votes.services import resolutions
-from cms.backoffice.uploaded_documents import clean_uploaded_document
+from cms.backoffice.uploaded_documents import MultipleFileInput, clean_uploaded_document
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_time
@@ -76,10 +76,6 @@ class NewAgendaItemForm(AgendaItemForm):
                 self.add_error("text", "Un point de cette nature n’a pas de texte à voter.")
             data["kind"] = ItemKind.DECISION
         return data
-
-
-class MultipleFileInput(forms.FileInput):
-    allow_multiple_selected = True
 
 
 class MultipleFileField(forms.FileField):

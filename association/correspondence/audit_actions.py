@@ -1,0 +1,5 @@
+"""Audit logging of written messages."""
+
+from cms.core import audit
+
+audit.register({"correspondence.send": "Envoi d’un message"})

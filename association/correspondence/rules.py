@@ -1,0 +1,52 @@
+"""The pure rules of a message: its formatting, its copies, and which of its files become links."""
+
+import re
+from collections.abc import Sequence
+from html import escape, unescape
+
+import nh3
+
+MEGABYTE = 1024 * 1024
+#: Encoding adds a third, and many mail servers refuse an e-mail of 10 MB.
+MAX_ATTACHED_BYTES = 5 * MEGABYTE
+#: The toolbar makes no table and no heading, but a pasted one stays readable.
+ALLOWED_TAGS = {
+    *("p", "div", "br", "b", "strong", "i", "em", "u", "ul", "ol", "li", "a", "blockquote"),
+    *("h1", "h2", "h3", "h4", "table", "tbody", "tr", "th", "td"),
+}
+HTML_START_PATTERN = re.compile(rf"\s*<({'|'.join(sorted(ALLOWED_TAGS))})[\s>]")
+#: Outlook separates addresses with semicolons, and does not quote the comma of "Martin, Anne <a@chu.fr>".
+NAMED_ADDRESS_PATTERN = re.compile(r"(?:^|(?<=[;,\n]))[^<>@;\n]*<([^<>]*)>")
+
+
+def clean_body(text: str) -> str:
+    """Return the editor's HTML, or a plain text, as safe HTML. Return "" if there is nothing to read."""
+    if not HTML_START_PATTERN.match(text):
+        lines = escape(text.strip()).splitlines()
+        text = f"<p>{'<br>'.join(lines)}</p>"
+    html = nh3.clean(
+        text,
+        tags=ALLOWED_TAGS,
+        attributes={"*": set(), "a": {"href"}},
+        url_schemes={"http", "https", "mailto", "tel"},
+        link_rel=None,
+    )
+    visible_text = unescape(nh3.clean(html, tags=set()))
+    return html if visible_text.strip() else ""
+
+
+def split_addresses(text: str) -> list[str]:
+    """Return the distinct entries of a list of addresses, without their names. They are not validated."""
+    bare = NAMED_ADDRESS_PATTERN.sub(r" \1 ", text)
+    return list(dict.fromkeys(re.findall(r"[^\s,;]+", bare.lower())))
+
+
+def choose_linked_files(sizes: Sequence[int]) -> set[int]:
+    """Return the positions of the files to send as links: the heaviest, until the others fit in an e-mail."""
+    linked = set()
+    total = 0
+    for position in sorted(range(len(sizes)), key=lambda position: sizes[position]):
+        total += sizes[position]
+        if total > MAX_ATTACHED_BYTES:
+            linked.add(position)
+    return linked

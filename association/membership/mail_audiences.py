@@ -1,0 +1,78 @@
+"""The contacts of members that « Écrire » can reach."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+
+from association.correspondence import audiences
+from association.correspondence.audiences import Addressee, Audience
+from association.membership.representatives.models import Representative
+from association.membership.representatives.services import get_organisation_recipients
+from association.organisations.models import Organisation
+from association.people.models import Person
+
+Organisations = Mapping[int, Organisation]
+
+
+def find_representatives(organisations: Organisations) -> Iterator[Addressee]:
+    """Yield the representative of each organisation or, failing that, its own address."""
+    recipients = get_organisation_recipients(organisations)
+    for key, organisation in organisations.items():
+        recipient = recipients.get(key)
+        if recipient is None:
+            yield Addressee(organisation=organisation)
+        elif isinstance(recipient.record, Person):
+            yield Addressee(recipient.address, recipient.record, organisation)
+        else:
+            yield Addressee(recipient.address, None, organisation, "à défaut de représentant joignable")
+
+
+def find_deputies(organisations: Organisations) -> Iterator[Addressee]:
+    """Yield the deputies of the organisations."""
+    terms = Representative.objects.authorised().filter(
+        organisation__in=list(organisations), kind=Representative.Kind.DEPUTY
+    )
+    for term in terms.select_related("person").prefetch_related("person__emails"):
+        yield Addressee.for_person(term.person, organisations[term.organisation_id], "suppléant")
+
+
+def find_billing_contacts(organisations: Organisations) -> Iterator[Addressee]:
+    """Yield whoever receives the invoices of each organisation."""
+    others = {}
+    for key, organisation in organisations.items():
+        if organisation.billing_email:
+            yield Addressee(organisation.billing_email, None, organisation, "facturation")
+        else:
+            others[key] = organisation
+    yield from find_representatives(others)
+
+
+#: The label and the finder of each role.
+ROLES: dict[str, tuple[str, Callable[[Organisations], Iterator[Addressee]]]] = {
+    "holder": ("Représentants", find_representatives),
+    "deputy": ("Suppléants", find_deputies),
+    "billing": ("Contacts de facturation", find_billing_contacts),
+}
+
+
+def get_member_addressees(keys: Sequence[int], roles: Sequence[str]) -> list[Addressee]:
+    """Return the contacts of organisations in these roles. One that has none is listed as unreachable."""
+    organisations = {row.pk: row for row in Organisation.objects.filter(pk__in=keys)}
+    addressees: list[Addressee] = []
+    for role, (_, find) in ROLES.items():
+        if role in roles:
+            addressees += find(organisations)
+    covered = {addressee.organisation for addressee in addressees}
+    for organisation in organisations.values():
+        if organisation not in covered:
+            addressees.append(Addressee(organisation=organisation, missing_reason="aucun contact de ce type"))
+    return list(dict.fromkeys(addressees))
+
+
+MEMBERS = audiences.register(
+    Audience(
+        code="membership.message",
+        read_permission="membership.change_membership",
+        reason="Vous recevez cet e-mail en tant que contact de votre organisation auprès du réseau.",
+        get_addressees=get_member_addressees,
+        roles={role: label for role, (label, _) in ROLES.items()},
+    )
+)
