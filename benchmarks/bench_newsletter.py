@@ -10,7 +10,6 @@ rates over that of the baseline.
 The `write_` figures are those of the « Écrire » screen: see benchmarks/writing.py.
 """
 
-from benchmarks.writing import measure_writing
 import os
 import smtplib
 import statistics
@@ -23,6 +22,7 @@ from pathlib import Path
 
 from benchmarks import databases
 from benchmarks.measuring import get_size, progress
+from benchmarks.writing import measure_writing
 
 EMAIL_COUNT = get_size("BENCH_EMAILS", 2_000, smoke=20)
 

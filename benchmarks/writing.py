@@ -48,17 +48,17 @@ def measure_writing() -> dict[str, Any]:
 
 
 def create_audiences() -> dict[int, str]:
-    """Create the people, and return for each size the URL of « Écrire » for a specialty of that size."""
-    from association.people.models import Person, Specialty
+    """Create the people, and return for each size the URL of « Écrire » for a profession of that size."""
+    from association.people.models import Person, Profession
 
     people.fill(LARGE)
     everybody = list(Person.objects.all())
-    through = Person.specialties.through
+    through = Person.professions.through
     through.objects.all().delete()
     urls = {}
-    for size, specialty in zip((SMALL, LARGE), Specialty.objects.all(), strict=False):
-        people.attach(everybody[:size], through, "specialty_id", [specialty])
-        urls[size] = reverse("person:write", query={"specialty": specialty.pk})
+    for size, profession in zip((SMALL, LARGE), Profession.objects.all(), strict=False):
+        people.attach(everybody[:size], through, "profession_id", [profession])
+        urls[size] = reverse("person:write", query={"professions": profession.pk})
     measuring.vacuum()
     return urls
 

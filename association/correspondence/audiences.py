@@ -20,6 +20,7 @@ class Addressee:
     Attributes:
         role: In what capacity they are written to, in French.
         missing_reason: Why there is no address, in French.
+        topic: The lines that end their e-mail to recall what it is about, such as a session and its dates.
     """
 
     address: str = ""
@@ -27,6 +28,7 @@ class Addressee:
     organisation: Organisation | None = None
     role: str = ""
     missing_reason: str = NO_ADDRESS
+    topic: str = ""
 
     @classmethod
     def for_person(

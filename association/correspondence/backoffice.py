@@ -7,11 +7,14 @@ from typing import Any
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
+from django.urls import reverse
 from django.utils.functional import cached_property
+from django.utils.html import format_html
 from django.views.generic import TemplateView
 from wagtail.admin import messages
 from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 
+from association.correspondence.letters import get_letter_permission
 from association.correspondence.models import Correspondence
 from association.correspondence.rules import clean_body
 from association.correspondence.views import WriteMixin, file_response
@@ -114,9 +117,21 @@ def build_correspondence_section(record: Person | Organisation, user: User) -> T
             french_date(row.dated_on),
             row.get_kind_display(),
             row.author_name,
+            _link_to_deletion(record, row),
         ]
         for row in readable.defer("body", "pending_keys")
     ]
-    if not rows:
-        return None
-    return TableSection("Correspondance", ["Objet", "Date", "Type", "Par"], rows, "Aucun message.")
+    headings = ["Objet", "Date", "Type", "Par", "Action"]
+    section = TableSection("Correspondance", headings, rows, "Aucun message ni courrier.")
+    if user.has_perm(get_letter_permission(record)):
+        url = reverse(f"{record._meta.model_name}:file_letter", args=[record.pk])
+        section.add_link = ("Classer un courrier reçu", url)
+    return section if rows or section.add_link else None
+
+
+def _link_to_deletion(record: Person | Organisation, row: Correspondence) -> str:
+    """Return the link that deletes a letter, or "" for a message that was sent."""
+    if row.kind != Correspondence.Kind.RECEIVED:
+        return ""
+    url = reverse(f"{record._meta.model_name}:delete_letter", args=[record.pk, row.pk])
+    return format_html('<a href="{}" aria-label="Supprimer « {} »">Supprimer</a>', url, row.subject)

@@ -40,7 +40,5 @@ class TermListWriteView(ListWriteView):
 class RecordWriteView(WriteView, TransitionView):
     """« Écrire », as an action of a record. By default, the audience receives the key of that record."""
 
-    slug = "ecrire"
-
     def get_recipient_keys(self) -> Iterable[int]:
         return [self.object.pk]

@@ -29,7 +29,9 @@ CHECKS_BY_EXTENSION = {
     ".tif": file_types.is_tiff,
     ".tiff": file_types.is_tiff,
 }
-FORMATS = "un PDF, un document Word sans macro, un scan (JPEG, PNG, TIFF) ou un e-mail enregistré (.eml, .msg)"
+FORMATS = (
+    "un PDF, un document Word sans macro, un scan (JPEG, PNG, TIFF) ou un e-mail enregistré (.eml, .msg)"
+)
 MAX_MEGABYTES = MAX_DOCUMENT_BYTES // MEGABYTE
 
 

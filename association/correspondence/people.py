@@ -21,8 +21,5 @@ class WriteToPersonView(RecordWriteView):
 
 class CorrespondentViewSet(PersonViewSet):
     write_view_class = WriteToPeopleView
-    transitions = (WriteToPersonView, *PersonViewSet.transitions)
+    record_write_view_class = WriteToPersonView
     extra_views = LETTER_VIEWS
-
-
-people = CorrespondentViewSet()

@@ -76,7 +76,7 @@ def send_test(*, draft: Draft, user: User) -> None:
     """E-mail a draft to its writer alone, as one of its recipients would get it."""
     example = _find_reachable(draft) or Addressee()
     message, _ = _store_draft(replace(draft, keys=(), copies=()), user, Correspondence.Kind.TEST)
-    _Mailer(message).queue(user.email, name=example.name)
+    _Mailer(message).queue(user.email, name=example.name, topics=_get_topics([example]))
 
 
 def store_files(*, correspondence: Correspondence, files: Sequence[AttachmentFile]) -> None:
@@ -96,6 +96,10 @@ def get_author_name(user: User) -> str:
     """Return the name of a user's record, or else of their account, which may have none."""
     person = Person.objects.filter(user=user).first()
     return str(person) if person else user.get_full_name()
+
+
+def _get_topics(addressees: Sequence[Addressee]) -> list[str]:
+    return sorted({addressee.topic for addressee in addressees if addressee.topic})
 
 
 def _find_reachable(draft: Draft) -> Addressee | None:
@@ -146,6 +150,7 @@ class _Mailer:
         linked = message.files.filter(is_linked=True).annotate(size=Length("content"))
         self.context = {
             "message": message,
+            "topics": [],
             "links": [(file, FileLink(file).url) for file in linked],
             "reason": get_audience(message.audience).reason,
         }
@@ -185,7 +190,7 @@ def queue_message_emails(message_id: int) -> None:
     for address, addressees in pace(mailboxes.items()):
         names = {addressee.name for addressee in addressees if addressee.name}
         name = names.pop() if len(names) == 1 else ""
-        mailer.queue(address, addressees[0], name=name)
+        mailer.queue(address, addressees[0], name=name, topics=_get_topics(addressees))
     for address in message.copies:
         mailer.queue(address, is_copy=True, recipient_count=len(mailboxes), first=next(iter(reached), None))
     Correspondence.objects.filter(pk=message_id).update(pending_keys=None)

@@ -52,8 +52,9 @@ class WriteMixin(ViewBase):
         """Return the French sentences to read before writing to these recipients."""
         return []
 
-    def check_draft(self, draft: Draft, form: WriteForm) -> None:
-        """Raise BusinessRuleError if a rule of this audience forbids sending the draft."""
+    def send(self, draft: Draft, form: WriteForm) -> Correspondence:
+        """Send the draft. An audience that has rules of its own calls its own service here."""
+        return send_message(draft=draft, user=self.writer)
 
     def get_reusable_messages(self) -> QuerySet[Correspondence]:
         """Return the messages that the writer may start from: by default their own, to this audience."""
@@ -117,8 +118,7 @@ class WriteMixin(ViewBase):
             send_test(draft=draft, user=self.writer)
             self.report(f"Un test part à {self.writer.email}. Les destinataires n’ont encore rien reçu.")
             return self.render_to_response(self.get_context_data(form=form))
-        self.check_draft(draft, form)
-        message = send_message(draft=draft, user=self.writer)
+        message = self.send(draft, form)
         self.report("Votre message est enregistré : son envoi commence.", message)
         return redirect(self.get_success_url())
 

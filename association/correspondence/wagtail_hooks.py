@@ -4,6 +4,7 @@ from django.urls import URLPattern, path
 from wagtail import hooks
 
 from association.correspondence.backoffice import CorrespondenceFileView, CorrespondenceView
+from association.correspondence.people import CorrespondentViewSet
 
 
 @hooks.register("register_admin_urls")
@@ -16,3 +17,8 @@ def register_urls() -> list[URLPattern]:
             name="correspondence_file",
         ),
     ]
+
+
+@hooks.register("register_admin_viewset")
+def register_people_viewset() -> CorrespondentViewSet:
+    return CorrespondentViewSet()

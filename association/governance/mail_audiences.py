@@ -6,7 +6,10 @@ from django.db.models import prefetch_related_objects
 
 from association.correspondence import audiences
 from association.correspondence.audiences import Addressee, Audience, get_people_addressees
-from association.governance.meetings.services.participants import get_holders_and_deputies, get_roll_to_convene
+from association.governance.meetings.services.participants import (
+    get_holders_and_deputies,
+    get_roll_to_convene,
+)
 from association.governance.models import Body, Mandate, Meeting
 from association.membership.mail_audiences import get_member_addressees
 from association.membership.models import Membership

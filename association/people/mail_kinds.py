@@ -15,7 +15,11 @@ kinds.register(
     permission=VIEW_DECLARATIONS_PERMISSION,
     resend_advice="Demandez de nouveau la déclaration, depuis « Déclarations d’intérêts ».",
 )
-kinds.register("people.message", "Message à une personne", resend_advice="Écrivez de nouveau à cette personne, avec « Reprendre un message ».")
+kinds.register(
+    "people.message",
+    "Message à une personne",
+    resend_advice="Écrivez de nouveau à cette personne, avec « Reprendre un message ».",
+)
 kinds.register("people.profile_reminder", "Profil à confirmer")
 kinds.register("people.profile_online", "Fiche publique en ligne")
 kinds.register("people.address_changed", "Changement de l’adresse de contact", is_security_warning=True)

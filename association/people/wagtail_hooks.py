@@ -7,12 +7,12 @@ from association.people.accounts import wagtail_hooks as staff_hooks  # noqa: F4
 from association.people.backoffice import dashboard as dashboard
 from association.people.backoffice import declarations
 from association.people.backoffice.choosers import person_chooser
-from association.people.backoffice.people import people
 
 
 @hooks.register("register_admin_viewset")
 def register_viewsets():
-    return [person_chooser, people]
+    """Register the chooser. The correspondence app extends and registers the « Personnes » viewset."""
+    return [person_chooser]
 
 
 @hooks.register("register_admin_urls")

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import re
 import lzma
+import re
 import zipfile
 import zlib
 from pathlib import PurePath
@@ -48,7 +48,9 @@ TEXT_CONTROL_BYTES = frozenset(b"\t\n\r\f\x1b")
 #: The signature of a compound file (MS-CFB), which is the container of Outlook's .msg and of Word's .doc.
 COMPOUND_FILE_SIGNATURE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 #: A mail server may write several kilobytes of its own headers before « From ».
-EMAIL_HEADER_PATTERN = re.compile(rb"^(from|received|return-path|mime-version):", re.IGNORECASE | re.MULTILINE)
+EMAIL_HEADER_PATTERN = re.compile(
+    rb"^(from|received|return-path|mime-version):", re.IGNORECASE | re.MULTILINE
+)
 
 
 def content_matches_extension(upload: File) -> bool:

@@ -94,6 +94,8 @@ class RecordViewSet(ModelViewSet):
     transitions: Sequence[type[TransitionView]] = ()
     #: The « Écrire » screen for the filtered or the selected rows. The list shows its buttons.
     write_view_class: type[ListActionView] | None = None
+    #: The « Écrire » screen for one record. The detail page shows its button.
+    record_write_view_class: type[TransitionView] | None = None
     #: Additional views: (URL route, view class, URL name).
     extra_views: Sequence[tuple[str, type[View], str]] = ()
     #: The label of the add button, such as "Ajouter une organisation". It cannot be generated, because French
@@ -182,6 +184,9 @@ class RecordViewSet(ModelViewSet):
                 urlpatterns.append(path(f"{transition.slug}/", bulk_view, name=f"{transition.slug}_bulk"))
         if self.write_view_class:
             urlpatterns.append(path("ecrire/", self.construct_view(self.write_view_class), name="write"))
+        if self.record_write_view_class:
+            write_view = self.construct_view(self.record_write_view_class)
+            urlpatterns.append(path("ecrire/<int:pk>/", write_view, name="write_record"))
         for route, view, name in self.extra_views:
             urlpatterns.append(path(route, self.construct_view(view), name=name))
         return urlpatterns

@@ -19,6 +19,7 @@ from association.finance.tasks import read_open_checkouts
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.mail.models import Message
+from tests.association.correspondence.helpers import queue_pending_messages
 from tests.association.finance.factories import make_statement
 from tests.association.finance.test_card import get_balance
 from tests.browser.conftest import NARROW
@@ -239,10 +240,12 @@ def manager_writes_to_a_workshop(page, assert_accessible):
     expect(page.get_by_text("349 destinataires")).to_be_visible()
     page.get_by_label("Nutrition").check()
     expect(page.get_by_text("8 destinataires")).to_be_visible()
-    fill(page, {"Objet": "Votre atelier", "Message": "Apportez un menu de votre service."})
+    fill(page, {"Objet": "Votre atelier"})
+    page.get_by_role("textbox", name="Message").fill("Apportez un menu de votre service.")
     assert_accessible(page, fits=True)
     page.get_by_role("button", name="Envoyer").click()
-    expect(page.get_by_text("enregistré pour 8 destinataires")).to_be_visible()
+    expect(page.get_by_text("Votre message est enregistré")).to_be_visible()
+    queue_pending_messages()
     team = [f"{name.lower()}@parc.invalid" for name in ("Izard", *TEAM[2:])]
     assert get_recipients_since(last_message) == Counter([NURSE, *team])
 

@@ -14,13 +14,15 @@ def get_participant_addressees(keys: Sequence[int], roles: Sequence[str]) -> lis
     registrations = Registration.objects.filter(pk__in=keys, person__isnull=False)
     sessions = CourseSession.objects.filter(pk__in=registrations.values("session")).select_related("course")
     topics = {
-        session.pk: "\n".join([session.course.public_title(), *session.timetable.lines()])
+        session.pk: "\n".join([session.course.public_title(), *session.timetable.lines])
         for session in sessions.prefetch_related("slots__trainers__person")
     }
     registrations = registrations.select_related("person").prefetch_related("person__emails")
     addressees = []
     for registration in registrations.order_by("person__search_text", "pk"):
-        addressee = Addressee.for_person(registration.participant, role=registration.get_state_display().lower())
+        addressee = Addressee.for_person(
+            registration.participant, role=registration.get_state_display().lower()
+        )
         addressees.append(replace(addressee, topic=topics[registration.session_id]))
     return addressees
 

@@ -1,6 +1,5 @@
 """Back-office list, edit form and detail page of working groups."""
 
-from association.groups.backoffice.writing import WriteToGroupView
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
@@ -11,6 +10,7 @@ from wagtail.admin.widgets.button import HeaderButton
 from association.groups.backoffice import group_actions
 from association.groups.backoffice.filters import GroupFilterSet
 from association.groups.backoffice.meetings import get_meeting_tone
+from association.groups.backoffice.writing import WriteToGroupView
 from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
 from association.organisations.models import Organisation
 from association.people.models import User
@@ -249,7 +249,8 @@ class GroupViewSet(RecordViewSet):
     search_fields = ("name", "mission")
     search_order = 50
     ordering = ("kind", "order", "name")
-    transitions = (WriteToGroupView, *group_actions.GROUP_ACTION_VIEWS)
+    transitions = group_actions.GROUP_ACTION_VIEWS
+    record_write_view_class = WriteToGroupView
     extra_views = [("proposer/", group_actions.CreateSuggestedGroupsView, "proposer")]
     panels = GROUP_FORM_PANELS
     list_display = [

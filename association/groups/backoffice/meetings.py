@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from association.groups.backoffice.writing import WriteToInviteesView
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
@@ -18,6 +17,7 @@ from wagtail.admin.widgets import AdminDateInput
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.groups.backoffice.meeting_actions import MEETING_ACTION_VIEWS, PlanMeetingView
+from association.groups.backoffice.writing import WriteToInviteesView
 from association.groups.documents import format_attendance
 from association.groups.models import Decision, GroupMeeting, Invitee, WorkingGroup
 from association.groups.permissions import can_view_meeting_details
@@ -228,7 +228,8 @@ class MeetingViewSet(RecordViewSet):
     search_fields = ("title", "group__name")
     search_order = 55
     ordering = ("-starts_at", "-pk")
-    transitions = (*MEETING_ACTION_VIEWS, WriteToInviteesView)
+    transitions = MEETING_ACTION_VIEWS
+    record_write_view_class = WriteToInviteesView
     form_fields = []
     list_display = [
         "title",

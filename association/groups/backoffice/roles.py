@@ -1,11 +1,11 @@
 """Back-office list and detail page of group roles."""
 
-from association.groups.backoffice.writing import WriteToRolesView
 from django.db.models import OuterRef, Subquery
 from wagtail.admin.ui.tables import Column
 
 from association.groups.backoffice.filters import RoleFilterSet
 from association.groups.backoffice.role_actions import ROLE_ACTION_VIEWS, AddRoleView
+from association.groups.backoffice.writing import WriteToRolesView
 from association.groups.models import GroupRole
 from association.organisations.models import Organisation
 from cms.backoffice.display import AbsoluteDateColumn, mailto

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING
@@ -12,9 +12,9 @@ from django.db.models import Prefetch
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.widgets.button import Button, HeaderButton
+from wagtail.admin.widgets.button import HeaderButton
 
-from association.correspondence.backoffice import WriteView
+from association.correspondence.entry_points import ListWriteView
 from association.finance.models import BankLine
 from association.membership.backoffice.activities import get_activities
 from association.membership.backoffice.requirements import get_missing_requirements
@@ -25,7 +25,6 @@ from association.membership.rules.lifecycle import Status
 from association.people.models import Affiliation
 from cms.backoffice.display import EuroColumn
 from cms.backoffice.filters import get_as_of_date
-from cms.backoffice.views.bulk import ListActionView
 from cms.backoffice.views.listing import RecordIndexView
 from cms.core.french import format_count
 
@@ -139,23 +138,14 @@ class MemberListView(RecordIndexView):
             buttons.append(HeaderButton("Inviter les représentants", url=url, icon_name="mail"))
         return buttons
 
-    @cached_property
-    def list_buttons(self):
-        can_write = self.user_has_permission(WriteToMembersView.permission_required)
-        return [Button(WriteToMembersView.label, url=reverse("membership:write"))] if can_write else []
 
-
-class WriteToMembersView(WriteView, ListActionView):
+class WriteToMembersView(ListWriteView):
     """« Écrire », for the members of the list's query string: its selection, or else all its pages."""
 
     model = Membership
     label = "Écrire à ces adhérents"
     audience = MEMBERS
-
-    def get_recipient_keys(self) -> Iterable[int]:
-        return (
-            self.get_listed_records().prefetch_related(None).order_by().values_list("organisation", flat=True)
-        )
+    key_field = "organisation"
 
     def get_page_subtitle(self) -> str:
         return format_count(len(self.recipient_keys), "organisation")

@@ -313,6 +313,7 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     add_view_class = RecordApplicationView
     index_view_class = MemberListView
     inspect_view_class = MembershipRedirectView
+    write_view_class = WriteToMembersView
     filterset_class = MembershipFilterSet
     custom_fields_relation = "organisation"
     search_fields = ("organisation__search_text",)
@@ -322,7 +323,6 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     transitions = MEMBERSHIP_ACTION_VIEWS
     extra_views = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
-        ("ecrire/", WriteToMembersView, "write"),
         ("attestation/", CertificateView, "certificate"),
     ]
     form_fields = []

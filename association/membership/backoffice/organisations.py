@@ -12,6 +12,8 @@ from django.utils.functional import cached_property
 from django.utils.timezone import localdate
 from wagtail.permissions import policy_registry
 
+from association.correspondence.entry_points import ListWriteView, RecordWriteView
+from association.correspondence.letter_views import LETTER_VIEWS
 from association.finance.models import Invoice
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
@@ -27,6 +29,7 @@ from association.membership.backoffice.memberships import (
 from association.membership.backoffice.memberships import memberships as membership_viewset
 from association.membership.backoffice.requirements import annotate_missing_signatures
 from association.membership.confirmations.backoffice.confirmations import build_confirmations_section
+from association.membership.mail_audiences import MEMBERS
 from association.membership.models import Confirmation, Due, Membership
 from association.membership.representatives.backoffice.detail_sections import (
     REPRESENTATIVES_TAB,
@@ -261,7 +264,18 @@ class MemberHistoryView(RecordHistoryView):
         return annotate_history(self, entries.annotate(shows_values=Value(True)))
 
 
+class WriteToOrganisationsView(ListWriteView):
+    audience = MEMBERS
+
+
+class WriteToOrganisationView(RecordWriteView):
+    audience = MEMBERS
+
+
 class MemberOrganisationViewSet(OrganisationViewSet):
+    write_view_class = WriteToOrganisationsView
+    record_write_view_class = WriteToOrganisationView
+    extra_views = [*OrganisationViewSet.extra_views, *LETTER_VIEWS]
     history_view_class = MemberHistoryView
     inspect_view_class = MemberOrganisationInspectView
     filterset_class = MemberOrganisationFilterSet

@@ -1,7 +1,5 @@
 """The « Personnes » viewset: the list, forms and detail page of people."""
 
-from collections.abc import Sequence
-from cms.backoffice.transitions import TransitionView
 from django.db.models import BooleanField, ExpressionWrapper, OuterRef, Q, Subquery
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
@@ -381,7 +379,7 @@ class PersonViewSet(CustomColumnsMixin, RecordViewSet):
     search_numbers = (Number.reference("P"), Number.stored_in("rpps"), Number.phone("phone"))
     search_order = 20
     ordering = ("search_text", "pk")
-    transitions: Sequence[type[TransitionView]] = PERSON_ACTION_VIEWS
+    transitions = PERSON_ACTION_VIEWS
     edit_handler = ObjectList(PERSON_FORM_PANELS, base_form_class=PersonForm)
     list_display = [
         "__str__",

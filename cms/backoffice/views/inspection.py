@@ -291,7 +291,7 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):
 
     @property
     def header_more_buttons(self) -> list[Button]:  # type: ignore[override]
-        buttons = []
+        buttons = self.get_write_buttons()
         if self.history_url_name and self.user_has_any_permission(self.history_permissions):
             url = reverse(self.history_url_name, args=[quote(self.object.pk)])
             buttons.append(Button("Historique des modifications", url=url, icon_name="history", priority=10))
@@ -299,6 +299,14 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):
         if delete_url := self.get_delete_url():
             buttons.append(Button("Supprimer", url=delete_url, icon_name="bin", priority=90))
         return buttons
+
+    def get_write_buttons(self) -> list[Button]:
+        """Return the « Écrire » button, if the record has one for this user."""
+        view = self.viewset.record_write_view_class
+        if view is None or not view.is_available(self.request.user, self.object):
+            return []
+        url = reverse(self.viewset.get_url_name("write_record"), args=[self.object.pk])
+        return [Button(view.label, url=url, icon_name=view.icon, priority=1)]
 
     def get_header_buttons(self) -> list[BaseButton]:
         """Leave Wagtail's top bar empty: its buttons are shown with the other actions of the page."""

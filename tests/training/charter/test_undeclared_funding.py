@@ -4,12 +4,15 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
+from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
+from association.correspondence.models import Correspondence
+from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.mail.models import Message
+from cms.core.models import AuditEntry
 from tests.factories import UserFactory
 from tests.training import factories as training_factories
 from tests.training.billing.helpers import SIRET, configure_invoicing
@@ -28,7 +31,6 @@ from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import get_review_reason, publish_on_declaration
 from training.charter.services.versions import update_charter
 from training.registration.services.registering import register
-from training.registration.services.staff_messages import send_message
 
 COMPANY = "Laboratoires Fictiva"
 
@@ -227,16 +229,22 @@ def test_declaration_of_one_person_covers_promotion():
 
 
 @pytest.mark.django_db
-def test_email_that_names_an_undeclared_company_must_be_confirmed():
+def test_email_that_names_an_undeclared_company_must_be_confirmed(staff_client):
     course = training_factories.create_course()
     session = training_factories.create_session(course)
     training_factories.publish_with_charter(course, payers=[training_factories.create_funder("Roche SAS")])
     register(session=session, person=create_professional(1))
-    message = {"registration": session.registrations.get(), "subject": "Dîner"}
-    emails = Message.objects.filter(kind="registration.letter")
-    send_message(text="Merci à Roche", **message)
-    with pytest.raises(BusinessRuleError, match="cite Fictiva"):
-        send_message(text=f"Le dîner est offert par les {COMPANY}", **message)
-    assert emails.count() == 1
-    send_message(text=f"Rupture de stock aux {COMPANY}", confirms_companies=True, **message)
-    assert emails.count() == 2
+    client = staff_client(Role.TRAINING_MANAGER)
+    url = reverse("registration:write")
+    checkbox = 'type="checkbox" name="confirms_companies"'
+    assert checkbox not in client.get(url).text
+    client.post(url, {"subject": "Dîner", "body": "Merci à Roche"})
+    message = {"subject": "Dîner", "body": f"<p>Rupture de stock aux <b>{COMPANY}</b></p>"}
+    page = client.post(url, message).text
+    assert "cite Fictiva" in page
+    assert checkbox in page
+    assert Correspondence.objects.count() == 1
+    for _ in range(2):
+        client.post(url, message | {"confirms_companies": "on"})
+    assert AuditEntry.objects.get(action="registration.write").user
+    assert Correspondence.objects.count() == 2

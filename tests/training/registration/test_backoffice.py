@@ -5,9 +5,11 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
+from association.correspondence.models import Correspondence
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from tests import factories
+from tests.association.correspondence.helpers import queue_pending_messages
 from tests.cms.mail.helpers import get_emails_to
 from tests.queries import count_page_queries
 from tests.training import factories as training_factories
@@ -76,13 +78,16 @@ def test_seat_added_for_person_bypasses_waiting_list(manager, site, course):
     assert session.capacity == session.registered_seats == 2
 
 
-def test_message_is_sent_to_selected_people(manager, asking):
+def test_message_to_one_participant_recalls_the_session(manager, asking):
     first = asking.registrations.order_by("pk").first()
-    url = reverse("registration:write", query={"selected": first.pk})
+    url = reverse("registration:write_record", args=[first.pk])
+    assert url in manager.get(first.get_backoffice_url()).text
     assert manager.post(url).context["form"].errors
-    manager.post(url, {"subject": "Venir en train", "text": "La gare est à dix minutes."})
+    manager.post(url, {"subject": "Venir en train", "body": "La gare est à dix minutes."})
+    queue_pending_messages()
+    assert asking.course.public_title() in get_emails_to("pro1@exemple.invalid")[-1].text
     assert get_emails_to("pro1@exemple.invalid")[-1].subject == "Venir en train"
-    assert AuditEntry.objects.get(action="registration.write").user
+    assert AuditEntry.objects.get(action="correspondence.send").user
     assert len(get_emails_to("pro2@exemple.invalid")) == 1
 
 
@@ -97,18 +102,33 @@ def test_message_reaches_a_status_and_a_workshop_once(manager, site, course):
         create_registration(congress.session, state, person=person).options.add(option)
     query = {"session": congress.session.pk, "state": "confirmed", "options": congress.food.pk}
     url = reverse("registration:write", query=query)
-    count, unreachable, *_ = manager.get(url).context["consequences"]
-    assert count.split()[:2] == ["1", "destinataire"] and "Sansadresse" in unreachable
+    context = manager.get(url).context
+    assert len(context["mailboxes"]) == 1
+    assert [addressee.person.last_name for addressee in context["unreachable"]] == ["Sansadresse"]
     for minutes in (0, 1):
         with time_machine.travel(timezone.localtime().replace(hour=12, minute=minutes)):
-            manager.post(url, {"subject": "Salle", "text": "Au premier étage."})
+            manager.post(url, {"subject": "Salle", "body": "Au premier étage."})
+    queue_pending_messages()
     assert [len(get_emails_to(f"pro{number}@exemple.invalid")) for number in (1, 2, 3)] == [1, 0, 0]
 
 
 def test_message_is_not_sent_if_its_filter_fails(manager, asking):
     url = reverse("registration:write", query={"session": asking.pk, "options": 999})
-    manager.post(url, {"subject": "Salle", "text": "Au premier étage."})
-    assert not AuditEntry.objects.filter(action="registration.write").exists()
+    manager.post(url, {"subject": "Salle", "body": "Au premier étage."})
+    assert not Correspondence.objects.exists()
+
+
+def test_event_manager_writes_to_events_only_and_sees_no_address(staff_client, asking):
+    client = staff_client(Role.COMMUNICATION_OFFICER)
+    url = reverse("registration:write")
+    message = {"subject": "Venir en train", "body": "La gare est à dix minutes."}
+    client.post(url, message)
+    assert not Correspondence.objects.exists()
+    Course.objects.update(kind="event")
+    client.post(url, message)
+    page = client.get(url).text
+    assert "Venir en train" in page
+    assert "pro1@exemple.invalid" not in page
 
 
 @pytest.mark.parametrize(

@@ -1,16 +1,10 @@
 """Staff actions on a registration."""
 
-from collections import Counter
 from functools import partial
 
 from django import forms
-from django.utils.functional import cached_property
 
 from cms.backoffice.transitions import TransitionView
-from cms.backoffice.views.bulk import ListActionView
-from cms.core.errors import BusinessRuleError
-from cms.core.french import format_count
-from cms.core.pacing import pace
 from training.registration.backoffice.seat_assignment import ReplaceParticipantView
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import RegistrationTransition, State
@@ -19,7 +13,6 @@ from training.registration.services import (
     certificates,
     changes,
     registering,
-    staff_messages,
     waiting_list,
 )
 from training.registration.services.transitions import check_transition_allowed

@@ -1,6 +1,5 @@
 """The « Inscriptions » viewset, with the list of registrations and their detail page."""
 
-from training.registration.backoffice.writing import WriteToParticipantsView, WriteToParticipantView
 import django_filters
 from django import forms
 from django.db.models import QuerySet
@@ -34,6 +33,7 @@ from training.registration.backoffice.session_views import (
     NotifyChangesView,
     StaffRegistrationView,
 )
+from training.registration.backoffice.writing import WriteToParticipantsView, WriteToParticipantView
 from training.registration.models import Option, Registration
 from training.registration.rules.lifecycle import State
 from training.registration.services.certificates import get_valid_certificate, is_outdated
@@ -195,7 +195,8 @@ class RegistrationViewSet(EventScopeViewSet):
     search_numbers = (Number(r"(?P<certificates__code>[0-9A-Z]{12})"), Number.stored_in("fee__order_number"))
     select_related = ("session__course", "person", "organisation", "profession", "fee", "replaced_by__person")
     ordering = ("-asked_at", "-pk")
-    transitions = (*REGISTRATION_ACTION_VIEWS, WriteToParticipantView)
+    transitions = REGISTRATION_ACTION_VIEWS
+    record_write_view_class = WriteToParticipantView
     write_view_class = WriteToParticipantsView
     extra_views = (
         ("certificat/<int:pk>/", attendance_views.CertificateDownloadView, "certificate"),

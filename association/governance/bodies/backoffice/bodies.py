@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from association.correspondence.entry_points import RecordWriteView
-from association.governance.mail_audiences import BODY_MEMBERS
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -17,6 +15,7 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, Obj
 from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.widgets.button import HeaderButton
 
+from association.correspondence.entry_points import RecordWriteView
 from association.governance.bodies.backoffice.seat_actions import (
     HOLDERS_NOTIFIED_NOTE,
     NEWCOMER_NOTIFIED_NOTE,
@@ -29,6 +28,7 @@ from association.governance.bodies.public_directory import get_assembly_colleges
 from association.governance.bodies.seat_status import get_seat_states, is_seat_free
 from association.governance.bodies.services.proposed_bodies import create_default_bodies
 from association.governance.bodies.services.seats import appoint_people, check_takes_seats, create_seats
+from association.governance.mail_audiences import BODY_MEMBERS
 from association.governance.meetings.services.agendas import plan_meeting
 from association.governance.models import Body, Mandate, Seat
 from association.governance.status_tones import (
@@ -406,7 +406,8 @@ class BodyViewSet(RecordViewSet):
     inspect_view_class = BodyInspectView
     search_fields = ("name", "short_name")
     ordering = ("order", "name")
-    transitions = (*BODY_ACTION_VIEWS, WriteToBodyView)
+    transitions = BODY_ACTION_VIEWS
+    record_write_view_class = WriteToBodyView
     edit_handler = ObjectList(BODY_FORM_PANELS, base_form_class=BodyForm)
     list_display = [
         "name",

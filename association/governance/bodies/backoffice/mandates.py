@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from association.correspondence.entry_points import TermListWriteView
-from association.governance.mail_audiences import MANDATE_HOLDERS
 from typing import TYPE_CHECKING
 
 from wagtail.admin.ui.tables import Column
 
+from association.correspondence.entry_points import TermListWriteView
 from association.governance.bodies.backoffice.mandate_actions import MANDATE_ACTION_VIEWS
 from association.governance.bodies.backoffice.seats import MandateFilterSet
+from association.governance.mail_audiences import MANDATE_HOLDERS
 from association.governance.models import Mandate
 from association.organisations.backoffice import sections as organisation_sections
 from association.people.backoffice import sections as person_sections

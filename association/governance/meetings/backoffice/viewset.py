@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from association.correspondence.entry_points import RecordWriteView
-from association.governance.mail_audiences import MEETING_PARTICIPANTS
 from datetime import datetime
 
 import django_filters
@@ -16,6 +14,8 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets import AdminDateInput
 
+from association.correspondence.entry_points import RecordWriteView
+from association.governance.mail_audiences import MEETING_PARTICIPANTS
 from association.governance.meetings.backoffice import actions, approvals, convening, files, minutes
 from association.governance.meetings.backoffice.actions import MeetingActionView
 from association.governance.meetings.backoffice.agenda import EditAgendaView
@@ -132,6 +132,7 @@ class MeetingViewSet(RecordViewSet):
     add_view_class = actions.PlanMeetingView
     index_view_class = consultations.MeetingIndexView
     inspect_view_class = consultations.MeetingOrConsultationView
+    record_write_view_class = WriteToParticipantsView
     filterset_class = MeetingFilterSet
     search_fields = ("title", "body__name", "body__short_name")
     search_order = 55
@@ -161,7 +162,6 @@ class MeetingViewSet(RecordViewSet):
         convening.UpdateParticipantsView,
         actions.InviteGuestView,
         ReplaceLinkView,
-        WriteToParticipantsView,
         actions.CancelMeetingView,
     )
     list_display = [
