@@ -23,7 +23,7 @@ from cms.backoffice.display import link, status_tag
 from cms.backoffice.mail.sections import get_message_tone
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.base import AuthenticatedRequest
-from cms.backoffice.views.inspection import TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, TableSection
 from cms.core.french import french_date
 from cms.mail.models import State
 
@@ -119,4 +119,6 @@ def build_correspondence_section(record: Person | Organisation, user: User) -> T
     ]
     if not rows:
         return None
-    return TableSection("Correspondance", ["Objet", "Date", "Type", "Par"], rows, "Aucun message.")
+    return TableSection(
+        "Correspondance", ["Objet", "Date", "Type", "Par"], rows, "Aucun message.", tab=SUMMARY_TAB
+    )

@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING, Self
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Q
 from django.db.models.signals import post_delete
 from django.dispatch import receiver
 from django.urls import reverse
@@ -73,11 +72,6 @@ class Correspondence(models.Model):
         verbose_name_plural = "correspondances"
         ordering = ["-dated_on", "-id"]
         default_permissions = ()
-        constraints = [
-            models.CheckConstraint(
-                condition=Q(kind="received") | ~Q(audience=""), name="correspondence_sent_has_audience"
-            )
-        ]
 
     def __str__(self) -> str:
         return self.subject

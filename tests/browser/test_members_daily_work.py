@@ -8,6 +8,7 @@ from association.organisations.models import Department
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
+from tests.association.correspondence.helpers import queue_pending_messages
 from tests.association.membership.dues_factories import create_called_due
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -60,10 +61,12 @@ def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary
     tick_filter(secretary, "Département", "Gironde", 1)
     expect(secretary.get_by_role("row", name="Clinique du Médoc")).to_contain_text("martin@exemple.invalid")
     secretary.get_by_role("link", name="Écrire à ces adhérents").click()
+    expect(secretary.get_by_text("1 destinataire")).to_be_visible()
     secretary.get_by_label("Objet").fill("Réunion en Gironde")
     secretary.get_by_role("textbox", name="Message").fill("Rendez-vous le 3 mars.")
     secretary.get_by_role("button", name="Envoyer").click()
-    expect(secretary.get_by_text("enregistré pour 1 destinataire")).to_be_visible()
+    expect(secretary.get_by_text("son envoi commence")).to_be_visible()
+    queue_pending_messages()
     assert Message.objects.get(kind="membership.message").address == "martin@exemple.invalid"
 
     secretary.get_by_role("link", name="Clinique du Médoc", exact=True).click()
@@ -74,7 +77,7 @@ def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary
     tops = {tab.bounding_box()["y"] for tab in secretary.get_by_role("tab").all()}
     assert len(tops) == 1, "the tabs are on one line"
     secretary.get_by_role("tab", name="Représentants").click()
-    expect(secretary.get_by_role("cell", name="Réunion en Gironde")).to_be_visible()
+    expect(secretary.get_by_role("row", name="Réunion en Gironde martin@exemple.invalid")).to_be_visible()
     assert_accessible(secretary, fits=True)
 
 

@@ -18,6 +18,7 @@ from wagtail.models import (
     WorkflowState,
 )
 
+from association.correspondence.links import FileLink
 from association.governance.models import Body, GovernancePage
 from association.groups.models import GroupMeeting, GroupsPage, WorkingGroup
 from association.groups.services.meeting_emails import MeetingAnswerLink
@@ -184,6 +185,9 @@ VALUES = (
         ("/adherer/suivi/", "token"): lambda: ApplicationLink(get_first_row("membership.Application")).token,
         ("/avis/relecture/", "token"): lambda: ReviewLink(get_requested_review()).token,
         ("/adherer/signer/", "token"): lambda: SignatureLink(get_first_row("membership.SigningLink")).token,
+        ("/admin/correspondance/", "pk"): lambda: get_first_pk("correspondence.Correspondence"),
+        ("/admin/correspondance/", "file"): lambda: FileLink.get_queryset().get().pk,
+        ("/piece-jointe/", "token"): lambda: FileLink(FileLink.get_queryset().get()).token,
         ("/admin/message/", "pk"): lambda: get_uncertain_message().pk,
         ("/boite-locale/", "uuid"): lambda: get_uncertain_message().uuid,
         ("/boite-locale/", "pk"): lambda: get_first_pk(Attachment),

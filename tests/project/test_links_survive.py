@@ -9,6 +9,7 @@ from django.test import TestCase
 from django.urls import reverse
 from django.utils import timezone
 
+from association.correspondence.links import FileLink
 from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import Invoice
 from association.governance.meetings.services.meeting_emails import ConvocationLink
@@ -114,6 +115,7 @@ def get_sent_links():
         # These links are tied to an e-mail address, not to a person record.
         "invoice_page": (InvoiceLink(Invoice.objects.get(subject="En retard")).token, None),
         "invoice_return": (InvoiceReturnLink(Invoice.objects.get(subject="En retard")).token, None),
+        "linked_file": (FileLink(FileLink.get_queryset().get()).token, None),
         "seat_payment": (SeatPaymentLink(registration.fee).token, None),
         "care_validation": (care_data.get_validation_token(), None),
         "submission_form": (observatory_data.get_submission_token(), None),

@@ -44,7 +44,6 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'correspondances',
                 'ordering': ['-dated_on', '-id'],
                 'default_permissions': (),
-                'constraints': [models.CheckConstraint(condition=models.Q(('kind', 'received'), models.Q(('audience', ''), _negated=True), _connector='OR'), name='correspondence_sent_has_audience')],
             },
         ),
     ]

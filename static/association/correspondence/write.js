@@ -1,6 +1,6 @@
 /* The « Écrire » screen: the editor, the list of chosen files, and the recipients of the ticked roles.
    Without this script, the message is typed as plain text. */
-(() => {
+addEventListener("DOMContentLoaded", () => {
   const form = document.querySelector("form.write");
   const textarea = form.elements.body;
   const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
@@ -30,6 +30,9 @@
     const hasScheme = /^(https?|mailto|tel):/i.test(address);
     const scheme = /^[^/]+@/.test(address) ? "mailto:" : "https://";
     editor.makeLink(hasScheme ? address : scheme + address);
+    const selection = editor.getSelection();
+    selection.collapse(); // The next key would replace the link.
+    editor.setSelection(selection);
   }
 
   function addTool(label, tag, apply, remove) {
@@ -134,4 +137,4 @@
   form.querySelector("button[value=reuse]")?.addEventListener("click", (event) => {
     if (area.textContent.trim() && !confirm("Remplacer votre texte par celui de ce message ?")) event.preventDefault();
   });
-})();
+});

@@ -10,13 +10,15 @@ import pytest
 from django.urls import reverse
 
 from association.custom_fields.models import CustomField
+from association.membership.mail_audiences import MEMBERS
 from association.membership.services import memberships
-from association.membership.services.messages import get_sent_messages, write_to_members
+from association.membership.services.messages import get_sent_messages
 from association.organisations.backoffice import sections
 from association.organisations.services.notes import add_note
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
+from tests.association.correspondence.helpers import queue_pending_messages, send
 from tests.association.finance.factories import make_invoice
 from tests.association.governance import factories as governance_factories
 from tests.association.membership.dues_factories import create_called_due
@@ -26,7 +28,7 @@ from tests.queries import count_page_queries
 
 pytestmark = pytest.mark.django_db
 
-MESSAGE = {"subject": "Journée d’été & <b>", "text": "Venez <nombreux>."}
+MESSAGE = {"subject": "Journée d’été & <b>", "body": "Venez <nombreux>.", "roles": "holder"}
 
 
 TABS = ["Résumé", "Représentants", "Adhésion", "Cotisations et factures", "Offre de soins", "Participation"]
@@ -201,29 +203,31 @@ def test_message_goes_once_to_every_page_of_the_filtered_list_or_to_the_selectio
     make_member("Clinique C")
     make_member("Hôpital", "paul@hopital.invalid")
     url = reverse("membership:write", query={"q": "clinique"})
-    assert "à prévenir autrement : 1 organisation" in get_html(backoffice_client.get(url))
+    assert re.search(r"Clinique C\S*\s?: aucune adresse", get_html(backoffice_client.get(url)))
     for _ in range(2):
         assert backoffice_client.post(url, MESSAGE).url == reverse(
             "membership:index", query={"q": "clinique"}
         )
+    make_member("Clinique admise ensuite", "tard@clinique.invalid")
+    queue_pending_messages()
     sent = Message.objects.filter(kind="membership.message")
     assert sorted(message.address for message in sent) == ["accueil@b.invalid", "anne@clinique.invalid"]
     assert sent[0].subject == MESSAGE["subject"] and sent[0].reply_to and "&lt;nombreux&gt;" in sent[0].html
     assert "Journée d’été" in get_html(backoffice_client.get(first.get_backoffice_url()))
     selection = backoffice_client.get(reverse("membership:write"), {"selected": first.pk})
-    assert selection.context["view"].memberships == [first]
+    assert selection.context["view"].recipient_keys == [first.organisation_id]
 
 
 def test_message_is_refused_when_nobody_has_an_address(backoffice_client):
     make_member("Clinique")
-    assert "Aucun de ces adhérents" in get_html(backoffice_client.post(reverse("membership:write"), MESSAGE))
+    assert "Aucun de ces destinataires" in get_html(
+        backoffice_client.post(reverse("membership:write"), MESSAGE)
+    )
 
 
 def test_history_omits_emails_sent_to_a_representative_outside_their_term(create_staff_user):
     organisation = make_member("Clinique", "anne@clinique.invalid").organisation
-    write_to_members(
-        organisation_ids=[organisation.pk], user=create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR), **MESSAGE
-    )
+    send(MEMBERS, [organisation], create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR), roles=["holder"])
     assert get_sent_messages(organisation.pk).count() == 1
     organisation.representatives.update(end_on=today() - timedelta(days=1))
     assert not get_sent_messages(organisation.pk).exists()
@@ -233,7 +237,18 @@ def test_greeting_spells_out_the_title(create_staff_user):
     organisation = make_member("Clinique").organisation
     holder = factories.create_person(title="mme", first_name="Maëlle", last_name="Roux", email="m@a.invalid")
     factories.create_representative(holder, organisation)
-    write_to_members(
-        organisation_ids=[organisation.pk], user=create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR), **MESSAGE
-    )
+    send(MEMBERS, [organisation], create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR), roles=["holder"])
     assert "Bonjour Madame Maëlle Roux," in Message.objects.get(kind="membership.message").text
+
+
+def test_each_role_names_its_contacts_and_the_members_that_have_none():
+    full = make_member("A", "anne@a.invalid", billing_email="compta@a.invalid").organisation
+    factories.create_representative(factories.create_person(email="paul@a.invalid"), full, kind="deputy")
+    bare = make_member("B", "lea@b.invalid").organisation
+    for role, expected in {
+        "holder": {"anne@a.invalid", "lea@b.invalid"},
+        "deputy": {"paul@a.invalid", "aucun contact de ce type"},
+        "billing": {"compta@a.invalid", "lea@b.invalid"},
+    }.items():
+        addressees = MEMBERS.get_addressees([full.pk, bare.pk], [role])
+        assert {addressee.obstacle or addressee.address for addressee in addressees} == expected

@@ -58,6 +58,7 @@ PLAIN = {
 NEEDED = (
     "care.Entry.organisation",
     "observatory.Forwarding.alert",
+    "outbox.Attachment.message",
     "steering.Attachment.project",
     "steering.AcknowledgementRound.founding_text",
 )

@@ -83,7 +83,7 @@ def test_deleted_tag_empties_the_list_its_export_and_its_mailing(admin_client):
     not_filters = {"utm_source": "lettre", "p": "1", "ordering": "status_on", "gone": ""}
     assert admin_client.get(url, query | not_filters).context["items_count"] == 1
     delete_field(field=tag, user=None)
-    message = {"subject": "Visite", "text": "Bonjour"}
+    message = {"subject": "Visite", "body": "Bonjour", "roles": "holder"}
     for response in (
         admin_client.get(url, query),
         admin_client.get(url, query | {"export": "csv"}, follow=True),

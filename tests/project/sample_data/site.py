@@ -24,6 +24,8 @@ from wagtail.models import (
     WorkflowTask,
 )
 
+from association.correspondence.models import Correspondence
+from association.correspondence.services import store_files
 from association.custom_fields.models import CustomField
 from association.governance.models import GovernancePage
 from association.groups import models as groups
@@ -35,6 +37,7 @@ from association.meetings.date_polls import open_poll
 from association.meetings.schedule import Slot
 from association.membership import models as members
 from association.membership.dues.services.dues import call_due
+from association.membership.mail_audiences import MEMBERS
 from association.merging.models import PossibleDuplicate
 from association.merging.services.merging import merge
 from association.organisations import models as organisations
@@ -91,6 +94,7 @@ def populate():
     create_uploads()
     create_network()
     create_uncertain_email()
+    create_correspondence()
     create_people()
     create_representatives()
     create_membership_procedures()
@@ -251,6 +255,18 @@ def create_uncertain_email():
         attachments=[AttachmentFile(f"{CANARY}.txt", "text/plain", CANARY.encode())],
     )
     Message.objects.filter(pk=message.pk).update(state=State.UNCERTAIN, settled_at=factories.now())
+
+
+def create_correspondence():
+    """Create a message to members, with a file that was sent as a link."""
+    message = Correspondence.objects.create(
+        subject=f"{CANARY} objet",
+        body=f"<p>{CANARY} texte</p>",
+        audience=MEMBERS.code,
+        read_permission=MEMBERS.read_permission,
+    )
+    store_files(correspondence=message, files=[AttachmentFile("note.txt", "text/plain", b"Note")])
+    message.files.update(is_linked=True)
 
 
 def create_representatives():

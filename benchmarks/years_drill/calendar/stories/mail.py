@@ -31,9 +31,9 @@ def lose_emails(drill: Drill) -> None:
         ConnectionInterruptedError("timed out", after_content=True),
     ] * 2
     members = list(Membership.objects.active().order_by("pk").values_list("pk", flat=True))
-    page = secretary.submit(url("membership:write", selected=members))
+    page = secretary.submit(url("membership:write", selected=members), button="Envoyer")
     if not page.has_acted:
-        secretary.submit(page)
+        secretary.submit(page, button="Envoyer")
     with _misbehaving(drill, dict(zip(_get_addresses(), mishaps, strict=False))):
         for _ in range(3):  # The sender stops at each interruption.
             drill.send_mail()

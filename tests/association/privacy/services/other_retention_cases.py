@@ -229,6 +229,20 @@ def sent_messages(bounds):
     return Case([expired], kept, also_deleted=[create_row("outbox.Attachment", message=expired)])
 
 
+@case("correspondence.messages", months=36)
+def correspondence(bounds):
+    expired, test, kept = (
+        create_row("correspondence.Correspondence", kind=kind, created_at=created_at)
+        for kind, created_at in (
+            ("sent", bounds.expired_at),
+            ("test", bounds.kept_at),
+            ("sent", bounds.kept_at),
+        )
+    )
+    file = create_row("outbox.Attachment", related_record=f"correspondence.correspondence:{expired.pk}")
+    return Case([expired, test], [kept], also_deleted=[file])
+
+
 @case("jobs.task_results", months=1)
 def task_results(bounds):
     def make_result(status, finished_at=bounds.expired_at):
