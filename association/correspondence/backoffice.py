@@ -26,9 +26,13 @@ from cms.backoffice.display import link, status_tag
 from cms.backoffice.mail.sections import get_message_tone
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.base import AuthenticatedRequest
-from cms.backoffice.views.inspection import TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, CollapsedTableSection, TableSection
 from cms.core.french import french_date
 from cms.mail.models import State
+
+SECTION_HEADINGS = ["Objet", "Date", "Type", "Par", "Action"]
+#: A record shows this many messages and letters, and folds the older ones.
+RECENT_COUNT = 5
 
 
 class WriteView(WriteMixin, ActionView):
@@ -109,9 +113,33 @@ class CorrespondenceFileView(CorrespondenceView):
 @person_sections.register_section
 @organisation_sections.register_section
 def build_correspondence_section(record: Person | Organisation, user: User) -> TableSection | None:
-    """Build the section of a record's messages and letters that the user may read."""
-    readable = Correspondence.objects.filter(pk__in=record.correspondence.values("pk")).visible_to(user)
-    rows = [
+    """Build the section of a record's latest messages and letters that the user may read."""
+    rows = _build_rows(record, _get_readable(record, user)[:RECENT_COUNT])
+    empty = "Aucun message ni courrier."
+    section = TableSection("Correspondance", SECTION_HEADINGS, rows, empty, tab=SUMMARY_TAB)
+    if user.has_perm(get_letter_permission(record)):
+        url = reverse(f"{record._meta.model_name}:file_letter", args=[record.pk])
+        section.add_link = ("Classer un courrier reçu", url)
+    return section if rows or section.add_link else None
+
+
+@person_sections.register_section
+@organisation_sections.register_section
+def build_older_correspondence_section(record: Person | Organisation, user: User) -> TableSection | None:
+    """Build the folded section of the older messages and letters, if there are any."""
+    rows = _build_rows(record, _get_readable(record, user)[RECENT_COUNT:])
+    if not rows:
+        return None
+    return CollapsedTableSection("Correspondance plus ancienne", SECTION_HEADINGS, rows, tab=SUMMARY_TAB)
+
+
+def _get_readable(record: Person | Organisation, user: User) -> QuerySet[Correspondence]:
+    rows = Correspondence.objects.filter(pk__in=record.correspondence.values("pk"))
+    return rows.visible_to(user).defer("body", "pending_keys")
+
+
+def _build_rows(record: Person | Organisation, rows: QuerySet[Correspondence]) -> list[list[str]]:
+    return [
         [
             link(row.subject, row.get_backoffice_url()),
             french_date(row.dated_on),
@@ -119,14 +147,8 @@ def build_correspondence_section(record: Person | Organisation, user: User) -> T
             row.author_name,
             _link_to_deletion(record, row),
         ]
-        for row in readable.defer("body", "pending_keys")
+        for row in rows
     ]
-    headings = ["Objet", "Date", "Type", "Par", "Action"]
-    section = TableSection("Correspondance", headings, rows, "Aucun message ni courrier.")
-    if user.has_perm(get_letter_permission(record)):
-        url = reverse(f"{record._meta.model_name}:file_letter", args=[record.pk])
-        section.add_link = ("Classer un courrier reçu", url)
-    return section if rows or section.add_link else None
 
 
 def _link_to_deletion(record: Person | Organisation, row: Correspondence) -> str:

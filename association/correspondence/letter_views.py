@@ -71,14 +71,7 @@ class LetterForm(forms.Form):
         return dated_on
 
 
-class LetterActionView(TransitionView):
-    """An action on the letters of a record, which leads back to their tab."""
-
-    def get_detail_url(self, record: Any) -> str:
-        return f"{super().get_detail_url(record)}#onglet-correspondance"
-
-
-class FileLetterView(LetterActionView):
+class FileLetterView(TransitionView):
     label = "Classer un courrier reçu"
     button_label = "Classer"
     form_class = LetterForm
@@ -93,7 +86,7 @@ class FileLetterView(LetterActionView):
     ]
 
 
-class DeleteLetterView(LetterActionView):
+class DeleteLetterView(TransitionView):
     """The deletion of the letter that the `letter` URL parameter names, among those of the record."""
 
     label = "Supprimer le courrier"

@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from django.test import Client
 from django.urls import reverse
 
 from association.correspondence.models import Correspondence
@@ -52,15 +53,17 @@ def create_records():
     ],
 )
 def test_only_those_who_may_change_records_write_to_them(
-    staff_client, writer_role, reader_role, lists, details
+    staff_client, create_staff_user, writer_role, reader_role, lists, details
 ):
     records = create_records()
     writer = staff_client(writer_role)
-    reader = staff_client(reader_role)
+    reader = Client()
+    reader.force_login(create_staff_user(reader_role))
     screens = [(name, reverse(f"{name}:index"), reverse(f"{name}:write")) for name in lists]
     for name in details:
-        record = records[name]
-        screens.append((name, record.get_backoffice_url(), reverse(f"{name}:write_record", args=[record.pk])))
+        args = [records[name].pk]
+        page_url = reverse(f"{name}:inspect", args=args)
+        screens.append((name, page_url, reverse(f"{name}:write_record", args=args)))
     for name, page_url, write_url in screens:
         assert write_url in writer.get(page_url).text
         assert write_url not in reader.get(page_url).text

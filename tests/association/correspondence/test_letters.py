@@ -6,6 +6,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from association.correspondence.backoffice import RECENT_COUNT
 from association.correspondence.letter_views import LetterForm
 from association.correspondence.models import Correspondence
 from cms.backoffice.file_types import COMPOUND_FILE_SIGNATURE
@@ -49,6 +50,17 @@ def test_letter_is_filed_once_kept_private_and_deleted(backoffice_client, staff_
         assert backoffice_client.post(delete_url).status_code == 302
     assert not Correspondence.objects.exists()
     assert not Attachment.objects.exists()
+
+
+@pytest.mark.django_db
+def test_older_letters_are_folded(backoffice_client):
+    person = factories.create_person()
+    for rank in range(RECENT_COUNT + 1):
+        person.correspondence.create(
+            kind="received", subject=f"Pli {rank}", read_permission="people.change_person"
+        )
+    page = backoffice_client.get(person.get_backoffice_url()).text
+    assert page.index("Pli 1") < page.index("Correspondance plus ancienne") < page.index("Pli 0")
 
 
 @pytest.mark.parametrize(

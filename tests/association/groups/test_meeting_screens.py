@@ -108,7 +108,7 @@ def test_detail_page_shows_answers_and_available_actions(backoffice_client):
 
 
 def test_convening_ends_with_one_banner(backoffice_client):
-    meeting = factories.create_group_meeting(factories.create_group())
+    meeting = factories.create_group_meeting()
     factories.create_group_role(meeting.group, factories.create_person(email="durand@chu.invalid"))
     response = backoffice_client.post(action_url(meeting, "convoquer"))
     (banner,) = get_messages(response.wsgi_request)

@@ -1,9 +1,7 @@
 """Tests of the training manager's actions: bulk decisions, messages and registration by telephone."""
 
 import pytest
-import time_machine
 from django.urls import reverse
-from django.utils import timezone
 
 from association.correspondence.models import Correspondence
 from cms.backoffice.roles import Role
@@ -105,9 +103,8 @@ def test_message_reaches_a_status_and_a_workshop_once(manager, site, course):
     context = manager.get(url).context
     assert len(context["mailboxes"]) == 1
     assert [addressee.person.last_name for addressee in context["unreachable"]] == ["Sansadresse"]
-    for minutes in (0, 1):
-        with time_machine.travel(timezone.localtime().replace(hour=12, minute=minutes)):
-            manager.post(url, {"subject": "Salle", "body": "Au premier étage."})
+    for _ in range(2):
+        manager.post(url, {"subject": "Salle", "body": "Au premier étage."})
     queue_pending_messages()
     assert [len(get_emails_to(f"pro{number}@exemple.invalid")) for number in (1, 2, 3)] == [1, 0, 0]
 
