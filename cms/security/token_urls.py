@@ -36,6 +36,7 @@ TOKEN_PATH_PREFIXES = (
     "paiement/facture",
     "paiement/inscription",
     "paiement/retour",
+    "piece-jointe",
     "presence",
     "rejoindre-un-groupe/reponse",
     "rejoindre-un-groupe/suivi",

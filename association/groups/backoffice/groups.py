@@ -12,6 +12,7 @@ from association.groups.backoffice.action_items import ActionItemView, build_act
 from association.groups.backoffice.filters import GroupFilterSet
 from association.groups.backoffice.join_requests import AnswerJoinRequestView, build_join_request_sections
 from association.groups.backoffice.meetings import get_meeting_tone
+from association.groups.backoffice.writing import WriteToGroupView
 from association.groups.models import GroupRole, GroupsPage, StatusPeriod, WorkingGroup
 from association.groups.permissions import can_view_meeting_details
 from association.organisations.models import Organisation
@@ -266,6 +267,7 @@ class GroupViewSet(RecordViewSet):
     search_order = 50
     ordering = ("kind", "order", "name")
     transitions = [ActionItemView, *group_actions.GROUP_ACTION_VIEWS]
+    record_write_view_class = WriteToGroupView
     extra_views = [
         ("proposer/", group_actions.CreateSuggestedGroupsView, "proposer"),
         ("demandes/<int:pk>/", AnswerJoinRequestView, "join_request"),

@@ -17,6 +17,7 @@ from wagtail.admin.widgets import AdminDateInput
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.groups.backoffice.meeting_actions import MEETING_ACTION_VIEWS, PlanMeetingView
+from association.groups.backoffice.writing import WriteToInviteesView
 from association.groups.documents import format_attendance
 from association.groups.models import Decision, GroupMeeting, Invitee, WorkingGroup
 from association.groups.permissions import can_view_meeting_details
@@ -228,6 +229,7 @@ class MeetingViewSet(RecordViewSet):
     search_order = 55
     ordering = ("-starts_at", "-pk")
     transitions = MEETING_ACTION_VIEWS
+    record_write_view_class = WriteToInviteesView
     form_fields = []
     list_display = [
         "title",

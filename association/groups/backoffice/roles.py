@@ -5,6 +5,7 @@ from wagtail.admin.ui.tables import Column
 
 from association.groups.backoffice.filters import RoleFilterSet
 from association.groups.backoffice.role_actions import ROLE_ACTION_VIEWS, AddRoleView
+from association.groups.backoffice.writing import WriteToRolesView
 from association.groups.models import GroupRole
 from association.organisations.models import Organisation
 from cms.backoffice.display import AbsoluteDateColumn, mailto
@@ -63,6 +64,7 @@ class RoleViewSet(RecordViewSet):
     add_label = "Ajouter une personne à un groupe"
     add_view_class = AddRoleView
     inspect_view_class = RoleInspectView
+    write_view_class = WriteToRolesView
     filterset_class = RoleFilterSet
     search_fields = ("person__search_text", "group__name")
     ordering = ("person__search_text", "group__name", "start_on", "pk")

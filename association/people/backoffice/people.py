@@ -426,6 +426,3 @@ class PersonViewSet(CustomColumnsMixin, RecordViewSet):
 
     def can_edit(self, person: Person) -> bool:
         return not person.is_erased
-
-
-people = PersonViewSet()

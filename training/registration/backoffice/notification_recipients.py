@@ -8,7 +8,7 @@ from django import forms
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from cms.mail.counts import describe_email_count
+from cms.mail.counts import describe_planned_emails
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
 from training.registration.services.notifications import needs_phone_call
@@ -30,7 +30,7 @@ def describe_notified_registrants(registrations: QuerySet[Registration]) -> str:
     number = sum(1 for person in people if person.preferred_email is not None)
     if number == 0:
         return "Aucune personne à prévenir par e-mail."
-    return f"{describe_email_count(number)} aux personnes inscrites ou en attente."
+    return f"{describe_planned_emails(number)} aux personnes inscrites ou en attente."
 
 
 def add_notify_field(form: forms.BaseForm, course: Course, advice: str = PROGRAMME_ADVICE) -> forms.BaseForm:

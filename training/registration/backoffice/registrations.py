@@ -23,7 +23,6 @@ from training.registration.backoffice import attendance_views, check_in, session
 from training.registration.backoffice.actions import (
     REGISTRATION_ACTION_VIEWS,
     ReissueCertificateView,
-    WriteToRegistrantsView,
 )
 from training.registration.backoffice.detail_parts import link_to
 from training.registration.backoffice.listing import RegistrationIndexView, get_state_tone
@@ -34,6 +33,7 @@ from training.registration.backoffice.session_views import (
     NotifyChangesView,
     StaffRegistrationView,
 )
+from training.registration.backoffice.writing import WriteToParticipantsView, WriteToParticipantView
 from training.registration.models import Option, Registration
 from training.registration.rules.lifecycle import State
 from training.registration.services.certificates import get_valid_certificate, is_outdated
@@ -196,8 +196,9 @@ class RegistrationViewSet(EventScopeViewSet):
     select_related = ("session__course", "person", "organisation", "profession", "fee", "replaced_by__person")
     ordering = ("-asked_at", "-pk")
     transitions = REGISTRATION_ACTION_VIEWS
+    record_write_view_class = WriteToParticipantView
+    write_view_class = WriteToParticipantsView
     extra_views = (
-        ("ecrire/", WriteToRegistrantsView, "write"),
         ("certificat/<int:pk>/", attendance_views.CertificateDownloadView, "certificate"),
         ("refaire-le-certificat/<int:pk>/", ReissueCertificateView, "certify_again"),
         ("session/<int:pk>/inscrire/", StaffRegistrationView, "sign_up"),

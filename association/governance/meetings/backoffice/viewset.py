@@ -14,6 +14,8 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets import AdminDateInput
 
+from association.correspondence.entry_points import RecordWriteView
+from association.governance.mail_audiences import MEETING_PARTICIPANTS
 from association.governance.meetings.backoffice import actions, approvals, convening, files, minutes
 from association.governance.meetings.backoffice.actions import MeetingActionView
 from association.governance.meetings.backoffice.agenda import EditAgendaView
@@ -116,6 +118,10 @@ def count_participants_per_meeting(rows: QuerySet, meeting_lookup: str) -> Coale
     return Coalesce(Subquery(rows.annotate(number=Count(field, distinct=True)).values("number")), 0)
 
 
+class WriteToParticipantsView(RecordWriteView):
+    audience = MEETING_PARTICIPANTS
+
+
 class MeetingViewSet(RecordViewSet):
     """The viewset of meetings. It has no edit view: a meeting changes only through its actions."""
 
@@ -126,6 +132,7 @@ class MeetingViewSet(RecordViewSet):
     add_view_class = actions.PlanMeetingView
     index_view_class = consultations.MeetingIndexView
     inspect_view_class = consultations.MeetingOrConsultationView
+    record_write_view_class = WriteToParticipantsView
     filterset_class = MeetingFilterSet
     search_fields = ("title", "body__name", "body__short_name")
     search_order = 55
