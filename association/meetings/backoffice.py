@@ -52,8 +52,11 @@ class RecipientListView(NotifyInviteesView):
     """An action whose page lists the recipients, and those who have no e-mail address."""
 
     template_name = "association/meetings/backoffice/recipients.html"
-    #: If false, the page has no button to confirm.
-    can_send = True
+
+    @property
+    def can_send(self) -> bool:
+        """Whether the page has a button to confirm."""
+        return True
 
     def get_context_data(self, **kwargs):
         sections = {}

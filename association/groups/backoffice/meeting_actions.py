@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from django import forms
+from django.db.models import Model
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from wagtail.admin import messages
@@ -132,7 +133,7 @@ class ConveneMeetingView(RecipientListView, BaseNotifyInviteesView):
             return redirect(self.viewset.get_url_name(EditMeetingView.slug), self.object.pk)
         return super().get(request, *args, **kwargs)
 
-    @cached_property
+    @property
     def can_send(self) -> bool:
         return bool(self.addressees)
 
@@ -284,9 +285,10 @@ class PublishMinutesView(HeldMeetingView):
     transition = GroupMeetingAction.PUBLISH
     service = staticmethod(publish_minutes)
     form_class = PublishMinutesForm
+    form: PublishMinutesForm
     success_message = "le compte rendu est publié."
 
-    def perform(self, data: dict[str, Any]) -> GroupMeeting:
+    def perform(self, data: dict[str, Any]) -> Model | None:
         meeting = super().perform(data)
         messages.info(self.request, self.form.notice)
         return meeting

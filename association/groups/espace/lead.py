@@ -116,7 +116,7 @@ class BaseLeadFormView(ServiceFormView):
     A subclass sets the `anchor` of its section on the page.
     """
 
-    form_class = Form
+    form_class: type[Form] = Form
     anchor = ""
 
     def get_success_url(self):

@@ -103,7 +103,7 @@ class EditMeetingView(LeadMeetingActionView):
 
     @transaction.atomic
     def perform(self, data: dict[str, Any]) -> str:
-        result = meetings.change(meeting=self.meeting, user=self.request.user, **data)
+        result = meetings.change(meeting=self.meeting, user=self.person.user, **data)
         if not result:
             return "La réunion est modifiée. Aucun e-mail n’a été envoyé."
         if is_rate_limited(self.request, "group_mailing"):

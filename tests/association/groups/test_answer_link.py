@@ -39,7 +39,8 @@ def links_received(address):
 
 
 def test_email_buttons_open_page_with_answer_preselected(client, durand):
-    received = links_received("durand@chu.invalid")
+    page_link, *received = links_received("durand@chu.invalid")
+    assert "?" not in page_link
     assert len(received) == 3
     for path, label in zip(received, ("Je viens", "Je participe à distance", "Je ne peux pas"), strict=True):
         page = client.get(path).text

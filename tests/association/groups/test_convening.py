@@ -164,9 +164,9 @@ def test_only_date_place_or_link_is_announced_unasked(meeting):
     assert not meetings.change(meeting=meeting, title="Bilan", agenda="Les délais.")
     assert Message.objects.count() == 1
     meetings.change(meeting=meeting, agenda="Le budget", notify=True)
-    assert "Son ordre du jour a été modifié" in Message.objects.latest("pk").text
+    assert "Son ordre du jour a été modifié" in " ".join(Message.objects.latest("pk").text.split())
     meetings.change(meeting=meeting, place="Salle Tarn")
-    text = Message.objects.latest("pk").text
+    text = " ".join(Message.objects.latest("pk").text.split())
     assert "Salle Garonne, ou à distance → Salle Tarn, ou à distance" in text
     assert text.count("→") == 1
     assert meetings.change(meeting=meeting, link="https://visio.exemple.invalid/autre").queued_count == 1

@@ -11,6 +11,7 @@ from cms.core.errors import BusinessRuleError
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.undo import undo
+from cms.mail.models import Message, State
 from tests.association.groups.helpers import create_planned_meeting, get_group_emails, in_days
 from tests.calendar_client import CalendarClient
 from tests.cms.imports.helpers import upload
@@ -69,6 +70,7 @@ def test_import_invites_and_undoing_it_cancels(workspace, meeting):
 @pytest.mark.parametrize(("reason", "remaining"), [("left", 0), ("died", 1)])
 def test_departure_cancels_but_nothing_is_sent_after_a_death(workspace, meeting, reason, remaining):
     meetings.invite(meeting=meeting, person=workspace.paul)
+    Message.objects.update(state=State.SENT)
     for person in (workspace.marc, workspace.paul):
         record_departure(person=person, reason=reason, on=in_days(0))
     assert count_events("marc") == count_events("paul") == remaining

@@ -101,6 +101,7 @@ def test_detail_page_shows_answers_and_available_actions(backoffice_client):
         "Décisions et compte rendu",
         "Modifier la réunion",
         "Inviter une personne",
+        "Retirer un invité",
         "Relancer",
         "Annuler la réunion",
     ]
