@@ -22,6 +22,7 @@ from association.people.models import Person
 from association.people.services.departures import get_email_before_departure
 from cms.links.tokens import PersonalLink
 from cms.mail.calendar import ParticipationStatus
+from cms.mail.identity import cache_identity
 from cms.mail.invitations import Invitation
 from cms.mail.services import queue_email
 
@@ -51,6 +52,7 @@ class MeetingAnswerLink(PersonalLink):
         return self.target.person
 
 
+@cache_identity()
 def send_emails(
     meeting: GroupMeeting,
     invitees: Iterable[Invitee],
