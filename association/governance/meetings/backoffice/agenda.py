@@ -27,7 +27,6 @@ from association.governance.models import AgendaDocument, AgendaItem, ItemKind, 
 from association.governance.votes.backoffice.item_texts import ItemTextsForm, get_model_facts
 from association.governance.votes.rules.model_resolutions import get_model_resolutions
 from association.governance.votes.services import resolutions
-from association.meetings.backoffice import report_emails
 from cms.backoffice.uploaded_documents import MultipleFileInput, clean_uploaded_document
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
@@ -282,7 +281,8 @@ class EditAgendaView(MeetingActionView):
 
     def announce(self) -> str:
         result = agenda_documents.announce_documents(meeting=self.object, user=self.request.user)
-        report_emails(self.request, result)
+        level = messages.WARNING if result.without_email else messages.SUCCESS
+        messages.add_message(self.request, level, f"{result}.")
         return ""
 
     def rename(self) -> str:
