@@ -281,8 +281,10 @@ class EditAgendaView(MeetingActionView):
 
     def announce(self) -> str:
         result = agenda_documents.announce_documents(meeting=self.object, user=self.request.user)
-        level = messages.WARNING if result.without_email else messages.SUCCESS
-        messages.add_message(self.request, level, f"{result}.")
+        if result.without_email:
+            messages.warning(self.request, f"{result}.")
+        else:
+            messages.success(self.request, f"{result}.")
         return ""
 
     def rename(self) -> str:
