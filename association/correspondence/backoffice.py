@@ -107,7 +107,8 @@ class CorrespondenceFileView(CorrespondenceView):
 @organisation_sections.register_section
 def build_correspondence_section(record: Person | Organisation, user: User) -> TableSection | None:
     """Build the section of a record's messages and letters that the user may read."""
-    readable = Correspondence.objects.filter(pk__in=record.correspondence.values("pk")).visible_to(user)
+    relation = "people" if isinstance(record, Person) else "organisations"
+    readable = Correspondence.objects.filter(**{relation: record}).visible_to(user)
     rows = [
         [
             link(row.subject, row.get_backoffice_url()),

@@ -1,5 +1,7 @@
 """The merge steps that move the correspondence of a person or an organisation to the surviving record."""
 
+from operator import attrgetter
+
 from association.merging import registry
 from association.merging.registry import MergeRelation
 from association.merging.steps import drop_duplicates
@@ -13,7 +15,7 @@ for label, table, column in (
         MergeRelation(
             table,
             column,
-            drop_duplicates(lambda row: row.correspondence_id),
+            drop_duplicates(attrgetter("correspondence_id")),
             singular="message ou courrier",
             plural="messages et courriers",
         ),
