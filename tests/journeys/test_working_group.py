@@ -228,7 +228,7 @@ def add_paper_and_reword_agenda(lead, paper: Path) -> None:
 
 
 def answer_by_link(member, invitation, assert_accessible) -> None:
-    member.open(invitation.get_link("Je participe à distance"))
+    member.open(invitation.get_link("Je ne peux pas"))
     member.submit("Envoyer ma réponse")
     member.sees("Questions diverses")
     assert_accessible(member.page, fits=True)
@@ -245,7 +245,7 @@ def answer_from_calendar(member) -> None:
 
 def publish_minutes(lead, minutes: Path, assert_accessible) -> None:
     lead.click("Vérifier les lignes cochées")
-    expect(lead.page.get_by_role("group", name="Marc Petit").get_by_label("À distance")).to_be_checked()
+    expect(lead.page.get_by_role("group", name="Marc Petit").get_by_label("Excusé")).to_be_checked()
     expect(lead.page.get_by_role("group", name="Zoé Faure").get_by_label("Sur place")).to_be_checked()
     lead.click("Sur place")
     assert_accessible(lead.page, fits=True)
