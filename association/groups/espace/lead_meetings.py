@@ -18,6 +18,7 @@ from association.groups.services.attendance import take_attendance
 from association.groups.services.minutes import publish_minutes
 from association.meetings.date_poll_views import DatePollMixin
 from association.meetings.forms import CancelMeetingForm
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.errors import BusinessRuleError
 from cms.security.rate_limits import is_rate_limited
 
@@ -93,6 +94,7 @@ class NotifyInviteesView(LeadMeetingActionView):
 class EditMeetingView(LeadMeetingActionView):
     """The action that changes a meeting. Only a change that sends e-mails counts towards the daily limit."""
 
+    request: AuthenticatedRequest
     form_class = forms.EditMeetingForm
     name = "change"
     anchor = "modifier"
@@ -103,7 +105,7 @@ class EditMeetingView(LeadMeetingActionView):
 
     @transaction.atomic
     def perform(self, data: dict[str, Any]) -> str:
-        result = meetings.change(meeting=self.meeting, user=self.person.user, **data)
+        result = meetings.change(meeting=self.meeting, user=self.request.user, **data)
         if not result:
             return "La réunion est modifiée. Aucun e-mail n’a été envoyé."
         if is_rate_limited(self.request, "group_mailing"):

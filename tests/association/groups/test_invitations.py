@@ -70,7 +70,7 @@ def test_import_invites_and_undoing_it_cancels(workspace, meeting):
 @pytest.mark.parametrize(("reason", "remaining"), [("left", 0), ("died", 1)])
 def test_departure_cancels_but_nothing_is_sent_after_a_death(workspace, meeting, reason, remaining):
     meetings.invite(meeting=meeting, person=workspace.paul)
-    Message.objects.update(state=State.SENT)
+    Message.objects.update(state=State.ACCEPTED)
     for person in (workspace.marc, workspace.paul):
         record_departure(person=person, reason=reason, on=in_days(0))
     assert count_events("marc") == count_events("paul") == remaining
