@@ -134,7 +134,8 @@ def build_older_correspondence_section(record: Person | Organisation, user: User
 
 
 def _get_readable(record: Person | Organisation, user: User) -> QuerySet[Correspondence]:
-    rows = Correspondence.objects.filter(pk__in=record.correspondence.values("pk"))
+    relation = "people" if isinstance(record, Person) else "organisations"
+    rows = Correspondence.objects.filter(**{relation: record})
     return rows.visible_to(user).defer("body", "pending_keys")
 
 

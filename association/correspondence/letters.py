@@ -61,7 +61,10 @@ def file_letter(
         },
     )
     if created:
-        record.correspondence.add(letter)
+        if isinstance(record, Person):
+            letter.people.add(record)
+        else:
+            letter.organisations.add(record)
         store_files(correspondence=letter, files=[file])
         audit.record(record, "correspondence.file_letter", user=user)
     return letter

@@ -1,5 +1,6 @@
 """Back-office views for the actions that e-mail the invitees of a meeting."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -51,6 +52,8 @@ class NotifyInviteesView(TransitionView, EmailReportMixin):
 
     A subclass provides `addressees`, the list of the Addressee objects that the action concerns.
     """
+
+    service: Callable[..., NotificationResult]
 
     def perform(self, data: dict) -> BaseMeeting:
         result = self.service(meeting=self.object, user=self.request.user, **data)
