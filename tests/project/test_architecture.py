@@ -56,7 +56,7 @@ def test_cms_root_contains_only_urls_and_wsgi_modules():
 def test_test_folders_mirror_code_folders():
     folders = {path.parent.relative_to(ROOT / "tests") for path in list_sources("tests/*/test_*.py")}
     without_code = {str(folder) for folder in folders if not (ROOT / folder).is_dir()}
-    assert without_code == {"browser", "project", "spreadsheets"}
+    assert without_code == {"browser", "journeys", "project", "spreadsheets"}
 
 
 def test_rules_import_only_pure_django_modules():

@@ -24,7 +24,7 @@ from cms.mail.calendar import MEDIA_TYPE, build_calendar
 from cms.mail.identity import get_current_identity
 
 #: How long past events stay in the feed.
-PAST_PERIOD = timedelta(days=92)
+PAST_PERIOD = timedelta(days=366)
 MAX_LISTED_EVENTS = 15
 
 
