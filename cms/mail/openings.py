@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from django.core.exceptions import ValidationError
 from django.template.defaultfilters import linebreaks_filter, urlize
 
 if TYPE_CHECKING:
@@ -14,6 +16,7 @@ if TYPE_CHECKING:
 #: The invented recipient of the previews.
 SAMPLE_NAME = "Dr Camille Exemple"
 SAMPLE_ORGANISATION = "Clinique Exemple"
+MERGE_FIELD_PATTERN = re.compile(r"\{[^{}]{1,40}\}")
 
 
 @dataclass(frozen=True)
@@ -47,6 +50,15 @@ def get_editable_openings(user: User) -> list[str]:
 
 def can_edit_openings(user: User) -> bool:
     return bool(get_editable_openings(user))
+
+
+def validate_opening(text: str) -> None:
+    """Raise ValidationError if a text repeats the greeting, or has a merge field, which nothing fills in."""
+    if text.casefold().startswith("bonjour"):
+        raise ValidationError("Retirez « Bonjour » : l’e-mail commence déjà par saluer son destinataire.")
+    field = MERGE_FIELD_PATTERN.search(text)
+    if field:
+        raise ValidationError(f"Retirez « {field[0]} » : ce texte est le même pour tous les destinataires.")
 
 
 def format_opening(text: str) -> str:

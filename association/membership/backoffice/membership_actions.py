@@ -167,17 +167,7 @@ class RefuseMembershipView(MembershipEventView):
             "La candidature est close ; l’organisation pourra en déposer une autre.",
             REPRESENTATION_ENDS_NOTICE,
             self.describe_email(),
-            self.describe_welcome(),
         ]
-
-    def describe_welcome(self) -> str:
-        recipient = signing.get_signing_recipient(self.object)
-        if recipient is None:
-            return "Aucune adresse e-mail n’est connue : l’e-mail de bienvenue ne sera pas envoyé."
-        return (
-            f"Un e-mail de bienvenue sera envoyé à {recipient.name}, {recipient.address}, sauf si "
-            f"l’admission date de plus de {admissions.MAX_WELCOME_DELAY_DAYS} jours."
-        )
 
     def describe_email(self) -> str:
         application = getattr(self.object, "application", None)

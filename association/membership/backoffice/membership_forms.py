@@ -198,6 +198,10 @@ class ApplicationForm(forms.Form):
             'Si elle n’est pas dans la liste, <a href="{}">créez d’abord sa fiche</a>.',
             reverse("organisation:add"),
         )
+        self.fields["college"].help_text = format_html(
+            'S’il n’est pas dans la liste, <a href="{}">créez d’abord ce collège</a>.',
+            reverse("college:add"),
+        )
 
 
 class SignatureForm(forms.Form):
@@ -220,6 +224,10 @@ class SignatureForm(forms.Form):
     def __init__(self, *args, membership, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["text"].queryset = FoundingText.objects.exclude(signatures__membership=membership)
+        self.fields["text"].help_text = format_html(
+            'S’il n’est pas dans la liste, <a href="{}">ajoutez d’abord ce texte</a>.',
+            reverse("foundingtext:add"),
+        )
 
     def clean(self):
         data = super().clean()

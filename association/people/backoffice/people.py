@@ -250,7 +250,7 @@ class PersonInspectView(RecordInspectView):
             for affiliation in self.affiliations
         ]
         headings = ["Organisation", "Fonction", "Depuis", "Jusqu’au", "Confirmée le"]
-        return TableSection("Postes", headings, rows, "Aucune.", tab=SUMMARY_TAB)
+        return TableSection("Postes", headings, rows, "Aucun.", tab=SUMMARY_TAB)
 
     def declarations_section(self) -> TableSection:
         rows = [

@@ -42,6 +42,12 @@ class EmailOpeningsView(ConcurrentEditsMixin, WagtailAdminTemplateMixin, FormVie
         widgets: dict[str, Any] = {name: forms.Textarea(attrs={"rows": 4}) for name in names}
         return forms.modelform_factory(NetworkSettings, fields=names, widgets=widgets)
 
+    def get_form(self, form_class: type[forms.BaseForm] | None = None) -> forms.BaseForm:
+        form = super().get_form(form_class)
+        for name in openings.get_editable_openings(self.request.user):
+            form.fields[name].validators.append(openings.validate_opening)
+        return form
+
     def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"instance": NetworkSettings.current()}
 

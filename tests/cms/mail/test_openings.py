@@ -71,3 +71,17 @@ def test_sending_screen_links_to_its_opening(staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     page = client.get(reverse("membership:admit", args=[factories.create_candidate().pk]))
     assert f"{URL}#welcome_opening" in page.text
+
+
+def test_refusal_promises_no_welcome(staff_client):
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    page = client.get(reverse("membership:refuse", args=[factories.create_candidate().pk]))
+    assert "bienvenue" not in " ".join(page.context["consequences"])
+
+
+def test_second_greeting_and_merge_field_are_refused(staff_client):
+    texts = {"welcome_opening": "Bonjour à tous,", "dues_call_opening": "Merci, {prénom}."}
+    page = staff_client(Role.NETWORK_ADMINISTRATOR).post(URL, texts)
+    assert "commence déjà par saluer" in page.text
+    assert "le même pour tous" in page.text
+    assert NetworkSettings.current().welcome_opening == ""
