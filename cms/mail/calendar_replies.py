@@ -27,6 +27,7 @@ from cms.mail.models import Message, get_reference
 from cms.mail.plain_text import html_to_plain_text
 from cms.mail.rules import to_envelope_address
 from cms.mail.services import extract_email_address, queue_email
+from cms.security.token_urls import redact_tokens
 
 ORGANISER_ADDRESS_PATTERN = re.compile(r"\+agenda\.([0-9a-f]{24})@")
 RECIPIENT_HEADERS = ("To", "Cc", "Delivered-To", "X-Original-To")
@@ -151,16 +152,21 @@ def _record_answer(reply: CalendarReply, messages: list[Message]) -> None:
 def _forward(
     email: Email, raw: bytes, message: Message, reply: CalendarReply | None = None, reason: str = ""
 ) -> bool:
-    """Pass the text of an e-mail to the organiser, once, and return whether nothing was left behind."""
+    """Pass the text of an e-mail to the organiser, once, and return whether nothing was left behind.
+
+    A reply often quotes the invitation, so its personal links are removed.
+    """
     since = timezone.now() - timedelta(days=1)
     forwards = Message.objects.filter(related_record=get_reference(message), created_at__gt=since)
     if forwards.count() >= MAX_FORWARDS_PER_DAY:
         return False
     sender = _get_sender(email)
     has_files = _has_files(email)
+    organiser = message.reply_to or message.invitation.get("forward_to", "")
+    text = reply.comment if reply else _get_body(email)
     queue_email(
         kind="outbox.invitation_reply",
-        to=to_envelope_address(extract_email_address(message.reply_to)) or get_network_organiser().email,
+        to=to_envelope_address(extract_email_address(organiser)) or get_network_organiser().email,
         template="cms/mail/emails/invitation_reply.html",
         context={
             "invitation": message,
@@ -168,7 +174,7 @@ def _forward(
             "reply": reply,
             "status": STATUS_LABELS.get(reply.status) if reply else None,
             "reason": reason,
-            "text": reply.comment if reply else _get_body(email),
+            "text": redact_tokens(text.replace("\r\n", "\n")),
             "has_files": has_files,
         },
         related_record=message,

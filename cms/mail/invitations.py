@@ -27,6 +27,7 @@ class Invitation:
         organiser: The person who reads the replies.
         status: The answer that the recipient has given, if it still stands.
         record: The row that takes the recipient's answer, if a reply can give it.
+        sets_reply_to: False if the organiser must not see the e-mail's links, which a direct reply quotes.
     """
 
     event: CalendarEvent
@@ -34,6 +35,7 @@ class Invitation:
     attendee_name: str = ""
     status: ParticipationStatus = ParticipationStatus.NEEDS_ACTION
     record: Model | None = None
+    sets_reply_to: bool = True
 
 
 class MeetingRequest(NamedTuple):
@@ -91,6 +93,7 @@ def prepare_meeting_request(invitation: Invitation, address: str) -> MeetingRequ
         "event_sequence": event.sequence,
         "digest": _make_digest(event),
         "organiser": list(organiser),
+        "forward_to": invitation.organiser.email,
         "record": get_reference(invitation.record) if invitation.record else "",
     }
     # Without the method parameter, Outlook treats the file as an ordinary attachment (RFC 6047 §2.4).

@@ -123,7 +123,8 @@ def queue_raw_email(
             AttachmentFile(calendar.FILE_NAME, request.content_type, request.content),
             *attachments,
         ]
-        reply_to = reply_to or invitation.organiser.email
+        if invitation.sets_reply_to:
+            reply_to = reply_to or invitation.organiser.email
         invitation_fields = {"invitation_key": request.key, "invitation": request.details}
     is_secret = message_kind.is_secret or has_personal_link(text, html, *map(_get_calendar_text, attachments))
     recipient_type = ContentType.objects.get_for_model(recipient) if recipient else None
@@ -167,6 +168,11 @@ def queue_raw_email(
     elif not (is_mail_kind_available(kind) or message_kind.is_security_warning):
         return cancel(message=message, user=None)
     return message
+
+
+def has_reached_daily_limit(kind: str, address: str) -> bool:
+    """Return whether one more e-mail of a kind to an unverified address would be rejected."""
+    return _count_recent_messages(kind, address) >= rules.MAX_UNVERIFIED_EMAILS_PER_DAY
 
 
 def _count_recent_messages(kind: str, address: str) -> int:

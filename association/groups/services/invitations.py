@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from association.groups.services import recipients
-from association.groups.services.meeting_emails import send_emails
+from association.groups.services.meeting_emails import get_withdrawal_email, send_emails
 from association.meetings.emails import NotificationResult
 from cms.core import audit
 
@@ -48,10 +48,16 @@ def sync_meeting_invitations(*, meeting: GroupMeeting, user: User | None = None)
 def withdraw_invitations(
     *, meeting: GroupMeeting, invitees: list[Invitee], user: User | None = None
 ) -> NotificationResult:
-    """Delete invitees of a locked meeting and, if they await it, cancel it in their calendars."""
+    """Delete invitees of a locked meeting and, if they await it, cancel it in their calendars.
+
+    A mailbox keeps the meeting while anybody who uses it is invited.
+    """
     result = NotificationResult(meeting)
     if invitees and meeting.is_awaited:
-        result = send_emails(meeting, invitees, "invitation_withdrawn", occasion="once", withdrawn=True)
+        remaining = recipients.get_invited(meeting).exclude(pk__in=[row.pk for row in invitees])
+        kept_addresses = {row.person.preferred_email for row in remaining} - {None}
+        to_notify = [row for row in invitees if get_withdrawal_email(row.person) not in kept_addresses]
+        result = send_emails(meeting, to_notify, "invitation_withdrawn", occasion="once", withdrawn=True)
     for invitee in invitees:
         _log(meeting, "groups.withdraw_invitation", invitee, user)
         invitee.delete()

@@ -21,9 +21,9 @@ from association.meetings.emails import (
 from association.people.models import Person
 from association.people.services.departures import get_email_before_departure
 from cms.links.tokens import PersonalLink
-from cms.mail.calendar import ParticipationStatus
+from cms.mail.calendar import CalendarUser, ParticipationStatus
 from cms.mail.identity import cache_identity
-from cms.mail.invitations import Invitation
+from cms.mail.invitations import Invitation, get_network_organiser
 from cms.mail.services import queue_email
 
 #: The link expires this long after the meeting, because a group often reuses its videoconference URL.
@@ -52,6 +52,28 @@ class MeetingAnswerLink(PersonalLink):
         return self.target.person
 
 
+def get_group_organiser(meeting: GroupMeeting) -> CalendarUser:
+    """Return who reads the replies: the creator while a member or on the staff, a lead, or the network."""
+    roles = GroupRole.objects.active(timezone.localdate()).excluding_guests().filter(group=meeting.group_id)
+    creator = meeting.created_by
+    if creator and creator.is_active:
+        is_member = roles.filter(person__user=creator).exists()
+        if is_member or creator.has_perm("groups.change_groupmeeting"):
+            return get_organiser(meeting)
+    leads = roles.filter(role=GroupRole.Role.LEAD).select_related("person")
+    for lead in leads.order_by("start_on", "pk"):
+        if email := lead.person.preferred_email:
+            return CalendarUser(str(lead.person), email)
+    return get_network_organiser()
+
+
+def get_withdrawal_email(person: Person) -> str | None:
+    """Return the address for a calendar cancellation, which even somebody who left the profession gets."""
+    if person.departure_reason == Person.DepartureReason.LEFT:
+        return get_email_before_departure(person)
+    return person.preferred_email
+
+
 @cache_identity()
 def send_emails(
     meeting: GroupMeeting,
@@ -71,12 +93,10 @@ def send_emails(
     """
     result = NotificationResult(meeting)
     event = get_calendar_event(meeting, withdrawn=withdrawn)
-    organiser = get_organiser(meeting)
+    organiser = get_group_organiser(meeting)
     documents = list(meeting.documents.all())
     for invitee in invitees:
-        email = invitee.person.preferred_email
-        if withdrawn and invitee.person.departure_reason == Person.DepartureReason.LEFT:
-            email = get_email_before_departure(invitee.person)
+        email = get_withdrawal_email(invitee.person) if withdrawn else invitee.person.preferred_email
         if not email:
             result.without_email.append(invitee.person)
             continue

@@ -30,7 +30,10 @@ class RecordDepartureView(TransitionView):
     success_message = "tout a pris fin."
     template_name = "association/people/backoffice/departure.html"
     consequences = [
-        "Les éléments ci-dessous prennent fin à cette date. La personne ne reçoit plus aucun e-mail.",
+        (
+            "Les éléments ci-dessous prennent fin à cette date. La personne ne reçoit plus aucun e-mail, "
+            "sauf, en cas de départ, ceux qui retirent de son agenda les réunions à venir."
+        ),
         (
             "Exception : si elle représente un adhérent ou occupe un siège, "
             "un avis de fin de fonctions, sans "

@@ -1,6 +1,6 @@
 """The two links of a person's calendar: who is offered them, and their revocation."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Self
 
 from django.db import transaction
@@ -20,6 +20,8 @@ class CalendarPageLink(RevocableLink[Person]):
 
     purpose = "people.calendar"
     url_name = "personal_calendar"
+    #: The link is in every invitation, which people quote and forward.
+    max_age: timedelta | None = timedelta(days=30)
 
     @classmethod
     def get_queryset(cls) -> QuerySet[Person]:
@@ -34,6 +36,7 @@ class CalendarFeedLink(CalendarPageLink):
 
     purpose = "people.calendar_feed"
     url_name = "personal_calendar_feed"
+    max_age = None
 
     @classmethod
     def get_revocations(cls, target_id: int) -> QuerySet[Revocation]:

@@ -4,17 +4,22 @@ from datetime import timedelta
 
 import pytest
 from django.core.files.base import ContentFile
+from django.utils import timezone
 
 from association.governance.meetings.backoffice.next_meetings import get_next_meetings_panel
 from association.governance.meetings.services import agenda_documents, answers, convocation, roll_updates
+from association.governance.meetings.services.email_batches import send_convocations
 from association.governance.meetings.services.rescheduling import move_meeting
 from association.governance.models import Body, Mandate
 from association.membership.representatives.models import Representative
+from association.people.services.departures import record_departure
+from cms.mail import bounces
 from cms.mail.models import Message
+from cms.mail.personal_links import has_personal_link
 from tests.association.governance import factories
 from tests.association.governance.backoffice_helpers import meeting_action_url
-from tests.calendar_client import CalendarClient
-from tests.factories import create_person
+from tests.calendar_client import CalendarClient, get_forwards, use_mailbox
+from tests.factories import UserFactory, create_person
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -121,3 +126,37 @@ def test_late_documents_are_announced_once_and_on_request(meeting, secretary_cli
     assert "déjà été annoncés" in secretary_client.post(url, {"operation": "announce"}).text
     assert "Budget" in sent.get().text
     assert "Litige" not in sent.get().text
+
+
+def test_replies_do_not_give_the_organiser_a_personal_link(meeting, member, settings):
+    use_mailbox(settings)
+    meeting.created_by = UserFactory()
+    meeting.save()
+    Representative.objects.filter(person=member.person).update(person=create_person(email=SUCCESSOR))
+    roll_updates.update_all_invitations()
+    sent = Message.objects.get(address=SUCCESSOR)
+    assert has_personal_link(sent.text)
+    assert sent.reply_to == ""
+    [event] = CalendarClient.from_outbox(SUCCESSOR).events
+    bounces.record_reply(f"From: {SUCCESSOR}\nTo: {event.organiser}\n\nJe viens.\n{sent.text}".encode())
+    forward = get_forwards().get(address=meeting.created_by.email)
+    assert "Je viens." in forward.text
+    assert not has_personal_link(forward.text, forward.html)
+
+
+@pytest.mark.parametrize(("reason", "invited"), [("left", set()), ("died", {HOLDER})])
+def test_departure_cancels_the_event_except_after_a_death(member, reason, invited):
+    Message.objects.update(state="accepted")
+    record_departure(person=member.person, reason=reason, on=timezone.localdate())
+    roll_updates.update_all_invitations()
+    assert get_invited() == invited
+
+
+def test_upgrade_writes_only_to_a_predecessor_who_still_has_the_event(meeting, member):
+    Representative.objects.filter(person=member.person).update(person=create_person(email=SUCCESSOR))
+    send_convocations(meeting, [member])
+    count = Message.objects.update(invitation_key="", invitation={})
+    roll_updates.update_all_invitations()
+    roll_updates.update_all_invitations()
+    assert Message.objects.count() == count + 1
+    assert get_invited() == {SUCCESSOR}

@@ -21,7 +21,7 @@ def meeting(db, settings):
     use_mailbox(settings)
     group = factories.create_working_group()
     factories.create_group_role(group, factories.create_person(email=EVA), "member")
-    planned = factories.create_group_meeting(group, user=factories.UserFactory())
+    planned = factories.create_group_meeting(group, user=factories.UserFactory(is_superuser=True))
     meetings.convene(meeting=planned)
     return planned
 

@@ -5,16 +5,19 @@ from datetime import timedelta
 import pytest
 
 from association.groups.services import meetings
+from association.groups.services.meeting_emails import get_group_organiser
 from association.groups.services.roles import roles
 from association.people.services.departures import cancel_departure, record_departure
 from cms.core.errors import BusinessRuleError
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.undo import undo
+from cms.mail.invitations import get_network_organiser
 from cms.mail.models import Message, State
 from tests.association.groups.helpers import create_planned_meeting, get_group_emails, in_days
 from tests.calendar_client import CalendarClient
 from tests.cms.imports.helpers import upload
+from tests.factories import create_group_role, create_person
 
 pytestmark = pytest.mark.django_db
 
@@ -90,3 +93,21 @@ def test_guest_can_be_removed_until_they_become_a_member(workspace, meeting):
     with pytest.raises(BusinessRuleError, match="extérieurs au groupe"):
         meetings.remove_guest(meeting=meeting, guest=meeting.invitees.get(person=workspace.paul))
     assert count_events("paul") == 1
+
+
+def test_shared_mailbox_keeps_the_meeting_until_its_last_invitee_leaves(workspace):
+    colleague = create_group_role(workspace.group, create_person(email="marc@essais.invalid"))
+    create_planned_meeting(workspace.group)
+    roles.end(row=colleague, on=in_days(2))
+    assert count_events("marc") == 1
+    roles.end(row=workspace.member, on=in_days(2))
+    assert count_events("marc") == 0
+
+
+def test_replies_go_to_the_creator_then_a_lead_then_the_network(workspace, meeting):
+    meeting.created_by = workspace.marc.user
+    assert get_group_organiser(meeting).email == "marc@essais.invalid"
+    workspace.member.delete()
+    assert get_group_organiser(meeting).email == "anne@essais.invalid"
+    workspace.lead.delete()
+    assert get_group_organiser(meeting) == get_network_organiser()

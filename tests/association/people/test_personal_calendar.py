@@ -29,6 +29,7 @@ from tests.association.governance import factories as governance_factories
 from tests.association.groups.helpers import create_planned_meeting
 from tests.calendar_client import CalendarClient
 from tests.care import factories as care_factories
+from tests.clock import advance_clock
 from tests.cms.backoffice.helpers import get_html
 from tests.public_site import make_site
 from tests.queries import count_page_queries
@@ -221,3 +222,11 @@ def test_espace_leads_to_the_same_pages(client, anne):
     board = care_factories.create_entry()
     page = client.get(reverse("espace_follow_board"), {"rcp": board.pk}, follow=True)
     assert f'value="{board.pk}" selected' in page.text
+
+
+def test_page_link_expires_and_the_feed_does_not(client, anne):
+    page_path = CalendarPageLink(anne).path
+    feed_path = get_feed_path(anne)
+    advance_clock(timezone.now() + timedelta(days=31))
+    assert "prochaine invitation" in client.get(page_path).text
+    assert client.get(feed_path).status_code == 200

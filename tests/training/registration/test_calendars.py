@@ -4,13 +4,17 @@ from datetime import timedelta
 
 import pytest
 
+from association.people.models import PersonEmail
+from cms.mail.models import Message
 from tests.calendar_client import CalendarClient
 from tests.clock import advance_clock
 from tests.training.factories import create_two_day_session
 from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import CourseSession
 from training.catalogue.services import update_session_dates
+from training.registration.rules.changes import must_be_announced
 from training.registration.services import cancelling, changes, replacing
+from training.registration.services.notifications import send_registration_email
 
 pytestmark = pytest.mark.django_db
 
@@ -66,3 +70,27 @@ def test_second_day_moved_after_the_first_is_announced(session):
     advance_clock(update_session_dates(session).sittings[0].ends_at)
     assert changes.notify_all_session_changes() == 1
     assert get_starts() == get_session_starts()
+
+
+def test_days_share_the_daily_limit_of_the_email_that_they_go_with(session, monkeypatch):
+    monkeypatch.setattr("cms.mail.rules.MAX_UNVERIFIED_EMAILS_PER_DAY", 1)
+    monkeypatch.setattr(PersonEmail, "is_unverified_third_party", True)
+    [registration] = register_people(session, create_professional())
+    assert get_starts() == get_session_starts()
+    cancelling.cancel(registration=registration, reason="work")
+    assert get_starts() == []
+    register_people(session, registration.person)
+    assert get_starts() == []
+
+
+def test_reminder_comes_alone_even_if_the_outbox_knows_no_day(session):
+    [registration] = register_people(session, create_professional())
+    Message.objects.all().delete()
+    send_registration_email(registration, "reminder", "once", days=2)
+    assert Message.objects.get().kind == "registration.reminder"
+
+
+@pytest.mark.parametrize(("room", "is_announced"), [("Salle A", False), ("Salle B", True)])
+def test_moved_workshop_is_announced_from_a_snapshot_without_schedules(room, is_announced):
+    now = {"workshops": {"1": room}, "workshop_schedules": {"1": f"None None {room}"}}
+    assert must_be_announced({"workshops": {"1": "Salle A"}}, now, ["1"]) == is_announced

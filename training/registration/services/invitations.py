@@ -98,13 +98,7 @@ def get_invitations(registration: Registration, previous_snapshot: dict | None =
     ]
 
 
-def send_day_invitation(
-    registration: Registration,
-    invitation: Invitation,
-    *,
-    to: str,
-    is_unverified: bool,
-) -> None:
+def send_day_invitation(registration: Registration, invitation: Invitation, *, to: str) -> None:
     """Queue the e-mail of a day other than the first, unless the person's calendar has it right already."""
     if is_up_to_date(invitation.event, to):
         return
@@ -112,7 +106,6 @@ def send_day_invitation(
     queue_email(
         kind="registration.day",
         to=to,
-        has_unverified_recipient=is_unverified,
         template="training/registration/emails/day.html",
         context={"event": invitation.event, "person": registration.person, "day": day},
         recipient=registration.person,

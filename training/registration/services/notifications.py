@@ -20,7 +20,7 @@ from django_tasks import task
 from association.people.models import PersonEmail
 from cms.core.french import format_list
 from cms.mail.identity import cache_identity
-from cms.mail.services import queue_email
+from cms.mail.services import has_reached_daily_limit, queue_email
 from cms.ops.jobs.recovery import resumable
 from cms.reminders import get_due_reminder
 from training.billing.models import Fee
@@ -43,6 +43,8 @@ if TYPE_CHECKING:
 NOTIFIED_STATES = State.upcoming() | State.withdrawn()
 #: The e-mails that confirm the seat, place and dates. The first one sent counts as the « convocation ».
 CONVOCATION_TEMPLATES = (State.CONFIRMED, "reminder")
+#: The e-mails that announce a new seat, a lost one or a change. The other days are sent only with these.
+TEMPLATES_WITH_DAYS = (State.CONFIRMED, State.CANCELLED, "moved")
 #: A notification that is still unsent this long after the change is sent by the scheduled job.
 NOTIFICATION_RETRY_DELAY = timedelta(minutes=2)
 
@@ -158,10 +160,14 @@ def send_registration_email(
     if template in CONVOCATION_TEMPLATES:
         Registration.objects.filter(pk=registration.pk, convened_at=None).update(convened_at=timezone.now())
     invitations = get_invitations(registration, previous_snapshot)
-    for invitation in invitations[1:]:
-        send_day_invitation(registration, invitation, to=email.address, is_unverified=is_unverified)
+    kind = f"registration.{template}"
+    # The days share the limit of the e-mail that they go with, so that a long course arrives whole.
+    is_withheld = is_unverified and has_reached_daily_limit(kind, email.address)
+    if template in TEMPLATES_WITH_DAYS and not is_withheld:
+        for invitation in invitations[1:]:
+            send_day_invitation(registration, invitation, to=email.address)
     return queue_email(
-        kind=f"registration.{template}",
+        kind=kind,
         to=email.address,
         has_unverified_recipient=is_unverified,
         template=f"training/registration/emails/{template}.html",

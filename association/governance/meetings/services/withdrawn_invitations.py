@@ -31,16 +31,20 @@ def withdraw_invitations(meeting: Meeting) -> None:
     addresses = {recipient.email for recipient in expected}
     people = {recipient.person for recipient in expected}
     for address, message in get_latest_invitations(meeting).items():
-        if address in addresses or message.invitation["method"] == "CANCEL":
+        if address in addresses or message.invitation.get("method") == "CANCEL":
             continue
         person = get_record_or_successor(Person.objects.not_erased(), message.recipient_id or 0)
-        if person and person not in people and not person.departed_on:
+        if person is None or person.departure_reason == Person.DepartureReason.DIED:
+            continue
+        if person.departed_on or person not in people:
             _send_cancellation(meeting, person, message)
 
 
 def _send_cancellation(meeting: Meeting, person: Person, request: Message) -> None:
     # The place and the video link may have changed since the person left.
     event = replace(get_calendar_event(meeting, withdrawn=True), place="", url="", description="")
+    if not request.invitation:  # Version 1.1 did not record the SEQUENCE that this one must exceed.
+        event = replace(event, sequence=event.sequence + 1)
     queue_email(
         kind="governance.invitation_withdrawn",
         to=request.address,
