@@ -47,9 +47,13 @@ class Addressee:
         return self.person.formal_name if self.person else ""
 
     @property
+    def public_label(self) -> str:
+        """Who they are, without the role, which is meant for the writer alone."""
+        return ", ".join(str(part) for part in (self.name, self.organisation) if part)
+
+    @property
     def label(self) -> str:
-        parts = [self.name, self.organisation, self.role]
-        return ", ".join(str(part) for part in parts if part)
+        return ", ".join(part for part in (self.public_label, self.role) if part)
 
     @property
     def obstacle(self) -> str:

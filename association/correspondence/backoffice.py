@@ -136,7 +136,7 @@ def build_older_correspondence_section(record: Person | Organisation, user: User
 def _get_readable(record: Person | Organisation, user: User) -> QuerySet[Correspondence]:
     relation = "people" if isinstance(record, Person) else "organisations"
     rows = Correspondence.objects.filter(**{relation: record})
-    return rows.visible_to(user).defer("body", "pending_keys")
+    return rows.visible_to(user).select_related("author").defer("body", "pending_keys")
 
 
 def _build_rows(record: Person | Organisation, rows: QuerySet[Correspondence]) -> list[list[str]]:
@@ -145,7 +145,7 @@ def _build_rows(record: Person | Organisation, rows: QuerySet[Correspondence]) -
             link(row.subject, row.get_backoffice_url()),
             french_date(row.dated_on),
             row.get_kind_display(),
-            row.author_name,
+            row.author_label,
             _link_to_deletion(record, row),
         ]
         for row in rows

@@ -81,7 +81,8 @@ class FileLetterView(TransitionView):
     success_message = "le courrier est classé."
     consequences = [
         "Seules les personnes qui peuvent modifier cette fiche verront ce courrier.",
-        "Il est effacé au terme de la durée de conservation des messages, trois ans par défaut.",
+        "Il est conservé trois ans, sauf si le réseau a fixé une autre durée, puis effacé : archivez "
+        "ailleurs un contrat.",
         "Ne classez aucun courrier qui concerne un patient.",
     ]
 

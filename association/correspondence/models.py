@@ -77,6 +77,11 @@ class Correspondence(models.Model):
         return self.subject
 
     @property
+    def author_label(self) -> str:
+        """The author's name, or the address of an account that has none."""
+        return self.author_name or (self.author.email if self.author else "")
+
+    @property
     def files(self) -> models.QuerySet[Attachment]:
         """The attached and the linked files. Their content is read on demand."""
         return Attachment.objects.filter(related_record=get_reference(self)).defer("content")

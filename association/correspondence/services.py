@@ -56,8 +56,11 @@ class Draft:
 
 
 @transaction.atomic
-def send_message(*, draft: Draft, user: User) -> Correspondence:
+def send_message(*, draft: Draft, user: User, audit_data: dict[str, object] | None = None) -> Correspondence:
     """Store a message, and leave its e-mails to the worker. A repeated submission returns the first message.
+
+    Args:
+        audit_data: Identifiers to add to the entry of the audit log.
 
     Raises:
         BusinessRuleError: None of the addressees can be reached.
@@ -66,7 +69,8 @@ def send_message(*, draft: Draft, user: User) -> Correspondence:
         raise BusinessRuleError(NO_RECIPIENT_ERROR)
     message, created = _store_draft(draft, user, Correspondence.Kind.SENT)
     if created:
-        audit.record(message, "correspondence.send", user=user, data={"records": len(draft.keys)})
+        data = {"records": len(draft.keys), **(audit_data or {})}
+        audit.record(message, "correspondence.send", user=user, data=data)
         queue_message_emails.enqueue(message.pk)
     return message
 

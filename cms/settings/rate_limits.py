@@ -42,7 +42,7 @@ ACCOUNT_RATE_LIMITS = {
     "own_interest_declaration": "10/d/user",
     "read_own_data": "10/m/user",
     "export_list": "200/d/user",
-    "group_mailing": "30/d/user",
+    "group_mailing": "60/d/user",
     "group_add_member": "60/d/user",
     "group_document": "40/d/user",
     "board_handover": "30/d/key",

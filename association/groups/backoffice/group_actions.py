@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from association.groups.join_forms import NameField
 from association.groups.models import StatusPeriod, WorkingGroup
+from association.groups.rules.address_lists import parse_entry
 from association.groups.rules.periods import SOURCE_STATUSES, StatusAction
 from association.groups.services import groups
 from association.groups.services.colleagues import Colleague, find_email_owner
@@ -24,7 +25,7 @@ DECISION_HELP = "Instance, date et numéro. Exemple : « Conseil d’administr
 
 
 class CreateGroupForm(forms.ModelForm):
-    lead_email = forms.EmailField(
+    lead_email = forms.CharField(
         label="Adresse e-mail de l’animateur",
         max_length=254,
         required=False,
@@ -44,15 +45,23 @@ class CreateGroupForm(forms.ModelForm):
         fields = ["name", "kind", "tumour_site", "mission", "is_published"]
         widgets = {"mission": forms.Textarea(attrs={"rows": 3})}
 
+    def clean_lead_email(self) -> Colleague:
+        """Return the address, with the name that may have been pasted with it."""
+        address, last_name, first_name = parse_entry(self.cleaned_data["lead_email"])
+        email = canonical_email(forms.EmailField(required=False).clean(address))
+        name_field = self.fields["lead_last_name"]
+        return Colleague(email, name_field.clean(last_name), name_field.clean(first_name))
+
     def clean(self) -> dict[str, Any]:
         """Replace the three fields of the lead with `lead`, which is None if they are empty."""
         super().clean()
         data = self.cleaned_data
         if self.errors:
             return data
-        lead = Colleague(
-            canonical_email(data.pop("lead_email")), data.pop("lead_last_name"), data.pop("lead_first_name")
-        )
+        pasted = data.pop("lead_email")
+        last_name = data.pop("lead_last_name") or pasted.last_name
+        first_name = data.pop("lead_first_name") or pasted.first_name
+        lead = Colleague(pasted.email, last_name, first_name)
         if not lead.email:
             if lead.last_name or lead.first_name:
                 raise forms.ValidationError({"lead_email": "Indiquez l’adresse e-mail de l’animateur."})

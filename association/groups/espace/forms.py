@@ -1,5 +1,7 @@
 """Forms for the lead of a group: documents and members."""
 
+from typing import Any
+
 from django import forms
 from django.core.exceptions import ValidationError
 
@@ -7,6 +9,7 @@ from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE, fi
 from association.groups.forms import AttendanceForm, EndRoleForm
 from association.groups.join_forms import NameField
 from association.groups.models import GroupRole
+from association.groups.rules.address_lists import parse_entry, split_entries
 from association.groups.services.colleagues import Colleague
 from association.people.models import Person
 from cms.backoffice.uploaded_documents import clean_uploaded_document
@@ -16,6 +19,7 @@ from cms.core.dated import today
 Role = GroupRole.Role
 #: The roles that a lead may assign. Only the coordination team appoints a lead.
 ASSIGNABLE_ROLES = (Role.MEMBER, Role.EXPERT, Role.PATIENT_REPRESENTATIVE)
+MAX_PASTED_ENTRIES = 60
 PERSON_LOOKUP_LABEL = "Adresse e-mail ou n° RPPS"
 
 
@@ -48,6 +52,12 @@ class UploadDocumentForm(forms.Form):
         return clean_uploaded_document(self.cleaned_data["file"])
 
 
+class NewcomerNameField(NameField):
+    """A last name, whose label says when it is needed instead of « facultatif »."""
+
+    required_when = "obligatoire pour une personne inconnue du réseau"
+
+
 class PersonLookupForm(forms.Form):
     """A form whose `person` is found by e-mail address or RPPS number or, given a name, is a Colleague.
 
@@ -58,10 +68,13 @@ class PersonLookupForm(forms.Form):
     person = forms.CharField(
         label=PERSON_LOOKUP_LABEL,
         max_length=254,
-        help_text="Pour une personne inconnue du réseau, indiquez son adresse e-mail et son nom.",
+        help_text="Vous pouvez coller le nom et l’adresse ensemble, depuis votre messagerie.",
     )
     first_name = NameField("Prénom", required=False)
-    last_name = NameField("Nom", required=False)
+    last_name = NewcomerNameField("Nom", required=False)
+
+    #: Whether `person` is a Colleague, who will be looked up among everybody on file.
+    names_colleague = False
 
     def clean(self):
         """Look the person up only if the other fields are valid.
@@ -76,11 +89,19 @@ class PersonLookupForm(forms.Form):
                 data["person"] = self.identify(data["person"], last_name, first_name)
             except ValidationError as error:
                 raise ValidationError({"person": error}) from error
+            self.names_colleague = isinstance(data["person"], Colleague)
         return super().clean()
 
     @staticmethod
-    def identify(text: str, last_name: str, first_name: str) -> Person | Colleague:
+    def identify(text: str, last_name: str = "", first_name: str = "") -> Person | Colleague:
         """Return whom the fields name, or raise ValidationError."""
+        if len(split_entries(text)) > 1:
+            raise ValidationError("Indiquez une seule personne à la fois.")
+        text, pasted_last_name, pasted_first_name = parse_entry(text)
+        if pasted_last_name and not last_name:
+            field = NameField("Nom", required=False)
+            last_name = field.clean(pasted_last_name)
+            first_name = first_name or field.clean(pasted_first_name)
         if last_name and "@" in text:
             email = forms.EmailField(max_length=254).clean(canonical_email(text))
             return Colleague(email, last_name, first_name)
@@ -97,7 +118,24 @@ class LeadAttendanceForm(PersonLookupForm, AttendanceForm):
 
 
 class AddMemberForm(PersonLookupForm):
+    """A form for one person, or for a pasted list, which cleans to `entries` that are not looked up yet."""
+
+    person = forms.CharField(
+        label=PERSON_LOOKUP_LABEL,
+        max_length=10_000,
+        widget=forms.Textarea(attrs={"rows": 2, "autocapitalize": "none", "spellcheck": "false"}),
+        help_text="Vous pouvez coller un ou plusieurs destinataires depuis votre messagerie, sans ressaisir "
+        "leur nom : Anne Petit &lt;anne@exemple.fr&gt;.",
+    )
     role = forms.ChoiceField(label="Rôle", choices=[(role.value, role.label) for role in ASSIGNABLE_ROLES])
+
+    def clean(self) -> dict[str, Any]:
+        entries = split_entries(self.cleaned_data.get("person", ""))
+        if len(entries) > MAX_PASTED_ENTRIES:
+            raise ValidationError({"person": f"Collez {MAX_PASTED_ENTRIES} personnes au plus."})
+        if len(entries) > 1:
+            return self.cleaned_data | {"entries": entries}
+        return super().clean()
 
 
 class LeadEndRoleForm(EndRoleForm):

@@ -22,6 +22,8 @@ from association.groups.models import GroupMeeting, WorkingGroup
 from association.groups.services.colleagues import Colleague, get_or_create_colleague
 from association.people.espace.pages import ServiceFormView
 from association.people.models import Person, User
+from cms.core.errors import BusinessRuleError
+from cms.core.refusals import shows_refusal_on_form
 from cms.forms.concurrent_edits import track_edits
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from cms.site.pages.models import NetworkSettings
@@ -41,6 +43,15 @@ TAB_BY_ANCHOR = {
     **dict.fromkeys(("presence", "releve", "compte-rendu"), "derniere"),
 }
 GROUP_SUSPENDED_MESSAGE = "Ce groupe est suspendu : son espace est en lecture seule."
+#: It says neither that the address is on file, nor what is known of its owner.
+COLLEAGUE_REFUSED_MESSAGE = (
+    "Cet ajout n’a pas abouti. Vérifiez le nom et l’adresse, qui doit être individuelle, ou demandez à la "
+    "coordination de s’en charger."
+)
+TOO_MANY_ADDITIONS_MESSAGE = (
+    "Vous avez atteint le nombre maximal d’ajouts pour aujourd’hui. Réessayez demain, ou contactez la "
+    "coordination."
+)
 
 
 class LeadPageMixin(GroupPage):
@@ -151,9 +162,21 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
         """Return the person of a PersonLookupForm. Call it in the transaction of the action."""
         if isinstance(named, Person):
             return named
-        return get_or_create_colleague(
-            group=self.group, colleague=named, source=Person.NAMED_BY_LEAD, user=cast(User, self.request.user)
-        )
+        user = cast(User, self.request.user)
+        try:
+            return get_or_create_colleague(
+                group=self.group, colleague=named, source=Person.NAMED_BY_LEAD, user=user
+            )
+        except BusinessRuleError as error:
+            raise BusinessRuleError(COLLEAGUE_REFUSED_MESSAGE) from error
+
+    def count_addition(self) -> None:
+        """Count an attempt to add somebody, or raise BusinessRuleError if there have been too many.
+
+        Call it outside the transaction of the action: a refusal would roll the counter back.
+        """
+        if is_rate_limited(self.request, "group_add_member"):
+            raise BusinessRuleError(TOO_MANY_ADDITIONS_MESSAGE)
 
     def post(self, request, *args, **kwargs):
         self.get_target()
@@ -161,7 +184,10 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
             return self.redirect_with_error(GROUP_SUSPENDED_MESSAGE)
         return super().post(request, *args, **kwargs)
 
+    @shows_refusal_on_form
     def form_valid(self, form):
+        if isinstance(form, forms.PersonLookupForm) and form.names_colleague:
+            self.count_addition()
         if self.rate_limit and is_rate_limited(self.request, self.rate_limit):
             return too_many_requests(self.request)
         return super().form_valid(form)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any, cast
 
+from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.shortcuts import get_object_or_404
 from django.utils.functional import cached_property
@@ -12,12 +14,13 @@ from association.groups.espace import forms
 from association.groups.espace.lead import LeadActionView, LeadFormView
 from association.groups.join_forms import JoinDecisionForm
 from association.groups.models import GroupRole, JoinRequest
+from association.groups.services.colleagues import Colleague
 from association.groups.services.join_requests import answer_request
 from association.groups.services.roles import roles
-from association.people.models import User
+from association.people.models import Person, User
 from cms.core.dated import get_last_day, today
-from cms.core.errors import BusinessRuleError
-from cms.security.rate_limits import is_rate_limited
+from cms.core.errors import BusinessRuleError, apply_to_each
+from cms.core.french import format_count
 
 
 class AddMemberView(LeadActionView):
@@ -25,24 +28,51 @@ class AddMemberView(LeadActionView):
     name = "member"
     anchor = "membre"
 
-    def perform(self, data):
-        if is_rate_limited(self.request, "group_add_member"):
-            raise BusinessRuleError(
-                "Vous avez atteint le nombre maximal d’ajouts pour aujourd’hui. Réessayez demain."
-            )
-        with transaction.atomic():
-            person = self.get_or_create_person(data["person"])
-            if person == self.person:  # The new role would outlast their role as lead.
-                raise BusinessRuleError("Pour avoir vous-même un autre rôle, écrivez à la coordination.")
-            row = roles.designate(
-                group=self.group,
-                person=person,
-                role=data["role"],
-                start_on=today(),
-                source="Animateur du groupe",
-                user=self.request.user,
-            )
-        return f"{row.person.formal_name} fait partie du groupe depuis aujourd’hui."
+    def perform(self, data: dict[str, Any]) -> str:
+        if "entries" in data:
+            return self.add_entries(data["entries"], data["role"])
+        if isinstance(data["person"], Person):  # A Colleague has already been counted.
+            self.count_addition()
+        person = self.add_member(data["person"], data["role"])
+        return f"{person.formal_name} fait partie du groupe depuis aujourd’hui."
+
+    def add_entries(self, entries: list[str], role: str) -> str:
+        """Add the people of a pasted list, report the refused entries, and return the success message."""
+        names = []
+
+        def add_entry(entry: str) -> None:
+            self.count_addition()
+            try:
+                named = forms.AddMemberForm.identify(entry)
+            except ValidationError as error:
+                raise BusinessRuleError(error.messages[0]) from error
+            names.append(self.add_member(named, role).formal_name)
+
+        refused: dict[str, list[str]] = {}
+        for entry, reason in apply_to_each(entries, add_entry).refused:
+            refused.setdefault(reason, []).append(f"« {entry} »")
+        refusals = [f"Pas d’ajout pour {', '.join(quoted)}. {reason}" for reason, quoted in refused.items()]
+        if not names:
+            raise BusinessRuleError(" ".join(refusals))
+        for refusal in refusals:
+            messages.error(self.request, refusal)
+        return f"Vous avez ajouté {format_count(len(names), 'personne')} au groupe : {', '.join(names)}."
+
+    @transaction.atomic
+    def add_member(self, named: Person | Colleague, role: str) -> Person:
+        """Give somebody a role from today, and return their record."""
+        person = self.get_or_create_person(named)
+        if person == self.person:  # The new role would outlast their role as lead.
+            raise BusinessRuleError("Pour avoir vous-même un autre rôle, écrivez à la coordination.")
+        roles.designate(
+            group=self.group,
+            person=person,
+            role=role,
+            start_on=today(),
+            source="Animateur du groupe",
+            user=cast(User, self.request.user),
+        )
+        return person
 
 
 class AnswerJoinRequestView(LeadFormView):

@@ -53,7 +53,6 @@ from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.mail.sections import build_messages_section
 from cms.backoffice.search import Number
-from cms.backoffice.views.bulk import SELECTION_PARAM
 from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import (
     FieldsSection,
@@ -175,7 +174,8 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         if not self.membership:
             return super().header_more_buttons
         records = (self.object, self.membership)
-        return [button for record in records for button in get_detail_buttons(record, self.request.user)]
+        buttons = [button for record in records for button in get_detail_buttons(record, self.request.user)]
+        return [*self.get_write_buttons(), *buttons]
 
     def get_sections(self):
         organisation = self.object
@@ -200,11 +200,7 @@ class MemberOrganisationInspectView(OrganisationInspectView):
     def build_messages_section(self) -> TableSection:
         user = self.request.user
         messages = get_sent_messages(self.object.pk)
-        section = build_messages_section(messages, user, tab=REPRESENTATIVES_TAB, with_address=True)
-        if self.membership and user.has_perm("membership.change_membership"):
-            url = reverse("membership:write", query={SELECTION_PARAM: self.membership.pk})
-            section.add_link = ("Écrire un e-mail", url)
-        return section
+        return build_messages_section(messages, user, tab=REPRESENTATIVES_TAB, with_address=True)
 
     def build_situation_section(self) -> FieldsSection:
         membership = self.memberships[0]

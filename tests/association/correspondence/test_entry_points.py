@@ -100,3 +100,14 @@ def test_assembly_and_its_meeting_reach_the_chosen_roles():
         assert [row.person for row in get_body_addressees([meeting.body_id], [role])] == [person]
         assert [row.person for row in get_meeting_addressees([meeting.pk], [role])] == [person]
     assert [row.person for row in get_meeting_addressees([meeting.pk], ["guest"])] == [guest.person]
+
+
+def test_member_is_written_to_from_its_record_with_a_copy_to_an_outsider(backoffice_client):
+    hospital = factories.OrganisationFactory(display_name="CH de Brive", email=ANNE)
+    factories.create_member(hospital)
+    url = reverse("organisation:write_record", args=[hospital.pk])
+    assert url in backoffice_client.get(hospital.get_backoffice_url()).text
+    response = backoffice_client.post(url, MESSAGE | {"copies": "tiers@ars.invalid"})
+    assert response.url == hospital.get_backoffice_url()
+    queue_pending_messages()
+    assert ": CH de Brive." in Message.objects.get(address="tiers@ars.invalid").text

@@ -79,3 +79,13 @@ def test_older_letters_are_folded(backoffice_client):
 def test_letter_is_recognised_by_its_content(name, content, is_accepted):
     form = LetterForm({"dated_on": "03/05/2024"}, {"file": SimpleUploadedFile(name, content)})
     assert form.is_valid() == is_accepted
+
+
+def test_form_says_how_long_a_letter_is_kept(backoffice_client):
+    url = reverse("person:file_letter", args=[factories.create_person().pk])
+    assert "conservé trois ans" in backoffice_client.get(url).text
+
+
+def test_author_without_a_name_is_shown_by_address():
+    author = factories.UserFactory.build(email="eva@reseau.invalid")
+    assert Correspondence(author=author).author_label == "eva@reseau.invalid"

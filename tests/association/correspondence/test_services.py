@@ -43,7 +43,7 @@ def test_mailbox_gets_one_email_and_every_record_shows_it(writer):
     shared, own, copy = message.emails.order_by("address")
     assert "Bonjour," in shared.text
     assert "Roux2," in own.text
-    assert "Copie du message adressé à 2 destinataires" in copy.text
+    assert "Pour information. Ce message est adressé à 2 destinataires" in copy.text
     assert set(message.people.all()) == set(people)
 
 

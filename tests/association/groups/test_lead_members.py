@@ -110,7 +110,7 @@ def test_lead_names_new_colleague_as_guest_or_attendee(lead_client, workspace):
 
 def test_lead_cannot_name_colleague_with_wrong_address_or_name(lead_client, workspace):
     for email, name, error in (
-        ("paul@essais.invalid", "Faure", "sous un autre nom"),
+        ("paul@essais.invalid", "Faure", "demandez à la coordination"),
         ("zoe@chu", "Faure", "valide"),
         ("zoe@chu.invalid", "https://faure.invalid", "n’a pas été enregistré"),
     ):
@@ -118,3 +118,30 @@ def test_lead_cannot_name_colleague_with_wrong_address_or_name(lead_client, work
         assert error in get_html(page)
         assert "Blanc" not in page.text
     assert (Person.objects.count(), GroupRole.objects.count()) == (4, 3)
+
+
+@pytest.mark.parametrize("action", ["membres/", "reunions/{}/inviter/", "reunions/{}/presence/"])
+def test_refused_lookup_counts_towards_the_limit(lead_client, workspace, set_rate_limit, action):
+    set_rate_limit("group_add_member", "1/d/user")
+    meeting = create_planned_meeting(workspace.group)
+    if "presence" in action:
+        move_to_past(meeting)
+    data = {"person": "Zoé Faure <paul@essais.invalid>", "role": "member"}
+    for expected in ("Cet ajout n’a pas abouti", "Réessayez demain"):
+        assert expected in get_html(lead_client.post(SCREEN + action.format(meeting.pk), data))
+
+
+def test_lead_pastes_thirty_colleagues_and_learns_who_was_left_out(lead_client, workspace):
+    entries = [f"FAURE Zoé <zoe{rank}@chu.invalid>" for rank in range(30)]
+    data = {"person": "; ".join(["Luc <luc@chu>", *entries, "paul@essais.invalid"]), "role": "expert"}
+    page = lead_client.post(f"{SCREEN}membres/", data, follow=True)
+    refusal, success = map(str, page.context["messages"])
+    assert "Luc <luc@chu>" in refusal
+    assert "Zoé Faure, Paul Blanc." in success
+    assert workspace.group.roles.filter(role="expert").count() == 31
+    assert "(obligatoire pour une personne inconnue du réseau)" in page.text
+
+
+def test_welcome_tells_a_lead_that_they_lead(workspace):
+    roles.designate(group=workspace.group, person=workspace.paul, role="lead", start_on=timezone.localdate())
+    assert "Vous animez le groupe Sein" in get_emails_to("paul@essais.invalid")[0].subject
