@@ -3,6 +3,7 @@
 from django.conf import settings
 
 from association.groups.models import GroupMeeting, WorkingGroup
+from association.groups.rules.meetings import format_meeting_name
 from association.meetings.sample_convocation import get_sample_meeting_context
 from cms.mail.openings import EmailOpening, register
 
@@ -12,6 +13,7 @@ def get_sample_context() -> dict[str, object]:
     meeting = GroupMeeting(group=WorkingGroup(name="Exemple"), title="Point d’étape", mode="on_site")
     return get_sample_meeting_context() | {
         "meeting": meeting,
+        "meeting_name": format_meeting_name(meeting.title),
         "agenda": ["Travaux en cours", "Questions diverses"],
         "answers": [(label, settings.SITE_URL) for _, label in meeting.answer_choices],
     }

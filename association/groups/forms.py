@@ -18,7 +18,7 @@ from association.groups.services import recipients
 from association.groups.services.decisions import save_meeting_notes
 from association.meetings.forms import MeetingScheduleForm, make_notify_field
 from cms.backoffice.fields import NativeLastDayField
-from cms.backoffice.uploaded_documents import clean_uploaded_document
+from cms.backoffice.uploaded_documents import MAX_DOCUMENT_BYTES, clean_uploaded_document
 from cms.core.cleaners import max_lines_validator
 from cms.core.dated import today
 from cms.forms.field_values import RowsValues
@@ -35,6 +35,7 @@ DEFAULT_PRESENCE_BY_ANSWER: dict[str, str] = {
 }
 BLANK_DECISION_ROWS = 2
 MINUTES_EXTENSIONS = (".docx", ".odt", ".pdf")
+MINUTES_FORMAT_MESSAGE = "Enregistrez le compte rendu au format Word (.docx, sans macro), .odt ou PDF."
 
 
 class MeetingForm(MeetingScheduleForm):
@@ -55,6 +56,12 @@ class MeetingForm(MeetingScheduleForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["mode"].initial = GroupMeeting.Mode.MIXED
+        self.fields[
+            "place"
+        ].help_text = "Nécessaire pour convoquer, sauf si la réunion est uniquement à distance."
+        self.fields[
+            "link"
+        ].help_text = "Nécessaire pour convoquer, sauf si la réunion est uniquement sur place."
 
     def clean_agenda(self) -> str:
         return self.cleaned_data["agenda"].replace("\r\n", "\n")
@@ -67,9 +74,40 @@ class EditMeetingForm(MeetingForm):
 
     def __init__(self, *args: Any, meeting: GroupMeeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.meeting = meeting
         self.initial = self.get_initial_for(meeting)
         if meeting.state == GroupMeeting.State.DRAFT:
             del self.fields["notify"]
+
+    def clean(self) -> dict[str, Any]:
+        """Open an on-site draft to remote attendance when it gains a video link."""
+        data = super().clean()
+        meeting = self.meeting
+        gains_link = data.get("link") and not meeting.link
+        stays_on_site = data.get("mode") == meeting.mode == GroupMeeting.Mode.ON_SITE
+        if gains_link and stays_on_site and meeting.state == GroupMeeting.State.DRAFT:
+            data["mode"] = GroupMeeting.Mode.MIXED
+        return data
+
+
+class AnswersForm(forms.Form):
+    """The form that records the answers that invitees gave outside the site, with one field for each."""
+
+    def __init__(self, *args: Any, meeting: GroupMeeting, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.rows = {f"answer_{invitee.pk}": invitee for invitee in recipients.get_invited(meeting)}
+        for name, invitee in self.rows.items():
+            blank = [] if invitee.answer else [("", "Sans réponse")]
+            self.fields[name] = forms.ChoiceField(
+                label=invitee.person.formal_name,
+                choices=[*blank, *meeting.answer_choices],
+                required=False,
+                initial=invitee.answer,
+            )
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        return {"answers": {self.rows[name]: data[name] for name in self.changed_data if data.get(name)}}
 
 
 class GuestField(forms.ModelChoiceField):
@@ -144,7 +182,7 @@ class AttendanceForm(HeldMeetingForm):
         if self.errors:
             return data
         chosen = [(invitee, data[name]) for name, invitee in self.rows.items()]
-        added = [(invitee.person, presence) for invitee, presence in chosen if presence and not invitee.pk]
+        added = [(invitee.person, presence) for invitee, presence in chosen if not invitee.pk]
         if data["person"]:
             added.append((data["person"], data["presence"] or Presence.ON_SITE))
         return {
@@ -240,11 +278,11 @@ class PublishMinutesForm(HeldMeetingForm):
     """The form that publishes the minutes, from the author's own file or else from the notes."""
 
     upload = forms.FileField(
-        label="Votre compte rendu (Word ou PDF)",
+        label="Votre compte rendu",
         required=False,
         widget=forms.FileInput(attrs={"accept": ",".join(MINUTES_EXTENSIONS)}),
-        help_text="20 Mo au plus, sans aucune donnée de patient. Sans fichier, le site produit un PDF avec "
-        "les présences, les décisions et le résumé des débats.",
+        help_text="Word ou PDF, 20 Mo au plus, sans aucune donnée de patient. Sans fichier, le site produit "
+        "un PDF avec les présences, les décisions et le résumé des débats.",
     )
     correction = forms.CharField(
         label="Objet de la correction",
@@ -269,9 +307,15 @@ class PublishMinutesForm(HeldMeetingForm):
         upload = self.cleaned_data["upload"]
         if not upload:
             return None
-        if not upload.name.lower().endswith(MINUTES_EXTENSIONS):
-            raise ValidationError("Enregistrez le compte rendu au format Word (.docx), .odt ou PDF.")
-        return clean_uploaded_document(upload)
+        try:
+            upload = clean_uploaded_document(upload)
+        except ValidationError as error:
+            if upload.size > MAX_DOCUMENT_BYTES:
+                raise
+            raise ValidationError(MINUTES_FORMAT_MESSAGE) from error
+        if not str(upload.name).endswith(MINUTES_EXTENSIONS):
+            raise ValidationError(MINUTES_FORMAT_MESSAGE)
+        return upload
 
     def clean_correction(self) -> str:
         correction = self.cleaned_data["correction"]

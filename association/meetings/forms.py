@@ -34,7 +34,7 @@ def make_notify_field() -> forms.BooleanField:
         label="Prévenir les invités",
         required=False,
         help_text="Un changement de date, de lieu ou de lien leur est toujours annoncé. Les autres "
-        "modifications ne le sont que si vous cochez cette case.",
+        "modifications et les nouveaux documents ne le sont que si vous cochez cette case.",
     )
 
 

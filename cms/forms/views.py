@@ -43,11 +43,13 @@ class EditLockMixin(ViewBase):
 
     #: Whether the initial values of the form are what a record holds, and saving replaces them.
     edits_record = True
+    #: False for a view whose work is too slow to hold the lock. Edits saved before its request still merge.
+    holds_edit_lock = True
 
     @classmethod
     def as_view(cls, **initkwargs: Any) -> Callable[..., HttpResponseBase]:
         view = super().as_view(**initkwargs)
-        if not cls.edits_record:
+        if not (cls.edits_record and cls.holds_edit_lock):
             return view
 
         # Wagtail's views read their record in setup(), which comes before dispatch().

@@ -184,6 +184,7 @@ def choose_date_and_convene(lead, member, meeting, assert_accessible) -> None:
     lead.page.reload()
     assert_accessible(lead.page, fits=True)
     lead.submit("Retenir cette date")
+    expect(lead.page.locator("#modifier [value=mixed]")).to_be_checked()
     edit_next_meeting(lead, {"Lieu": meeting.place, "Lien": VIDEO_URL, "Ordre du jour": "Référentiel"})
     lead.sees("3 e-mails seront envoyés")
     lead.page.evaluate("document.querySelectorAll('main details').forEach((fold) => { fold.open = true; })")
@@ -193,7 +194,8 @@ def choose_date_and_convene(lead, member, meeting, assert_accessible) -> None:
 
 def edit_next_meeting(lead, values) -> None:
     lead.click("Prochaine réunion", ".lead-nav")
-    lead.click("Modifier la réunion")
+    if not lead.get_field("Objet", "#modifier").count():
+        lead.click("Modifier la réunion")
     lead.submit("Enregistrer les modifications", values, "#modifier")
 
 

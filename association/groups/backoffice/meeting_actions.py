@@ -11,6 +11,7 @@ from django.utils.functional import cached_property
 from wagtail.admin import messages
 
 from association.groups.forms import (
+    AnswersForm,
     AttendanceForm,
     EditMeetingForm,
     MeetingForm,
@@ -213,6 +214,25 @@ class RemoveGuestView(BaseNotifyInviteesView):
         return super().get_form_kwargs() | {"meeting": self.object}
 
 
+class RecordAnswersView(MeetingTransitionView):
+    slug = "reponses"
+    label = "Saisir les réponses"
+    icon = "edit"
+    button_label = "Enregistrer"
+    transition = GroupMeetingAction.ANSWER
+    service = staticmethod(meetings.record_answers)
+    service_argument = "meeting"
+    form_class = AnswersForm
+    success_message = "les réponses sont enregistrées."
+    consequences = [
+        "Notez les réponses reçues par e-mail ou par téléphone : leurs auteurs ne seront pas relancés."
+    ]
+    edits_record = True
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"meeting": self.object}
+
+
 class RemindInviteesView(BaseRemindView, BaseNotifyInviteesView):
     transition = GroupMeetingAction.REMIND
     service = staticmethod(meetings.remind)
@@ -315,6 +335,7 @@ MEETING_ACTION_VIEWS = (
     EditMeetingView,
     InvitePersonView,
     RemoveGuestView,
+    RecordAnswersView,
     RemindInviteesView,
     CancelMeetingView,
 )

@@ -4,7 +4,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE, find_verified_person
-from association.groups.forms import AttendanceForm, EndRoleForm
+from association.groups.forms import AttendanceForm, EndRoleForm, NotesForm, PublishMinutesForm
 from association.groups.join_forms import NameField
 from association.groups.models import GroupRole
 from association.groups.services.colleagues import Colleague
@@ -30,8 +30,9 @@ class UploadDocumentForm(forms.Form):
         queryset=None,
         required=False,
         empty_label="Aucune en particulier",
-        help_text="Le document d’une réunion s’ouvre depuis sa convocation et accompagne son compte rendu, "
-        "sans autre e-mail. Tout autre document est annoncé aux membres le lendemain.",
+        help_text="Le document d’une réunion s’ouvre depuis sa convocation et accompagne son compte rendu. "
+        "Pour l’annoncer après la convocation, cochez « Prévenir les invités » dans « Modifier la "
+        "réunion ». Déposé après le compte rendu, ou sans réunion, il est annoncé le lendemain.",
     )
 
     def __init__(self, *args, group, **kwargs):
@@ -94,6 +95,20 @@ class LeadAttendanceForm(PersonLookupForm, AttendanceForm):
     person = forms.CharField(
         label="Autre participant (adresse e-mail ou n° RPPS)", max_length=254, required=False
     )
+
+
+class LeadMinutesForm(NotesForm, PublishMinutesForm):
+    """The notes and the minutes of a meeting in one form, so that publishing loses nothing that was typed."""
+
+
+class LeadDraftMinutesForm(LeadMinutesForm):
+    """The same form when it is saved without publishing, which ignores the file and the correction."""
+
+    def clean_upload(self) -> None:
+        return None
+
+    def clean_correction(self) -> str:
+        return ""
 
 
 class AddMemberForm(PersonLookupForm):

@@ -37,8 +37,8 @@ TABS = {
 }
 #: The tab of each anchor that is inside a section.
 TAB_BY_ANCHOR = {
-    **dict.fromkeys(("preparer", "modifier", "inviter", "retirer", "annuler"), "prochaine"),
-    **dict.fromkeys(("presence", "releve", "compte-rendu"), "derniere"),
+    **dict.fromkeys(("preparer", "modifier", "inviter", "retirer", "annuler", "reponses"), "prochaine"),
+    **dict.fromkeys(("presence", "compte-rendu"), "derniere"),
 }
 GROUP_SUSPENDED_MESSAGE = "Ce groupe est suspendu : son espace est en lecture seule."
 
@@ -70,7 +70,9 @@ class GroupManagementView(LeadPageMixin, TemplateView):
         tab = TAB_BY_ANCHOR.get(problem, problem) or self.request.GET.get("onglet")
         if tab not in tabs:
             tab = "derniere" if desk.has_minutes_to_write else "prochaine"
-        meeting_forms = desk.blank_forms()
+        if tab == "prochaine" and desk.has_selected_meeting_started:
+            tab = "derniere"
+        meeting_forms = desk.get_last_meeting_forms() if tab == "derniere" else desk.get_next_meeting_forms()
         for form in meeting_forms.values():
             track_edits(form)
         return super().get_context_data(**kwargs) | {

@@ -3,16 +3,19 @@
 from collections.abc import Iterable
 from functools import cached_property
 
+from django.conf import settings
 from django.forms import Form
 from django.utils import timezone
 
 from association.groups import forms
-from association.groups.espace.forms import LeadAttendanceForm, PersonLookupForm
+from association.groups.espace.forms import LeadAttendanceForm, LeadMinutesForm, PersonLookupForm
 from association.groups.models import GroupMeeting, Invitee, WorkingGroup
 from association.groups.rules.meetings import GroupMeetingAction
 from association.groups.services import recipients
 from association.groups.services.meetings import is_action_allowed
+from association.meetings.emails import get_organiser
 from association.meetings.forms import CancelMeetingForm
+from association.meetings.services import get_location_errors
 
 State = GroupMeeting.State
 MAX_PAST_MEETINGS_SHOWN = 24
@@ -63,9 +66,32 @@ class LeadMeetingPanel:
         return self.next is None or self.at - self.last.starts_at < self.next.starts_at - self.at
 
     @property
+    def has_minutes_to_publish(self) -> bool:
+        """Whether the last meeting is held, and its minutes are missing or outdated."""
+        return self.last is not None and (self.last.is_awaiting_minutes or self.last.has_outdated_minutes)
+
+    @property
     def is_empty(self) -> bool:
         """Whether there is neither a meeting to show nor a date poll."""
         return not (self.next or self.last or self.group.date_poll_id)
+
+    @property
+    def has_selected_meeting_started(self) -> bool:
+        return self._find_selected(self.started_meetings) is not None
+
+    @property
+    def location_errors(self) -> list[str]:
+        """What the next meeting lacks before it can be convened."""
+        if self.next is None or self.next.state != State.DRAFT:
+            return []
+        return get_location_errors(self.next)
+
+    @cached_property
+    def calendar_reply_email(self) -> str:
+        """The address that gets the calendar replies about the next meeting, or "" if the site reads them."""
+        if self.next is None or settings.NEWSLETTER_BOUNCE_MAILBOX:
+            return ""
+        return get_organiser(self.next).email
 
     def _find_selected(self, meetings: Iterable[GroupMeeting]) -> GroupMeeting | None:
         return next((meeting for meeting in meetings if meeting.pk == self.wanted), None)
@@ -111,15 +137,25 @@ class LeadMeetingPanel:
         """The actions that the services allow on the meeting to write up."""
         return [action for action in GroupMeetingAction if is_action_allowed(self.last, action)]
 
-    def blank_forms(self) -> dict[str, Form]:
+    def get_next_meeting_forms(self) -> dict[str, Form]:
+        """Return the blank forms that plan a meeting and prepare the next one, by name."""
         forms_by_name: dict[str, Form] = {"plan": forms.MeetingForm(auto_id="preparer-%s")}
         if self.next:
             forms_by_name["change"] = forms.EditMeetingForm(meeting=self.next, auto_id="modifier-%s")
             forms_by_name["remove_guest"] = forms.RemoveGuestForm(meeting=self.next, auto_id="retirer-%s")
             forms_by_name["cancel"] = CancelMeetingForm(auto_id="annuler-%s")
             forms_by_name["guest"] = PersonLookupForm(auto_id="inviter-%s")
-        if self.last:
-            forms_by_name["attendance"] = LeadAttendanceForm(meeting=self.last, auto_id="presence-%s")
-            forms_by_name["minutes"] = forms.PublishMinutesForm(meeting=self.last, auto_id="compte-rendu-%s")
-            forms_by_name["record"] = forms.NotesForm(meeting=self.last, auto_id="releve-%s")
+            if self.next.state == State.CONVENED:
+                forms_by_name["answers"] = forms.AnswersForm(meeting=self.next, auto_id="reponses-%s")
         return forms_by_name
+
+    def get_last_meeting_forms(self) -> dict[str, Form]:
+        """Return the blank forms of the meeting to write up, by name."""
+        if self.last is None:
+            return {}
+        return {
+            "attendance": LeadAttendanceForm(meeting=self.last, auto_id="presence-%s"),
+            "minutes": LeadMinutesForm(meeting=self.last, auto_id="compte-rendu-%s"),
+            "change": forms.EditMeetingForm(meeting=self.last, auto_id="modifier-%s"),
+            "cancel": CancelMeetingForm(auto_id="annuler-%s"),
+        }

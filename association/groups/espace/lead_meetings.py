@@ -2,17 +2,25 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from django.contrib import messages
 from django.db import transaction
 from django.db.models import Model
 from django.forms import BaseForm
 from django.shortcuts import get_object_or_404
+from django.utils import timezone
 from django.utils.functional import cached_property
 
 from association.groups import forms
-from association.groups.espace.forms import LeadAttendanceForm, PersonLookupForm
+from association.groups.espace.forms import (
+    LeadAttendanceForm,
+    LeadDraftMinutesForm,
+    LeadMinutesForm,
+    PersonLookupForm,
+)
 from association.groups.espace.lead import LeadActionView, LeadFormView, get_lead_page_url
+from association.groups.models import GroupMeeting, WorkingGroup
 from association.groups.services import meetings
 from association.groups.services.attendance import take_attendance
 from association.groups.services.minutes import publish_minutes
@@ -21,10 +29,6 @@ from association.meetings.forms import CancelMeetingForm
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.errors import BusinessRuleError
 from cms.security.rate_limits import is_rate_limited
-
-if TYPE_CHECKING:
-    from association.groups.models import GroupMeeting, WorkingGroup
-
 
 MAILING_LIMIT_MESSAGE = "Vous avez atteint le nombre maximal d’envois pour aujourd’hui."
 
@@ -38,6 +42,12 @@ class PlanMeetingView(LeadActionView):
     def perform(self, data):
         meeting = meetings.plan(group=self.group, user=self.request.user, **data)
         self.kwargs["meeting"] = meeting.pk
+        if meeting.starts_at <= timezone.now():
+            return (
+                "La réunion est enregistrée, mais son heure de début est passée : saisissez les présences, "
+                "ou corrigez sa date dans « Modifier la réunion »."
+            )
+        return self.success_message
 
 
 class GroupDatePollView(DatePollMixin, LeadFormView):
@@ -61,6 +71,8 @@ class GroupDatePollView(DatePollMixin, LeadFormView):
         return [role.person for role in self.group.roles.active().excluding_guests().select_related("person")]
 
     def plan_meeting(self, **fields):
+        if not fields["place"] and not fields["link"]:
+            fields["mode"] = GroupMeeting.Mode.MIXED
         meeting = meetings.plan(group=self.group, user=self.request.user, **fields)
         return get_lead_page_url(self.group, "prochaine", meeting.pk)
 
@@ -126,6 +138,26 @@ class RemindInviteesView(NotifyInviteesView):
     success_message = "Relance"
 
 
+class RecordAnswersView(LeadMeetingActionView):
+    """The action that records the answers that the lead received by e-mail or by telephone."""
+
+    request: AuthenticatedRequest
+    form_class = forms.AnswersForm
+    name = "answers"
+    anchor = "reponses"
+    success_message = "Les réponses sont enregistrées."
+    edits_record = True
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"meeting": self.meeting}
+
+    def get_edited_record(self, form: BaseForm) -> Model | None:
+        return self.meeting
+
+    def perform(self, data: dict[str, Any]) -> None:
+        meetings.record_answers(meeting=self.meeting, user=self.request.user, **data)
+
+
 class InvitePersonView(NotifyInviteesView):
     form_class = PersonLookupForm
     name = "guest"
@@ -188,26 +220,39 @@ class RecordAttendanceView(HeldMeetingView):
         take_attendance(meeting=self.meeting, user=self.request.user, **data)
 
 
-class MeetingNotesView(HeldMeetingView):
-    form_class = forms.NotesForm
-    name = "record"
-    anchor = "releve"
-    success_message = "Les décisions et le compte rendu sont enregistrés."
+class BaseMinutesView(HeldMeetingView):
+    """The base view of the two buttons of the form for the notes and the minutes."""
+
+    name = "minutes"
+    anchor = "compte-rendu"
     edits_record = True
 
     def get_edited_record(self, form: BaseForm) -> Model | None:
         return self.meeting
 
+
+class MeetingNotesView(BaseMinutesView):
+    form_class = LeadDraftMinutesForm
+    success_message = "Les décisions et le résumé des débats sont enregistrés."
+
     def perform(self, data):
         self.form.save(self.request.user)
+        if self.request.FILES:
+            messages.warning(self.request, "Le fichier n’est pas conservé : joignez-le au moment de publier.")
 
 
-class PublishMinutesView(HeldMeetingView):
-    form_class = forms.PublishMinutesForm
-    name = "minutes"
-    anchor = "compte-rendu"
+class PublishMinutesView(BaseMinutesView):
+    form_class = LeadMinutesForm
+    # Building the PDF may take seconds, during which the lock would block all other edits.
+    holds_edit_lock = False
     rate_limit = "group_mailing"
 
     def perform(self, data):
-        publish_minutes(meeting=self.meeting, user=self.request.user, **data)
+        publish_minutes(
+            meeting=self.form.save(self.request.user),
+            upload=data["upload"],
+            correction=data.get("correction", ""),
+            notify=data.get("notify", False),
+            user=self.request.user,
+        )
         return f"Le compte rendu est publié. {self.form.notice}"

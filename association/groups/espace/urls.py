@@ -41,6 +41,7 @@ lead_urls = [
         "reunions/<int:meeting>/retirer/", lead_meetings.RemoveGuestView.as_view(), name="lead_remove_guest"
     ),
     path("reunions/<int:meeting>/relancer/", lead_meetings.RemindInviteesView.as_view(), name="lead_remind"),
+    path("reunions/<int:meeting>/reponses/", lead_meetings.RecordAnswersView.as_view(), name="lead_answers"),
     path("reunions/<int:meeting>/annuler/", lead_meetings.CancelMeetingView.as_view(), name="lead_cancel"),
     path(
         "reunions/<int:meeting>/presence/",

@@ -96,3 +96,9 @@ def split_agenda(agenda: str) -> list[str]:
     """Return the items of an agenda: its non-empty lines, without their typed numbers or bullets."""
     items = [LIST_MARKER.sub("", line.strip()) for line in agenda.splitlines()]
     return [item for item in items if item]
+
+
+def format_meeting_name(title: str) -> str:
+    """Return the words that name a meeting after « la », without repeating « réunion »."""
+    quoted = f"« {title} »"
+    return quoted if re.match(r"r[ée]union\b", title, re.IGNORECASE) else f"réunion {quoted}"

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from datetime import timedelta
 
+from django.db.models import Q
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
@@ -17,18 +18,19 @@ def send_digests() -> None:
     """E-mail each member what their groups published yesterday, except the documents they uploaded.
 
     A person gets at most one e-mail a day for all their groups, however often this runs. The documents of a
-    meeting cost no e-mail of their own: they come with its invitation and with its minutes.
+    meeting come with its invitation and with its minutes, and are only announced alone after those.
     """
     day = timezone.localdate() - timedelta(days=1)
     # {group id: [(title, record, id of the uploader)]}
     news: dict[int, list[tuple[str, GroupDocument | GroupMeeting, int | None]]] = defaultdict(list)
     published_at = Coalesce("announced_minutes_published_at", "minutes_published_at")
-    meetings = GroupMeeting.objects.alias(published_at=published_at).filter(published_at__date=day)
-    for meeting in meetings.prefetch_related("documents"):
+    meetings = GroupMeeting.objects.alias(published_at=published_at)
+    for meeting in meetings.filter(published_at__date=day).prefetch_related("documents"):
         title = f"Compte rendu{' corrigé' if meeting.minutes_version > 1 else ''} de la réunion du "
         news[meeting.group_id].append((title + french_date(meeting.day, "j F Y"), meeting, None))
         news[meeting.group_id] += [(document.title, document, None) for document in meeting.documents.all()]
-    for document in GroupDocument.objects.filter(uploaded_at__date=day, meeting=None):
+    announced_alone = Q(meeting=None) | Q(meeting__in=meetings.filter(published_at__date__lt=day))
+    for document in GroupDocument.objects.filter(announced_alone, uploaded_at__date=day):
         news[document.group_id].append((document.title, document, document.uploaded_by_id))
 
     groups = WorkingGroup.objects.running().filter(pk__in=news).values("pk")

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from association.groups.file_links import GroupFileLink
 from association.groups.models import GroupDocument, GroupMeeting, GroupRole, Invitee
-from association.groups.rules.meetings import split_agenda
+from association.groups.rules.meetings import format_meeting_name, split_agenda
 from association.meetings.emails import (
     NotificationResult,
     get_calendar_event,
@@ -110,6 +110,7 @@ def get_invitee_email_context(
     path = MeetingAnswerLink(invitee).path
     return get_email_context(meeting) | {
         "person": invitee.person,
+        "meeting_name": format_meeting_name(meeting.title),
         "is_guest": is_guest,
         "documents": [] if is_guest else links,
         "meeting_url": f"{settings.SITE_URL}{path}",

@@ -6,11 +6,13 @@ which lists the people without an e-mail address so that somebody can phone them
 
 from __future__ import annotations
 
-from datetime import datetime
+from collections.abc import Mapping
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
 from django.utils import timezone
+from wagtail.log_actions import registry as log_registry
 
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from association.groups.rules.meetings import ANSWERS_BY_MODE, GroupMeetingAction, get_action_error
@@ -29,6 +31,7 @@ from association.meetings.services import (
 from association.records.changes import apply_changes
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.french import french_date
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -38,6 +41,8 @@ State = GroupMeeting.State
 EDITABLE_FIELDS = ("title", "starts_at", "ends_at", "mode", "place", "link", "agenda")
 #: Changing one of these fields resets the invitees' answers.
 FIELDS_RESETTING_ANSWERS = {"starts_at", "ends_at", "mode"}
+#: The same announcement made twice within this time is a double click.
+DOUBLE_CLICK_DELAY = timedelta(minutes=1)
 EMPTY_GROUP_MESSAGE = (
     "Le groupe n’a aucun membre ce jour-là : il n’y a personne à convoquer. Ajoutez d’abord ses membres."
 )
@@ -98,11 +103,11 @@ def change(
     the members of the new day.
 
     Args:
-        notify: E-mail the invitees even though only the title or the agenda changes.
+        notify: E-mail the invitees even if only the title or the agenda changes, or nothing does.
 
     Raises:
-        BusinessRuleError: The meeting is held or cancelled, nothing changes, a value is invalid, or the new
-            day would be rejected by `plan()` (for a draft) or by `convene()` (for a convened meeting).
+        BusinessRuleError: The meeting is held or cancelled, there is nothing to save or to announce, a value
+            is invalid, or the new day would be rejected by `plan()` (for a draft) or by `convene()`.
     """
     unknown = set(values) - set(EDITABLE_FIELDS)
     if unknown:
@@ -112,7 +117,11 @@ def change(
     check_action_allowed(meeting, GroupMeetingAction.CHANGE)
     values = {name: value.strip() if isinstance(value, str) else value for name, value in values.items()}
     before = get_logistics(meeting)
-    changes = apply_changes(meeting, values)
+    previous_day = meeting.day
+    is_notice_only = notify and all(getattr(meeting, name) == value for name, value in values.items())
+    if is_notice_only and _was_just_announced(meeting):
+        raise BusinessRuleError("Les invités viennent d’être prévenus.")
+    changes = {} if is_notice_only else apply_changes(meeting, values)
     validate_meeting(meeting, allow_past=meeting.state == State.DRAFT)
     if meeting.state == State.DRAFT:
         if "starts_at" in changes:
@@ -141,6 +150,7 @@ def change(
         again=again,
         changes=announced_changes,
         changed_fields=list(changes),
+        previous_day=french_date(previous_day, "j F") if previous_day != meeting.day else "",
     )
     result += sync_meeting_invitations(meeting=meeting, user=user)
     _log(meeting, "groups.change_meeting", user, changes=changes, data=_get_email_counts(result))
@@ -299,6 +309,21 @@ def answer(*, invitee: Invitee, answer: str, user: User | None = None) -> Invite
     return invitee
 
 
+@transaction.atomic
+def record_answers(
+    *, meeting: GroupMeeting, answers: Mapping[Invitee, str], user: User | None = None
+) -> GroupMeeting:
+    """Record the answers that several invitees of a meeting gave outside the site.
+
+    Raises:
+        BusinessRuleError: See `answer()`.
+    """
+    meeting = lock_group_meeting(meeting)
+    for invitee, value in answers.items():
+        answer(invitee=invitee, answer=value, user=user)
+    return meeting
+
+
 def lock_group_meeting(meeting: GroupMeeting) -> GroupMeeting:
     """Lock a meeting until the end of the transaction and return it, reloaded."""
     return GroupMeeting.objects.select_for_update(of=("self",)).select_related("group").get(pk=meeting.pk)
@@ -314,6 +339,17 @@ def check_action_allowed(meeting: GroupMeeting, action: GroupMeetingAction) -> N
 def is_action_allowed(meeting: GroupMeeting, action: GroupMeetingAction) -> bool:
     """Return whether an action is allowed now. It runs no query, so listings can call it for each row."""
     return not get_refusal(check_action_allowed, meeting, action)
+
+
+def _was_just_announced(meeting: GroupMeeting) -> bool:
+    """Return whether the latest change was e-mailed a moment ago, with no document added since."""
+    entries = log_registry.get_logs_for_instance(meeting).filter(
+        action="groups.change_meeting", timestamp__gte=timezone.now() - DOUBLE_CLICK_DELAY
+    )
+    latest = entries.order_by("pk").last()
+    if latest is None or "written" not in latest.data:
+        return False
+    return not meeting.documents.filter(uploaded_at__gt=latest.timestamp).exists()
 
 
 def _check_not_duplicate(meeting: GroupMeeting) -> None:

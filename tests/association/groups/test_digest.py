@@ -91,3 +91,7 @@ def test_ordinary_meeting_costs_a_silent_member_three_emails(workspace, client, 
     publish_minutes(meeting=meeting, upload=ContentFile(b"v4", "cr.docx"), notify=True)
     wait(1)
     assert inbox.count() == 4
+
+    deposit("Diaporama")
+    wait(1)
+    assert open_files(inbox.last().text) == {b"Diaporama"}

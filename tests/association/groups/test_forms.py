@@ -17,6 +17,7 @@ from tests import factories
 from tests.association.groups.helpers import (
     create_convened_meeting,
     create_held_meeting,
+    create_planned_meeting,
     get_group_emails,
     in_days,
     move_to_past,
@@ -44,7 +45,7 @@ def test_attendance_is_prefilled_from_answers_and_offers_members_who_were_not_in
     meeting = create_convened_meeting("Durand")
     invitee = meetings.answer(invitee=meeting.invitees.get(), answer="remote")
     newcomer = factories.create_group_role(meeting.group).person
-    factories.create_group_role(meeting.group)
+    left_blank = factories.create_group_role(meeting.group).person
     form = StaffAttendanceForm(
         {f"p{invitee.person_id}": "absent", f"p{newcomer.pk}": "on_site"}, meeting=meeting
     )
@@ -52,7 +53,8 @@ def test_attendance_is_prefilled_from_answers_and_offers_members_who_were_not_in
     assert [row for row, field in form.answered_lines] == [invitee]
     assert len(form.other_lines) == 2
     assert form.is_valid()
-    assert form.cleaned_data == {"presences": {invitee.pk: "absent"}, "added": [(newcomer, "on_site")]}
+    assert form.cleaned_data["presences"] == {invitee.pk: "absent"}
+    assert dict(form.cleaned_data["added"]) == {newcomer: "on_site", left_blank: ""}
 
 
 def test_decision_is_limited_in_lines_and_a_meeting_gains_none_beyond_the_maximum(monkeypatch):
@@ -99,7 +101,11 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
 
     move_to_past(meeting)
     post("groupmeeting:emarger", "lead_attendance", meeting.pk, person=paul, presence="remote")
-    assert list(meeting.invitees.values_list("person", "presence")) == [(workspace.paul.pk, "remote")]
+    assert dict(meeting.invitees.values_list("person", "presence")) == {
+        workspace.paul.pk: "remote",
+        workspace.anne.pk: "absent",
+        workspace.marc.pk: "absent",
+    }
 
     notes = open_form("groupmeeting:noter", "derniere", "summary") | notes_data(
         "Ma décision", "", "Une autre"
@@ -124,7 +130,7 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
     assert GroupMeeting.objects.get().minutes_version == 2
     for name, content, message in (
         ("cr.doc", b"texte", "au format Word"),
-        ("cr.pdf", b"texte", "ni un PDF"),
+        ("cr.pdf", b"texte", "au format Word"),
         ("cr.docx", make_docx(""), "ouvre la nouvelle version"),
     ):
         page = post("groupmeeting:publier", "lead_minutes", meeting.pk, upload=ContentFile(content, name))
@@ -133,6 +139,13 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
     download = client.get(reverse("espace_minutes", args=[meeting.pk]))
     assert ".docx" in download["Content-Disposition"]
     assert download.getvalue() == content
+
+    meeting = create_planned_meeting(workspace.group)
+    first, second = meeting.invitees.all()
+    opened = open_form("groupmeeting:reponses", "prochaine", f"answer_{first.pk}")
+    meetings.answer(invitee=second, answer="no")
+    post("groupmeeting:reponses", "lead_answers", meeting.pk, **opened | {f"answer_{first.pk}": "remote"})
+    assert [invitee.answer for invitee in meeting.invitees.all()] == ["remote", "no"]
 
     post("grouprole:add", "lead_member", person=paul, role="expert", start_on=in_days(0))
     assert len(get_group_emails(workspace.paul, "added")) == 1

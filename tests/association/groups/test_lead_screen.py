@@ -4,15 +4,24 @@ import re
 from datetime import timedelta
 
 import pytest
+from django.core.files.base import ContentFile
 from django.utils import timezone
 
 from association.groups.espace.lead import TABS
 from association.groups.models import GroupMeeting, GroupRole, Invitee
 from association.groups.services import groups, meetings
+from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.groups.helpers import create_planned_meeting, get_group_emails, move_to_past
+from tests.association.groups.helpers import (
+    create_planned_meeting,
+    get_group_emails,
+    in_days,
+    mark_all_attended,
+    move_to_past,
+)
 from tests.cms.backoffice.helpers import get_html
+from tests.files import DOCX
 
 pytestmark = pytest.mark.django_db
 
@@ -122,6 +131,7 @@ def test_lead_reminds_invitees_without_answer(lead_client, workspace):
     meetings.answer(invitee=lead_invitee, answer="on_site")
     text = get_html(post_action(lead_client, meeting, "relancer"))
     assert "1 oui, 0 non, 1 sans réponse" in text
+    assert "notez-les ici avant de relancer" in text
     assert (len(get_group_emails(workspace.marc)), len(get_group_emails(workspace.anne))) == (2, 1)
     assert "déjà été envoyée" in get_html(post_action(lead_client, meeting, "relancer"))
 
@@ -153,7 +163,7 @@ def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead_client,
         "Adopter le référentiel",
         "Revoir le circuit",
     ]
-    text = get_html(post_action(lead_client, meeting, "compte-rendu"))
+    text = get_html(post_action(lead_client, meeting, "compte-rendu", **data))
     assert "Le compte rendu est publié" in text
     assert f"/espace/groupes/comptes-rendus/{meeting.pk}/" in text
     assert lead_client.get(f"/espace/groupes/comptes-rendus/{meeting.pk}/").getvalue().startswith(b"%PDF-")
@@ -200,7 +210,7 @@ def get_lead_action_requests(group, member):
     yield "post", f"actions/{action.pk}/modifier/"
     yield "post", f"membres/{member.pk}/fin/"
     for name in ("modifier", "convoquer", "inviter", "retirer", "relancer", "annuler", "presence",
-                 "decisions", "compte-rendu"):  # fmt: skip
+                 "decisions", "compte-rendu", "reponses"):  # fmt: skip
         yield "post", f"reunions/{meeting.pk}/{name}/"
 
 
@@ -302,3 +312,48 @@ def test_lead_announces_a_new_agenda_only_by_ticking_the_box(lead_client, worksp
     assert "nombre maximal" in post_action(lead_client, meeting, "modifier", **typed(notify="on")).text
     (email,) = get_group_emails(workspace.marc, "meeting_changed")
     assert "Budget" in email.text
+
+
+def test_both_buttons_of_the_minutes_save_the_notes(lead_client, workspace):
+    meeting = mark_all_attended(create_planned_meeting(workspace.group))
+    for name, message in (("decisions", "fichier n’est pas conservé"), ("compte-rendu", "est publié")):
+        page = post_action(lead_client, meeting, name, upload=ContentFile(DOCX, "cr.docx"), **recorded(name))
+        assert message in page.text
+        assert meeting.decisions.get().text == name
+    assert GroupMeeting.objects.get().has_uploaded_minutes
+
+
+def test_draft_asks_for_its_place_and_a_new_link_allows_remote_answers(lead_client):
+    page = lead_client.post(f"{SCREEN}reunions/", typed(mode="on_site", place="", link=""), follow=True)
+    assert "Indiquez le lieu" in page.text
+    assert re.search(r'id="modifier"\s+open', page.text)
+    post_action(lead_client, GroupMeeting.objects.get(), "modifier", **typed(mode="on_site"))
+    assert GroupMeeting.objects.get().mode == "mixed"
+
+
+def test_meeting_entered_in_the_past_is_shown_and_can_be_moved(lead_client, workspace):
+    create_planned_meeting(workspace.group, convened=False)
+    page = lead_client.post(f"{SCREEN}reunions/", typed(on=in_days(-1)), follow=True)
+    meeting = GroupMeeting.objects.latest("pk")
+    for expected in ("est passée", f"/{meeting.pk}/modifier/", f"/{meeting.pk}/annuler/"):
+        assert expected in page.text
+    page = post_action(lead_client, meeting, "modifier", **typed(on=in_days(30)))
+    assert f"/{meeting.pk}/convoquer/" in page.text
+
+
+def test_silent_change_is_announced_afterwards_only_once(workspace):
+    meeting = create_planned_meeting(workspace.group)
+    meetings.change(meeting=meeting, agenda="Budget")
+    meetings.change(meeting=meeting, agenda="Budget", notify=True)
+    with pytest.raises(BusinessRuleError, match="viennent d’être prévenus"):
+        meetings.change(meeting=meeting, agenda="Budget", notify=True)
+    (email,) = get_group_emails(workspace.marc, "meeting_changed")
+    assert "Budget" in email.text
+
+
+def test_email_about_a_move_names_both_days(lead_client, workspace):
+    meeting = create_planned_meeting(workspace.group)
+    post_action(lead_client, meeting, "modifier", **typed(on=in_days(17)))
+    (email,) = get_group_emails(workspace.marc, "meeting_changed")
+    assert re.search(rf"réunion du {meeting.day.day}\D+ déplacée au {in_days(17).day}", email.subject)
+    assert re.search(r"La «\sRéunion de printemps", email.text)

@@ -103,6 +103,7 @@ def test_detail_page_shows_answers_and_available_actions(backoffice_client):
         "Modifier la réunion",
         "Inviter une personne",
         "Retirer un invité",
+        "Saisir les réponses",
         "Relancer",
         "Annuler la réunion",
     ]
