@@ -108,7 +108,7 @@ def test_year_of_a_working_group(administrator, make_actor, assert_accessible, f
     assert_calendar(zoe, [first, second])
     assert_calendar(luc, [second, fourth])
     assert_feed_matches_calendar(marc, feed_url)
-    assert (administrator.form_count, administrator.click_count) == (2, 7)
+    assert (administrator.form_count, administrator.click_count) == (2, 6)
     assert (lead.form_count, lead.click_count) == (29, 60)
 
 
