@@ -86,7 +86,10 @@ class WriteForm(forms.Form):
     )
     subject = forms.CharField(label="Objet", max_length=200)
     has_greeting = forms.BooleanField(
-        label="Commencer par « Bonjour » et le nom du destinataire", required=False, initial=True
+        label="Commencer par « Bonjour » et le nom du destinataire",
+        required=False,
+        initial=True,
+        help_text="Sauf si votre texte commence déjà par une salutation.",
     )
     body = forms.CharField(label="Message", max_length=50_000, widget=forms.Textarea(attrs={"rows": 10}))
     source = forms.CharField(required=False, widget=forms.HiddenInput)

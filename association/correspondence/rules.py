@@ -17,6 +17,9 @@ ALLOWED_TAGS = {
 HTML_START_PATTERN = re.compile(rf"\s*<({'|'.join(sorted(ALLOWED_TAGS))})[\s>]")
 #: Outlook separates addresses with semicolons, and does not quote the comma of "Martin, Anne <a@chu.fr>".
 NAMED_ADDRESS_PATTERN = re.compile(r"(?:^|(?<=[;,\n]))[^<>@;\n]*<([^<>]*)>")
+GREETING_PATTERN = re.compile(
+    r"\s*(bonjour|bonsoir|ch[eè]re?s?|(madame|monsieur|mesdames|messieurs)(?=,))\b", re.IGNORECASE
+)
 
 
 def clean_body(text: str) -> str:
@@ -33,6 +36,12 @@ def clean_body(text: str) -> str:
     )
     visible_text = unescape(nh3.clean(html, tags=set()))
     return html if visible_text.strip() else ""
+
+
+def starts_with_greeting(body: str) -> bool:
+    """Return whether a cleaned body opens with a greeting, such as « Chers collègues »."""
+    text = unescape(re.sub(r"<[^<>]*>", " ", body))
+    return GREETING_PATTERN.match(text) is not None
 
 
 def split_addresses(text: str) -> list[str]:

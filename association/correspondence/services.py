@@ -17,7 +17,7 @@ from django_tasks import task
 from association.correspondence.audiences import Addressee, Audience, get_audience, group_by_mailbox
 from association.correspondence.links import FileLink
 from association.correspondence.models import Correspondence
-from association.correspondence.rules import choose_linked_files, clean_body
+from association.correspondence.rules import choose_linked_files, clean_body, starts_with_greeting
 from association.people.models import Person, User
 from cms.core import audit
 from cms.core.dated import today
@@ -154,6 +154,7 @@ class _Mailer:
         linked = message.files.filter(is_linked=True).annotate(size=Length("content"))
         self.context = {
             "message": message,
+            "adds_greeting": message.has_greeting and not starts_with_greeting(message.body),
             "topics": [],
             "links": [(file, FileLink(file).url) for file in linked],
             "reason": get_audience(message.audience).reason,

@@ -74,6 +74,7 @@ class EditMeetingForm(MeetingForm):
 
     def __init__(self, *args: Any, meeting: GroupMeeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.fields["notify"].help_text += " Si l’horaire ou la modalité change, ils répondent de nouveau."
         self.meeting = meeting
         self.initial = self.get_initial_for(meeting)
         if meeting.state == GroupMeeting.State.DRAFT:
@@ -282,7 +283,8 @@ class PublishMinutesForm(HeldMeetingForm):
         required=False,
         widget=forms.FileInput(attrs={"accept": ",".join(MINUTES_EXTENSIONS)}),
         help_text="Word ou PDF, 20 Mo au plus, sans aucune donnée de patient. Sans fichier, le site produit "
-        "un PDF avec les présences, les décisions et le résumé des débats.",
+        "un PDF avec les présences, les décisions et le résumé des débats. Les membres en reçoivent le lien "
+        "le lendemain matin.",
     )
     correction = forms.CharField(
         label="Objet de la correction",

@@ -5,18 +5,21 @@ from typing import Any
 from django import forms
 
 from association.groups.models import JoinRequest
+from association.people.rules.names import TITLE_PATTERN
 from cms.core.cleaners import INVALID_NAME_MESSAGE, is_invalid_name, normalize_line
 from cms.site.pages.public_forms.visitor_forms import EmailAddressForm
 
 
 class NameField(forms.CharField):
-    """A first or last name, which is safe to repeat in an e-mail."""
+    """A first or last name without « Dr » or « Mme », which is safe to repeat in an e-mail."""
 
     def __init__(self, label: str, **options: Any) -> None:
         super().__init__(label=label, max_length=80, **options)
 
     def to_python(self, value: Any) -> str:
-        return normalize_line(super().to_python(value) or "")
+        name = normalize_line(super().to_python(value) or "")
+        title = TITLE_PATTERN.match(name)
+        return name[title.end() :] if title else name
 
     def validate(self, value: str) -> None:
         super().validate(value)

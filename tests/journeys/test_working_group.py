@@ -257,7 +257,7 @@ def publish_minutes(lead, minutes: Path, assert_accessible) -> None:
     lead.click("Actions", ".lead-nav")
     lead.click("Ajouter une action")
     lead.submit("Ajouter l’action", {"Action à réaliser": "Relire le chapitre 2"})
-    lead.click("Voir la page des membres")
+    lead.click("Voir l’espace du groupe")
     lead.sees("Relire le chapitre 2")
     assert_accessible(lead.page, fits=True)
 

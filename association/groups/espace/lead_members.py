@@ -51,7 +51,7 @@ class AddMemberView(LeadActionView):
         refused: dict[str, list[str]] = {}
         for entry, reason in apply_to_each(entries, add_entry).refused:
             refused.setdefault(reason, []).append(f"« {entry} »")
-        refusals = [f"Pas d’ajout pour {', '.join(quoted)}. {reason}" for reason, quoted in refused.items()]
+        refusals = [f"À reprendre : {', '.join(quoted)}. {reason}" for reason, quoted in refused.items()]
         if not names:
             raise BusinessRuleError(" ".join(refusals))
         for refusal in refusals:

@@ -62,7 +62,7 @@ class AddActionView(LeadActionView):
     form_class = ActionItemForm
     name = "action"
     anchor = "action"
-    success_message = "L’action est enregistrée."
+    success_message = "L’action est enregistrée. Les membres la voient dans leur espace, sans e-mail."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"group": self.group}

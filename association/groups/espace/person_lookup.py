@@ -13,8 +13,8 @@ from cms.core.cleaners import canonical_email
 #: Unknown, unaffiliated and ambiguous people get the same message, so that it does not reveal who is in the
 #: database.
 PERSON_NOT_FOUND_MESSAGE = (
-    "Aucune personne d’une organisation adhérente ne correspond à cette adresse ou à ce numéro. Pour "
-    "ajouter cette personne, indiquez son adresse e-mail et son nom."
+    "Cette adresse ou ce numéro ne suffit pas. Pour ajouter cette personne, indiquez son adresse e-mail "
+    "et son nom."
 )
 
 

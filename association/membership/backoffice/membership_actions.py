@@ -126,6 +126,12 @@ class AdmitMemberView(MembershipEventView):
         )
 
     def describe_email(self) -> str:
+        if not signing.get_unsigned_texts(self.object):
+            return (
+                "Aucun e-mail ne sera envoyé, car ces textes ne sont pas encore enregistrés. Avant "
+                "d’admettre, ajoutez-les dans « Textes fondateurs », ou décochez-les dans "
+                "« Règles d’adhésion »."
+            )
         recipient = signing.get_signing_recipient(self.object)
         if recipient is None:
             return "Aucune adresse e-mail n’est connue : le lien de signature ne sera pas envoyé."

@@ -9,6 +9,7 @@ from association.correspondence.rules import (
     choose_linked_files,
     clean_body,
     split_addresses,
+    starts_with_greeting,
 )
 
 
@@ -36,3 +37,17 @@ def test_attached_files_fit_and_no_linked_file_would(sizes):
     attached = sum(size for position, size in enumerate(sizes) if position not in linked)
     assert attached <= MAX_ATTACHED_BYTES
     assert all(attached + sizes[position] > MAX_ATTACHED_BYTES for position in linked)
+
+
+@pytest.mark.parametrize(
+    ("body", "expected"),
+    [
+        ("<div><b>Bonjour</b></div><div>Voici</div>", True),
+        ("<p>Chères collègues,</p>", True),
+        ("<p>Madame, Monsieur,</p>", True),
+        ("<p>Madame Martin nous rejoint.</p>", False),
+        ("<p>Cherchez la salle 2.</p>", False),
+    ],
+)
+def test_own_greeting_is_recognised(body, expected):
+    assert starts_with_greeting(body) is expected

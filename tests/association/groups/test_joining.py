@@ -8,6 +8,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from association.groups.join_forms import NameField
 from association.groups.models import GroupsPage, JoinRequest, WorkingGroup
 from association.groups.services.colleagues import Colleague
 from association.groups.services.join_requests import (
@@ -215,3 +216,8 @@ def test_form_is_closed_when_the_group_or_its_section_is_hidden(client, workspac
     GroupsPage.objects.get().unpublish()
     publish_groups_section(user=None)
     assert client.get(reverse("group_join", args=["sein"])).status_code == 404
+
+
+@pytest.mark.parametrize(("typed", "name"), [("Dr Martin", "Martin"), ("Drouet", "Drouet")])
+def test_title_is_not_part_of_a_name(typed, name):
+    assert NameField("Nom").clean(typed) == name

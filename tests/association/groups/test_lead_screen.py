@@ -147,7 +147,7 @@ def test_lead_invites_guest_without_creating_group_role(lead_client, workspace):
 def test_attendance_with_unknown_email_or_no_attendee_is_rejected(lead_client, workspace):
     meeting = move_to_past(create_planned_meeting(workspace.group))
     text = get_html(post_action(lead_client, meeting, "presence", person="inconnu@essais.invalid"))
-    assert "ne correspond à cette adresse" in text
+    assert "ce numéro ne suffit pas" in text
     assert "Aucune présence n’est cochée" in get_html(post_action(lead_client, meeting, "presence"))
     meeting.refresh_from_db()
     assert meeting.state == "convened"

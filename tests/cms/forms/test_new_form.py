@@ -65,8 +65,8 @@ def test_every_form_view_merges_concurrent_edits():
         and not issubclass(view, (ConcurrentEditsMixin, generic.CreateView, generic.DeleteView))
         and not view.__module__.startswith(libraries_and_sign_in)
     }
-    # These two forms edit nothing: they choose a record, and give a reason for reading one.
-    assert without_merge == {"MergeWithView", "ReadDeclarationView"}
+    # These forms edit nothing: they choose a record, or give a reason for reading one.
+    assert without_merge == {"FollowedBoardsView", "MergeWithView", "ReadDeclarationView"}
 
 
 def test_view_that_prefills_its_own_form_merges_it():
@@ -77,8 +77,13 @@ def test_view_that_prefills_its_own_form_merges_it():
             source = inspect.getsource(view)
             if re.search(r"\b(initial|instance)=", source) and not re.search(r"merge(_edits)?\(", source):
                 without_merge.add(view.__name__)
-    # An application and a signature are new records, which only their author writes.
-    assert without_merge == {"SubmitApplicationView", "CorrectApplicationView", "SignFoundingDocumentView"}
+    # A request to join, an application and a signature are new records, which only their author writes.
+    assert without_merge == {
+        "JoinRequestView",
+        "SubmitApplicationView",
+        "CorrectApplicationView",
+        "SignFoundingDocumentView",
+    }
 
 
 def test_kept_file_can_be_replaced_or_left_out(client, organisation):

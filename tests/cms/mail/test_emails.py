@@ -22,6 +22,7 @@ PARTS = {
     "association/people/accounts/emails/other_sign_in_methods.html",
     "association/people/personal_calendar/emails/offer.html",
     "association/groups/emails/meeting_details.html",
+    "association/meetings/emails/changes.html",
     "care/emails/includes/otherwise.html",
     "association/groups/emails/answers.html",
     "association/governance/meetings/emails/meeting_details.html",

@@ -85,3 +85,9 @@ def test_second_greeting_and_merge_field_are_refused(staff_client):
     assert "commence déjà par saluer" in page.text
     assert "le même pour tous" in page.text
     assert NetworkSettings.current().welcome_opening == ""
+
+
+def test_admission_without_founding_text_promises_no_link(staff_client):
+    membership = factories.create_candidate(factories.OrganisationFactory(email="direction@chu.invalid"))
+    page = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get(reverse("membership:admit", args=[membership.pk]))
+    assert "Aucun e-mail ne sera envoyé" in page.text

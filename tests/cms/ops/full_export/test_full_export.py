@@ -119,7 +119,11 @@ def test_export_excludes_secret_columns():
         for field in tables.get_exported_fields(model)
         if secret.search(field.name) and field.name not in harmless
     }
-    assert field_labels == {"editorial.externalurl.digest", "sending.trackedlink.key"}
+    assert field_labels == {
+        "correspondence.correspondence.key",  # It recognises a repeated submission, and opens nothing.
+        "editorial.externalurl.digest",
+        "sending.trackedlink.key",
+    }
 
 
 def test_security_log_records_each_table_its_people_count_and_download(prepared):
