@@ -131,7 +131,7 @@ class Attendance:
             participant=line,
             kind=kind,
             deputy=self.deputies[line.pk][0] if kind == Kind.DEPUTY else None,
-            via=rng.choices(Via.values, weights=(6, 3, 1))[0],
+            via=rng.choices((Via.LINK, Via.SPACE, Via.STAFF), weights=(6, 3, 1))[0],
             answered_at=line.invited_at + waited,
         )
 
