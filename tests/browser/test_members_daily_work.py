@@ -33,7 +33,7 @@ def make_member(name, college, department, holder_name):
 def members():
     factories.create_member(factories.OrganisationFactory(display_name="Clinique à jour"))
     first, second = (
-        factories.CollegeFactory(name=name, short_name=name) for name in ("Collège 1", "Collège 2")
+        factories.CollegeFactory(name=name, short_name=name) for name in ("Collège A", "Collège B")
     )
     return [
         make_member("Clinique du Médoc", second, "33", "Martin"),
@@ -57,7 +57,7 @@ def tick_filter(page, label, choice, result_count):
 
 
 def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary, assert_accessible):
-    tick_filter(secretary, "Collège", "Collège 2", 2)
+    tick_filter(secretary, "Collège", "Collège B", 2)
     tick_filter(secretary, "Département", "Gironde", 1)
     expect(secretary.get_by_role("row", name="Clinique du Médoc")).to_contain_text("martin@exemple.invalid")
     secretary.get_by_role("link", name="Écrire à ces adhérents").click()
