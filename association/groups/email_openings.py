@@ -14,6 +14,7 @@ def get_sample_context() -> dict[str, object]:
     return get_sample_meeting_context() | {
         "meeting": meeting,
         "meeting_name": format_meeting_name(meeting.title),
+        "meeting_url": settings.SITE_URL,
         "agenda": ["Travaux en cours", "Questions diverses"],
         "answers": [(label, settings.SITE_URL) for _, label in meeting.answer_choices],
     }
