@@ -65,8 +65,14 @@ def test_every_form_view_merges_concurrent_edits():
         and not issubclass(view, (ConcurrentEditsMixin, generic.CreateView, generic.DeleteView))
         and not view.__module__.startswith(libraries_and_sign_in)
     }
-    # These forms edit nothing: they choose a record, or give a reason for reading one.
-    assert without_merge == {"FollowedBoardsView", "MergeWithView", "ReadDeclarationView"}
+    # These forms edit nothing: they choose a record, confirm or answer a request, or give a reason.
+    assert without_merge == {
+        "FollowedBoardsView",
+        "JoinDecisionView",
+        "JoinStatusView",
+        "MergeWithView",
+        "ReadDeclarationView",
+    }
 
 
 def test_view_that_prefills_its_own_form_merges_it():
