@@ -120,6 +120,8 @@ def build_correspondence_section(record: Person | Organisation, user: User) -> T
     if user.has_perm(get_letter_permission(record)):
         url = reverse(f"{record._meta.model_name}:file_letter", args=[record.pk])
         section.add_link = ("Classer un courrier reçu", url)
+        if isinstance(record, Organisation):
+            section.other_link = ("Écrire", reverse("organisation:write_record", args=[record.pk]))
     return section if rows or section.add_link else None
 
 

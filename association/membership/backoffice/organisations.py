@@ -174,8 +174,7 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         if not self.membership:
             return super().header_more_buttons
         records = (self.object, self.membership)
-        buttons = [button for record in records for button in get_detail_buttons(record, self.request.user)]
-        return [*self.get_write_buttons(), *buttons]
+        return [button for record in records for button in get_detail_buttons(record, self.request.user)]
 
     def get_sections(self):
         organisation = self.object

@@ -58,6 +58,7 @@ class TableSection:
         empty: The text shown when there are no rows.
         tab: The label of the tab that holds the section. See `build_tabs()` for the default.
         add_link: The (label, URL) of a button that adds a row.
+        other_link: The (label, URL) of a second button, beside that one.
     """
 
     heading: str
@@ -67,6 +68,7 @@ class TableSection:
     _: KW_ONLY
     tab: str = ""
     add_link: tuple[str, str] | None = None
+    other_link: tuple[str, str] | None = None
     template_name = "cms/backoffice/sections/table.html"
 
     @cached_property
