@@ -53,12 +53,6 @@ class UploadDocumentForm(forms.Form):
         return clean_uploaded_document(self.cleaned_data["file"])
 
 
-class NewcomerNameField(NameField):
-    """A last name, whose label says when it is needed instead of « facultatif »."""
-
-    required_when = "obligatoire pour une personne inconnue du réseau"
-
-
 class PersonLookupForm(forms.Form):
     """A form whose `person` is found by e-mail address or RPPS number or, given a name, is a Colleague.
 
@@ -72,7 +66,9 @@ class PersonLookupForm(forms.Form):
         help_text="Vous pouvez coller le nom et l’adresse ensemble, depuis votre messagerie.",
     )
     first_name = NameField("Prénom", required=False)
-    last_name = NewcomerNameField("Nom", required=False)
+    last_name = NameField(
+        "Nom", required=False, help_text="Obligatoire pour une personne inconnue du réseau."
+    )
 
     #: Whether `person` is a Colleague, who will be looked up among everybody on file.
     names_colleague = False

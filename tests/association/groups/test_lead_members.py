@@ -139,7 +139,7 @@ def test_lead_pastes_thirty_colleagues_and_learns_who_was_left_out(lead_client, 
     assert "Luc <luc@chu>" in refusal
     assert "Zoé Faure, Paul Blanc." in success
     assert workspace.group.roles.filter(role="expert").count() == 31
-    assert "(obligatoire pour une personne inconnue du réseau)" in page.text
+    assert "Obligatoire pour une personne inconnue du réseau." in page.text
 
 
 def test_welcome_tells_a_lead_that_they_lead(workspace):
