@@ -4,11 +4,11 @@ from datetime import date
 from typing import Self
 
 from django.db import models
-from django.db.models import Count, Exists, OuterRef, Prefetch, Subquery
+from django.db.models import Case, Count, Exists, OuterRef, Prefetch, Subquery, When
 from django.db.models.functions import Coalesce, TruncDate
 from django.utils import timezone
 
-from association.people.models import Affiliation, User
+from association.people.models import Affiliation, Person, PersonEmail, User
 from cms.core.dated import DatedQuerySet, active_on_q, ends_after_q, today
 
 
@@ -70,6 +70,21 @@ class GroupRoleQuerySet(DatedQuerySet):
     def excluding_guests(self) -> Self:
         """Exclude guests, who are not counted as members and cannot open the pages of the group."""
         return self.filter(role__in=self.model.Role.member_roles())
+
+    def with_typed_email(self) -> Self:
+        """Annotate `typed_email`: the address that a lead typed for a newcomer, or None.
+
+        It lets the leads notice a typing error, and is None once the person has signed in or staff have
+        confirmed their identity. No other address of a member is shown to a lead.
+        """
+        typed_emails = PersonEmail.objects.filter(
+            person=OuterRef("person"),
+            source=Person.NAMED_BY_LEAD,
+            person__user=None,
+            person__to_confirm=Person.ToConfirm.IDENTITY,
+        )
+        address = Subquery(typed_emails.values("address")[:1])
+        return self.annotate(typed_email=Case(When(source=self.model.FROM_LEAD, then=address)))
 
     def with_represented_organisation(self, on: date | None = None) -> Self:
         """Annotate `represented_organisation_id`: the organisation on whose behalf the role is held.

@@ -100,7 +100,7 @@ def test_year_of_a_working_group(administrator, make_actor, assert_accessible, f
     lead.click("Membres", ".lead-nav")
     lead.click("Zoé Faure")
     assert_accessible(lead.page, fits=True)
-    lead.submit("Enregistrer", {"Jusqu’au": second.day})
+    lead.submit("Retirer du groupe", {"Jusqu’au": second.day})
 
     run_daily_jobs(fourth.at(8))
     assert_calendar(lead, [first, second, fourth])

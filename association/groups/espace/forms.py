@@ -149,6 +149,13 @@ class AddMemberForm(PersonLookupForm):
         return super().clean()
 
 
+class RefusedEntriesForm(AddMemberForm):
+    """The same form, which only shows what was refused of a list: it looks nobody up."""
+
+    def clean(self) -> dict[str, Any]:
+        return self.cleaned_data
+
+
 class LeadEndRoleForm(EndRoleForm):
     """The end of a role, with effect today or later. Only the coordination team can change the past."""
 

@@ -88,7 +88,7 @@ def get_members_by_role(group: WorkingGroup) -> list[tuple[str, list[GroupRole]]
 
     The `place` attribute of each role is set to the organisation that the member represents.
     """
-    rows = group.roles.active().excluding_guests().select_related("person", "organisation")
+    rows = group.roles.active().excluding_guests().with_typed_email().select_related("person", "organisation")
     rows = rows.prefetch_related("person__affiliations__organisation").order_by("person__search_text", "pk")
     by_role = {}
     for row in rows:

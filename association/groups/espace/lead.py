@@ -67,6 +67,7 @@ class GroupManagementView(LeadPageMixin, TemplateView):
     """The management page of a group, which shows one tab at a time."""
 
     template_name = "association/groups/espace/lead.html"
+    error_summary = "Le formulaire n’a pas été enregistré"
 
     def get_context_data(self, bound=None, problem="", **kwargs):
         """Build the context of the page.

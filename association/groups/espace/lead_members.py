@@ -7,7 +7,9 @@ from typing import Any, cast
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.shortcuts import get_object_or_404
+from django.forms import Form
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.functional import cached_property
 
 from association.groups.espace import forms
@@ -28,16 +30,24 @@ class AddMemberView(LeadActionView):
     name = "member"
     anchor = "membre"
 
+    def form_valid(self, form: Form) -> HttpResponse:
+        if "entries" not in form.cleaned_data:
+            return super().form_valid(form)
+        role = form.cleaned_data["role"]
+        refused = self.add_entries(form.cleaned_data["entries"], role)
+        if not refused:
+            return redirect(self.get_success_url())
+        self.error_summary = "Des personnes n’ont pas été ajoutées"
+        return self.form_invalid(self.get_refused_entries_form(refused, role))
+
     def perform(self, data: dict[str, Any]) -> str:
-        if "entries" in data:
-            return self.add_entries(data["entries"], data["role"])
         if isinstance(data["person"], Person):  # A Colleague has already been counted.
             self.count_addition()
         person = self.add_member(data["person"], data["role"])
         return f"{person.formal_name} fait partie du groupe depuis aujourd’hui."
 
-    def add_entries(self, entries: list[str], role: str) -> str:
-        """Add the people of a pasted list, report the refused entries, and return the success message."""
+    def add_entries(self, entries: list[str], role: str) -> list[tuple[str, str]]:
+        """Add and announce the people of a pasted list, and return each refused entry with its reason."""
         names = []
 
         def add_entry(entry: str) -> None:
@@ -48,15 +58,22 @@ class AddMemberView(LeadActionView):
                 raise BusinessRuleError(error.messages[0]) from error
             names.append(self.add_member(named, role).formal_name)
 
-        refused: dict[str, list[str]] = {}
-        for entry, reason in apply_to_each(entries, add_entry).refused:
-            refused.setdefault(reason, []).append(f"« {entry} »")
-        refusals = [f"À reprendre : {', '.join(quoted)}. {reason}" for reason, quoted in refused.items()]
-        if not names:
-            raise BusinessRuleError(" ".join(refusals))
-        for refusal in refusals:
-            messages.error(self.request, refusal)
-        return f"Vous avez ajouté {format_count(len(names), 'personne')} au groupe : {', '.join(names)}."
+        refused = apply_to_each(entries, add_entry).refused
+        if names:
+            count = format_count(len(names), "personne")
+            messages.success(self.request, f"Vous avez ajouté {count} au groupe : {', '.join(names)}.")
+        return refused
+
+    def get_refused_entries_form(self, refused: list[tuple[str, str]], role: str) -> Form:
+        """Return the form that holds the refused entries, one on each line, ready to be corrected."""
+        text = "\n".join(entry for entry, _ in refused)
+        form = forms.RefusedEntriesForm({"person": text, "role": role}, auto_id=f"{self.anchor}-%s")
+        quoted_by_reason: dict[str, list[str]] = {}
+        for entry, reason in refused:
+            quoted_by_reason.setdefault(reason, []).append(f"« {entry} »")
+        for reason, quoted in quoted_by_reason.items():
+            form.add_error("person", f"À reprendre : {', '.join(quoted)}. {reason}")
+        return form
 
     @transaction.atomic
     def add_member(self, named: Person | Colleague, role: str) -> Person:
@@ -69,7 +86,7 @@ class AddMemberView(LeadActionView):
             person=person,
             role=role,
             start_on=today(),
-            source="Animateur du groupe",
+            source=GroupRole.FROM_LEAD,
             user=cast(User, self.request.user),
         )
         return person
@@ -100,23 +117,31 @@ class AnswerJoinRequestView(LeadFormView):
 class EndRoleView(LeadFormView):
     """The confirmation page that ends a member's role. Only the coordination team can end a lead's role."""
 
-    form_class = forms.LeadEndRoleForm
     anchor = "membre"
 
-    @property
+    @cached_property
     def role(self) -> GroupRole:
         endable_roles = self.group.roles.active().filter(role__in=forms.ASSIGNABLE_ROLES)
         return get_object_or_404(endable_roles.select_related("person", "group"), pk=self.kwargs["pk"])
+
+    def get_form_class(self) -> type[Form]:
+        """Ask for no date if the role started today: it was a mistake, which ends at once."""
+        return Form if self.role.start_on == today() else forms.LeadEndRoleForm
 
     def get_context_data(self, **kwargs):
         role = self.role
         return super().get_context_data(**kwargs) | {
             "page_title": "Retirer du groupe",
+            "submit_label": "Retirer du groupe",
             "lead": f"{role.person.formal_name}, {role.get_role_display().lower()}, ne recevra plus les "
             "convocations et n’aura plus accès aux documents ni aux comptes rendus. Un e-mail l’informera "
             "des convocations annulées. Ses présences passées sont conservées.",
         }
 
     def perform(self, data):
-        role = roles.end(row=self.role, user=self.request.user, **data)
-        return f"{role.person.formal_name} quitte le groupe le {get_last_day(data['on']):%d/%m/%Y} au soir."
+        end_on = data.get("on", today())
+        role = roles.end(row=self.role, on=end_on, user=self.request.user)
+        name = role.person.formal_name
+        if end_on == today():
+            return f"{name} ne fait plus partie du groupe."
+        return f"{name} quitte le groupe le {get_last_day(end_on):%d/%m/%Y} au soir."

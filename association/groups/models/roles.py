@@ -25,6 +25,8 @@ class GroupRole(Dated):
 
     #: The `source` of a role that its holder asked for.
     FROM_REQUEST = "Demande sur le site"
+    #: The `source` of a role that a lead gave.
+    FROM_LEAD = "Animateur du groupe"
 
     class Role(models.TextChoices):
         LEAD = "lead", "Animateur"

@@ -135,11 +135,25 @@ def test_lead_pastes_thirty_colleagues_and_learns_who_was_left_out(lead_client, 
     entries = [f"FAURE Zoé <zoe{rank}@chu.invalid>" for rank in range(30)]
     data = {"person": "; ".join(["Luc <luc@chu>", *entries, "paul@essais.invalid"]), "role": "expert"}
     page = lead_client.post(f"{SCREEN}membres/", data, follow=True)
-    refusal, success = map(str, page.context["messages"])
-    assert "Luc <luc@chu>" in refusal
-    assert "Zoé Faure, Paul Blanc." in success
+    form = page.context["forms"]["member"]
+    assert (form["person"].value(), form["role"].value()) == ("Luc <luc@chu>", "expert")
+    assert "Luc <luc@chu>" in form.errors["person"][0]
+    assert "Des personnes n’ont pas été ajoutées" in page.text
+    assert "Zoé Faure, Paul Blanc." in page.text
     assert workspace.group.roles.filter(role="expert").count() == 31
     assert "Obligatoire pour une personne inconnue du réseau." in page.text
+
+
+def test_lead_sees_mistyped_address_and_removes_newcomer_at_once(lead_client, workspace):
+    data = {"person": "Zoé Faure <zoe@chy.invalid>; Paul Blanc <paul@essais.invalid>", "role": "member"}
+    page = lead_client.post(f"{SCREEN}membres/", data, follow=True)
+    assert "zoe@chy.invalid" in page.text
+    assert "paul@essais.invalid" not in page.text
+
+    role = GroupRole.objects.get(person__last_name="Faure")
+    page = lead_client.post(f"{SCREEN}membres/{role.pk}/fin/", follow=True)
+    assert "Zoé Faure ne fait plus partie du groupe" in page.text
+    assert not role.person.group_roles.exists()
 
 
 def test_welcome_tells_a_lead_that_they_lead(workspace):

@@ -3,6 +3,8 @@
 import pytest
 
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
+from association.people.models import Person, PersonEmail
+from association.people.services.new_people import STAFF_ENTRY_SOURCE, create_person
 from tests import factories
 from tests.association.groups.factories import Role, create_invitee, create_meeting, create_role
 from tests.association.row_factories import (
@@ -23,6 +25,37 @@ def test_every_role_but_guest_opens_a_group_and_only_a_lead_leads_it():
     create_role(groups[Role.GUEST], create_person_with_account())
     assert set(WorkingGroup.objects.visible_to(anne.user)) == set(groups.values()) - {groups[Role.GUEST]}
     assert set(WorkingGroup.objects.led_by(anne.user)) == {groups[Role.LEAD]}
+
+
+@pytest.mark.parametrize(
+    ("model", "changes"),
+    [
+        (GroupRole, {"source": GroupRole.FROM_REQUEST}),
+        (PersonEmail, {"source": STAFF_ENTRY_SOURCE}),
+        (Person, {"to_confirm": ""}),
+    ],
+)
+def test_lead_sees_only_an_unconfirmed_address_that_a_lead_typed(model, changes):
+    create_role_of_newcomer()
+    assert GroupRole.objects.with_typed_email().get().typed_email == "zoe@chu.invalid"
+    model.objects.update(**changes)
+    assert GroupRole.objects.with_typed_email().get().typed_email is None
+
+
+def test_lead_no_longer_sees_the_address_of_a_newcomer_who_signed_in():
+    create_role_of_newcomer()
+    Person.objects.update(user=factories.UserFactory())
+    assert GroupRole.objects.with_typed_email().get().typed_email is None
+
+
+def create_role_of_newcomer() -> GroupRole:
+    person = create_person(
+        last_name="Faure",
+        email="zoe@chu.invalid",
+        source=Person.NAMED_BY_LEAD,
+        to_confirm=Person.ToConfirm.IDENTITY,
+    )
+    return create_role(person=person, source=GroupRole.FROM_LEAD)
 
 
 def test_role_opens_a_group_from_its_first_to_its_last_day():
