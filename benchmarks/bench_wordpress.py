@@ -44,12 +44,12 @@ def benchmark():
 
 def measure():
     from association.people.models import User
-    from cms.site.pages.models import NewsPage
+    from cms.site.pages.models import NewsIndexPage, NewsPage
     from cms.site.wordpress import services
     from cms.site.wordpress.models import WordPressImport
-    from tests.public_site import make_site, publish
+    from tests.public_site import publish
 
-    index = make_site.__wrapped__().news
+    index = NewsIndexPage.objects.get()  # `migrate` has set the site up.
     progress(f"Writing an export of {POSTS} posts")
     user = User.objects.create(email="mesure@demo.invalid", is_superuser=True)
     files = make_files()
