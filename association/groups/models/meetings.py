@@ -2,8 +2,10 @@
 
 from typing import Self
 
+from django.conf import settings
 from django.db import models
 from django.db.models import F, Q
+from django.urls import reverse
 from django.utils import timezone
 
 from association.groups.models.groups import WorkingGroup
@@ -79,7 +81,12 @@ class GroupMeeting(BaseMeeting):
 
     @property
     def calendar_description(self) -> str:
-        parts = [self.agenda.strip(), f"Visioconférence : {self.link}" if self.link else ""]
+        page_url = settings.SITE_URL + reverse("espace_meeting", args=[self.group.slug, self.pk])
+        parts = [
+            self.agenda.strip(),
+            f"Visioconférence : {self.link}" if self.link else "",
+            f"La réunion dans Mon espace : {page_url}",
+        ]
         return "\n\n".join(part for part in parts if part)
 
     @property

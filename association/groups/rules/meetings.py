@@ -93,9 +93,23 @@ def get_main_role(roles: Iterable[str]) -> str:
 
 
 def split_agenda(agenda: str) -> list[str]:
-    """Return the items of an agenda: its non-empty lines, without their typed numbers or bullets."""
-    items = [LIST_MARKER.sub("", line.strip()) for line in agenda.splitlines()]
-    return [item for item in items if item]
+    """Return the items of an agenda: its non-empty lines, without their typed numbers or bullets.
+
+    After a numbered line, a line without a number stays in the same item, so that the numbers do not shift.
+    """
+    items: list[str] = []
+    is_numbered = False
+    for line in map(str.strip, agenda.splitlines()):
+        text = LIST_MARKER.sub("", line)
+        if not text:
+            continue
+        has_number = line[0].isdigit() and text != line
+        if is_numbered and not has_number:
+            items[-1] += f"\n{line}"
+        else:
+            items.append(text)
+            is_numbered = has_number
+    return items
 
 
 def format_meeting_name(title: str) -> str:

@@ -211,7 +211,7 @@ def test_date_change_respects_notice_period_and_resets_answers(meeting_of_four, 
 
     secretary_client.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, days=7))
     message = Message.objects.filter(kind="governance.meeting_changed").first()
-    assert "Votre réponse précédente n’est plus" in message.text
+    assert "Les réponses déjà données ne sont plus" in message.text
     assert not meeting.participants.with_answer().exclude(answer="").exists()
     assert Proxy.objects.get().end_reason == Proxy.EndReason.MOVED
     assert Answer.objects.count() == 2, "what was answered is kept as evidence"

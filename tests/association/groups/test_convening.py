@@ -180,7 +180,7 @@ def test_date_change_resets_answers_but_room_change_does_not(meeting):
     later = timedelta(days=1)
     meetings.change(meeting=meeting, starts_at=meeting.starts_at + later, ends_at=meeting.ends_at + later)
     assert meeting.invitees.get().answer == ""
-    assert "n’est plus valable" in Message.objects.latest("pk").text
+    assert "ne sont plus valables" in Message.objects.latest("pk").text
 
 
 def test_cancellation_gives_reason_and_cancels_calendar_event(meeting):

@@ -146,6 +146,12 @@ def test_split_agenda_drops_typed_numbers_and_bullets(marker, item):
     assert split_agenda(marker + item) == [item]
 
 
+def test_split_agenda_keeps_bullets_under_their_numbered_item():
+    agenda = "1. Accueil\n2. Référentiel\n- chirurgie\n- radiothérapie\n3. Divers"
+    assert split_agenda(agenda) == ["Accueil", "Référentiel\n- chirurgie\n- radiothérapie", "Divers"]
+    assert split_agenda("- Accueil\n- Divers") == ["Accueil", "Divers"]
+
+
 def test_split_agenda_keeps_numbers_that_belong_to_the_item():
     items = ["5-FU", "3C", "1.2 Délais", "14 h Accueil", "14 - 15 h Bilan", "12/03 Journée", "2027. Projets"]
     assert split_agenda("\n".join(items)) == items
