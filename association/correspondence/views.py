@@ -139,7 +139,7 @@ class WriteMixin(ViewBase):
             "mailboxes": list(group_by_mailbox(addressees).items()),
             "unreachable": [addressee for addressee in addressees if addressee.obstacle],
             "warnings": warnings,
-            "reusable": self.reusable.only("subject", "dated_on")[:MAX_REUSABLE_SHOWN],
+            "reusable": self.reusable.only("subject", "dated_on", "author_name")[:MAX_REUSABLE_SHOWN],
             "submission": secrets.token_urlsafe(12),
         }
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from django.db.models import PROTECT, Exists, ManyToOneRel, OuterRef, QuerySet
+from django.db.models import PROTECT, Exists, ManyToOneRel, Model, OuterRef, QuerySet
 
 from association.people.models import InterestDeclaration, InterestLink, Person
 from cms.privacy.mentions import Mentions
@@ -42,11 +42,12 @@ def erase_people(rows: QuerySet[Person], subject: Subject) -> None:
             person.delete()
 
 
-def is_referenced(person: Person) -> bool:
+def is_referenced(person: Person, ignored_model: type[Model] | None = None) -> bool:
     """Return whether rows of other tables still refer to the person."""
     return any(
         relation.related_model._base_manager.filter(**{relation.field.name: person}).exists()
         for relation in (*Person._meta.related_objects, *_get_hidden_protecting_relations())
+        if relation.related_model is not ignored_model
     )
 
 

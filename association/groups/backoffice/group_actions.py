@@ -16,6 +16,7 @@ from association.groups.services.groups import get_meetings_convened_from
 from association.groups.services.new_groups import publish_groups_section, set_up_group
 from association.meetings.backoffice import EmailReportMixin
 from association.meetings.schedule import format_meeting_time
+from association.people.rules.names import find_medical_title
 from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.cleaners import canonical_email
@@ -61,7 +62,8 @@ class CreateGroupForm(forms.ModelForm):
         pasted = data.pop("lead_email")
         last_name = data.pop("lead_last_name") or pasted.last_name
         first_name = data.pop("lead_first_name") or pasted.first_name
-        lead = Colleague(pasted.email, last_name, first_name)
+        typed_names = (self[name].data for name in ("lead_first_name", "lead_last_name", "lead_email"))
+        lead = Colleague(pasted.email, last_name, first_name, find_medical_title(*typed_names))
         if not lead.email:
             if lead.last_name or lead.first_name:
                 raise forms.ValidationError({"lead_email": "Indiquez l’adresse e-mail de l’animateur."})

@@ -12,6 +12,7 @@ from association.groups.models import GroupRole
 from association.groups.rules.address_lists import parse_entry, split_entries
 from association.groups.services.colleagues import Colleague
 from association.people.models import Person
+from association.people.rules.names import find_medical_title
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.cleaners import canonical_email
 from cms.core.dated import today
@@ -20,6 +21,10 @@ Role = GroupRole.Role
 #: The roles that a lead may assign. Only the coordination team appoints a lead.
 ASSIGNABLE_ROLES = (Role.MEMBER, Role.EXPERT, Role.PATIENT_REPRESENTATIVE)
 MAX_PASTED_ENTRIES = 60
+NAME_WITH_LIST_MESSAGE = (
+    "Le prénom et le nom servent à ajouter une seule personne. Pour une liste, videz-les et écrivez chaque "
+    "nom devant son adresse : Anne Petit <anne@exemple.fr>."
+)
 PERSON_LOOKUP_LABEL = "Adresse e-mail ou n° RPPS"
 
 
@@ -82,18 +87,20 @@ class PersonLookupForm(forms.Form):
         last_name = data.pop("last_name", "")
         first_name = data.pop("first_name", "")
         if not self.errors and (data["person"] or last_name):
+            title = find_medical_title(self["first_name"].data, self["last_name"].data)
             try:
-                data["person"] = self.identify(data["person"], last_name, first_name)
+                data["person"] = self.identify(data["person"], last_name, first_name, title)
             except ValidationError as error:
                 raise ValidationError({"person": error}) from error
             self.names_colleague = isinstance(data["person"], Colleague)
         return super().clean()
 
     @staticmethod
-    def identify(text: str, last_name: str = "", first_name: str = "") -> Person | Colleague:
+    def identify(text: str, last_name: str = "", first_name: str = "", title: str = "") -> Person | Colleague:
         """Return whom the fields name, or raise ValidationError."""
         if len(split_entries(text)) > 1:
             raise ValidationError("Indiquez une seule personne à la fois.")
+        title = title or find_medical_title(text)
         text, pasted_last_name, pasted_first_name = parse_entry(text)
         if pasted_last_name and not last_name:
             field = NameField("Nom", required=False)
@@ -101,7 +108,7 @@ class PersonLookupForm(forms.Form):
             first_name = first_name or field.clean(pasted_first_name)
         if last_name and "@" in text:
             email = forms.EmailField(max_length=254).clean(canonical_email(text))
-            return Colleague(email, last_name, first_name)
+            return Colleague(email, last_name, first_name, title)
         person = find_verified_person(text)
         if person is None:
             raise ValidationError(PERSON_NOT_FOUND_MESSAGE)
@@ -145,6 +152,8 @@ class AddMemberForm(PersonLookupForm):
         if len(entries) > MAX_PASTED_ENTRIES:
             raise ValidationError({"person": f"Collez {MAX_PASTED_ENTRIES} personnes au plus."})
         if len(entries) > 1:
+            if self.cleaned_data.get("last_name"):
+                raise ValidationError({"last_name": NAME_WITH_LIST_MESSAGE})
             return self.cleaned_data | {"entries": entries}
         return super().clean()
 

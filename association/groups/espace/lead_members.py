@@ -16,7 +16,7 @@ from association.groups.espace import forms
 from association.groups.espace.lead import LeadActionView, LeadFormView
 from association.groups.join_forms import JoinDecisionForm
 from association.groups.models import GroupRole, JoinRequest
-from association.groups.services.colleagues import Colleague
+from association.groups.services.colleagues import Colleague, delete_mistaken_colleague
 from association.groups.services.join_requests import answer_request
 from association.groups.services.roles import roles
 from association.people.models import Person, User
@@ -48,7 +48,10 @@ class AddMemberView(LeadActionView):
 
     def add_entries(self, entries: list[str], role: str) -> list[tuple[str, str]]:
         """Add and announce the people of a pasted list, and return each refused entry with its reason."""
-        names = []
+        members = self.group.roles.active().filter(role__in=(role, GroupRole.Role.LEAD))
+        member_ids = set(members.values_list("person", flat=True))
+        added = []
+        already_in = []
 
         def add_entry(entry: str) -> None:
             self.count_addition()
@@ -56,18 +59,26 @@ class AddMemberView(LeadActionView):
                 named = forms.AddMemberForm.identify(entry)
             except ValidationError as error:
                 raise BusinessRuleError(error.messages[0]) from error
-            names.append(self.add_member(named, role).formal_name)
+            with transaction.atomic():
+                person = self.get_or_create_person(named)
+                if person.pk in member_ids:
+                    already_in.append(person.formal_name)
+                else:
+                    added.append(self.add_member(person, role).formal_name)
 
         refused = apply_to_each(entries, add_entry).refused
-        if names:
-            count = format_count(len(names), "personne")
-            messages.success(self.request, f"Vous avez ajouté {count} au groupe : {', '.join(names)}.")
+        if added:
+            count = format_count(len(added), "personne")
+            messages.success(self.request, f"Vous avez ajouté {count} au groupe : {', '.join(added)}.")
+        if already_in:
+            messages.info(self.request, f"Déjà dans le groupe : {', '.join(already_in)}.")
         return refused
 
     def get_refused_entries_form(self, refused: list[tuple[str, str]], role: str) -> Form:
         """Return the form that holds the refused entries, one on each line, ready to be corrected."""
         text = "\n".join(entry for entry, _ in refused)
         form = forms.RefusedEntriesForm({"person": text, "role": role}, auto_id=f"{self.anchor}-%s")
+        form.fields["person"].widget.attrs["rows"] = len(refused) + 1
         quoted_by_reason: dict[str, list[str]] = {}
         for entry, reason in refused:
             quoted_by_reason.setdefault(reason, []).append(f"« {entry} »")
@@ -138,10 +149,12 @@ class EndRoleView(LeadFormView):
             "des convocations annulées. Ses présences passées sont conservées.",
         }
 
+    @transaction.atomic
     def perform(self, data):
         end_on = data.get("on", today())
         role = roles.end(row=self.role, on=end_on, user=self.request.user)
         name = role.person.formal_name
+        delete_mistaken_colleague(person=role.person, user=self.request.user)
         if end_on == today():
             return f"{name} ne fait plus partie du groupe."
         return f"{name} quitte le groupe le {get_last_day(end_on):%d/%m/%Y} au soir."

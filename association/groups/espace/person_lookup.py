@@ -14,7 +14,7 @@ from cms.core.cleaners import canonical_email
 #: database.
 PERSON_NOT_FOUND_MESSAGE = (
     "Cette adresse ou ce numéro ne suffit pas. Pour ajouter cette personne, indiquez son adresse e-mail "
-    "et son nom."
+    "et son nom, par exemple : Anne Petit <anne@exemple.fr>."
 )
 
 

@@ -3,13 +3,17 @@
 from dataclasses import dataclass
 
 from django.db import transaction
+from django.utils import timezone
 
 from association.groups.models import WorkingGroup
 from association.groups.services.active_groups import lock_group
-from association.people.models import Person, User
+from association.people.models import Person, PersonEmail, User
+from association.people.personal_data import is_referenced
 from association.people.rules.duplicates import is_same_name
 from association.people.rules.names import make_person_name_key
 from association.people.services.new_people import create_person
+from cms.core import audit
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 
 OTHER_NAME_MESSAGE = (
@@ -25,6 +29,8 @@ class Colleague:
     email: str
     last_name: str
     first_name: str = ""
+    #: A value of `Person.Title`, or "".
+    title: str = ""
 
     def has_name_of(self, person: Person) -> bool:
         """Return whether this is the person's name, allowing for typos and initials."""
@@ -78,8 +84,27 @@ def get_or_create_colleague(
     return create_person(
         last_name=colleague.last_name,
         first_name=colleague.first_name,
+        title=colleague.title,
         email=colleague.email,
         source=source,
         to_confirm="" if is_verified else Person.ToConfirm.IDENTITY,
         user=user,
     )
+
+
+@transaction.atomic
+def delete_mistaken_colleague(*, person: Person, user: User | None = None) -> None:
+    """Delete a record that a lead created today, if nobody confirmed it and nothing refers to it any more.
+
+    Otherwise, a mistyped address would stay on file under the name of a real person.
+    """
+    candidates = Person.objects.select_for_update().filter(
+        pk=person.pk, source=Person.NAMED_BY_LEAD, to_confirm=Person.ToConfirm.IDENTITY, user=None
+    )
+    record = candidates.first()
+    if record is None or timezone.localdate(record.created_at) != today():
+        return
+    if not is_referenced(record, ignored_model=PersonEmail):
+        audit.record(record, "wagtail.delete", user=user)
+        audit.erase_values(record)
+        record.delete()

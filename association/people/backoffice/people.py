@@ -162,7 +162,7 @@ class PersonInspectView(RecordInspectView):
             notices.append(
                 Notice(
                     f"{self.object.get_to_confirm_display()} à confirmer : information déclarée par la "
-                    "personne, non vérifiée.",
+                    "personne ou par un collègue, non vérifiée.",
                     tone="info",
                 )
             )

@@ -47,6 +47,18 @@ def _get_sorted_characters(person: HasName) -> list[str]:
     return sorted("".join(word for word in words if not TITLE_PATTERN.match(f"{word} ")))
 
 
+def find_medical_title(*texts: str | None) -> str:
+    """Return "dr" or "pr" if one of the texts starts with that title, in full or abbreviated, or else ""."""
+    for text in texts:
+        match = TITLE_PATTERN.match((text or "").lstrip("\"' "))
+        title = match[1].lower() if match else ""
+        if title.startswith("d"):
+            return "dr"
+        if title.startswith("p"):
+            return "pr"
+    return ""
+
+
 def capitalize_name(name: str) -> str:
     """Convert an upper-case name such as "LE GOFF" to "Le Goff". Missing accents are not restored."""
     return WORD_PATTERN.sub(lambda word: word[0].capitalize(), name) if name.isupper() else name

@@ -10,7 +10,11 @@ from django.utils import timezone
 
 from association.groups.join_forms import NameField
 from association.groups.models import GroupsPage, JoinRequest, WorkingGroup
-from association.groups.services.colleagues import Colleague
+from association.groups.services.colleagues import (
+    Colleague,
+    delete_mistaken_colleague,
+    get_or_create_colleague,
+)
 from association.groups.services.join_requests import (
     JoinDecisionLink,
     answer_request,
@@ -27,6 +31,8 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.privacy.retention import get_retention_rules
 from tests import factories
+from tests.association.groups.helpers import create_planned_meeting
+from tests.clock import advance_clock
 from tests.cms.mail.helpers import extract_link, get_emails_to
 
 pytestmark = pytest.mark.django_db
@@ -221,3 +227,30 @@ def test_form_is_closed_when_the_group_or_its_section_is_hidden(client, workspac
 @pytest.mark.parametrize(("typed", "name"), [("Dr Martin", "Martin"), ("Drouet", "Drouet")])
 def test_title_is_not_part_of_a_name(typed, name):
     assert NameField("Nom").clean(typed) == name
+
+
+def test_mistaken_colleague_is_deleted_and_still_gets_the_cancellation(workspace):
+    create_planned_meeting(workspace.group)
+    zoe = get_or_create_colleague(group=workspace.group, colleague=ZOE, source=Person.NAMED_BY_LEAD)
+    role = roles.designate(group=workspace.group, person=zoe, role="member", start_on=today())
+    delete_mistaken_colleague(person=zoe)
+    assert Person.objects.filter(pk=zoe.pk).exists(), "a role still refers to her"
+
+    roles.end(row=role, on=today())
+    delete_mistaken_colleague(person=zoe)
+    assert not Person.objects.filter(pk=zoe.pk).exists()
+    assert get_emails_to(ZOE.email)[-1].kind == "groups.invitation_withdrawn"
+
+
+@pytest.mark.parametrize("case", ["confirmed", "requested", "signed in", "next day"])
+def test_colleague_who_is_no_fresh_mistake_is_kept(workspace, case):
+    source = "Demande" if case == "requested" else Person.NAMED_BY_LEAD
+    zoe = get_or_create_colleague(
+        group=workspace.group, colleague=ZOE, source=source, is_verified=case == "confirmed"
+    )
+    if case == "signed in":
+        Person.objects.filter(pk=zoe.pk).update(user=factories.UserFactory())
+    if case == "next day":
+        advance_clock(timedelta(days=1))
+    delete_mistaken_colleague(person=zoe)
+    assert Person.objects.filter(pk=zoe.pk).exists()

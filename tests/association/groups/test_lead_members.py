@@ -153,7 +153,20 @@ def test_lead_sees_mistyped_address_and_removes_newcomer_at_once(lead_client, wo
     role = GroupRole.objects.get(person__last_name="Faure")
     page = lead_client.post(f"{SCREEN}membres/{role.pk}/fin/", follow=True)
     assert "Zoé Faure ne fait plus partie du groupe" in page.text
-    assert not role.person.group_roles.exists()
+    assert not Person.objects.filter(last_name="Faure").exists()
+
+
+def test_list_skips_present_members_and_keeps_titles(lead_client, workspace):
+    entries = 'Anne Martin <anne@essais.invalid>; marc@essais.invalid; "Dr Éric Faure" <eric@chu.invalid>'
+    data = {"person": entries, "role": "member"}
+    page = lead_client.post(f"{SCREEN}membres/", data | {"last_name": "Blanc"})
+    assert "servent à ajouter une seule personne" in page.text
+
+    page = lead_client.post(f"{SCREEN}membres/", data, follow=True)
+    added, skipped = map(str, page.context["messages"])
+    assert added.endswith("Dr Éric Faure.")
+    assert skipped.endswith("Dr Anne Martin, Marc Petit.")
+    assert workspace.group.roles.count() == 3
 
 
 def test_welcome_tells_a_lead_that_they_lead(workspace):

@@ -357,3 +357,11 @@ def test_email_about_a_move_names_both_days(lead_client, workspace):
     (email,) = get_group_emails(workspace.marc, "meeting_changed")
     assert re.search(rf"réunion du {meeting.day.day}\D+ déplacée au {in_days(17).day}", email.subject)
     assert re.search(r"La «\sRéunion de printemps", email.text)
+
+
+def test_notes_are_offered_only_once_attendance_is_saved(lead_client, workspace):
+    meeting = create_planned_meeting(workspace.group)
+    move_to_past(meeting)
+    assert 'id="compte-rendu"' not in lead_client.get(SCREEN).text
+    mark_all_attended(meeting)
+    assert 'id="compte-rendu"' in lead_client.get(SCREEN).text
