@@ -218,3 +218,30 @@ def test_partly_paid_due_cannot_be_exempted():
     pay(due.invoice, amount=20)
     with pytest.raises(BusinessRuleError, match="a déjà reçu un paiement"):
         dues.exempt_due(due=due, reason="Geste")
+
+
+def test_admission_dues_give_the_amount_or_why_nothing_can_be_called():
+    year = timezone.localdate().year
+    college = factories.CollegeFactory()
+    assert "Aucun tarif" in dues.get_admission_dues(college=college).refusal
+    create_rate(college, "730.00", year)
+    assert "comment payer" in dues.get_admission_dues(college=college).refusal
+    set_finance_settings()
+    offer = dues.get_admission_dues(college=college, joined_on=date(year, 12, 31))
+    assert (offer.year, offer.amount, offer.refusal) == (year, 730, "")
+    assert round(offer.pro_rata.amount) == 2
+    assert dues.get_admission_dues(college=college, joined_on=date(year, 1, 1)).pro_rata is None
+
+
+@pytest.mark.parametrize(("amount", "totals"), [(None, [120]), (Decimal(50), [50]), (Decimal(0), [])])
+def test_one_member_is_prepared_and_called_once(amount, totals):
+    year = timezone.localdate().year
+    set_finance_settings()
+    college = factories.CollegeFactory()
+    create_rate(college, year=year)
+    member = factories.create_member(college=college)
+    factories.create_member(college=college)
+    for _ in range(2):
+        dues.call_member_dues(membership=member, year=year, amount=amount)
+    assert Due.objects.get().membership == member
+    assert [invoice.total for invoice in Invoice.objects.all()] == totals

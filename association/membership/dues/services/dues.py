@@ -28,10 +28,11 @@ from association.membership.representatives.services import (
     get_billing_addresses,
 )
 from cms.core import audit
-from cms.core.errors import BusinessRuleError, apply_to_each
+from cms.core.errors import BusinessRuleError, apply_to_each, get_refusal
 from cms.core.french import ZERO_EUROS, euros, format_count, format_list
 
 if TYPE_CHECKING:
+    from association.organisations.models import Organisation
     from association.people.models import User
 
 
@@ -75,6 +76,22 @@ class CallResult:
     called_count: int
     email_count: int
     errors: str
+
+
+@dataclass(frozen=True)
+class AdmissionDues:
+    """What a new member owes for the current year.
+
+    Attributes:
+        amount: Euros for the whole year, or None if they cannot be known.
+        refusal: The French sentence that says why no call can be sent. It is empty if one can.
+        pro_rata: The smaller amount for the days left in the year, if the member joins after 1 January.
+    """
+
+    year: int
+    amount: Decimal | None = None
+    refusal: str = ""
+    pro_rata: ProRata | None = None
 
 
 @dataclass
@@ -235,8 +252,7 @@ def prepare_dues(
     Raises:
         BusinessRuleError: There is nothing to create or update.
     """
-    # This lock lets only one preparation run at a time.
-    list(College.objects.select_for_update(of=("self",)).order_by("pk"))
+    _lock_preparation()
     # Lock the dues, so that a concurrent call or reduction either finishes before the amounts are
     # read or waits until the end.
     list(Due.objects.select_for_update(of=("self",)).filter(year=year).order_by("pk"))
@@ -324,6 +340,99 @@ def call_due(
     changes = {"called_on": [None, invoice.issued_on], "due_on": [None, invoice.due_on]}
     audit.record(due, "membership.call_due", user=user, changes=changes)
     return due
+
+
+def _get_amount_and_bracket(
+    college: College, organisation: Organisation | None, year: int
+) -> tuple[Decimal, str]:
+    """Return the euros that a member of a college owes for a year, and the sentence about its bracket.
+
+    Raises:
+        BusinessRuleError: The college has no rate, or the number that gives the bracket is unknown.
+    """
+    rate = DuesRate.objects.filter(college=college, year=year).first()
+    if rate is None:
+        raise BusinessRuleError(f"Aucun tarif de cotisation n’est fixé en {year} pour « {college} ».")
+    if not rate.bracket_field:
+        return rate.amount, ""
+    price = rate.get_price(organisation) if organisation else Price(amount=None)
+    if price.amount is None:
+        raise BusinessRuleError(f"La cotisation dépend de « {rate.bracket_field} », qui n’est pas renseigné.")
+    return price.amount, price.bracket
+
+
+def get_admission_dues(
+    *, college: College, organisation: Organisation | None = None, joined_on: date | None = None
+) -> AdmissionDues:
+    """Return what a new member of a college would owe for the current year, or why it cannot be called.
+
+    Args:
+        organisation: It gives the bracket. None stands for one that is not recorded yet.
+        joined_on: The first day of the membership, today by default.
+    """
+    today = timezone.localdate()
+    year = today.year
+    try:
+        amount, _ = _get_amount_and_bracket(college, organisation, year)
+    except BusinessRuleError as error:
+        return AdmissionDues(year, refusal=str(error))
+    if not amount:
+        return AdmissionDues(year, amount, f"« {college} » ne paie pas de cotisation en {year}.")
+    share = prorate(amount, year, joined_on or today, None)
+    pro_rata = share if share.amount < amount else None
+    return AdmissionDues(year, amount, get_refusal(check_can_invoice), pro_rata)
+
+
+@transaction.atomic
+def prepare_member_due(*, membership: Membership, year: int, user: User | None = None) -> Due:
+    """Return one member's due for a year, locked. If it has none, create it at the rate of its college.
+
+    Raises:
+        BusinessRuleError: The member has no college, or its amount is unknown.
+    """
+    _lock_preparation()
+    due = Due.objects.filter(membership=membership, year=year).first()
+    if due:
+        return lock_due(due)
+    periods = membership.college_periods.all()
+    # The period of a member that is admitted for a later date has not begun.
+    period = periods.active(_get_reference_day(year)).first() or periods.order_by("pk").last()
+    if period is None:
+        raise BusinessRuleError(f"« {membership} » n’a pas de collège : sa cotisation est inconnue.")
+    amount, bracket = _get_amount_and_bracket(period.college, membership.organisation, year)
+    due = Due.objects.create(
+        membership=membership, year=year, college=period.college, amount=amount, bracket=bracket
+    )
+    audit.record(due, "membership.prepare_due", user=user, changes={"amount": [None, amount]})
+    return lock_due(due)
+
+
+@transaction.atomic
+def call_member_dues(
+    *,
+    membership: Membership,
+    year: int,
+    amount: Decimal | None = None,
+    reason: str = "",
+    user: User | None = None,
+) -> Due:
+    """Prepare and call one member's due for a year. One that is called, exempt or zero is left as it is.
+
+    Args:
+        amount: Euros to ask instead of the rate, as of a late arrival. Zero exempts the member.
+        reason: Why the amount is reduced. It is printed on the call.
+
+    Raises:
+        BusinessRuleError: The rate is unknown or below `amount`, or the network cannot invoice yet.
+    """
+    due = prepare_member_due(membership=membership, year=year, user=user)
+    if due.state != DueState.TO_CALL:
+        return due
+    if amount is not None and amount != due.net_amount:
+        reduce_due(due=due, amount=amount, reason=reason or "Adhésion en cours d’année", user=user)
+    if amount != 0:
+        call_due(due=due, user=user)
+    return lock_due(due)
 
 
 def issue_call(due: Due, **options: Any) -> Invoice:
@@ -491,6 +600,11 @@ def check_exempt(due: Due) -> None:
 def _get_updatable_dues(year: int) -> QuerySet[Due]:
     """Return a year's dues whose amount still follows the rate: those neither called nor reduced."""
     return Due.objects.filter(year=year, invoice=None, reduction_reason="")
+
+
+def _lock_preparation() -> None:
+    """Let only one transaction at a time set rates or create dues."""
+    list(College.objects.select_for_update(of=("self",)).order_by("pk"))
 
 
 def lock_due(due: Due) -> Due:
