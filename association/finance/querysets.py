@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any, Self
 
 from django.db import models
@@ -13,6 +14,7 @@ from association.finance.rules import InvoiceState, Series, Source
 from association.organisations.models import Organisation
 from association.organisations.rules.sectors import PUBLIC_SIREN_PREFIXES
 from cms.core.dated import today
+from cms.core.french import round_to_cents
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -114,6 +116,21 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         """Return the invoices that have an outstanding balance, overdue or not."""
         issued = self.filter(issued_on__lte=on) if on else self
         return issued.with_balance(on).filter(outstanding_sum__gt=0)
+
+    def build_amount_owed(self, organisation: OuterRef, on: date | None = None) -> Round:
+        """Return an expression for « Reste dû »: what an organisation is invoiced for and has not paid.
+
+        It covers dues, training, free invoices and the balances taken over in a merger. The invoices of its
+        sites are theirs, and money that is not allocated to an invoice is not deducted.
+        """
+        unpaid = self.filter(organisation=organisation).unpaid(on).order_by()
+        sums = unpaid.values("organisation").annotate(sum=Sum("outstanding_sum")).values("sum")
+        return round_sum(Coalesce(Subquery(sums, output_field=MONEY_FIELD), ZERO))
+
+    def get_amount_owed(self, organisation: Organisation) -> Decimal:
+        """Return today's « Reste dû » of one organisation, in euros. See `build_amount_owed()`."""
+        amounts = Organisation.objects.values_list(self.build_amount_owed(OuterRef("pk")), flat=True)
+        return round_to_cents(amounts.get(pk=organisation.pk))
 
     def late(self, on: date | None = None) -> Self:
         """Return the invoices whose `state` is LATE. Filtering on it would repeat seven subqueries."""

@@ -9,7 +9,8 @@ from django.utils.text import capfirst
 
 from association.custom_fields.lists import CustomFiltersMixin
 from association.membership.backoffice.activities import get_activities
-from association.membership.models import College, Due, Membership, MembershipRules
+from association.membership.backoffice.member_list import get_visible_invoices
+from association.membership.models import College, Membership, MembershipRules
 from association.membership.representatives.models import Representative
 from association.membership.representatives.querysets import CONTACT_PROBLEMS
 from association.membership.rules.founding_texts import ADMISSION_LABEL, SIGNED_TEXT_LABELS
@@ -130,7 +131,8 @@ class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
             del self.filters["unpaid"]
 
     def filter_unpaid(self, queryset, name, value):
-        return queryset.filter(pk__in=Due.objects.owed(self.day).values("membership")) if value else queryset
+        unpaid = get_visible_invoices(self.request.user).unpaid(self.day).order_by()
+        return queryset.filter(organisation__in=unpaid.values("organisation")) if value else queryset
 
     def filter_inactive(self, queryset, name, value):
         day = self.day or today()

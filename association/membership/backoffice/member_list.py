@@ -8,25 +8,27 @@ from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING
 
-from django.db.models import Prefetch
+from django.db.models import OuterRef, Prefetch
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.correspondence.entry_points import ListWriteView
-from association.finance.models import BankLine
+from association.finance.models import BankLine, Invoice
+from association.finance.querysets import WHOLE_LEDGER_PERMISSION, InvoiceQuerySet
+from association.finance.rules import Source
 from association.membership.backoffice.activities import get_activities
 from association.membership.backoffice.requirements import get_missing_requirements
 from association.membership.mail_audiences import MEMBERS
-from association.membership.models import Due, Membership
+from association.membership.models import Membership
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.people.models import Affiliation
 from cms.backoffice.display import EuroColumn
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.views.listing import RecordIndexView
-from cms.core.french import format_count
+from cms.core.french import format_count, round_to_cents
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -92,22 +94,23 @@ def get_computed_columns(user: User) -> list[tuple[str, Accessor]]:
     return [(heading, make_lazy_accessor(get_values)) for heading, get_values in sources]
 
 
+def get_visible_invoices(user: User) -> InvoiceQuerySet:
+    """Return the invoices that count in « Reste dû »: only the dues, unless the user sees the ledger."""
+    invoices = Invoice.objects.all()
+    return invoices if user.has_perm(WHOLE_LEDGER_PERMISSION) else invoices.filter(source=Source.DUES)
+
+
 def get_unpaid_amount(membership: Membership) -> Decimal | None:
-    return sum(due.outstanding for due in membership.owed_dues) or None
+    return round_to_cents(membership.amount_owed) or None
 
 
 class MemberListView(RecordIndexView):
     def get_base_queryset(self):
         day = get_as_of_date(self.request)
         terms = Representative.objects.active(day).select_related("person").prefetch_related("person__emails")
-        return (
-            super()
-            .get_base_queryset()
-            .prefetch_related(
-                Prefetch("organisation__representatives", terms, "current_terms"),
-                Prefetch("dues", Due.objects.owed(day), "owed_dues"),
-            )
-        )
+        owed = get_visible_invoices(self.request.user).build_amount_owed(OuterRef("organisation"), day)
+        rows = super().get_base_queryset().annotate(amount_owed=owed)
+        return rows.prefetch_related(Prefetch("organisation__representatives", terms, "current_terms"))
 
     @cached_property
     def columns(self):

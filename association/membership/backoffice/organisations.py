@@ -14,10 +14,9 @@ from wagtail.permissions import policy_registry
 
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
 from association.correspondence.letter_views import LETTER_VIEWS
-from association.finance.models import Invoice
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
-from association.membership.backoffice.member_list import VIEW_DUES_PERMISSION
+from association.membership.backoffice.member_list import VIEW_DUES_PERMISSION, get_visible_invoices
 from association.membership.backoffice.membership_actions import RecordApplicationView
 from association.membership.backoffice.memberships import (
     SECTION_ACTIONS,
@@ -30,7 +29,7 @@ from association.membership.backoffice.memberships import memberships as members
 from association.membership.backoffice.requirements import annotate_missing_signatures
 from association.membership.confirmations.backoffice.confirmations import build_confirmations_section
 from association.membership.mail_audiences import MEMBERS
-from association.membership.models import Confirmation, Due, Membership
+from association.membership.models import Confirmation, Membership
 from association.membership.representatives.backoffice.detail_sections import (
     REPRESENTATIVES_TAB,
     VIEW_PERMISSION,
@@ -60,7 +59,7 @@ from cms.backoffice.views.inspection import (
     build_action_button,
     get_transition_buttons,
 )
-from cms.core.french import euros, format_start_date, round_to_cents
+from cms.core.french import euros, format_start_date
 from cms.core.models import AuditEntry
 from cms.patches.wagtail_internals import annotate_history
 
@@ -225,23 +224,19 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         return FieldsSection("Adhésion", [(label, display_value(value)) for label, value in rows if value])
 
     def link_to_amount_owed(self) -> str:
-        """Return what the member owes, linked to its invoices, or "" if the user may not see it.
-
-        A user who sees the dues but not the whole ledger gets the sum of the dues.
-        """
-        columns = ("pk", "outstanding_sum")
-        if self.request.user.has_perm(WHOLE_LEDGER_PERMISSION):
-            unpaid = dict(Invoice.objects.filter(organisation=self.object).unpaid().values_list(*columns))
-            url = reverse("invoice:account", args=[next(iter(unpaid))]) if unpaid else ""
-        elif self.request.user.has_perm(VIEW_DUES_PERMISSION):
-            unpaid = dict(Due.objects.filter(membership__in=self.memberships).owed().values_list(*columns))
-            url = reverse("due:index", query={"unpaid": "yes", "q": str(self.object)})
-        else:
+        """Return what the member owes, linked to its invoices, or "" if the user may not see it."""
+        user = self.request.user
+        sees_ledger = user.has_perm(WHOLE_LEDGER_PERMISSION)
+        if not sees_ledger and not user.has_perm(VIEW_DUES_PERMISSION):
             return ""
-        if not unpaid:
+        amount = get_visible_invoices(user).get_amount_owed(self.object)
+        if not amount:
             return "Rien"
-        total = sum(round_to_cents(amount) for amount in unpaid.values())
-        return link(euros(total), url)
+        if sees_ledger:
+            url = reverse("invoice:account", args=[self.object.invoices.latest("pk").pk])
+        else:
+            url = reverse("due:index", query={"unpaid": "yes", "q": str(self.object)})
+        return link(euros(amount), url)
 
 
 class MemberHistoryView(RecordHistoryView):

@@ -3,6 +3,7 @@
 import inspect
 import re
 from datetime import date, timedelta
+from decimal import Decimal
 from html import unescape
 from operator import attrgetter
 
@@ -10,6 +11,9 @@ import pytest
 from django.urls import reverse
 
 from association.custom_fields.models import CustomField
+from association.finance.models import Invoice
+from association.membership.backoffice.member_list import get_unpaid_amount
+from association.membership.dues.services.leaving import settle_unpaid_dues
 from association.membership.mail_audiences import MEMBERS
 from association.membership.services import memberships
 from association.membership.services.messages import get_sent_messages
@@ -19,7 +23,7 @@ from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
 from tests.association.correspondence.helpers import queue_pending_messages, send
-from tests.association.finance.factories import make_invoice
+from tests.association.finance.factories import make_invoice, pay
 from tests.association.governance import factories as governance_factories
 from tests.association.membership.dues_factories import create_called_due
 from tests.cms.backoffice.helpers import get_html
@@ -138,6 +142,21 @@ def test_summary_shows_the_sum_owed_and_how_to_reach_the_representative(staff_cl
             url, amount = re.fullmatch(r'<a href="(.+)">(.+)</a>', rows["Reste dû"]).groups()
             assert amount.startswith(owed)
             assert "500,00" in client.get(unescape(url)).text
+
+
+def test_list_export_and_page_owe_the_same_after_a_merger_and_a_free_invoice(backoffice_client):
+    absorbed = create_called_due(amount="900.00").membership
+    absorbing = create_called_due(amount="2300.00").membership.organisation
+    settle_unpaid_dues(membership=absorbed, outcome="transfer", on=date(2026, 7, 1), into=absorbing)
+    pay(make_invoice(1500, organisation=absorbing), amount=Decimal("0.10"))
+    url = reverse("membership:index")
+    rows = backoffice_client.get(url).context["object_list"]
+    owed = {row.organisation: get_unpaid_amount(row) for row in rows}
+    assert owed == {absorbed.organisation: None, absorbing: Decimal("4699.90")}
+    assert list_names(backoffice_client, unpaid="yes") == [str(absorbing)]
+    assert "4699,9" in backoffice_client.get(url, {"export": "csv"}).getvalue().decode()
+    assert Invoice.objects.get_amount_owed(absorbing) == Decimal("4699.90")
+    assert Invoice.objects.get_amount_owed(absorbed.organisation) == 0
 
 
 def test_note_is_added_once_and_deleted_only_from_its_organisation(backoffice_client):
