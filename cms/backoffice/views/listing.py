@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
@@ -43,6 +44,33 @@ PK_PLACEHOLDER = "999999999"
 DISPLAY_PARAMS = ("ordering", "columns", "export", "shown", SELECTION_PARAM, "_w_filter_fragment")
 
 
+@dataclass(frozen=True)
+class BarPart:
+    """A part of the bar above a list. It links to its own records.
+
+    Attributes:
+        figure: The count or the amount, as it is shown.
+        weight: Its width, relative to the other parts.
+        tone: A `Tone`, if the part is a status. Other parts take the shades of the network's colour.
+        is_current: Whether the list is filtered on this part.
+    """
+
+    label: str
+    figure: str
+    weight: int
+    url: str
+    tone: str = ""
+    is_current: bool = False
+
+
+@dataclass(frozen=True)
+class SummaryBar:
+    """A whole and its parts, shown above a list."""
+
+    title: str
+    parts: list[BarPart]
+
+
 class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
     """The list of a model's records. Its whole state is in the URL, so a saved view is a query string."""
 
@@ -51,6 +79,10 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
 
     def get_base_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)
+
+    def get_summary_bar(self) -> SummaryBar | None:
+        """Return the bar to show above the rows, if the list has one."""
+        return None
 
     def order_queryset(self, queryset: QuerySet) -> QuerySet:
         return order_alphabetically(super().order_queryset(queryset))
