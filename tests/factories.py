@@ -12,6 +12,7 @@ from association.membership import models
 from association.membership.representatives.services import representatives
 from association.membership.services import memberships
 from association.organisations.models import Organisation
+from association.organisations.services.contacts import add_contact
 from association.people.models import Affiliation, Person, PersonEmail, User
 
 
@@ -72,12 +73,18 @@ def create_representative(person=None, organisation=None, kind="holder", start_o
 class OrganisationFactory(factory.django.DjangoModelFactory):
     class Meta:
         model = Organisation
+        skip_postgeneration_save = True
 
     name = factory.Sequence(lambda n: f"CENTRE HOSPITALIER D’ESSAI {n}")
     display_name = factory.Sequence(lambda n: f"Centre hospitalier d’essai {n}")
     kind = Organisation.Kind.LEGAL_ENTITY
     city = "Toulouse"
     postcode = "31000"
+
+    @factory.post_generation
+    def billing_email(self, create, email, **kwargs):
+        if email:
+            add_contact(organisation=self, role="billing", email=email)
 
 
 class CollegeFactory(factory.django.DjangoModelFactory):

@@ -56,9 +56,8 @@ MERGE_FIELDS = (
     MergeField("finess", "N° FINESS", ("finess",)),
     MergeField("siret", "N° SIRET", ("siret",)),
     MergeField("rna", "N° RNA", ("rna",)),
-    MergeField("billing_email", "E-mail de facturation", ("billing_email",)),
     MergeField("service_code", "Code service Chorus Pro", ("service_code",)),
-    MergeField("order_number", "N° d’engagement", ("order_number",)),
+    MergeField("order_number", "N° d’engagement", ("order_number", "order_year")),
     MergeField("requires_service_code", "Exige un code service", ("requires_service_code",)),
     MergeField("requires_order_number", "Exige un n° d’engagement", ("requires_order_number",)),
     MergeField("sector", "Secteur", ("sector",)),
@@ -155,7 +154,7 @@ def plan_contacts_merge(sides: MergeSides) -> list:
     """Append the absorbed organisation's contacts to those of the surviving one, dropping duplicates."""
 
     def key(row):
-        return (row.label, row.phone, row.email, row.public)
+        return (row.role, row.name, row.label, row.phone, row.email, row.public)
 
     known = {key(row) for row in sides.survivor_rows}
     rank = max((row.sort_order or 0 for row in sides.survivor_rows), default=-1)

@@ -24,7 +24,6 @@ def erase_from_organisations(rows: QuerySet, subject: Subject) -> None:
         remaining = {key: value for key, value in values.items() if value != REDACTED_PLACEHOLDER}
         rows.filter(pk=pk).update(custom_values=remaining)
     rows.filter(email__in=subject.emails).update(email="")
-    rows.filter(billing_email__in=subject.emails).update(billing_email="")
 
 
 declare_table(
@@ -33,7 +32,7 @@ declare_table(
     purpose=PROCESSING_PURPOSE,
     retention="Tant que l’organisation les indique",
     erasure=Erasure.DELETE,
-    texts=("label", "email"),
+    texts=("name", "label", "email"),
 )
 declare_table(
     "organisations.Organisation",
@@ -41,11 +40,10 @@ declare_table(
     purpose=PROCESSING_PURPOSE,
     retention="Aussi longtemps que l’organisation est connue du réseau",
     erasure=Erasure.ANONYMISE,
-    texts=("email", "billing_email", "notes", "source", "custom_values"),
+    texts=("email", "notes", "source", "custom_values"),
     export_columns={
         "Organisation": str,
         "Adresse": "email",
-        "Adresse de facturation": "billing_email",
         "Notes": "notes",
         "Source": "source",
         "Champs personnalisés": Organisation.format_custom_values,

@@ -1,5 +1,7 @@
 """The billing details of organisations, which the accountant edits without access to the address book."""
 
+from typing import Any
+
 from django import forms
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -9,6 +11,7 @@ from wagtail.admin.utils import get_valid_next_url_from_request
 from association.finance.services import chorus_pro
 from association.finance.services.invoices import check_seller
 from association.finance.services.sending import check_payment_instructions
+from association.organisations.forms import OrderYearMixin
 from association.organisations.models import Organisation
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.transitions import ActionView
@@ -22,14 +25,14 @@ def link_to_billing_details(organisation: Organisation, label: str, back_url: st
     )
 
 
-def describe_missing_details(organisation: Organisation) -> str:
+def describe_missing_details(organisation: Organisation, dues_year: int | None = None) -> str:
     """Return what to complete before invoicing an organisation, such as « secteur, n° SIRET », or ""."""
-    return ", ".join(chorus_pro.get_missing_details(organisation))
+    return ", ".join(chorus_pro.get_missing_details(organisation, dues_year))
 
 
-def get_billing_warnings(organisation: Organisation) -> list[str]:
+def get_billing_warnings(organisation: Organisation, dues_year: int | None = None) -> list[str]:
     """Return the sentence that a preview shows if Chorus Pro could reject an organisation's invoice."""
-    missing = describe_missing_details(organisation)
+    missing = describe_missing_details(organisation, dues_year)
     if not missing:
         return []
     return [f"À compléter pour Chorus Pro, où les clients publics exigent le dépôt : {missing}."]
@@ -49,7 +52,14 @@ def get_seller_warnings() -> list[str]:
     return warnings
 
 
-class BillingDetailsForm(forms.ModelForm):
+class BillingDetailsForm(OrderYearMixin):
+    billing_email = forms.EmailField(
+        label="E-mail de facturation",
+        required=False,
+        max_length=254,
+        help_text="Reçoit les appels de cotisation, les factures et les relances. À défaut, le représentant.",
+    )
+
     class Meta:
         model = Organisation
         fields = (
@@ -59,8 +69,13 @@ class BillingDetailsForm(forms.ModelForm):
             "service_code",
             "requires_service_code",
             "order_number",
+            "order_year",
             "requires_order_number",
         )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.initial["billing_email"] = self.instance.billing_email
 
 
 class CustomerActionView(ActionView):

@@ -107,8 +107,7 @@ class FreeInvoiceForm(forms.Form):
                 "Choisissez une organisation, ou saisissez le nom et l’adresse du client."
             )
         values = plain or vars(Customer.from_organisation(data["organisation"]))
-        order_number = data["order_number"] or values.get("order_number", "")
-        return Customer(**values | {"order_number": order_number})
+        return Customer(**values | {"order_number": data["order_number"]})
 
     def build_lines(self) -> list[InvoiceLine]:
         labels = []

@@ -15,6 +15,7 @@ from association.finance.models import FinanceSettings, Invoice
 from association.finance.services.files import store_invoice_pdf
 from association.finance.services.invoices import Customer, lock_invoices
 from association.organisations.models import Organisation
+from association.organisations.services.contacts import set_billing_email
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -42,12 +43,17 @@ def get_missing_references(invoice: Invoice | Customer) -> list[str]:
     return missing
 
 
-def get_missing_details(organisation: Organisation) -> list[str]:
-    """Return the French names of what to complete for an organisation's next invoice to be accepted."""
+def get_missing_details(organisation: Organisation, dues_year: int | None = None) -> list[str]:
+    """Return the French names of what to complete for an organisation's next invoice to be accepted.
+
+    Args:
+        dues_year: The year, if that invoice is a call for dues.
+    """
+    missing = get_missing_references(Customer.from_organisation(organisation, dues_year))
     if organisation.sector == Organisation.Sector.UNKNOWN:
-        return ["secteur", *get_missing_references(Customer.from_organisation(organisation))]
+        return ["secteur", *missing]
     if organisation.sector == Organisation.Sector.PUBLIC:
-        return get_missing_references(Customer.from_organisation(organisation))
+        return missing
     return []
 
 
@@ -67,8 +73,11 @@ def update_customer(
     """Save billing details of an organisation, and give its invoices to deposit the references they lack."""
     organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
     if changes := _get_changes(organisation, values):
-        for name in changes:
-            setattr(organisation, name, values[name])
+        for name, (_, value) in changes.items():
+            if name == "billing_email":
+                set_billing_email(organisation=organisation, email=value)
+            else:
+                setattr(organisation, name, value)
         # The next import of FINESS must not undo a correction.
         protected = changes.keys() & {"sector", "siret"}
         organisation.manual_fields = sorted({*organisation.manual_fields, *protected})
@@ -79,8 +88,20 @@ def update_customer(
 
 def get_known_references(invoice: Invoice) -> dict[str, str]:
     """Return the references that an invoice lacks and that its organisation now has."""
-    known = {name: getattr(invoice.organisation, name, "") for name in REFERENCES}
+    if invoice.organisation is None:
+        return {}
+    customer = Customer.from_organisation(invoice.organisation, dues_year=get_dues_year(invoice))
+    known = {name: getattr(customer, name) for name in REFERENCES}
     return {name: value for name, value in known.items() if value and not getattr(invoice, name)}
+
+
+def get_dues_year(invoice: Invoice) -> int | None:
+    """Return the year of the dues that an invoice calls or credits, or None for any other document.
+
+    The dues that a merger transfers were ordered by the absorbed organisation, so they have no year here.
+    """
+    due = getattr(invoice.corrected_invoice or invoice, "due", None)
+    return due.year if due and not due.transferred_to else None
 
 
 def can_complete(invoice: Invoice) -> bool:

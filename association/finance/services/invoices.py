@@ -42,7 +42,8 @@ class Customer:
     email: str = ""
 
     @classmethod
-    def from_organisation(cls, organisation: Organisation) -> Customer:
+    def from_organisation(cls, organisation: Organisation, dues_year: int | None = None) -> Customer:
+        """Return an organisation as a customer. Only the dues of a year take its order number."""
         address = "\n".join(organisation.address_lines)
         return cls(
             str(organisation),
@@ -50,7 +51,7 @@ class Customer:
             organisation,
             siret=organisation.siret or "",
             service_code=organisation.service_code,
-            order_number=organisation.order_number,
+            order_number=organisation.get_order_number(dues_year) if dues_year else "",
         )
 
 

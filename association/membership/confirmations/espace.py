@@ -14,13 +14,14 @@ from association.membership.confirmations.proposal_fields import (
     CONTACTS_FIELD_NAME,
     PROPOSABLE_FIELDS,
     clean_proposed_values,
+    format_proposal_value,
     get_current_field_values,
 )
 from association.membership.confirmations.services import proposals
 from association.membership.espace.organisation import OrganisationPage
 from association.membership.models import ChangeProposal
 from association.organisations.contact_details import CONTACT_DETAILS
-from association.organisations.models import Organisation
+from association.organisations.models import Organisation, OrganisationContact
 from cms.core.errors import BusinessRuleError
 from cms.core.refusals import perform_and_report
 from cms.forms.concurrent_edits import merge_edits, track_edits
@@ -35,13 +36,7 @@ def _build_char_field(name: str, label: str, **options) -> forms.CharField:
 
 
 def describe_contacts(contacts: list[dict]) -> list[str]:
-    lines = []
-    for contact in contacts:
-        visibility = "public" if contact["public"] else "non public"
-        lines.append(
-            ", ".join(filter(None, [contact["label"], contact["phone"], contact["email"], visibility]))
-        )
-    return lines
+    return format_proposal_value(CONTACTS_FIELD_NAME, contacts)
 
 
 class ProposalForm(forms.Form):
@@ -54,11 +49,6 @@ class ProposalForm(forms.Form):
     postcode = _build_char_field("postcode", "Code postal")
     city = _build_char_field("city", "Commune")
     locals().update({detail.name: _build_char_field(detail.name, detail.label) for detail in CONTACT_DETAILS})
-    billing_email = _build_char_field(
-        "billing_email",
-        "E-mail de facturation",
-        help_text="Pour que votre comptabilité reçoive les factures.",
-    )
     comment = forms.CharField(
         label="Message au réseau",
         max_length=1000,
@@ -73,7 +63,7 @@ class ProposalForm(forms.Form):
         self.fields["display_name"].required = True
         self.initial = present | self.initial
         self.merged_rows = RowsValues(
-            "Services à contacter",
+            "Contacts",
             stored=present[CONTACTS_FIELD_NAME],
             submitted=[],
             describe_rows=describe_contacts,
@@ -114,6 +104,14 @@ class ProposalForm(forms.Form):
 
 
 class ContactForm(forms.Form):
+    role = forms.ChoiceField(
+        label="Rôle",
+        choices=[*OrganisationContact.Role.choices, ("", "Autre (standard, accueil…)")],
+        required=False,
+        initial=OrganisationContact.Role.CORRESPONDENT,
+        help_text=OrganisationContact._meta.get_field("role").help_text,
+    )
+    name = forms.CharField(label="Prénom et nom", max_length=120, required=False)
     label = forms.CharField(label="Service ou fonction", max_length=120, required=False)
     phone = forms.CharField(label="Téléphone", max_length=30, required=False)
     email = forms.CharField(label="Adresse e-mail", max_length=254, required=False)
@@ -130,14 +128,14 @@ class ContactForm(forms.Form):
 
     def is_empty(self) -> bool:
         """Return whether the row is blank, in which case it is not saved as a contact."""
-        return not any(self.cleaned_data.get(name) for name in ("label", "phone", "email"))
+        return not any(self.cleaned_data.get(name) for name in ("name", "label", "phone", "email"))
 
 
 class ContactFormSet(forms.BaseFormSet):
     def add_fields(self, form, index):
         super().add_fields(form, index)
         if "DELETE" in form.fields:
-            form.fields["DELETE"].label = "Retirer ce service"
+            form.fields["DELETE"].label = "Retirer ce contact"
 
     def values(self) -> list[dict]:
         return [

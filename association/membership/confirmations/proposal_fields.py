@@ -18,13 +18,12 @@ PROPOSABLE_FIELDS = (
     "postcode",
     "city",
     *(detail.name for detail in CONTACT_DETAILS),
-    "billing_email",
 )
 CONTACTS_FIELD_NAME = "contacts"
-CONTACT_FIELDS = ("label", "phone", "email", "public")
-CLEANER_BY_FIELD = {"postcode": clean_postcode, "billing_email": clean_email} | {
-    detail.name: detail.clean for detail in CONTACT_DETAILS
-}
+CONTACT_FIELDS = ("role", "name", "label", "phone", "email", "public")
+#: The fields that only the proposals decided before version 1.2 hold.
+FORMER_FIELD_LABELS = {"billing_email": "e-mail de facturation"}
+CLEANER_BY_FIELD = {"postcode": clean_postcode} | {detail.name: detail.clean for detail in CONTACT_DETAILS}
 
 
 #: A text, or the list of contacts. None stands for an empty value.
@@ -33,12 +32,14 @@ ProposedValue = str | list[dict] | None
 
 def sort_field_names(names: Collection[str]) -> list[str]:
     """Return field names in form order. This is needed because PostgreSQL reorders JSON object keys."""
-    return [name for name in (*PROPOSABLE_FIELDS, CONTACTS_FIELD_NAME) if name in names]
+    return [name for name in (*PROPOSABLE_FIELDS, *FORMER_FIELD_LABELS, CONTACTS_FIELD_NAME) if name in names]
 
 
 def get_proposal_field_label(name: str) -> str:
     if name == CONTACTS_FIELD_NAME:
-        return "services à contacter"
+        return "contacts"
+    if name in FORMER_FIELD_LABELS:
+        return FORMER_FIELD_LABELS[name]
     return str(Organisation._meta.get_field(name).verbose_name)
 
 
@@ -80,7 +81,8 @@ def format_proposal_value(name: str, value: str | list[dict]) -> list[str]:
 
 
 def _format_contact(contact: dict) -> str:
-    parts = [contact["label"], contact["phone"], contact["email"]]
+    role = OrganisationContact(role=contact["role"]).get_role_display()
+    parts = [role, contact["name"], contact["label"], contact["phone"], contact["email"]]
     visibility = "affiché sur le site public" if contact["public"] else "réservé au réseau"
     return ", ".join([*filter(None, parts), visibility])
 
@@ -102,14 +104,22 @@ def _clean_contacts(rows: Iterable[dict]) -> list[dict]:
 
 
 def _clean_contact(row: dict) -> dict:
+    role = row.get("role") or ""
+    name = " ".join((row.get("name") or "").split())
     label = " ".join((row.get("label") or "").split())
     phone = (row.get("phone") or "").strip()
     email = (row.get("email") or "").strip()
-    if not label or not (phone or email):
-        raise ValueError("Indiquez le nom du service à contacter, et un téléphone ou une adresse e-mail.")
-    if len(label) > OrganisationContact._meta.get_field("label").max_length:
-        raise ValueError("Le nom d’un service ne doit pas dépasser 120 caractères.")
+    if role not in ("", *OrganisationContact.Role.values):
+        raise ValueError("Choisissez un rôle dans la liste.")
+    if role and not email:
+        raise ValueError("Indiquez l’adresse e-mail de ce contact.")
+    if not (role or name or label) or not (phone or email):
+        raise ValueError("Indiquez le nom ou le service à contacter, et un téléphone ou une adresse e-mail.")
+    if max(len(name), len(label)) > OrganisationContact._meta.get_field("label").max_length:
+        raise ValueError("Le nom d’un contact ou d’un service ne doit pas dépasser 120 caractères.")
     return {
+        "role": role,
+        "name": name,
         "label": label,
         "phone": clean_phone(phone) if phone else "",
         "email": clean_email(email) if email else "",

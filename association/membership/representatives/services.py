@@ -27,6 +27,8 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.mail.services import queue_email
 
+Role = OrganisationContact.Role
+
 # Notifications. A member's holder is notified when staff change its representatives, because a representative
 # can vote and sign.
 
@@ -227,8 +229,8 @@ def has_onboarding_started() -> bool:
 def get_organisation_recipients(organisations: Iterable[int], on: date | None = None) -> dict[int, Recipient]:
     """Return the e-mail recipient of each organisation, by primary key, in a constant number of queries.
 
-    The recipient is the holder, else the first contact that has an e-mail address, else the organisation's
-    own address. An organisation that has none of these is left out.
+    The recipient is the holder, else a correspondent, else the first desk that has an e-mail address, else
+    the organisation's own address. An organisation that has none of these is left out.
 
     Args:
         organisations: Primary keys.
@@ -244,12 +246,12 @@ def get_organisation_recipients(organisations: Iterable[int], on: date | None = 
                 address, holder.person.formal_name, holder.person
             )
     missing = organisation_ids - by_organisation.keys()
-    contacts = (
-        OrganisationContact.objects.filter(organisation__in=missing).exclude(email="").order_by("sort_order")
-    )
+    contacts = OrganisationContact.objects.filter(organisation__in=missing, role__in=[Role.CORRESPONDENT, ""])
+    contacts = contacts.exclude(email="").order_by("-role", "sort_order")
     for contact in contacts.select_related("organisation"):
         by_organisation.setdefault(
-            contact.organisation_id, Recipient(contact.email, "", cast("Organisation", contact.organisation))
+            contact.organisation_id,
+            Recipient(contact.email, contact.name, cast("Organisation", contact.organisation)),
         )
     for organisation in Organisation.objects.filter(pk__in=missing).exclude(email=""):
         by_organisation.setdefault(organisation.pk, Recipient(organisation.email, "", organisation))
@@ -266,9 +268,10 @@ organisation_recipient_finders.append(get_organisation_recipient)
 
 def get_billing_addresses(organisations: Iterable[Organisation]) -> dict[int, str]:
     """Return, by primary key, the address that `get_invoice_recipient()` gives each organisation, if any."""
-    contacts = {organisation.pk: organisation.billing_email for organisation in organisations}
-    addresses = {key: recipient.address for key, recipient in get_organisation_recipients(contacts).items()}
-    return addresses | {key: address for key, address in contacts.items() if address}
+    keys = [organisation.pk for organisation in organisations]
+    addresses = {key: recipient.address for key, recipient in get_organisation_recipients(keys).items()}
+    contacts = OrganisationContact.objects.filter(organisation__in=keys, role=Role.BILLING)
+    return addresses | dict(contacts.order_by("-sort_order").values_list("organisation", "email"))
 
 
 def get_link_recipients(organisation: Organisation) -> Iterator[Person | str]:

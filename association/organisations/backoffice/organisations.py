@@ -18,6 +18,7 @@ from association.organisations.backoffice.filters import OrganisationFilterSet
 from association.organisations.backoffice.notes import AddNoteView, DeleteNoteView
 from association.organisations.backoffice.sections import get_extra_sections
 from association.organisations.contact_details import CONTACT_DETAILS
+from association.organisations.forms import OrderYearMixin
 from association.organisations.models import CancerActivity, Department, Organisation
 from association.organisations.services import deletion
 from association.organisations.territory import department_codes, find_department
@@ -74,7 +75,7 @@ def get_delete_buttons(record: Model, user: AbstractUser) -> list[Button]:
     return [Button("Supprimer", url=url, icon_name="bin", priority=90)]
 
 
-class OrganisationForm(ModuleFieldsMixin, CustomFieldsModelForm):
+class OrganisationForm(ModuleFieldsMixin, OrderYearMixin, CustomFieldsModelForm):
     """The organisation form, which derives the department from the address unless staff choose it.
 
     It rejects attaching an organisation to a legal entity while it has an open membership of its own.
@@ -82,9 +83,9 @@ class OrganisationForm(ModuleFieldsMixin, CustomFieldsModelForm):
 
     fields_by_module = {
         Module.BILLING: (
-            "billing_email",
             "service_code",
             "order_number",
+            "order_year",
             "requires_service_code",
             "requires_order_number",
         )
@@ -142,8 +143,8 @@ ORGANISATION_FORM_PANELS = [
     ),
     MultiFieldPanel(
         [
-            FieldPanel("billing_email"),
-            FieldRowPanel([FieldPanel("service_code"), FieldPanel("order_number")]),
+            FieldPanel("service_code"),
+            FieldRowPanel([FieldPanel("order_number"), FieldPanel("order_year")]),
             FieldRowPanel([FieldPanel("requires_service_code"), FieldPanel("requires_order_number")]),
         ],
         heading="Facturation",
@@ -167,7 +168,17 @@ ORGANISATION_FORM_PANELS = [
         heading="Coordonnées générales",
     ),
     CustomFieldsPanel(),
-    InlinePanel("contacts", heading="Services à contacter", label="contact"),
+    InlinePanel(
+        "contacts",
+        heading="Contacts",
+        label="contact",
+        panels=[
+            FieldPanel("role"),
+            FieldRowPanel([FieldPanel("name"), FieldPanel("label")]),
+            FieldRowPanel([FieldPanel("email"), FieldPanel("phone")]),
+            FieldPanel("public"),
+        ],
+    ),
     MultiFieldPanel(
         [
             FieldPanel("closed_on"),
@@ -235,7 +246,7 @@ class OrganisationInspectView(RecordInspectView):
         organisation = self.object
         identifiers = [("Référence interne", "reference"), "finess", "siret", "rna"]
         if is_enabled(Module.BILLING):
-            identifiers += ["billing_email", "service_code", "order_number"]
+            identifiers += ["service_code", ("N° d’engagement", format_order_number)]
         sections = [
             self.build_fields_section(
                 "Identité", ["display_name", "name", "short_name", "kind", "type", "parent"]
@@ -265,11 +276,18 @@ class OrganisationInspectView(RecordInspectView):
 
     def contacts_section(self) -> TableSection:
         rows = [
-            [contact.label, contact.phone, mailto(contact.email), "Oui" if contact.public else "Non"]
+            [
+                contact.get_role_display(),
+                contact.name,
+                contact.label,
+                contact.phone,
+                mailto(contact.email),
+                "Oui" if contact.public else "Non",
+            ]
             for contact in self.object.contacts.all()
         ]
-        headings = ["Service", "Téléphone", "Adresse e-mail", "Public"]
-        return TableSection("Services à contacter", headings, rows, tab=SUMMARY_TAB)
+        headings = ["Rôle", "Nom", "Service ou fonction", "Téléphone", "Adresse e-mail", "Public"]
+        return TableSection("Contacts", headings, rows, tab=SUMMARY_TAB)
 
     def partnerships_section(self) -> TableSection:
         rows = [
@@ -312,6 +330,12 @@ def licences_section(organisation: Organisation) -> TableSection:
 def format_activity(activity: CancerActivity) -> str:
     """Return an activity's label prefixed by its parent's: « Chirurgie oncologique : A6 – Mammaire »."""
     return f"{activity.parent.label} : {activity.label}" if activity.parent else activity.label
+
+
+def format_order_number(organisation: Organisation) -> str:
+    if not organisation.order_number:
+        return ""
+    return f"{organisation.order_number}, pour la cotisation {organisation.order_year}"
 
 
 def format_postal_address(organisation: Organisation) -> str:
@@ -385,12 +409,14 @@ class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
         ("E-mail de facturation", "billing_email"),
         ("Code service Chorus Pro", "service_code"),
         ("N° d’engagement", "order_number"),
+        ("Année du n° d’engagement", "order_year"),
         ("Exige un code service", "requires_service_code"),
         ("Exige un n° d’engagement", "requires_order_number"),
     ]
 
     def get_queryset(self, request):
-        return Organisation.objects.select_related("type", "parent").defer("notes", "search_text")
+        organisations = Organisation.objects.select_related("type", "parent").prefetch_related("contacts")
+        return organisations.defer("notes", "search_text")
 
 
 class OrganisationChooserViewSet(RecordChooserViewSet):

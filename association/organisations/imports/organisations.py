@@ -39,7 +39,7 @@ from association.organisations.services.name_index import OrganisationNameIndex
 from association.organisations.services.organisation_import import create_organisations
 from association.organisations.territory import department_codes
 from association.organisations.towns import find_department_for_town, find_town
-from cms.core.cleaners import clean_email, clean_rna
+from cms.core.cleaners import clean_rna
 from cms.imports.columns import Column
 from cms.imports.formats import INFO, NAMESAKE_KEY_PREFIX, LineResult
 from cms.imports.keyed_records import KeyedFormat, KeyedReader
@@ -176,13 +176,6 @@ class OrganisationResource(resources.Resource):
         widget=YesNoCellWidget(),
         help="oui ou non.",
     )
-    billing_email = Column(
-        "E-mail de facturation",
-        "billing_email",
-        widget=ValidatedCellWidget(clean_email),
-        help="Reçoit les appels de cotisation, les factures et les relances.",
-        aliases=("mail facturation", "mail compta", "mail comptabilité", "e-mail comptabilité"),
-    )
     service_code = Column(
         "Code service Chorus Pro", "service_code", widget=TextCellWidget(100), aliases=("code service",)
     )
@@ -190,7 +183,7 @@ class OrganisationResource(resources.Resource):
         "N° d’engagement",
         "order_number",
         widget=TextCellWidget(50),
-        help="Repris sur chaque nouvelle facture.",
+        help="Celui de la cotisation de l’année en cours.",
     )
     requires_service_code = Column(
         "Exige un code service", "requires_service_code", widget=YesNoCellWidget(), help="oui ou non."

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.db import models
 from django.urls import reverse
 from modelcluster.fields import ParentalKey
@@ -133,19 +134,20 @@ class Organisation(CustomValuesModel, QuickClusterableModel):
     )
     is_regional_referral_centre = models.BooleanField("pôle régional de recours", default=False)
 
-    billing_email = models.EmailField(
-        "e-mail de facturation",
-        blank=True,
-        help_text="Reçoit les appels de cotisation, les factures et les relances. À défaut, le représentant.",
-    )
     service_code = models.CharField(
         "code service Chorus Pro", max_length=100, blank=True, help_text="Repris sur chaque nouvelle facture."
     )
     order_number = models.CharField(
-        "n° d’engagement",
+        "n° d’engagement de la cotisation",
         max_length=50,
         blank=True,
-        help_text="Repris sur chaque nouvelle facture. Laissez vide s’il change chaque fois.",
+        help_text="Figure sur l’appel de cotisation d’une seule année, et sur aucune autre facture.",
+    )
+    order_year = models.PositiveSmallIntegerField(
+        "année de ce n° d’engagement",
+        null=True,
+        blank=True,
+        help_text="L’année de la cotisation. Par défaut, l’année en cours.",
     )
     requires_service_code = models.BooleanField("exige un code service", default=False)
     requires_order_number = models.BooleanField("exige un n° d’engagement", default=False)
@@ -257,6 +259,10 @@ class Organisation(CustomValuesModel, QuickClusterableModel):
         )
         if not self.slug:
             self.slug = self.build_slug()
+        if not self.order_number:
+            self.order_year = None
+        elif self.order_year is None:
+            self.order_year = today().year
 
     def build_slug(self) -> str:
         """Return a readable slug that includes the FINESS, SIRET or RNA number, which is never reassigned."""
@@ -319,6 +325,18 @@ class Organisation(CustomValuesModel, QuickClusterableModel):
         """Its name and postal address, as printed on dues notices, receipts and invoices."""
         return [str(self), *self.address_lines]
 
+    @property
+    def billing_email(self) -> str:
+        """The e-mail address of its first billing contact, or "". Lists must prefetch `contacts`."""
+        for contact in self.contacts.all():
+            if contact.role == OrganisationContact.Role.BILLING:
+                return contact.email
+        return ""
+
+    def get_order_number(self, year: int) -> str:
+        """Return the order number that the organisation gave for the dues of a year, or ""."""
+        return self.order_number if self.order_year == year else ""
+
     def describe_manual_fields(self) -> str:
         """Return the labels of the field groups maintained by hand, such as « Adresse, Position »."""
         return ", ".join(group.label for group in self.ManualFieldGroup if group.value in self.manual_fields)
@@ -333,10 +351,28 @@ class Organisation(CustomValuesModel, QuickClusterableModel):
 
 
 class OrganisationContact(Orderable):
-    """A contact point of an organisation. It is a department or a role, not a named person."""
+    """A person or a department to contact in an organisation. It has no account, and never votes or signs.
+
+    A contact that has a role is written to, and opens the organisation's page by a personal link. One that
+    has none is a desk, such as a switchboard.
+    """
+
+    class Role(models.TextChoices):
+        CORRESPONDENT = "correspondent", "Correspondant"
+        BILLING = "billing", "Facturation"
+        TRAINING = "training", "Formation"
 
     organisation = ParentalKey(Organisation, on_delete=models.CASCADE, related_name="contacts")
-    label = models.CharField("service ou fonction", max_length=120)
+    role = models.CharField(
+        "rôle",
+        max_length=15,
+        choices=Role,
+        blank=True,
+        help_text="Correspondant (secrétariat de direction) : en copie de ce que reçoit le représentant. "
+        "Facturation : reçoit les factures. Formation : suit les inscriptions.",
+    )
+    name = models.CharField("prénom et nom", max_length=120, blank=True)
+    label = models.CharField("service ou fonction", max_length=120, blank=True)
     phone = CleanedField("téléphone", cleaner=clean_phone, max_length=20, blank=True)
     email = models.EmailField("adresse e-mail", blank=True)
     public = models.BooleanField("affiché sur le site public", default=False)
@@ -344,6 +380,18 @@ class OrganisationContact(Orderable):
     class Meta(Orderable.Meta):
         verbose_name = "contact"
         verbose_name_plural = "contacts"
+        constraints = [
+            models.CheckConstraint(
+                condition=models.Q(role="") | ~models.Q(email=""), name="contact_with_role_has_email"
+            )
+        ]
 
     def __str__(self) -> str:
-        return self.label
+        return ", ".join(filter(None, [self.name, self.label])) or self.get_role_display()
+
+    def clean(self) -> None:
+        self.email = self.email.lower()
+        if self.role and not self.email:
+            raise ValidationError({"email": "Indiquez l’adresse e-mail de ce contact."})
+        if not str(self):
+            raise ValidationError({"label": "Indiquez un rôle, un nom ou un service."})

@@ -6,7 +6,7 @@ from typing import Self
 from django.db import transaction
 from django.db.models import Exists, Max, Q, QuerySet
 
-from association.organisations.models import Organisation
+from association.organisations.models import Organisation, OrganisationContact
 from association.people.models import Person, PersonEmail, User
 from cms.core import audit, merged_records
 from cms.links.models import Revocation
@@ -58,7 +58,8 @@ def can_offer_calendar(person: Person, email: str) -> bool:
     People known only through an event for the general public are soon erased, so they get no offer.
     """
     other_owners = PersonEmail.objects.trusted().filter(address=email).exclude(person=person)
-    organisations = Organisation.objects.filter(Q(email__iexact=email) | Q(billing_email__iexact=email))
+    is_contact = Q(contacts__email__iexact=email) & Q(contacts__role__in=OrganisationContact.Role.values)
+    organisations = Organisation.objects.filter(Q(email__iexact=email) | is_contact)
     general_public = Person.objects.general_public().filter(pk=person.pk)
     own_emails = PersonEmail.objects.reliable().filter(person=person, address=email)
     return own_emails.filter(~Exists(other_owners), ~Exists(organisations), ~Exists(general_public)).exists()

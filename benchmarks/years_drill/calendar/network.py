@@ -73,7 +73,7 @@ def admit_member(drill: Drill) -> None:
     name = f"Clinique {drill.values.last_name()}"
     college = choose(drill, College.objects.filter(slug__in=COLLEGES).order_by("pk"), "college")
     address = {"street": "2 rue Neuve", "postcode": "21000", "city": "Dijon", "notes": make_secret(drill)}
-    billing = {"siret": drill.values.siret(), "sector": "private", "billing_email": drill.values.email()}
+    billing = {"siret": drill.values.siret(), "sector": "private"}
     secretary.submit(url("organisation:add"), {"name": name, "kind": "legal_entity"} | address | billing)
     organisation = Organisation.objects.get(name=name)
     secretary.submit(

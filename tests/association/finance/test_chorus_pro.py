@@ -136,5 +136,5 @@ def test_editing_a_customer_spares_closed_years_and_the_invoices_of_a_merged_ent
     ]
     Invoice.objects.update(organisation=hospital)
     current = make_invoice(organisation=hospital)
-    update_customer(organisation=hospital, values={"order_number": "EJ-1"})
-    assert [reload_invoice(row).order_number for row in (closed, *merged, current)] == ["", "", "", "EJ-1"]
+    update_customer(organisation=hospital, values={"service_code": "DAF"})
+    assert [reload_invoice(row).service_code for row in (closed, *merged, current)] == ["", "", "", "DAF"]

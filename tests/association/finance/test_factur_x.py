@@ -60,7 +60,8 @@ def make_customer(kind):
             return Customer.from_organisation(OrganisationFactory(siret="35600000000048", **address))
         case "public body":
             references = {"service_code": "DAF 2", "order_number": "EJ-12", "siret": "26810001300013"}
-            return Customer.from_organisation(OrganisationFactory(**references, **address))
+            hospital = OrganisationFactory(**references, **address)
+            return Customer.from_organisation(hospital, dues_year=hospital.order_year)
         case "association without SIRET":
             return Customer.from_organisation(OrganisationFactory(billing_email="compta@asso.invalid"))
         case "person":
@@ -140,7 +141,8 @@ def test_dues_call_is_a_tagged_pdf_a_3_with_the_references_of_the_buyer():
     hospital = OrganisationFactory(
         siret="73282932000074", postcode="81000", city="Albi", service_code="DAF", order_number="EJ-12"
     )
-    document = render_invoice(make_invoice(500, organisation=hospital, source=Source.DUES))
+    customer = Customer.from_organisation(hospital, dues_year=hospital.order_year)
+    document = render_invoice(make_invoice(500, customer=customer, source=Source.DUES))
     value = read_xml(document)
     reader = PdfReader(io.BytesIO(document))
     assert (value("BuyerReference"), value("BuyerOrderReferencedDocument/*")) == ("DAF", "EJ-12")

@@ -16,6 +16,7 @@ from association.finance.services.files import get_invoice_pdf, store_invoice_pd
 from association.finance.services.invoices import issue_credit_note
 from association.finance.services.sending import resend_invoice
 from association.finance.tasks import store_missing_files
+from association.organisations.services.contacts import set_billing_email
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Attachment, Message
@@ -54,8 +55,7 @@ def test_download_and_later_email_are_the_file_that_was_sent(hospital):
 def test_billing_contact_comes_after_the_address_of_the_invoice_and_before_the_usual_one(hospital):
     invoice = make_invoice(organisation=hospital, send=True)
     resend_invoice(invoice=invoice, email="daf@ch.invalid")
-    hospital.billing_email = ""
-    hospital.save()
+    set_billing_email(organisation=hospital, email="")
     resend_invoice(invoice=invoice)
     addresses = Message.objects.order_by("pk").values_list("address", flat=True)
     assert list(addresses) == ["compta@ch.invalid", "daf@ch.invalid", "accueil@ch.invalid"]

@@ -67,12 +67,12 @@ def test_incomplete_form_is_refused(values, message):
     assert message in str(FreeInvoiceForm(fill(**values)).errors)
 
 
-def test_organisation_gives_its_references():
+def test_organisation_gives_its_service_code_but_not_the_order_number_of_its_dues():
     hospital = OrganisationFactory(service_code="DAF", order_number="EJ-1")
     assert "pas les deux" in str(FreeInvoiceForm(fill(organisation=hospital.pk)).errors)
     form = FreeInvoiceForm(fill(organisation=hospital.pk, customer_name="", customer_address="", email=""))
     assert form.is_valid() and [line.total for line in form.lines] == [Decimal(1200)]
-    assert (form.customer.service_code, form.customer.order_number) == ("DAF", "EJ-1")
+    assert (form.customer.service_code, form.customer.order_number) == ("DAF", "")
 
 
 def test_training_staff_see_neither_free_invoices_nor_their_payments(create_staff_user):

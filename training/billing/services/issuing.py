@@ -190,7 +190,6 @@ def _build_customer(payer: Payer) -> Customer:
     """Return who owes the invoice. A fund is a customer of its own, apart from the employer's account."""
     is_fund = payer.kind == Fee.Payer.FUND
     employer = None if is_fund else payer.organisation
-    default_order_number = employer.order_number if employer else ""
     return Customer(
         customer_name=payer.lines[0],
         customer_address="\n".join(payer.lines[1:]),
@@ -198,7 +197,7 @@ def _build_customer(payer: Payer) -> Customer:
         person=payer.person,
         siret="" if is_fund else payer.siret,
         service_code=employer.service_code if employer else "",
-        order_number=payer.order_number or default_order_number,
+        order_number=payer.order_number,
         email=payer.email,
     )
 

@@ -96,7 +96,7 @@ class Payer:
         employer = self.organisation if self.kind == Fee.Payer.EMPLOYER else None
         if employer is None or not employer.requires_order_number:
             return False
-        return not (self.order_number or employer.order_number)
+        return not self.order_number
 
     @property
     def is_named_by_stranger(self) -> bool:

@@ -113,7 +113,7 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
             f"Montant demandé : {euros(self.object.outstanding)}.",
             self.describe_delivery("l’appel"),
             *get_seller_warnings(),
-            *get_billing_warnings(self.object.membership.organisation),
+            *get_billing_warnings(self.object.membership.organisation, self.object.year),
             *dues.describe_advance_call(self.object.year),
         ]
 

@@ -451,7 +451,7 @@ def issue_call(due: Due, **options: Any) -> Invoice:
         total=due.amount - due.reduction,
     )
     invoice = issue_invoice(
-        customer=Customer.from_organisation(due.membership.organisation),
+        customer=Customer.from_organisation(due.membership.organisation, dues_year=due.year),
         source=Source.DUES,
         subject=f"Cotisation {due.year}",
         lines=[line],
