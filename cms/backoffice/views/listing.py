@@ -70,6 +70,18 @@ class SummaryBar:
     title: str
     parts: list[BarPart]
 
+    @property
+    def segments(self) -> list[tuple[BarPart, str, str]]:
+        """Each part with its start and its width, as SVG percentages. The CSP forbids inline styles."""
+        total = sum(part.weight for part in self.parts) or 1
+        segments = []
+        start = 0.0
+        for part in self.parts:
+            width = part.weight / total
+            segments.append((part, f"{start:.2%}", f"{width:.2%}"))
+            start += width
+        return segments
+
 
 class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
     """The list of a model's records. Its whole state is in the URL, so a saved view is a query string."""
