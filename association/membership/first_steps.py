@@ -14,7 +14,7 @@ from cms.backoffice import first_steps
     rank=20,
     permission="membership.add_college",
     description="Les catégories d’adhérents prévues par vos statuts. Adhésions, sièges et cotisations en "
-    "dépendent.",
+    "dépendent. L’import de vos adhérents peut les créer pour vous.",
 )
 def has_colleges() -> bool:
     return College.objects.exists()

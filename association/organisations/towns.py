@@ -22,6 +22,7 @@ TOWNS_FILE = Path(__file__).parent / "reference/towns.csv"
 MAX_TOWN_NAME_LENGTH = 120
 MAX_QUERY_LENGTH = 80
 MAX_SUGGESTIONS = 8
+CEDEX_PATTERN = re.compile(r"\s+c[eé]dex\s?(\d{0,2})$", re.IGNORECASE)
 
 
 class Town(NamedTuple):
@@ -221,14 +222,22 @@ class TownSearch:
 
 
 def get_official_town_name(postcode: str, town: str, department: str | None = "") -> str:
-    """Return the official spelling of a town: « ST LO » becomes « Saint-Lô ».
+    """Return the official spelling of a town, without its CEDEX: « ST LO CEDEX » becomes « Saint-Lô ».
 
     A name with more detail than the official one, such as « Lyon 3e », keeps its words.
     """
-    known = find_town(postcode, town, department)
-    if known and _normalize_abbreviations(town) == known.normalized_name:
+    name = CEDEX_PATTERN.sub("", town)
+    known = find_town(postcode, name, department)
+    if known and _normalize_abbreviations(name) == known.normalized_name:
         return known.name
-    return recase_town(town)
+    return recase_town(name)
+
+
+def get_postal_town_name(postcode: str, town: str, department: str | None = "") -> str:
+    """Return the official spelling of a town with its CEDEX, if any: « Toulouse Cedex 9 »."""
+    name = get_official_town_name(postcode, town, department)
+    cedex = CEDEX_PATTERN.search(town)
+    return f"{name} Cedex {cedex[1]}".rstrip() if cedex else name
 
 
 def format_with_town(place: object, town: str) -> str:

@@ -7,6 +7,13 @@ from django.utils.text import slugify
 from cms.core.cleaners import HOMOGLYPHS, fold_text
 
 WORD_PATTERN = re.compile(r"[^\W_]+")
+PLACEHOLDER_PATTERN = re.compile(
+    r"(?:poste |siege |direction |presidence )?(?:vacante?"
+    r"|non (?:pourvu|designe|nomme|renseigne|communique|connu)e?"
+    r"|a (?:nommer|designer|pourvoir|definir|preciser|completer|confirmer|recruter|venir))(?: .*)?"
+    r"|(?:\w+ )?en (?:cours|attente)(?: .*)?|pas de? (?:direct|president|representant|suppleant|assistant).*"
+    r"|(?:direction )?(?:par |en )?interim|aucune?|neant|inconnue?|sans objet|n ?c|n a|x+"
+)
 
 
 def normalize_for_search(text: str) -> str:
@@ -22,6 +29,12 @@ def normalize_with_homoglyphs(text: str) -> str:
 def is_same_spelling(first: str, second: str) -> bool:
     """Return whether two names differ at most by case or by look-alike letters. Accents count."""
     return first.upper().translate(HOMOGLYPHS) == second.upper().translate(HOMOGLYPHS)
+
+
+def is_placeholder_name(text: str) -> bool:
+    """Return whether a cell names nobody, as « poste vacant », « à nommer » or « - » do."""
+    words = normalize_for_search(text)
+    return not any(map(str.isalpha, text)) or bool(PLACEHOLDER_PATTERN.fullmatch(words))
 
 
 def slug_for(name: str, identifier: str | None = None) -> str:

@@ -21,9 +21,9 @@ from cms.imports.column_mapping import (
     apply_column_mapping,
     check_unmapped_columns,
     find_numeric_headings,
-    get_stored_mapping,
+    get_first_mapping,
 )
-from cms.imports.columns import Column, ColumnMappingError, index_columns_by_heading
+from cms.imports.columns import Column, ColumnMappingError, FileLabels, index_columns_by_heading
 from cms.imports.file_validation import MAX_ROWS
 from cms.imports.formats import ERROR, LineReader, LineResult, get_format
 from cms.imports.line_conflicts import LineConflictDetector
@@ -123,8 +123,10 @@ def _open(batch: ImportBatch, file: File) -> tuple[Iterable[FileLine], LineReade
     table = _read_chosen_sheet(batch, content, index_columns_by_heading(import_format.columns()))
     if "headings" not in batch.options:
         headings = [heading for heading in table.headings if not import_format.is_always_read(heading)]
-        mapping = get_stored_mapping(import_format, headings)
-        batch.options |= {"headings": headings, "columns": mapping, "filled": {}, "sheet": table.sheet_name}
+        labels = FileLabels(batch.file_name, table.sheet_name, headings)
+        mapping = get_first_mapping(import_format, labels, table.lines)
+        batch.options |= {"headings": headings, "sheet": table.sheet_name}
+        batch.options |= {"columns": mapping.columns, "filled": mapping.filled}
         batch.options["numeric"] = find_numeric_headings(table)
     table = apply_column_mapping(table, batch.options["columns"], batch.options["filled"])
     try:

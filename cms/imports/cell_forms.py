@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from django import forms
@@ -11,7 +10,7 @@ from django import forms
 from cms.core.errors import BusinessRuleError
 from cms.imports.analysis import SAMPLE_ROW_COUNT
 from cms.imports.column_mapping import get_mapped_heading, suggest_column_mapping
-from cms.imports.columns import NEW_COLUMN_MARKER, Column, FileLabels, match_headings
+from cms.imports.columns import NEW_COLUMN_MARKER, Column, ColumnMapping, FileLabels, match_headings
 from cms.imports.file_validation import MAX_CELL_LENGTH
 from cms.imports.widgets import ChoiceCellWidget, LookupCellWidget
 
@@ -45,16 +44,6 @@ class MappingField(forms.ChoiceField):
     samples = ""
 
 
-@dataclass(frozen=True)
-class ColumnMapping:
-    """How the user chose to read the columns of a file."""
-
-    #: File heading → format column.
-    columns: dict[str, str]
-    #: Format column → constant value for all lines.
-    filled: dict[str, str]
-
-
 class ColumnMappingForm(forms.Form):
     """The form that maps each column of a file, and sets a constant value for each column that it lacks."""
 
@@ -71,6 +60,8 @@ class ColumnMappingForm(forms.Form):
         mapping = batch.options.get("columns", {})
         columns = {column.column_name: column for column in import_format.columns()}
         suggested = suggest_column_mapping(import_format, headings) | mapping
+        in_use = {*suggested.values(), *batch.options.get("filled", {})}
+        columns = {name: column for name, column in columns.items() if column.is_listed or name in in_use}
         samples = [row.raw for row in batch.rows.order_by("line")[:SAMPLE_ROW_COUNT]]
         labels = FileLabels(batch.file_name, batch.options.get("sheet", ""), headings)
         self.always_read = {
@@ -139,7 +130,7 @@ def _get_form_widget(column: Column) -> forms.Select | type[forms.TextInput]:
     widget = column.widget
     if not isinstance(widget, ChoiceCellWidget | LookupCellWidget):
         return forms.TextInput
-    if isinstance(widget, LookupCellWidget) and not widget.ask_if_unknown:
+    if isinstance(widget, LookupCellWidget) and not (widget.ask_if_unknown and widget.labels):
         return forms.TextInput
     choices = [(label, label) for label in widget.labels.values()]
     return forms.Select(choices=[("", ""), *choices])
@@ -178,6 +169,8 @@ class RowCorrectionForm(forms.Form):
         for heading in extra_headings:
             self._add(heading, row, messages_by_column.get(heading), "Cette cellule est en trop : videz-la.")
         for name in absent:
+            if not columns[name].is_listed and name not in messages_by_column:
+                continue
             self._add(
                 name,
                 row,

@@ -6,20 +6,26 @@ The file is then read as if it had the headings of the format.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from difflib import SequenceMatcher
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from cms.imports.columns import ColumnMappingError, index_columns_by_heading, normalise_label
+from cms.imports.columns import (
+    ColumnMapping,
+    ColumnMappingError,
+    FileLabels,
+    index_columns_by_heading,
+    normalise_label,
+)
 from cms.imports.formats import ImportFormat, LineReader, all_formats
 from cms.imports.printed_tables import is_title_or_total
 from cms.imports.stored_answers import get_stored_answers
 from cms.imports.widgets import stem_french_words
 
 if TYPE_CHECKING:
-    from cms.imports.reading import ParsedTable
+    from cms.imports.reading import FileLine, ParsedTable
 
 
 #: Two headings with a lower similarity score do not match.
@@ -70,6 +76,18 @@ def get_stored_mapping(import_format: ImportFormat, headings: list[str]) -> dict
     mapping = {headings_by_key[key]: answer for key, answer in get_stored_answers(headings_by_key).items()}
     mapped_headings = {get_mapped_heading(heading, mapping) for heading in headings}
     return mapping if len(mapped_headings) == len(headings) else {}
+
+
+def get_first_mapping(
+    import_format: ImportFormat, labels: FileLabels, lines: Sequence[FileLine]
+) -> ColumnMapping:
+    """Return how a file is read before any question: by earlier answers, else as its format recognises it."""
+    stored = get_stored_mapping(import_format, labels.headings)
+    recognised = import_format.recognise_columns(labels, lines)
+    taken = {*stored.values(), *labels.headings}
+    columns = {heading: name for heading, name in recognised.columns.items() if name not in taken}
+    filled = {name: cell for name, cell in recognised.filled.items() if name not in taken}
+    return ColumnMapping(columns | stored, filled)
 
 
 def get_mapped_heading(heading: str, mapping: Mapping[str, str]) -> str:

@@ -48,6 +48,16 @@ class FileLabels:
     headings: list[str]
 
 
+@dataclass(frozen=True)
+class ColumnMapping:
+    """How the columns of a file are read."""
+
+    #: File heading → format column.
+    columns: dict[str, str]
+    #: Format column → constant value for all lines.
+    filled: dict[str, str]
+
+
 class Column(Field):
     """One column of an import format.
 
@@ -63,6 +73,8 @@ class Column(Field):
         suggest_value: A function that suggests that value from the FileLabels of the file.
         exact_heading_only: Whether the column is suggested only for an identical heading, not for a similar
             one.
+        is_listed: Whether the screens and the template file offer the column. One that is not is still read
+            from a file that has its heading, such as an export.
         aliases: Other headings that are accepted for this column.
     """
 
@@ -79,6 +91,7 @@ class Column(Field):
         ask_if_missing: bool = False,
         suggest_value: Callable[[FileLabels], str] = lambda labels: "",
         exact_heading_only: bool = False,
+        is_listed: bool = True,
         aliases: Sequence[str] = (),
     ) -> None:
         super().__init__(attribute=attribute, column_name=heading, widget=widget)
@@ -89,6 +102,7 @@ class Column(Field):
         self.ask_if_missing = ask_if_missing
         self.suggest_value = suggest_value
         self.exact_heading_only = exact_heading_only
+        self.is_listed = is_listed
         self.aliases = aliases
 
     def display(self, value: object) -> str:

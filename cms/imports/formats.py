@@ -19,7 +19,15 @@ from django.utils.module_loading import autodiscover_modules
 
 from cms.core.errors import BusinessRuleError
 from cms.imports.cell_texts import GARBLED_CHARACTERS_PATTERN
-from cms.imports.columns import CLEAR_FIELD_MARKER, SKIP_CELL_MARKER, Column, match_headings, normalise_label
+from cms.imports.columns import (
+    CLEAR_FIELD_MARKER,
+    SKIP_CELL_MARKER,
+    Column,
+    ColumnMapping,
+    FileLabels,
+    match_headings,
+    normalise_label,
+)
 from cms.imports.forms import ImportUploadForm
 from cms.imports.models import ImportBatch, ImportEffect, ImportRow
 from cms.imports.stored_answers import get_answers_by_prefix
@@ -210,6 +218,10 @@ class ImportFormat:
         resource = self.resource_class()
         return [resource.fields[name] for name in resource.get_import_order()]
 
+    def get_listed_columns(self) -> list[Column]:
+        """Return the columns that the upload page and the template file offer, in order."""
+        return [column for column in self.columns() if column.is_listed]
+
     def is_always_read(self, heading: str) -> bool:
         """Return whether the format reads this column itself, so that it cannot be mapped or ignored."""
         return False
@@ -221,6 +233,10 @@ class ImportFormat:
     def create_column(self, heading: str, *, is_numeric: bool) -> str:
         """Add a column to the format for a heading of a file, and return its name."""
         raise NotImplementedError
+
+    def recognise_columns(self, labels: FileLabels, lines: Sequence[FileLine]) -> ColumnMapping:
+        """Return what the format is sure of, beyond the headings that it lists. The user is not asked."""
+        return ColumnMapping({}, {})
 
     def suggest_columns(self, headings: Sequence[str]) -> dict[str, str]:
         """Return file heading → column, or "" for none, where the format knows better than similar words."""
@@ -286,7 +302,7 @@ class ImportFormat:
 
     def example(self) -> dict[str, str]:
         """Return the example row of the template file, as heading → cell."""
-        return {column.column_name: column.example for column in self.columns()}
+        return {column.column_name: column.example for column in self.get_listed_columns()}
 
 
 class LineReader:

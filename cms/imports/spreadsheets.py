@@ -27,7 +27,7 @@ def write_spreadsheet(kind: str, headings: Sequence[str], rows: Iterable[Sequenc
 
 def build_template_file(import_format: ImportFormat, kind: str) -> bytes:
     """Return a file with the headings of a format and an example row. A workbook also has a help sheet."""
-    columns = import_format.columns()
+    columns = import_format.get_listed_columns()
     content = write_spreadsheet(
         kind, [column.column_name for column in columns], [[column.example for column in columns]]
     )

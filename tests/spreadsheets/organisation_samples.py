@@ -80,7 +80,7 @@ SPREADSHEETS = [
             4: {"N° FINESS": "310781406", "N° SIRET": "35600000000048", "Téléphone": "05 61 00 00 00"},
             5: {
                 "Personnalité juridique": "Entité juridique",
-                "Commune": "ALBI",
+                "Commune": "Albi",
                 "Téléphone": "05 61 00 00 01",
             },
         },
@@ -102,13 +102,13 @@ SPREADSHEETS = [
         {
             2: "un titre ou un total",
             3: {
-                "Fiche": "Clinique du Lac",
+                "Fiche": "CLINIQUE DU LAC",
                 "Personnalité juridique": "Entité juridique",
                 "Code postal": "31000",
             },
             4: "un titre ou un total",
             5: "un titre ou un total",
-            7: {"Fiche": "Clinique de la Colline", "Personnalité juridique": "Entité juridique"},
+            7: {"Fiche": "CLINIQUE DE LA COLLINE", "Personnalité juridique": "Entité juridique"},
             8: "un titre ou un total",
         },
         file_name="adherents.xlsx",

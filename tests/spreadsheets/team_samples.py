@@ -45,12 +45,12 @@ SPREADSHEETS = [
         {
             2: {
                 "Civilité": "Dr",
-                "Nom": "Le Goff",
+                "Nom": "LE GOFF",
                 "Prénom": "Yann",
                 "Adresse e-mail": "yann@ch.invalid ; bloc@ch.invalid",
                 "Poste": "Centre hospitalier de Paimpol, Chirurgien, depuis le 1er septembre 2019",
             },
-            3: {"Nom": "Durand", "Prénom": "Éva", "Adresse e-mail": "eva@ch.invalid ; eva@libre.invalid"},
+            3: {"Nom": "DURAND", "Prénom": "Éva", "Adresse e-mail": "eva@ch.invalid ; eva@libre.invalid"},
             4: "Une seule valeur est possible : laquelle garder ?",
         },
         records=create_hospital,

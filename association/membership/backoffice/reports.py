@@ -216,7 +216,7 @@ def get_non_member_facilities(on: date) -> QuerySet[Organisation]:
 
 def _format_place(site: Organisation) -> str:
     department = f"({site.department_id})" if site.department_id else ""
-    return " ".join(part for part in (site.city, department) if part)
+    return " ".join(part for part in (site.town, department) if part)
 
 
 class NonMemberFacilitiesReport(DatedReportView):
@@ -240,7 +240,7 @@ class NonMemberFacilitiesReport(DatedReportView):
                 str(org),
                 get_cancer_status_label(org),
                 org.licensed,
-                org.city,
+                org.town,
                 org.department_id,
                 org.phone,
                 org.email,

@@ -2,8 +2,7 @@
 
 from import_export import resources
 
-from association.membership.models import College
-from association.membership.rules.founding_texts import TextKind
+from association.membership.imports.colleges import CollegeWidget
 from association.membership.rules.lifecycle import ENDING_EVENTS
 from association.organisations.identifiers import clean_siret
 from association.organisations.imports.widgets import (
@@ -17,7 +16,6 @@ from cms.imports.columns import Column
 from cms.imports.widgets import (
     ChoiceCellWidget,
     DateCellWidget,
-    LookupCellWidget,
     StartDateCellWidget,
     TextCellWidget,
     ValidatedCellWidget,
@@ -33,46 +31,8 @@ class EndingChoices:
     values = [kind.value for kind in ENDING_EVENTS]
 
 
-#: Column name prefix → (kind of text, French name, the word « signé » in agreement with that name).
-SIGNATURE_COLUMN_TEXTS = {
-    "agreement": (TextKind.FOUNDING_AGREEMENT, "Convention", "signée"),
-    "charter": (TextKind.NETWORK_CHARTER, "Charte", "signée"),
-    "statutes": (TextKind.STATUTES, "Statuts", "signés"),
-    "rules": (TextKind.INTERNAL_RULES, "Règlement intérieur", "signé"),
-}
-
-
-def signature_columns(name: str) -> tuple[Column, Column, Column, Column]:
-    """Return the columns for the signature of one text: version, date, signatory and capacity."""
-    _, label, signed = SIGNATURE_COLUMN_TEXTS[name]
-    return (
-        Column(
-            f"{label} : version",
-            f"{name}_version",
-            widget=TextCellWidget(30),
-            help="Facultatif si une seule version est enregistrée.",
-            example="1",
-        ),
-        Column(
-            f"{label} : {signed} le",
-            f"{name}_on",
-            widget=DateCellWidget(),
-            help=DATE_FORMAT_HELP,
-            example="01/02/2024",
-        ),
-        Column(
-            f"{label} : signataire",
-            f"{name}_by",
-            widget=TextCellWidget(120),
-            help="Laissez vide, ainsi que sa qualité, si le signataire est inconnu.",
-            example="Camille Exemple",
-        ),
-        Column(f"{label} : qualité", f"{name}_as", widget=TextCellWidget(120), example="directrice générale"),
-    )
-
-
 class MembershipResource(resources.Resource):
-    """The columns of a membership: organisation, college, application, admission, signatures and end."""
+    """The columns of a membership: organisation, college, application, admission and end."""
 
     reference = Column(
         "Référence",
@@ -93,15 +53,16 @@ class MembershipResource(resources.Resource):
         widget=TextCellWidget(),
         help=ORGANISATION_NAME_HELP,
         example="Centre hospitalier d’Exemple",
-        aliases=("nom", "raison sociale", "nom reçu", "établissement", "structure", "adhérent"),
+        aliases=("nom", "raison sociale", "nom reçu", "établissement", "structure", "adhérent", "organisme"),
     )
     city = Column("Commune", "city", widget=TextCellWidget(), aliases=TOWN_HEADING_ALIASES[1:])
     college = Column(
         "Collège",
         "college",
-        widget=LookupCellWidget(College, by=("name", "short_name", "slug"), ask_if_unknown=True),
+        widget=CollegeWidget(),
         ask_if_missing=True,
-        help="Nom ou nom court. Laissez vide pour compléter des adhérents déjà enregistrés.",
+        help="Nom ou nom court. L’import propose de créer les collèges qui manquent. Laissez vide pour "
+        "compléter des adhérents déjà enregistrés.",
     )
     college_since = Column(
         "Collège depuis le",
@@ -119,6 +80,7 @@ class MembershipResource(resources.Resource):
         widget=StartDateCellWidget(),
         help=f"{DATE_FORMAT_HELP} Par défaut, la date d’admission.",
         example="10/01/2024",
+        aliases=("date de candidature",),
     )
     admitted_on = Column(
         "Admission le",
@@ -128,7 +90,10 @@ class MembershipResource(resources.Resource):
         help=f"{DATE_FORMAT_HELP} L’organisation est membre dès ce jour, même sans signature. Laissez vide "
         "si la candidature est en attente.",
         example="15/03/2024",
-        aliases=("adhérent depuis", "membre depuis", "date d’adhésion", "adhésion le"),
+        aliases=(
+            *("adhérent depuis", "membre depuis", "date d’adhésion", "adhésion le", "année d’adhésion"),
+            *("adhérent depuis le", "membre depuis le", "date d’admission", "date d’entrée"),
+        ),
     )
     admission_decision = Column(
         "Décision d’admission",
@@ -137,10 +102,6 @@ class MembershipResource(resources.Resource):
         help="Instance, date et numéro.",
         example="CA du 15 mars 2024, n° 2024-03",
     )
-    agreement_version, agreement_on, agreement_by, agreement_as = signature_columns("agreement")
-    charter_version, charter_on, charter_by, charter_as = signature_columns("charter")
-    statutes_version, statutes_on, statutes_by, statutes_as = signature_columns("statutes")
-    rules_version, rules_on, rules_by, rules_as = signature_columns("rules")
     ending = Column(
         "Fin : nature",
         "ending",
@@ -153,6 +114,7 @@ class MembershipResource(resources.Resource):
         "ended_on",
         widget=DateCellWidget(),
         help=f"{DATE_FORMAT_HELP} Dernier jour de l’adhésion, inclus, ou date du refus.",
+        aliases=("date de fin", "date de sortie"),
     )
     ending_decision = Column("Fin : décision", "ending_decision", widget=TextCellWidget(200))
     ending_reason = Column("Fin : motif", "ending_reason", widget=TextCellWidget())

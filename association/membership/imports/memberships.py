@@ -4,21 +4,26 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection
+from copy import deepcopy
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
-from association.membership.imports.membership_columns import SIGNATURE_COLUMN_TEXTS, MembershipResource
+from association.membership.imports.colleges import (
+    create_colleges,
+    delete_unused_colleges,
+    get_new_college_name,
+)
+from association.membership.imports.membership_columns import MembershipResource
 from association.membership.imports.recorded_memberships import MembershipIndex, RecordedMembership
-from association.membership.models import College, FoundingText, Membership, MembershipRules
+from association.membership.models import College, Membership, MembershipRules
 from association.membership.rules.founding_texts import filter_required_labels
 from association.membership.rules.import_rows import (
     EventData,
     MembershipAdditions,
     MembershipRowData,
-    SignatureData,
     compute_additions,
     sort_in_lifecycle_order,
 )
@@ -33,7 +38,7 @@ from association.membership.services.membership_import import (
 )
 from association.organisations.imports.organisation_matching import OrganisationMatcher
 from cms.core.french import format_count, format_list
-from cms.imports.columns import normalise_label
+from cms.imports.audit_entries import CREATE, RESTORE
 from cms.imports.formats import LineReader, LineResult, WrittenRows
 from cms.imports.models import ImportEffect, ImportRow
 from cms.imports.records import RecordFormat, State
@@ -78,14 +83,6 @@ class MembershipsFormat(RecordFormat):
             )
             for event in plan.events
         ]
-        changes += [
-            (
-                signature["label"],
-                "",
-                _format_dated_details(signature["on"], signature["signatory"], signature["capacity"]),
-            )
-            for signature in plan.signatures
-        ]
         if plan.period:
             since = f"{plan.period['name']}, depuis le {_format_iso_date(plan.period['start_on'])}"
             changes.append(("Collège", plan.period["before"], since))
@@ -121,17 +118,22 @@ class MembershipsFormat(RecordFormat):
         return [*warnings, format_html(hint, rules_url)]
 
     def write(self, rows, audit_builder):
-        plans = [MembershipPlan(**row.values) for row in rows]
+        plans = [MembershipPlan(**deepcopy(row.values)) for row in rows]
+        names = [get_new_college_name(plan.period) for plan in plans]
+        colleges = create_colleges(filter(None, names), user=audit_builder.user)
+        for plan, name in zip(plans, names, strict=True):
+            if name:
+                plan.period["college"] = colleges[name].pk
         written = write_memberships(plans, user=audit_builder.user)
         effects = []
-        entries = []
-        for row, result in zip(rows, written, strict=True):
+        entries = [audit_builder.build_entry(college, CREATE) for college in dict.fromkeys(colleges.values())]
+        for row, name, result in zip(rows, names, written, strict=True):
             effects.append(
                 ImportEffect(
                     row_id=row.pk,
                     object_id=result.membership.pk,
                     before=result.snapshot,
-                    undo_data=result.created,
+                    undo_data=result.created | {"new_college": colleges[name].pk if name else None},
                     written_at=result.membership.updated_at,
                 )
             )
@@ -149,10 +151,13 @@ class MembershipsFormat(RecordFormat):
             [MembershipToUndo(effect.object_id, effect.undo_data, effect.before) for effect in effects]
         )
         lines = {effect.object_id: effect.row.line for effect in effects}
-        return [
+        colleges = delete_unused_colleges(
+            {effect.undo_data.get("new_college") for effect in effects} - {None}
+        )
+        return [audit_builder.build_entry(college, RESTORE, deleted=True) for college in colleges] + [
             audit_builder.build_entry(
                 result.membership,
-                "backoffice.import_restore",
+                RESTORE,
                 line=lines[result.membership.pk],
                 deleted=result.is_deleted,
             )
@@ -167,8 +172,6 @@ class MembershipsFormat(RecordFormat):
 class MembershipReader(LineReader):
     def __init__(self, resource, headings):
         super().__init__(resource, headings)
-        self.texts = {(text.kind, normalise_label(text.version)): text for text in FoundingText.objects.all()}
-        self.adopted = {text.pk: text.adopted_on for text in self.texts.values()}
         self.colleges = {college.pk: college for college in College.objects.all()}
         self.required = MembershipRules.current().required_texts
         self.today = timezone.localdate()
@@ -202,12 +205,13 @@ class MembershipReader(LineReader):
         if line_result.is_rejected:
             return
         required = () if existing.signatures_waived else self.required
-        to_add = compute_additions(existing.history, claim, self.adopted, self.today, required)
+        to_add = compute_additions(existing.history, claim, self.today, required)
         for reason in to_add.errors:
             line_result.add_error(reason)
         if existing.history.is_new:
             recorded.check_application(organisation, cells.get("applied_on"), line_result)
-        if to_add.period and not self.colleges[to_add.period.college].in_use:
+        college = self.colleges.get(to_add.period.college) if to_add.period else None
+        if college and not college.in_use:
             line_result.add_error("Ce collège n’est plus en vigueur.", "Collège")
         if line_result.is_rejected:
             return
@@ -240,36 +244,9 @@ class MembershipReader(LineReader):
             line_result.add_error(
                 "Indiquez à la fois la nature et la date de la fin d’adhésion.", "Fin : nature"
             )
-        parsed = [self._parse_signature(name, cells, line_result) for name in SIGNATURE_COLUMN_TEXTS]
-        signatures = [signature for signature in parsed if signature]
         return MembershipRowData(
-            sort_in_lifecycle_order(events), signatures, cells.get("college"), cells.get("college_since")
+            sort_in_lifecycle_order(events), cells.get("college"), cells.get("college_since")
         )
-
-    def _parse_signature(self, name: str, cells: dict, line_result: LineResult) -> SignatureData | None:
-        """Return the row's signature of one text, or None if its cells are empty or invalid."""
-        kind, label, signed = SIGNATURE_COLUMN_TEXTS[name]
-        version = cells.get(f"{name}_version") or ""
-        day = cells.get(f"{name}_on") or ""
-        signatory_parts = [cells.get(f"{name}_by") or "", cells.get(f"{name}_as") or ""]
-        if not any([version, day, *signatory_parts]):
-            return None
-        if not day:
-            line_result.add_error("Indiquez la date de la signature.", f"{label} : {signed} le")
-            return None
-        versions = [text for (text_kind, _), text in self.texts.items() if text_kind == kind]
-        if version or len(versions) != 1:
-            text = self.texts.get((kind, normalise_label(version)))
-        else:
-            text = versions[0]
-        if text is None:
-            if version or not versions:
-                message = "Cette version n’est pas enregistrée."
-            else:
-                message = "Dites quelle version."
-            line_result.add_error(message, f"{label} : version", version)
-            return None
-        return SignatureData(text.pk, kind, day, *signatory_parts)
 
     def _build_plan(
         self,
@@ -278,17 +255,13 @@ class MembershipReader(LineReader):
         to_add: MembershipAdditions,
         cells: dict,
     ) -> MembershipPlan:
-        names = {text.pk: str(text) for text in self.texts.values()}
-        events = [_to_json_dict(event) for event in to_add.events]
-        signatures = [
-            _to_json_dict(signature) | {"label": names[signature.text]} for signature in to_add.signatures
-        ]
+        events = [vars(event) | {"on": event.on.isoformat()} for event in to_add.events]
         period = None
         if to_add.period:
             previous = existing.history.period
             period = {
                 "college": to_add.period.college,
-                "name": str(self.colleges[to_add.period.college]),
+                "name": str(self.colleges.get(to_add.period.college, to_add.period.college)),
                 "start_on": to_add.period.start_on.isoformat(),
                 "decision": cells.get("college_decision") or "",
                 "before": str(self.colleges[previous.college]) if previous else "",
@@ -297,15 +270,10 @@ class MembershipReader(LineReader):
             organisation=organisation.pk,
             membership=existing.membership_id,
             events=events,
-            signatures=signatures,
             period=period,
             missing=[] if existing.signatures_waived else to_add.missing,
             signatures_waived=existing.signatures_waived,
         )
-
-
-def _to_json_dict(record: EventData | SignatureData) -> dict[str, object]:
-    return vars(record) | {"on": record.on.isoformat()}
 
 
 def _format_dated_details(day: str, *details: str) -> str:

@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
 
-from association.membership.imports.membership_columns import SIGNATURE_COLUMN_TEXTS
 from association.membership.models import Membership
 from association.membership.rules.import_rows import (
     CollegePeriodData,
@@ -113,14 +112,7 @@ def build_membership_history(membership: Membership) -> MembershipHistory:
         EventData(event.kind, event.on, event.decision, event.reason) for event in membership.events.all()
     ]
     signatures = [
-        SignatureData(
-            signature.text_id,
-            signature.text.kind,
-            signature.signed_on,
-            signature.signatory,
-            signature.capacity,
-        )
-        for signature in membership.signatures.all()
+        SignatureData(signature.text.kind, signature.signed_on) for signature in membership.signatures.all()
     ]
     return MembershipHistory(events, signatures, period)
 
@@ -147,16 +139,6 @@ def build_membership_export_row(membership: Membership) -> SimpleNamespace:
         }
     if admission := history.get_event(EventKind.ADMISSION):
         line |= {"admitted_on": admission.on, "admission_decision": admission.decision}
-    for name, (kind, *_) in SIGNATURE_COLUMN_TEXTS.items():
-        signatures = [signature for signature in membership.signatures.all() if signature.text.kind == kind]
-        if signatures:
-            last = max(signatures, key=lambda signature: signature.signed_on)
-            line |= {
-                f"{name}_version": last.text.version,
-                f"{name}_on": last.signed_on,
-                f"{name}_by": last.signatory,
-                f"{name}_as": last.capacity,
-            }
     ending = next((event for event in history.events if event.kind in ENDING_EVENTS), None)
     if ending:
         line |= {

@@ -5,15 +5,15 @@ Each part of a line is read and written by the format that knows its rules (see 
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 
 from django.db import IntegrityError
 from django.db.models import Count, Q, QuerySet
-from django.urls import reverse
 from django.utils import timezone
-from django.utils.html import format_html
 
 from association.membership.dues.imports import DuesFormat, describe_imported_dues, find_heading_years
+from association.membership.imports.colleges import count_new_colleges
 from association.membership.imports.memberships import MISSING_LABEL, MembershipsFormat
 from association.membership.imports.workbook_columns import (
     IDENTIFIERS,
@@ -25,6 +25,8 @@ from association.membership.imports.workbook_columns import (
     YEAR,
     WorkbookResource,
 )
+from association.membership.imports.workbook_headings import recognise_headings
+from association.membership.imports.workbook_people import resolve_people
 from association.membership.models import College, Membership
 from association.membership.representatives.imports import RepresentativesFormat
 from association.membership.representatives.models import Representative
@@ -50,13 +52,29 @@ from cms.imports.chains import (
     run_format,
 )
 from cms.imports.column_mapping import YEAR_PATTERN, suggest_column_mapping
-from cms.imports.confirmation import StaleRowsError
-from cms.imports.formats import ERROR, INFO, WARNING, ImportFormat, LineReader, LineResult, WrittenRows
+from cms.imports.confirmation import StaleRowsError, get_rows_to_import
+from cms.imports.formats import (
+    ERROR,
+    INFO,
+    WARNING,
+    FileWarning,
+    ImportFormat,
+    LineReader,
+    LineResult,
+    WrittenRows,
+)
 from cms.imports.models import ImportBatch, ImportEffect
 from cms.imports.reading import FileLine
 from cms.imports.records import State, lock_records
 
-ORGANISATIONS = OrganisationsFormat()
+
+class MemberOrganisationsFormat(OrganisationsFormat):
+    """The part of the workbook that reads organisations. By default, a member is a legal entity."""
+
+    default_kind = Organisation.Kind.LEGAL_ENTITY.value
+
+
+ORGANISATIONS = MemberOrganisationsFormat()
 MEMBERSHIPS = MembershipsFormat()
 PEOPLE = PeopleFormat()
 REPRESENTATIVES = RepresentativesFormat()
@@ -77,9 +95,9 @@ class WorkbookFormat(ImportFormat):
     name = "memberships"
     label = "Adhérents (notre tableur)"
     description = (
-        "Importe en une fois les adhérents, leurs représentants et leurs cotisations, un adhérent par ligne. "
-        "Les organisations et les personnes qui manquent sont créées. Pour compléter des adhérents déjà "
-        "enregistrés, il suffit de leur nom et des colonnes de la cotisation ou du représentant."
+        "Importe votre liste telle qu’elle est, un adhérent par ligne, avec sa direction, ses contacts et sa "
+        "cotisation. Les collèges, les organisations et les personnes qui manquent sont créés. Pour "
+        "compléter des adhérents déjà enregistrés, il suffit de leur nom et des colonnes à ajouter."
     )
     model = Membership
     resource_class = WorkbookResource
@@ -97,6 +115,9 @@ class WorkbookFormat(ImportFormat):
     def create_column(self, heading, *, is_numeric):
         name = ORGANISATIONS.create_column(heading, is_numeric=is_numeric)
         return WorkbookResource().headings["organisation"][name]
+
+    def recognise_columns(self, labels, lines):
+        return recognise_headings(self.columns(), labels, lines)
 
     def suggest_columns(self, headings):
         """Read headings such as « Payé le (2025) » by their year. Only the latest two years are read."""
@@ -128,6 +149,8 @@ class WorkbookFormat(ImportFormat):
             deputies=Count("pk", filter=Q(values__term_count=2)),
         )
         clauses = []
+        if colleges := _count_new_colleges(rows):
+            clauses.append(format_count(len(colleges), "collège"))
         if counts["organisations"]:
             clauses.append(format_count(counts["organisations"], "nouvelle organisation"))
         if counts["holders"]:
@@ -137,12 +160,21 @@ class WorkbookFormat(ImportFormat):
             clauses.append(f"{format_count(len(dues), 'cotisation')} pour {years}")
         return f"(avec {format_list(clauses)})" if clauses else ""
 
+    def get_confirmation_question(self, batch):
+        """Ask once for all the colleges of a network that has none. In another, each has its question."""
+        if College.objects.exists():
+            return None
+        colleges = _count_new_colleges(get_rows_to_import(batch))
+        if not colleges:
+            return None
+        names = [f"« {name} » ({format_count(count, 'adhérent')})" for name, count in colleges.items()]
+        return FileWarning(
+            f"Collèges trouvés dans le fichier : {format_list(names)}. Un collège est créé avec voix "
+            "délibérative ; vous pourrez le modifier ensuite.",
+            f"Créer ces {len(colleges)} collèges" if len(colleges) > 1 else "Créer ce collège",
+        )
+
     def get_preview_warnings(self, rows):
-        if not College.objects.exists():
-            advice = (
-                '<a href="{}">Créez d’abord vos collèges</a>, puis cliquez ici sur « Analyser de nouveau ».'
-            )
-            return [format_html(advice, reverse("college:index"))]
         return MEMBERSHIPS.get_preview_warnings(rows) + describe_imported_dues(_get_staged_dues(rows))
 
     def find_stale_rows(self, batch, rows):
@@ -180,6 +212,10 @@ class WorkbookFormat(ImportFormat):
 
     def export_rows(self):
         return MEMBERSHIPS.export_rows()
+
+
+def _count_new_colleges(rows: QuerySet) -> Counter[str]:
+    return count_new_colleges(rows.order_by("line").values_list("values__period", flat=True))
 
 
 def _get_staged_dues(rows: QuerySet) -> list[dict]:
@@ -244,6 +280,7 @@ class WorkbookRun:
             cells = {name: "" if cell in DASHES else cell for name, cell in cells.items()}
             self.lines.append(ChainedLine(line.number, cells))
             reader.check_line(line, self.lines[-1].result)
+            resolve_people(self.lines[-1])
         self.organisation_ids = {}
         self.membership_ids = {}
         self.entries = []
@@ -448,8 +485,8 @@ def _explain_inactive_membership(dues: LinePart) -> None:
     for label, _, missing in dues.line.description:
         if label == MISSING_LABEL and dues.result.is_rejected:
             dues.line.result.add_error(
-                f"Pour être membre, il manque {missing} : complétez la ligne, ou changez les textes à signer "
-                "dans « Règles d’adhésion »."
+                f"Pour être membre, il manque {missing} : enregistrez sa signature, ou changez "
+                "les textes à signer dans « Règles d’adhésion »."
             )
 
 

@@ -5,6 +5,7 @@ from copy import copy
 
 from import_export import resources
 
+from association.custom_fields.imports import CustomColumn
 from association.membership.dues.imports import DueResource, DuesFormat
 from association.membership.imports.membership_columns import MembershipResource
 from association.membership.representatives.imports import RepresentativeResource
@@ -13,6 +14,7 @@ from association.organisations.imports.organisations import OrganisationsFormat
 from association.people.imports.people_columns import PersonResource
 from cms.core.modules import is_available
 from cms.imports.columns import Column, normalise_label
+from cms.imports.widgets import TextCellWidget
 
 REFERENCE = "Référence"
 NAME = "Organisation"
@@ -34,7 +36,7 @@ PREVIOUS_YEAR_HEADINGS = {
 ROLE_LABELS = {Representative.Kind.HOLDER: "Représentant", Representative.Kind.DEPUTY: "Suppléant"}
 #: Field of a person → the end of its heading, and the other headings that it has for the holder.
 PERSON_COLUMNS = {
-    "last_name": ("nom", ("représentant", "titulaire", "représentant titulaire")),
+    "last_name": ("nom", ("représentant", "titulaire", "représentant titulaire", "représentant légal")),
     "first_name": ("prénom", ("prénom",)),
     "title": ("civilité", ("civilité",)),
     "function": ("fonction", ("fonction",)),
@@ -42,6 +44,39 @@ PERSON_COLUMNS = {
     "phone": ("téléphone", ("portable", "tél représentant")),
     "person_reference": ("référence", ()),
 }
+#: The heads of an organisation, who represent it by default → their function, in the masculine and feminine.
+#: Each function is the heading of a column of names.
+FUNCTIONS_BY_OFFICE = {"Direction": ("Directeur", "Directrice"), "Présidence": ("Président", "Présidente")}
+FUNCTION_ALIASES = {
+    "Directeur": (
+        *("direction", "directeur général", "direction générale", "dg", "directeur d’établissement"),
+        *("directeur / directrice", "directeur(trice)", "directeur(rice)", "chef d’établissement"),
+    ),
+    "Directrice": ("directrice générale",),
+    "Président": ("présidence", "président(e)", "président / présidente"),
+    "Présidente": (),
+}
+#: The end of the heading of a detail of a director or a president → the word that spreadsheets put first.
+OFFICER_DETAILS = {"prénom": "prénom", "e-mail": "mail", "téléphone": "tél"}
+CORRESPONDENT_EMAIL = "Correspondant : e-mail"
+ORGANISATION_ALIASES = {
+    "phone": ("standard", "tél standard", "tél accueil", "tél établissement"),
+    "email": ("mail standard", "mail accueil", "mail établissement"),
+}
+#: The columns that are offered, besides the custom fields. The others are only read under their own heading.
+LISTED_HEADINGS = frozenset(
+    {
+        *(NAME, TOWN, "N° FINESS", "N° SIRET", "Collège", "Admission le", "Fin : nature", "Fin le"),
+        *("Directeur", "Président", "Représentant : nom", "Représentant : prénom", "Représentant : fonction"),
+        *("Représentant : e-mail", "Représentant : téléphone"),
+        *("Suppléant : nom", "Suppléant : prénom", "Suppléant : e-mail"),
+        *("Correspondant : nom", CORRESPONDENT_EMAIL, "Correspondant : téléphone"),
+        *("E-mail de facturation", "Formation : e-mail", "Code service Chorus Pro", "N° d’engagement"),
+        *(YEAR, "Montant", "Appelée le", "Reçu", "Reçu le"),
+        *("Type", "Secteur", "Adresse", "Code postal", "Organisation : téléphone"),
+        *("Organisation : adresse e-mail", "Site internet", "Notes internes"),
+    }
+)
 
 
 class WorkbookResource(resources.Resource):
@@ -62,6 +97,8 @@ class WorkbookResource(resources.Resource):
             del self.headings["membership"][heading]
         for kind, label in ROLE_LABELS.items():
             self._add_representative(kind, label)
+        for office in FUNCTIONS_BY_OFFICE:
+            self._add_officer(office)
         if is_available(DuesFormat):
             self._add_dues()
         self._add_organisation()
@@ -84,6 +121,19 @@ class WorkbookResource(resources.Resource):
             help="jj/mm/aaaa. Par défaut, la date de l’import.",
         )
 
+    def _add_officer(self, office: str) -> None:
+        """Add the columns that workbook_people.py copies to those of the representative."""
+        subjects = []
+        for function in FUNCTIONS_BY_OFFICE[office]:
+            help_text = "Prénom et NOM. Cette personne est le représentant, avec cette fonction."
+            options = {"widget": TextCellWidget(), "help": help_text, "aliases": FUNCTION_ALIASES[function]}
+            self._add(office, Column(function, **options), function)
+            subjects += [function, *FUNCTION_ALIASES[function]]
+        for ending, word in OFFICER_DETAILS.items():
+            heading = f"{office} : {ending}"
+            aliases = [f"{word} {subject}" for subject in subjects]
+            self._add(office, Column(heading, widget=TextCellWidget(), aliases=aliases), heading)
+
     def _add_dues(self) -> None:
         self._add_all("dues", (column for name, column in DueResource.fields.items() if name != "reference"))
         for name, heading in PREVIOUS_YEAR_HEADINGS.items():
@@ -94,9 +144,11 @@ class WorkbookResource(resources.Resource):
         for column in OrganisationsFormat().columns():
             if column.attribute in ("email", "phone"):
                 # These are published, and a bare « Téléphone » is often that of the representative.
-                self._add("organisation", column, f"Organisation : {column.column_name.lower()}", aliases=())
+                heading = f"Organisation : {column.column_name.lower()}"
+                self._add("organisation", column, heading, aliases=ORGANISATION_ALIASES[column.attribute])
             elif column.attribute == "notes":
-                self._add("organisation", column, column.column_name, aliases=("remarques", "commentaires"))
+                aliases = ("remarques", "remarque", "commentaires", "commentaire", "observations", "notes")
+                self._add("organisation", column, column.column_name, aliases=aliases)
             elif column.column_name not in IDENTITY_HEADINGS and column.attribute not in OMITTED_FIELDS:
                 heading = column.column_name
                 if normalise_label(heading) in self._taken:  # A custom field can have any name.
@@ -110,5 +162,7 @@ class WorkbookResource(resources.Resource):
     def _add(self, part: object, column: Column, heading: str, **changes: object) -> None:
         self.headings.setdefault(part, {})[column.column_name] = heading
         self.fields[heading] = copy(column)
+        if heading not in LISTED_HEADINGS and not isinstance(column, CustomColumn):
+            changes |= {"is_listed": False, "exact_heading_only": True}
         vars(self.fields[heading]).update(changes, column_name=heading)
         self._taken.update(map(normalise_label, (heading, *self.fields[heading].aliases)))

@@ -7,11 +7,11 @@ Each event is checked on its own date, against the status that results from the 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date
 from typing import cast
 
-from association.membership.rules.founding_texts import TextKind, format_signatory, get_missing_requirements
+from association.membership.rules.founding_texts import TextKind, get_missing_requirements
 from association.membership.rules.lifecycle import (
     ALLOWED_STATUSES_BY_EVENT,
     DEPARTURE_EVENTS,
@@ -36,24 +36,17 @@ class EventData(DatedEvent):
 
 @dataclass(frozen=True)
 class SignatureData:
-    """A signature of one version of a founding text.
+    """A saved signature of a founding text, whose `kind` is a TextKind. An import adds none."""
 
-    `text` is the primary key of the version and `kind` is its TextKind. `signatory` and `capacity` are both
-    empty when the signatory is unknown.
-    """
-
-    text: int
     kind: str
     on: date
-    signatory: str = ""
-    capacity: str = ""
 
 
 @dataclass
 class CollegePeriodData:
-    """The primary key of a college, and the date on which the member enters it."""
+    """The primary key of a college, or the name of one to create, and the day the member enters it."""
 
-    college: int
+    college: int | str
     start_on: date
 
 
@@ -89,8 +82,7 @@ class MembershipRowData:
     """The content of a spreadsheet row. A new membership needs an application and a college."""
 
     events: list[EventData] = field(default_factory=list)
-    signatures: list[SignatureData] = field(default_factory=list)
-    college: int | None = None
+    college: int | str | None = None
     college_since: date | None = None
 
 
@@ -99,32 +91,28 @@ class MembershipAdditions:
     """What a row adds to a membership. If `errors` holds any error message, the row is rejected."""
 
     events: list[EventData] = field(default_factory=list)
-    signatures: list[SignatureData] = field(default_factory=list)
     period: CollegePeriodData | None = None
     errors: list[str] = field(default_factory=list)
     #: French labels of what the membership would still need to be active today, if every text were required.
     missing: list[str] = field(default_factory=list)
 
     def __bool__(self) -> bool:
-        return bool(self.events or self.signatures or self.period)
+        return bool(self.events or self.period)
 
 
 def compute_additions(
     history: MembershipHistory,
     row: MembershipRowData,
-    adopted: dict[int, date],
     today: date,
     required: Collection[str],
 ) -> MembershipAdditions:
     """Compare a row with the saved history, and return what it adds or why it is rejected.
 
     Args:
-        adopted: The adoption date of each founding text, by primary key.
         required: The kinds of text that a member of this network must sign.
     """
     result = MembershipAdditions()
     _add_events(history, row, result)
-    _add_signatures(history, row, adopted, today, result)
     _add_period(history, row, today, result)
     if result and history.ended_on and not result.errors:
         result.errors.append(
@@ -134,7 +122,7 @@ def compute_additions(
     if not result.errors:
         result.errors += _validate_event_sequence(history, result, today, required)
     if not result.errors:
-        signed = MembershipHistory(signatures=[*history.signatures, *result.signatures]).signed()
+        signed = history.signed()
         state = compute_membership_state([*history.events, *result.events], signed, today, TextKind)
         result.missing = get_missing_requirements(state.status, set(TextKind) - signed.keys())
     return result
@@ -161,29 +149,6 @@ def _add_events(history: MembershipHistory, row: MembershipRowData, result: Memb
                     result.errors.append(f"{label} : la valeur déjà enregistrée est « {saved_text} ».")
 
 
-def _add_signatures(
-    history: MembershipHistory,
-    row: MembershipRowData,
-    adopted: dict[int, date],
-    today: date,
-    result: MembershipAdditions,
-) -> None:
-    saved_by_text = {signature.text: signature for signature in history.signatures}
-    for signature in row.signatures:
-        saved = saved_by_text.get(signature.text)
-        if saved is None:
-            result.signatures.append(signature)
-            if signature.on > today:
-                result.errors.append(f"La signature du {_format_date(signature.on)} est dans le futur.")
-            if signature.on < adopted[signature.text]:
-                result.errors.append(
-                    f"Ce texte n’a été adopté que le {_format_date(adopted[signature.text])}."
-                )
-        elif signature not in (saved, replace(saved, signatory="", capacity="")):
-            signatory = format_signatory(saved.signatory, saved.capacity)
-            result.errors.append(f"Cette version est déjà signée, le {_format_date(saved.on)} : {signatory}.")
-
-
 def _add_period(
     history: MembershipHistory, row: MembershipRowData, today: date, result: MembershipAdditions
 ) -> None:
@@ -200,7 +165,7 @@ def _add_period(
         result.errors.append("L’entrée dans le collège est dans le futur.")
 
 
-def _enter_college(college: int, row: MembershipRowData, result: MembershipAdditions) -> None:
+def _enter_college(college: int | str, row: MembershipRowData, result: MembershipAdditions) -> None:
     if not row.events:
         return
     applied_on = row.events[0].on
@@ -210,7 +175,7 @@ def _enter_college(college: int, row: MembershipRowData, result: MembershipAddit
 
 
 def _change_college(
-    current: CollegePeriodData | None, college: int, row: MembershipRowData, result: MembershipAdditions
+    current: CollegePeriodData | None, college: int | str, row: MembershipRowData, result: MembershipAdditions
 ) -> None:
     if row.college_since is None:
         result.errors.append("Le collège change : indiquez « Collège depuis le ».")
@@ -225,7 +190,6 @@ def _validate_event_sequence(
     history: MembershipHistory, result: MembershipAdditions, today: date, required: Collection[str]
 ) -> Iterator[str]:
     """Replay the new events after the saved ones, and yield an error for the first that is not allowed."""
-    signatures = [*history.signatures, *result.signatures]
     past = list(history.events)
     for event in result.events:
         label = EventKind(event.kind).label
@@ -237,14 +201,14 @@ def _validate_event_sequence(
             yield f"{label} le {_format_date(event.on)} : plus ancienne que l’événement précédent ({last})."
             return
         if past:
-            earlier_signatures = [signature for signature in signatures if signature.on <= event.on]
+            earlier_signatures = [signature for signature in history.signatures if signature.on <= event.on]
             signed = MembershipHistory(signatures=earlier_signatures).signed()
             # The status is not None, because the earlier events are all dated on or before this one.
             status = cast("Status", compute_membership_state(past, signed, event.on, required).status)
             if status not in ALLOWED_STATUSES_BY_EVENT.get(event.kind, ()):
                 yield f"{label} impossible : à cette date, l’adhésion est « {status.label} »."
                 return
-        start = get_activation_date(past, MembershipHistory(signatures=signatures).signed(), required)
+        start = get_activation_date(past, history.signed(), required)
         if event.kind in ENDING_EVENTS and start and event.on <= start:
             yield f"Membre depuis le {_format_date(start)} : la date de fin doit être postérieure."
             return
@@ -255,7 +219,7 @@ def _validate_event_sequence(
 def _validate_end_date(
     history: MembershipHistory, past: list[EventData], result: MembershipAdditions
 ) -> Iterator[str]:
-    """Yield errors for college periods and new signatures dated on or after the end of the membership."""
+    """Yield errors for college periods dated on or after the end of the membership."""
     end = get_end_date(past)
     if not end:
         return
@@ -264,8 +228,6 @@ def _validate_end_date(
             f"Le collège actuel court depuis le {_format_date(history.period.start_on)} : la date de fin "
             "doit être postérieure."
         )
-    if any(signature.on >= end for signature in result.signatures):
-        yield f"Une signature ne peut pas suivre la fin de l’adhésion ({_format_date(end)})."
     if result.period and result.period.start_on >= end:
         yield f"L’entrée dans le collège ne peut pas suivre la fin de l’adhésion ({_format_date(end)})."
 

@@ -1,7 +1,7 @@
 """Bulk writes of the membership import, and their undoing.
 
 The rows have already been validated one by one (rules/import_rows.py), with the same rules as in the back
-office. This module saves their events, signatures and college periods, then recomputes the statuses.
+office. This module saves their events and college periods, then recomputes the statuses.
 """
 
 from __future__ import annotations
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 
 
 BULK_BATCH_SIZE = 500
+#: An import adds no signature, but one made by an earlier version did, and can still be undone.
 CHILD_MODELS: dict[str, type[MembershipEvent | Signature | CollegePeriod]] = {
     "events": MembershipEvent,
     "signatures": Signature,
@@ -46,7 +47,8 @@ class MembershipPlan:
 
     Attributes:
         membership: None for a new membership.
-        period: The college that the member enters, and the date.
+        period: The college that the member enters, and the date. Its `college` is a name if it is to be
+            created, and must be replaced by a primary key before the plan is written.
         missing: French labels of what the membership would still need to be active, if every text were
             required. They are only displayed.
     """
@@ -54,7 +56,6 @@ class MembershipPlan:
     organisation: int
     membership: int | None = None
     events: list = field(default_factory=list)
-    signatures: list = field(default_factory=list)
     period: dict | None = None
     missing: list = field(default_factory=list)
     signatures_waived: bool = False
@@ -121,7 +122,6 @@ def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> 
     ]
     created: list[dict] = [defaultdict(list) for _ in plans]
     _add_events(plans, memberships, created, user)
-    _add_signatures(plans, memberships, created)
     _change_colleges(plans, memberships, created, snapshots)
     _refresh_statuses(memberships, created, snapshots)
     _end_representatives(plans, memberships, snapshots, user)
@@ -183,24 +183,6 @@ def _add_events(
             rows["events"].append(event)
             events.append(event)
     MembershipEvent.objects.bulk_create(events, batch_size=BULK_BATCH_SIZE)
-
-
-def _add_signatures(
-    plans: Sequence[MembershipPlan], memberships: list[Membership], created: list[dict]
-) -> None:
-    signatures = []
-    for plan, membership, rows in zip(plans, memberships, created, strict=True):
-        for values in plan.signatures:
-            signature = Signature(
-                membership=membership,
-                text_id=values["text"],
-                signed_on=date.fromisoformat(values["on"]),
-                signatory=values["signatory"],
-                capacity=values["capacity"],
-            )
-            rows["signatures"].append(signature)
-            signatures.append(signature)
-    Signature.objects.bulk_create(signatures, batch_size=BULK_BATCH_SIZE)
 
 
 def _change_colleges(
@@ -305,15 +287,6 @@ def _get_audit_entries(plan: MembershipPlan) -> Iterator[tuple[str, dict[str, li
     for event in plan.events:
         changes = {name: [None, event[name]] for name in ("on", "decision", "reason") if event[name]}
         yield f"membership.{event['kind']}", changes
-    for signature in plan.signatures:
-        yield (
-            "membership.sign",
-            {
-                "signed_on": [None, signature["on"]],
-                "signatory": [None, signature["signatory"]],
-                "capacity": [None, signature["capacity"]],
-            },
-        )
     if plan.period and plan.membership:
         yield (
             "membership.change_college",

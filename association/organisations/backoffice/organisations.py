@@ -271,7 +271,7 @@ class OrganisationInspectView(RecordInspectView):
 
     def sites_section(self) -> TableSection:
         sites = self.object.sites.order_by("display_name").defer("notes", "search_text")
-        rows = [[link_to_record(site), site.city, site.finess or ""] for site in sites]
+        rows = [[link_to_record(site), site.town, site.finess or ""] for site in sites]
         return TableSection("Sites", ["Nom", "Commune", "N° FINESS"], rows, tab=SUMMARY_TAB)
 
     def contacts_section(self) -> TableSection:
@@ -377,7 +377,7 @@ class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
     edit_handler = ObjectList(ORGANISATION_FORM_PANELS, base_form_class=OrganisationForm)
     list_display = [
         "display_name",
-        Column("city", label="Commune", sort_key="city"),
+        Column("town", label="Commune", sort_key="city"),
         Column("department_id", label="Dépt", sort_key="department", classname="bo-wide"),
         Column("type", label="Type", sort_key="type__label", classname="bo-wide"),
     ]

@@ -14,8 +14,9 @@ from association.organisations.imports.manual_fields import skip_manual_fields
 from association.organisations.imports.organisations import BaseOrganisationFormat, LocatedLineReader
 from association.organisations.imports.widgets import clean_and_pad_finess
 from association.organisations.models import FinessCategory, Organisation
-from association.organisations.rules.display_names import recase_street, recase_town
+from association.organisations.rules.display_names import recase_street
 from association.organisations.rules.places import clean_postcode, get_postcode_department, is_within_outline
+from association.organisations.towns import get_postal_town_name
 from association.records.names import normalize_for_search
 from cms.core.cleaners import clean_email, clean_phone, clean_website
 from cms.imports.columns import Column
@@ -54,7 +55,7 @@ class FacilityResource(resources.Resource):
         help="5 chiffres ; le département en est déduit.",
         example="75000",
     )
-    city = Column("city", widget=TextCellWidget(100, rewrite=recase_town), required=True, example="PARIS")
+    city = Column("city", widget=TextCellWidget(100), required=True, example="PARIS")
     category = Column(
         "facility_type",
         widget=TextCellWidget(200),
@@ -121,6 +122,8 @@ class FacilitiesFormat(BaseOrganisationFormat):
             values["address_extra"] = cells["site_name"]
         if cells.get("street"):
             values["street"] = recase_street(f"{cells.get('house_number') or ''} {cells['street']}")
+        if values.get("city"):
+            values["city"] = get_postal_town_name(values.get("postcode") or "", values["city"])
         self._set_location(values, line_result, reader)
         self._set_classification(cells, values, line_result, reader)
         return values

@@ -40,7 +40,6 @@ STREET_TYPES = {
 ACTIVE_STATE = "A"
 INACTIVE_STATE = "I"
 POSTAL_LINE_PATTERN = re.compile(r"([0-9]{5})\s+(.+)")
-CEDEX_PATTERN = re.compile(r"\sCEDEX(\s+[0-9]{1,2})?$", re.IGNORECASE)
 
 
 def get_finess_department(finess: str) -> str:
@@ -60,11 +59,11 @@ class PostalLine:
 
 
 def split_postal_line(line: str) -> PostalLine:
-    """Split « 31059 TOULOUSE CEDEX 9 » into "31059" and "TOULOUSE". Both are empty without a postcode."""
+    """Split « 31059 TOULOUSE CEDEX 9 » after its postcode. Both parts are empty without a postcode."""
     match = POSTAL_LINE_PATTERN.fullmatch(line.strip())
     if not match:
         return PostalLine(postcode="", town="")
-    return PostalLine(postcode=match[1], town=CEDEX_PATTERN.sub("", match[2]).strip())
+    return PostalLine(postcode=match[1], town=match[2].strip())
 
 
 def resolve_coordinates(x: float, y: float) -> tuple[float, float] | None:

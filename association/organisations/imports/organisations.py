@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from django.db.models import prefetch_related_objects
 from django.utils.functional import SimpleLazyObject
 from import_export import resources
 
@@ -12,6 +13,14 @@ from association.custom_fields.imports import (
 )
 from association.organisations.contact_details import CONTACT_DETAILS, ContactDetail
 from association.organisations.identifiers import clean_siret
+from association.organisations.imports.contacts import (
+    StagedContactWidget,
+    build_contact_columns,
+    compare_contact,
+    get_contact_digests,
+    pop_contacts,
+    replace_contact,
+)
 from association.organisations.imports.organisation_matching import (
     get_answered_organisations,
     get_organisation_answer_key,
@@ -24,7 +33,7 @@ from association.organisations.imports.widgets import (
     clean_and_pad_finess,
     clean_postcode_or_department,
 )
-from association.organisations.models import Department, Organisation, OrganisationType
+from association.organisations.models import Department, Organisation, OrganisationContact, OrganisationType
 from association.organisations.outlines import get_department_outlines
 from association.organisations.rules.display_names import recase_facility_name
 from association.organisations.rules.duplicates import (
@@ -34,18 +43,22 @@ from association.organisations.rules.duplicates import (
 )
 from association.organisations.rules.legal_names import is_legal_entity_name
 from association.organisations.rules.places import get_postcode_department
+from association.organisations.services.contacts import set_billing_email
 from association.organisations.services.duplicates import COMPARED_COLUMNS, build_features_from_input
 from association.organisations.services.name_index import OrganisationNameIndex
 from association.organisations.services.organisation_import import create_organisations
 from association.organisations.territory import department_codes
-from association.organisations.towns import find_department_for_town, find_town
+from association.organisations.towns import find_department_for_town, find_town, get_postal_town_name
 from cms.core.cleaners import clean_rna
+from cms.core.dated import today
 from cms.imports.columns import Column
 from cms.imports.formats import INFO, NAMESAKE_KEY_PREFIX, LineResult
 from cms.imports.keyed_records import KeyedFormat, KeyedReader
+from cms.imports.models import ImportRow
 from cms.imports.records import State
 from cms.imports.widgets import (
     AmbiguousCellError,
+    CellWidget,
     ChoiceCellWidget,
     DateCellWidget,
     DecimalCellWidget,
@@ -129,7 +142,7 @@ class OrganisationResource(resources.Resource):
         "Nom affiché",
         "display_name",
         widget=TextCellWidget(200),
-        help="Nom affiché sur le site public. Par défaut, il est déduit de la raison sociale.",
+        help="Nom affiché sur le site public. Par défaut, la raison sociale.",
         example="Centre hospitalier d’Exemple",
     )
     short_name = Column("Sigle", "short_name", widget=TextCellWidget(40), example="CH Exemple")
@@ -176,6 +189,7 @@ class OrganisationResource(resources.Resource):
         widget=YesNoCellWidget(),
         help="oui ou non.",
     )
+    locals().update(build_contact_columns())
     service_code = Column(
         "Code service Chorus Pro", "service_code", widget=TextCellWidget(100), aliases=("code service",)
     )
@@ -184,6 +198,7 @@ class OrganisationResource(resources.Resource):
         "order_number",
         widget=TextCellWidget(50),
         help="Celui de la cotisation de l’année en cours.",
+        aliases=("engagement", "engagement juridique", "n° EJ", "bon de commande"),
     )
     requires_service_code = Column(
         "Exige un code service", "requires_service_code", widget=YesNoCellWidget(), help="oui ou non."
@@ -227,6 +242,7 @@ class CustomOrganisationResource(CustomFieldsResource, OrganisationResource):
 
 
 Kind = Organisation.Kind
+Role = OrganisationContact.Role
 #: The fields of a line that are compared with existing organisations to detect duplicates.
 FEATURE_FIELDS = frozenset(COMPARED_COLUMNS) - {"pk", "latitude", "longitude"}
 
@@ -244,8 +260,11 @@ class BaseOrganisationFormat(KeyedFormat):
     out_of_scope_label = "hors de votre région"
 
     def title(self, values, record):
-        name = values.get("display_name") or values.get("name")
-        return str(record) if record else recase_facility_name(name or "")
+        return str(record or values.get("display_name") or values.get("name") or "")
+
+    def get_display_name(self, name: str) -> str:
+        """Return the name to show for a new organisation. The official registers are in capitals."""
+        return recase_facility_name(name)
 
     def get_out_of_scope_rows(self, rows):
         located = rows.filter(state=State.NEW, values__department__isnull=False).exclude(
@@ -262,7 +281,7 @@ class BaseOrganisationFormat(KeyedFormat):
 
     def check_record(self, values, record, line_result, reader):
         if record is None and not values.get("display_name") and values.get("name"):
-            values["display_name"] = recase_facility_name(values["name"])
+            values["display_name"] = self.get_display_name(values["name"])
         latitude = values.get("latitude", getattr(record, "latitude", None))
         longitude = values.get("longitude", getattr(record, "longitude", None))
         if (latitude is None) != (longitude is None):
@@ -301,9 +320,19 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
     resource_class = CustomOrganisationResource
     is_exportable = True
     keys = {"reference": "pk", "finess": "finess", "siret": "siret", "rna": "rna", "namesake": "name"}
+    # An import made before the billing address became a contact has it under "billing_email".
+    related_fields = frozenset({*Role.values, "billing_email"})
+    child_models = (OrganisationContact,)
+    #: The kind of a new organisation whose line gives none. If it is empty, it is deduced or asked for.
+    default_kind = ""
+
+    def get_display_name(self, name):
+        """Keep the name as it was typed, even in capitals."""
+        return name
 
     def get_field_values(self, line, cells, line_result, reader):
         values = dict(cells)
+        values.update(pop_contacts(values, line_result))
         if len(values.get("postcode") or "") == 2:
             department = reader.departments.find(values.pop("postcode"))
             default_values = {"department": department} if department else {}
@@ -317,7 +346,43 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
         return OrganisationReader(self, headings)
 
     def record_columns(self):
-        return super().record_columns() | {"custom_values": CustomValuesColumn(Organisation)}
+        return {
+            **super().record_columns(),
+            **{role.value: Column(role.label, widget=StagedContactWidget()) for role in Role},
+            "order_year": Column("Année du n° d’engagement", widget=CellWidget()),
+            "custom_values": CustomValuesColumn(Organisation),
+        }
+
+    def write(self, rows, audit_builder):
+        written = super().write(rows, audit_builder)
+        for row, effect in zip(rows, written.effects, strict=True):
+            for role, (old, new) in _get_contact_changes(row).items():
+                replace_contact(Organisation(pk=effect.object_id), role, old, new)
+        digests = get_contact_digests([effect.object_id for effect in written.effects])
+        for effect in written.effects:
+            effect.undo_data["contacts"] = digests.get(effect.object_id)
+        return written
+
+    def write_related(self, written, user):
+        for record, values in written:
+            if "billing_email" in values:
+                set_billing_email(organisation=record, email=values["billing_email"])
+
+    def get_related_changes(self, effects):
+        at_stake = [effect for effect in effects if effect.before is None or _get_contact_changes(effect.row)]
+        digests = get_contact_digests([effect.object_id for effect in at_stake])
+        return {
+            effect.object_id: "les contacts de « {} » ont changé depuis."
+            for effect in at_stake
+            if effect.undo_data.get("contacts") != digests.get(effect.object_id)
+        }
+
+    def restore_related(self, to_restore, effects, user):
+        super().restore_related(to_restore, effects, user)
+        for effect in effects:
+            if effect.before is not None:
+                for role, (old, new) in _get_contact_changes(effect.row).items():
+                    replace_contact(Organisation(pk=effect.object_id), role, new, old)
 
     def find_records_by_key(self, values_list):
         """Look up records by identifier, and by name and town for the lines that have no identifier."""
@@ -336,7 +401,11 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
             for name_and_town, pk in pks.items()
             if pk in records
         }
-        return super().find_records_by_key(identified) | {"namesake": namesakes, "names": names}
+        records_by_key = super().find_records_by_key(identified) | {"namesake": namesakes}
+        if any(role in values for values in values_list for role in Role.values):
+            matches = [record for by_value in records_by_key.values() for record in by_value.values()]
+            prefetch_related_objects(matches, "contacts")
+        return records_by_key | {"names": names}
 
     def check_record(self, values, record, line_result, reader):
         if (custom_values := reader.resource.pop_custom_values(values, record)) is not None:
@@ -349,8 +418,12 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
             self._deduce_kind(values, line_result, reader)
             if not values.get("name"):
                 line_result.add_error("Obligatoire pour une nouvelle organisation.", "Raison sociale")
+        if record and values.get("order_number", record.order_number) != record.order_number:
+            # The same number keeps its year: it may have stayed in the spreadsheet since last year.
+            values["order_year"] = today().year if values["order_number"] else None
         self._check_parent(values, record, line_result)
         self._deduce_department(values, record, line_result, reader)
+        _spell_town(values, record)
         super().check_record(values, record, line_result, reader)
         town = [values.get(name) or "" for name in ("postcode", "city", "department")]
         if record is None and town[1] and not values.get("latitude") and find_town(*town) is None:
@@ -369,6 +442,8 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
             return
         if values.get("parent"):
             values["kind"] = Kind.SITE.value
+        elif self.default_kind:
+            values["kind"] = self.default_kind
         elif values.get("rna") or is_legal_entity_name(values.get("name") or ""):
             values["kind"] = Kind.LEGAL_ENTITY.value
             line_result.add_message(
@@ -434,7 +509,9 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
             )
 
     def export_rows(self):
-        data = self.resource_class().export(Organisation.objects.order_by("pk"))
+        data = self.resource_class().export(
+            list(Organisation.objects.prefetch_related("contacts").order_by("pk"))
+        )
         return data.headers, list(data)
 
 
@@ -461,6 +538,28 @@ class OrganisationReader(KeyedReader):
                 remember=get_organisation_answer_key(*_get_name_and_town(values)),
             )
         return record
+
+    def _changes(self, values, record):
+        contacts = {
+            role: compare_contact(record, role, values[role]) for role in Role.values if role in values
+        }
+        changed = {role: [old, new] for role, (old, new) in contacts.items() if old != new}
+        return super()._changes(values, record) | changed
+
+
+def _get_contact_changes(row: ImportRow) -> dict[str, list]:
+    """Return role → [old contact, new contact], for those that a staged row writes."""
+    if row.state == State.CHANGED:
+        return {role: row.changes[role] for role in Role.values if role in row.changes}
+    return {role: [None, row.values[role]] for role in Role.values if role in row.values}
+
+
+def _spell_town(values: dict, record: Organisation | None) -> None:
+    """Give the town of a line its official spelling, unless it is written as on the record."""
+    if values.get("city") and not (record and record.city == values["city"]):
+        postcode = values.get("postcode", record.postcode if record else "")
+        department = values.get("department", record.department_id if record else "")
+        values["city"] = get_postal_town_name(postcode, values["city"], department)
 
 
 def _get_name_and_town(values: dict) -> tuple[str, str]:

@@ -17,8 +17,9 @@ from association.organisations.imports.forms import SitesUploadForm
 from association.organisations.imports.manual_fields import skip_manual_fields
 from association.organisations.imports.organisations import BaseOrganisationFormat, LocatedLineReader
 from association.organisations.models import FinessCategory, Organisation
-from association.organisations.rules.display_names import recase_street, recase_town
+from association.organisations.rules.display_names import recase_street
 from association.organisations.rules.places import get_postcode_department, is_within_outline
+from association.organisations.towns import get_postal_town_name
 from cms.imports.formats import INFO, LineResult
 from cms.imports.streams import StreamedFormat
 from cms.imports.widgets import DecimalCellWidget
@@ -82,7 +83,8 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
             values["street"] = recase_street(street)
         postal_line = split_postal_line(cells.get("postal_line") or "")
         if postal_line.postcode:
-            values |= {"postcode": postal_line.postcode, "city": recase_town(postal_line.town)[:100]}
+            town = get_postal_town_name(postal_line.postcode, postal_line.town)
+            values |= {"postcode": postal_line.postcode, "city": town[:100]}
 
     def _set_location(
         self, cells: dict, values: dict, line_result: LineResult, reader: FinessStructuresReader

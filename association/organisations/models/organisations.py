@@ -16,7 +16,7 @@ from association.organisations.querysets import OrganisationQuerySet
 from association.organisations.rules.places import clean_postcode
 from association.organisations.rules.sectors import deduce_sector
 from association.organisations.rules.suspensions import Suspension
-from association.organisations.towns import find_town, get_official_town_name
+from association.organisations.towns import find_town, get_official_town_name, get_postal_town_name
 from association.records.names import normalize_for_search, slug_for
 from cms.core.cleaners import MAX_URL_LENGTH, clean_phone, clean_rna
 from cms.core.clusters import QuickClusterableModel
@@ -317,8 +317,9 @@ class Organisation(CustomValuesModel, QuickClusterableModel):
     @property
     def address_lines(self) -> list[str]:
         """The postal address, without empty lines."""
-        town = " ".join(part for part in (self.postcode, self.town) if part)
-        return [line for line in (self.street, self.address_extra, town) if line]
+        town = get_postal_town_name(self.postcode, self.city, self.department_id)
+        last_line = f"{self.postcode} {town}".strip()
+        return [line for line in (self.street, self.address_extra, last_line) if line]
 
     @property
     def billing_lines(self) -> list[str]:

@@ -1,10 +1,14 @@
-"""Conversion of upper-case names and addresses to mixed case. Missing accents are never added."""
+"""Conversion of the upper-case names and addresses of the official registers to mixed case.
+
+A name that somebody typed is never converted.
+"""
 
 import re
 from functools import lru_cache
 
 from association.organisations.rules.name_words import (
     ABBREVIATIONS,
+    ACCENTED_WORDS,
     ACRONYMS,
     COMMON_WORDS,
     LINKING_WORDS,
@@ -26,9 +30,20 @@ def recase_facility_name(name: str) -> str:
     """Convert an upper-case facility name to a display name.
 
     « CENTRE HOSPITALIER DE LA HAUTE BIGORRE » becomes « Centre hospitalier de la Haute Bigorre ». A name that
-    contains a lower-case letter was written by a person, so its case is not changed.
+    contains a lower-case letter was written by a person, so its case is not changed. Usual words such as
+    « hôpital » get their accents back, but proper names do not.
     """
-    return _recase_text(name, ACRONYMS, COMMON_WORDS)
+    if not LOWERCASE_LETTER_PATTERN.search(name):
+        name = _recase_text(name, ACRONYMS, COMMON_WORDS)
+        return re.sub(r"\w+", _restore_accents, name)
+    return " ".join(name.split())
+
+
+def _restore_accents(match: re.Match[str]) -> str:
+    word = ACCENTED_WORDS.get(match[0].upper())
+    if word is None:
+        return match[0]
+    return word.capitalize() if match[0][0].isupper() else word
 
 
 @lru_cache(maxsize=2048)

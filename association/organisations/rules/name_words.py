@@ -2,7 +2,7 @@
 
 import re
 
-from association.records.names import normalize_with_homoglyphs
+from association.records.names import normalize_for_search, normalize_with_homoglyphs
 
 #: Matches the separator between initials, so that « C.H.U. », « C. H. U. » and « C H U » all become « CHU ».
 #: The « d » of « C.H. d’Albi » is not an initial.
@@ -28,7 +28,7 @@ UGECAM UHSA UMD URPS USLD USP USSAP
 
 #: Articles, prepositions and conjunctions, which are lower case inside a name.
 LINKING_WORDS = to_word_set("""
-A AU AUX D DE DES DU EN ET L LA LE LES LEZ OU PAR POUR SOUS SUR S
+A AU AUX CONTRE D DE DES DU EN ET L LA LE LES LEZ OU PAR POUR SOUS SUR S
 """)
 
 #: Common nouns and adjectives that describe a facility, which are lower case inside a name.
@@ -42,12 +42,24 @@ GROUPE GROUPEMENT HEPATITES HOPITAL HOPITAUX HOSPIT HOSPITALIER HOSPITALIERE HOS
 INFORMATION INSTITUT INTERCOMMUNAL JEUNES JOUR JUVENILE LABORATOIRE LOCAL LONG LONGUE LUTTE LUTTES
 MAISON MEDECINE MEDICAL MEDICALE MEDICO MENTALE MERE MOBILE MODULE MOYEN MUTUALISTE NEUROLOGIE
 NEUROLOGIQUE NUIT ORIENTATION ORIENTE PATIENTS PEDIATRIE PEDIATRIQUE PENITENTIERE PERSONNES PETITS
-PLACEMENT PLANIFICATION PLATE POLE POLYCLINIQUE POST PSY PSYCHIATRIE PSYCHIATRIQUE PSYCHO
+PLACEMENT PLANIFICATION PLATE POLE POLYCLINIQUE POST PRIVE PRIVEE PSY PSYCHIATRIE PSYCHIATRIQUE PSYCHO
 PSYCHOLOGIQUE PSYCHOTHERAPIQUE PUBLIQUE READAPTATION REEDUCATION REGIONAL REGIONALE REHABILITATION
 REPOS RESIDENCE SANITAIRE SANTE SECTEUR SECTORISATION SEJOUR SERVICE SIEGE SITE SOINS SPECIALISE
 SPECIALISEE SUITE TARIFICATION TERRITOIRE THERAPEUTIQUE THERMALE TRAITEMENT TUBERCULEUSE UNITE
 UNITES UNIVERSITAIRE URBAIN URGENCES VOCATION
 """)
+
+#: The spelling of the usual words of a facility's name whose accents the registers leave out.
+ACCENTED_WORDS = {
+    normalize_for_search(word).upper(): word
+    for word in to_word_set("""
+âgées cancérologie complète dépistage diététique durée éducation équipe établissement établissements
+général générale gériatrie gériatrique géronto gérontologie gérontologique hépatites hôpital hôpitaux
+hospitalière hôtel juvénile médecine médical médicale médico mère pédiatrie pédiatrique pôle privé privée
+psychothérapique réadaptation rééducation régional régionale réhabilitation résidence santé séjour siège
+spécialisé spécialisée thérapeutique unité unités
+""")
+}
 
 #: Street types, which are lower case after the house number.
 STREET_WORDS = to_word_set("""

@@ -17,13 +17,12 @@ from association.people.rules.imported_affiliations import (
     is_overlapping_affiliation,
 )
 from association.people.rules.names import (
-    capitalize_name,
     is_lookalike_name,
     split_full_name,
 )
 from association.people.services.people_import import PersonPlan, snapshot_related_records, write_people
 from association.people.services.people_import_undo import undo_people_import
-from association.records.names import is_same_spelling
+from association.records.names import is_placeholder_name, is_same_spelling
 from cms.core.french import elide, format_list, format_since
 from cms.imports.audit_entries import CHANGE, CREATE, RESTORE
 from cms.imports.formats import LineReader, LineResult, WrittenRows
@@ -209,7 +208,7 @@ class PersonReader(LineReader):
         name = split_full_name(cells["last_name"])
         name_parts = {"last_name": name.last_name}
         if name.first_name:
-            name_parts |= {"last_name": capitalize_name(name.last_name), "first_name": name.first_name}
+            name_parts["first_name"] = name.first_name
         if name.title and not cells.get("title"):
             name_parts["title"] = self.columns["title"].widget.clean(name.title)
         return cells | name_parts
@@ -259,10 +258,7 @@ class PersonReader(LineReader):
     def _compare_fields(
         self, plan: PersonPlan, cells: dict, person: Person | None, line_result: LineResult
     ) -> None:
-        if not cells.get("last_name") and (person is None or "last_name" in cells):
-            line_result.add_error("Le nom est obligatoire.", "Nom")
-        elif person is None and not cells.get("first_name"):
-            line_result.add_warning("Le prénom est vide : vérifiez qu’il ne s’agit pas d’un oubli.", "Prénom")
+        _check_name(cells, person, line_result)
         for name in (*TEXT_FIELDS, "palliative_care"):
             current = getattr(person, name, None)
             # A line that gives the reference of a person may correct the case of their name.
@@ -355,6 +351,15 @@ class PersonReader(LineReader):
                 "name": str(organisation),
                 "changes": {name: _serialize_dates(pair) for name, pair in outcome.changes.items()},
             }
+
+
+def _check_name(cells: dict, person: Person | None, line_result: LineResult) -> None:
+    if not cells.get("last_name") and (person is None or "last_name" in cells):
+        line_result.add_error("Le nom est obligatoire.", "Nom")
+    elif person is None and is_placeholder_name(line_result.title):
+        line_result.add_error("Ce n’est pas le nom d’une personne.", "Nom", line_result.title)
+    elif person is None and not cells.get("first_name"):
+        line_result.add_warning("Le prénom est vide : vérifiez qu’il ne s’agit pas d’un oubli.", "Prénom")
 
 
 def _get_identities(cells: dict) -> list[str]:

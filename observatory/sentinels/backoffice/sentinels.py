@@ -136,7 +136,7 @@ class SentinelIndexView(RecordIndexView):
         rows = [
             [
                 link_to_record(organisation),
-                organisation.city,
+                organisation.town,
                 organisation.phone,
                 link("Nommer", f"{add_url}?structure={organisation.pk}"),
             ]

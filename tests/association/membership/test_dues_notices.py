@@ -14,7 +14,6 @@ from cms.site.pages.models import NetworkSettings
 from tests import factories
 from tests.association.membership.dues_factories import create_called_due, create_prepared_due, create_rate
 from tests.cms.backoffice.helpers import get_html
-from tests.cms.imports.helpers import stage_rows
 
 pytestmark = pytest.mark.django_db
 
@@ -67,11 +66,3 @@ def test_siret_gives_the_siren_and_a_refusal_links_to_what_is_missing(admin_clie
     NetworkSettings.objects.update(address=address)
     seller = dues.call_due(due=due, send=False).invoice.seller
     assert seller["siren"] == "732829320" and "SIREN 732829320" in seller["legal"]
-
-
-def test_import_without_colleges_links_to_them_before_any_question(admin_client):
-    cells = {"Organisation": "Le Placis", "Commune": "Rennes", "Collège": "Privés"}
-    batch = stage_rows("memberships", cells | {"Admission le": "2019"})
-    page = admin_client.get(reverse("imports:batch", args=[batch.pk])).text
-    link = f'<a href="{reverse("college:index")}">Créez d’abord vos collèges'
-    assert page.index(link) < page.index("Enregistrer les réponses")

@@ -26,16 +26,6 @@ from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
-SIGNED = {
-    "Convention : version": "1",
-    "Convention : signée le": "01/02/2024",
-    "Convention : signataire": "Dominique Petit",
-    "Convention : qualité": "directrice",
-    "Charte : version": "1",
-    "Charte : signée le": "01/02/2024",
-    "Charte : signataire": "Dominique Petit",
-    "Charte : qualité": "directrice",
-}
 ADMITTED = {"Admission le": "15/03/2024", "Décision d’admission": "CA n° 3"}
 
 
@@ -85,7 +75,6 @@ def test_one_row_imports_full_membership_history(network):
         build_membership_row(
             network,
             **ADMITTED,
-            **SIGNED,
             **{"Fin : nature": "Démission", "Fin le": "31/12/2024", "Fin : motif": "Fusion"},
         ),
         user=user,
@@ -101,7 +90,6 @@ def test_one_row_imports_full_membership_history(network):
         ("admission", user.pk),
         ("resignation", user.pk),
     ]
-    assert membership.signatures.count() == 2
     period = membership.college_periods.get()
     assert (period.college.name, period.start_on, period.end_on - timedelta(days=1)) == (
         "Établissements",
@@ -109,20 +97,12 @@ def test_one_row_imports_full_membership_history(network):
         date(2024, 12, 31),
     )
     actions = AuditEntry.objects.for_instance(membership).values_list("action", flat=True)
-    assert sorted(actions) == sorted(
-        [
-            "membership.application",
-            "membership.admission",
-            "membership.resignation",
-            "membership.sign",
-            "membership.sign",
-        ]
-    )
+    assert sorted(actions) == ["membership.admission", "membership.application", "membership.resignation"]
 
 
 def test_import_gives_same_result_as_screens(network):
     other = OrganisationFactory()
-    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
+    import_memberships(build_membership_row(network, **ADMITTED))
     by_hand = memberships.apply_for_membership(
         organisation=other, college=CollegePeriod.objects.get().college, on=date(2024, 1, 10)
     )
@@ -142,18 +122,16 @@ def test_import_gives_same_result_as_screens(network):
     assert facts[0] == facts[1]
 
 
-def test_reimport_adds_only_new_events_and_signatures(network):
+def test_reimport_adds_only_new_events(network):
     import_memberships(build_membership_row(network))
     batch = import_memberships(build_membership_row(network, **ADMITTED))
     assert count_states(batch) == {"changed": 1}
     assert Membership.objects.get().status == "admitted"
-    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
-    assert Membership.objects.get().status == "active"
     assert MembershipEvent.objects.count() == 2
 
 
 def test_a_change_of_college_closes_one_period_and_opens_the_next(network):
-    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
+    import_memberships(build_membership_row(network, **ADMITTED))
     batch = import_memberships(
         build_membership_row(
             network,
@@ -169,10 +147,10 @@ def test_a_change_of_college_closes_one_period_and_opens_the_next(network):
 
 
 def test_imported_membership_end_ends_representations(network):
-    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
+    import_memberships(build_membership_row(network, **ADMITTED))
     factories.create_representative(organisation=network)
     resignation = {"Fin : nature": "Démission", "Fin le": "31/12/2024"}
-    batch = import_memberships(build_membership_row(network, **ADMITTED, **SIGNED, **resignation))
+    batch = import_memberships(build_membership_row(network, **ADMITTED, **resignation))
     assert network.representatives.get().last_day == date(2024, 12, 31)
     undo(batch=batch, user=None)
     assert network.representatives.get().end_on is None
@@ -190,10 +168,7 @@ def test_imported_membership_end_ends_representations(network):
         ({"Fin : nature": "Démission"}, "à la fois la nature et la date"),
         ({"Fin : nature": "Radiation", "Fin le": "01/02/2024"}, "Radiation impossible"),
         ({"Fin : nature": "Refus", "Fin le": "16/03/2024"} | ADMITTED, "Refus impossible"),
-        ({"Fin : nature": "Démission", "Fin le": "14/03/2024"} | ADMITTED | SIGNED, "doit être postérieure"),
-        (SIGNED | {"Convention : version": "9"}, "n’est pas enregistrée"),
-        (SIGNED | {"Charte : signée le": ""}, "Indiquez la date de la signature"),
-        (SIGNED | {"Charte : signée le": "31/12/2017"}, "n’a été adopté que le"),
+        ({"Fin : nature": "Démission", "Fin le": "14/03/2024"} | ADMITTED, "doit être postérieure"),
         ({"Collège depuis le": "01/01/2024"}, "ne peut pas précéder la candidature"),
     ],
 )
@@ -205,13 +180,13 @@ def test_only_end_date_may_be_in_future(network):
     tomorrow = f"{timezone.localdate() + timedelta(days=1):%d/%m/%Y}"
     assert "dans le futur" in get_error(**{"Candidature le": tomorrow})
     assert "dans le futur" in get_error(**{"Admission le": tomorrow})
-    row = ADMITTED | SIGNED | {"Fin : nature": "Démission", "Fin le": tomorrow}
+    row = ADMITTED | {"Fin : nature": "Démission", "Fin le": tomorrow}
     import_memberships(build_membership_row(network, **row))
     assert Membership.objects.get().status == "active"
 
 
 def test_row_contradicting_existing_membership_is_refused(network):
-    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
+    import_memberships(build_membership_row(network, **ADMITTED))
     assert "une adhésion en cours, dont la candidature est du 10/01/2024" in get_error(
         **{"Candidature le": "11/01/2024"}
     )
@@ -219,7 +194,6 @@ def test_row_contradicting_existing_membership_is_refused(network):
     assert "la valeur déjà enregistrée est « CA n° 3 »" in get_error(
         **ADMITTED | {"Décision d’admission": "CA n° 4"}
     )
-    assert "déjà signée, le 01/02/2024" in get_error(**SIGNED | {"Charte : signataire": "Autre"})
     assert "indiquez « Collège depuis le »" in get_error(Collège="Usagers")
     assert "choisissez une date ultérieure" in get_error(
         **{"Collège": "Usagers", "Collège depuis le": "10/01/2024"}
@@ -240,9 +214,7 @@ def test_attached_site_closed_organisation_and_partner_are_refused(network):
 
 
 def test_former_member_can_reapply_only_after_membership_ends(network):
-    ended = build_membership_row(
-        network, **ADMITTED, **SIGNED, **{"Fin : nature": "Démission", "Fin le": "31/12/2024"}
-    )
+    ended = build_membership_row(network, **ADMITTED, **{"Fin : nature": "Démission", "Fin le": "31/12/2024"})
     import_memberships(ended)
     assert "court jusqu’au 31/12/2024" in get_error(**{"Candidature le": "01/06/2024"})
     import_memberships(ended, build_membership_row(network, **{"Candidature le": "01/02/2025"}))
@@ -274,13 +246,16 @@ def moved(membership):
     memberships.change_college(membership=membership, college=CollegeFactory(), on=date(2024, 6, 1))
 
 
-def scanned(membership):
-    Signature.objects.filter(membership=membership).update(scan="signatures/x.pdf")
+def signed(membership):
+    text, _ = factories.create_founding_texts()
+    memberships.sign_text(
+        membership=membership, text=text, signed_on=date(2024, 6, 1), signatory="Petit", capacity="directrice"
+    )
 
 
-@pytest.mark.parametrize("touch", [acted, moved, scanned])
+@pytest.mark.parametrize("touch", [acted, moved, signed])
 def test_undo_is_refused_after_later_membership_changes(network, touch):
-    batch = import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
+    batch = import_memberships(build_membership_row(network, **ADMITTED))
     touch(Membership.objects.get())
     before = everything()
     with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
@@ -297,7 +272,6 @@ lines = st.fixed_dictionaries(
         "Collège depuis le": st.one_of(st.just(""), st.just(""), days),
         "Candidature le": st.sampled_from(["10/01/2019", "10/01/2019", "10/01/2022"]),
         "Admission le": maybe,
-        "signed": maybe,
         "Fin : nature": st.sampled_from(["", "Démission", "Radiation", "Dissolution", "Refus"]),
         "Fin le": maybe,
     }
@@ -305,10 +279,7 @@ lines = st.fixed_dictionaries(
 
 
 def build_row(organisation, text):
-    cells = {heading: cell for heading, cell in text.items() if heading != "signed"}
-    if text["signed"]:
-        for heading, value in SIGNED.items():
-            cells[heading] = text["signed"] if "signée le" in heading else value
+    cells = dict(text)
     if not (cells["Fin le"] and cells["Fin : nature"]):
         cells["Fin le"] = cells["Fin : nature"] = ""
     return {"Référence": organisation.reference} | cells
@@ -317,7 +288,6 @@ def build_row(organisation, text):
 @few_examples
 @given(st.lists(lines, min_size=1, max_size=4))
 def test_colleges_never_overlap_and_undo_restores_state(network, text):
-    Signature.objects.all().delete()
     Membership.objects.all().delete()
     confirmed_batches = []
     for row_data in text:
@@ -357,19 +327,11 @@ def test_reimporting_export_changes_nothing(network, backoffice_client):
 
 
 def test_analysis_query_count_is_bounded(network, django_assert_max_num_queries):
-    cells = [build_membership_row(OrganisationFactory(), **ADMITTED, **SIGNED) for _ in range(20)]
+    cells = [build_membership_row(OrganisationFactory(), **ADMITTED) for _ in range(20)]
     reader = get_format("memberships").get_reader(list(cells[0]))
     with django_assert_max_num_queries(15):
         line_results = reader.read([FileLine(n, row) for n, row in enumerate(cells, start=2)])
     assert {line_result.state for line_result in line_results} == {"new"}
-
-
-def test_signature_of_new_text_version_is_added_to_existing_ones(network):
-    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
-    factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=date(2025, 1, 1))
-    second = {"Charte : version": "2", "Charte : signée le": "01/02/2025"}
-    import_memberships(build_membership_row(network, **SIGNED | second))
-    assert Signature.objects.count() == 3
 
 
 def test_import_requires_decision_permission(network, client):

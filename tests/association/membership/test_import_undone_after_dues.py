@@ -9,7 +9,6 @@ from association.membership.models import Due, Membership
 from cms.imports.undo import ImportUndoBlockedError, undo
 from tests.association.membership.test_import_memberships import (
     ADMITTED,
-    SIGNED,
     build_membership_row,
     import_memberships,
 )
@@ -19,7 +18,7 @@ from tests.factories import CollegeFactory
 
 @pytest.mark.parametrize("called_since", [False, True])
 def test_only_dues_called_after_import_block_undo(network, called_since):
-    import_memberships(build_membership_row(network, **ADMITTED, **SIGNED))
+    import_memberships(build_membership_row(network, **ADMITTED))
     call = partial(
         Due.objects.create,
         membership=Membership.objects.get(),

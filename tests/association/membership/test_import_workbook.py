@@ -63,7 +63,7 @@ def test_one_line_is_previewed_imported_reimported_and_undone():
     confirm(batch=batch, user=None)
     assert [after - count for after, count in zip(count_records(), before, strict=True)] == [1, 1, 2, 2, 2, 1]
     holder = Representative.objects.get(kind="holder")
-    assert (holder.person.last_name, holder.person.preferred_email) == ("Durand", "eva@dax.invalid")
+    assert (holder.person.last_name, holder.person.preferred_email) == ("DURAND", "eva@dax.invalid")
     assert Due.objects.get().membership.organisation == holder.organisation
     assert not Message.objects.exists()
     assert count_states(stage_rows("memberships", FULL)) == {"unchanged": 1}
@@ -74,7 +74,7 @@ def test_one_line_is_previewed_imported_reimported_and_undone():
 def test_repeated_member_and_shared_director_are_created_once():
     run_import("memberships", FULL, FULL | {"Année de cotisation": "2023"}, MEMBER | CLINIC | HOLDER)
     assert (Membership.objects.count(), Person.objects.count(), Due.objects.count()) == (2, 2, 2)
-    assert Person.objects.get(last_name="Durand").affiliations.count() == 2
+    assert Person.objects.get(last_name="DURAND").affiliations.count() == 2
 
 
 def test_error_in_last_part_rejects_whole_line():
@@ -154,7 +154,6 @@ def test_each_question_is_asked_once_for_the_whole_file():
     batch = stage_rows("memberships", *({**MEMBER, "Organisation": name, "Collège": "Ets"} for name in names))
     questions = Preview(batch).questions
     assert [(question.message["column"], len(question.targets)) for question in questions] == [
-        ("Personnalité juridique", 3),
         ("Collège", 3),
     ]
 
@@ -286,7 +285,7 @@ def test_new_holder_ends_the_term_and_the_signing_link_of_the_current_one():
     assert "déjà un représentant" in join_row_messages(backdated.rows.get())
     batch = run_import("memberships", successor | {"Représentant : désigné le": "01/05/2025"})
     terms = Representative.objects.order_by("start_on").values_list("person__last_name", "end_on")
-    assert list(terms) == [("Durand", date(2025, 5, 1)), ("Petit", None)]
+    assert list(terms) == [("DURAND", date(2025, 5, 1)), ("PETIT", None)]
     link.refresh_from_db()
     assert link.revoked_at
     undo(batch=batch, user=None)

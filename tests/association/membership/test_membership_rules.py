@@ -95,13 +95,12 @@ def test_change_affecting_no_member_is_saved_without_preview(backoffice_client, 
 
 def test_legacy_signature_can_have_unknown_signatory(backoffice_client):
     factories.CollegeFactory(name="Établissements")
-    agreement, charter = factories.create_founding_texts()
-    # The row omits the version, which is allowed because only one exists.
-    run_import("memberships", line("Clinique A", **{"Convention : signée le": "01/02/2020"}))
+    _, charter = factories.create_founding_texts()
+    run_import("memberships", line("Clinique A"))
     membership = Membership.objects.get()
     sign_url = reverse("membership:sign", args=[membership.pk])
     data = {"text": charter.pk, "signed_on": "2020-02-01"}
     assert "Signataire inconnu" in get_html(backoffice_client.post(sign_url, data))
     page = get_html(backoffice_client.post(sign_url, data | {"nobody_knows": "on"}, follow=True))
-    assert page.count("signataire inconnu") >= 2
+    assert "signataire inconnu" in page
     assert names() == ["Clinique A"]

@@ -21,7 +21,9 @@ CAPITALS = st.text(st.sampled_from("ABCDEFGHIJKLMNOPQRSTUVWXYZÉÈÀÇŒ01234567
         ("GCS IGOR 2", "GCS Igor 2"),
         ("CMP PSY SECTEUR 30 G 07 LE VIGAN", "CMP psy secteur 30 G 07 le Vigan"),
         ("HJ GUY MALE PRADES SECTEUR 2 66G02", "HJ Guy Male Prades secteur 2 66G02"),
-        ("L'HOPITAL ST LOUP", "L’hopital St Loup"),
+        ("L'HOPITAL ST LOUP", "L’hôpital St Loup"),
+        ("CENTRE DE LUTTE CONTRE LE CANCER", "Centre de lutte contre le cancer"),
+        ("HOPITAL PRIVE DE LA RESIDENCE DU PARC", "Hôpital privé de la résidence du Parc"),
         ("Clinique du Lac", "Clinique du Lac"),
         ("", ""),
     ],
@@ -38,10 +40,11 @@ def test_towns_and_streets_are_recased():
 
 
 @given(st.one_of(CAPITALS, st.text(max_size=60)))
-def test_only_letter_case_is_changed(name):
+def test_only_letter_case_and_missing_accents_are_changed(name):
     for recase in (recase_facility_name, recase_town, recase_street):
         recased = recase(name)
         assert normalize_for_search(recased) == normalize_for_search(name)
         assert recase(recased) == recased or recased.isupper(), "proposing twice changes nothing more"
         accents = [c for c in name.lower() if ord(c) > 127 and c.isalpha()]
-        assert [c for c in recased.lower() if ord(c) > 127 and c.isalpha()] == accents
+        kept = [c for c in recased.lower() if ord(c) > 127 and c.isalpha()]
+        assert kept == accents or (recase is recase_facility_name and len(kept) > len(accents))

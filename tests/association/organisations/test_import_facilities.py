@@ -2,6 +2,7 @@
 
 import csv
 import io
+import re
 from decimal import Decimal
 from pathlib import Path
 
@@ -9,6 +10,7 @@ import pytest
 from django.conf import settings
 
 from association.organisations.models import Organisation, OrganisationType
+from association.organisations.rules.name_words import ACCENTED_WORDS
 from association.records.names import normalize_for_search
 from cms.imports.confirmation import confirm
 from cms.imports.undo import undo
@@ -61,7 +63,7 @@ def test_site_is_formatted_for_public_display(imported):
     assert site.name == "CENTRE HOSPITALIER SAINT LOUIS AX LES THERMES"
     assert site.display_name == "Centre hospitalier Saint Louis Ax les Thermes"
     assert (site.kind, site.sector, site.phone) == ("site", "public", "05 61 02 24 00")
-    assert (site.street, site.postcode, site.city) == ("Place du Breilh", "09110", "Ax les Thermes")
+    assert (site.street, site.postcode, site.city) == ("Place du Breilh", "09110", "Ax-les-Thermes")
     assert (site.latitude, site.longitude) == (Decimal("42.72005"), Decimal("1.83945"))
     assert str(site.department) == "Ariège (09)"
     assert site.type == OrganisationType.objects.get(code="hopital-proximite")
@@ -85,10 +87,11 @@ def test_a_position_outside_its_department_is_left_empty(imported):
     assert not any(site.has_position for site in beziers)
 
 
-def test_names_are_kept_and_accents_never_invented(imported):
+def test_names_are_kept_and_only_usual_words_get_accents(imported):
     for site in Organisation.objects.all():
         assert normalize_for_search(site.display_name) == normalize_for_search(site.name)
-        assert all(ord(character) < 128 or character in "’" for character in site.display_name)
+        accented = {word.lower() for word in re.findall(r"\w+", site.display_name) if not word.isascii()}
+        assert accented <= set(ACCENTED_WORDS.values())
 
 
 def test_the_same_file_again_changes_nothing(imported):

@@ -75,8 +75,8 @@ def test_two_digit_postcode_is_read_as_department():
     assert league.map_position
 
 
-def test_missing_display_name_is_derived_from_name():
-    assert imported(**BASE).display_name == "Clinique d’Essai"
+def test_missing_display_name_is_the_name_as_typed():
+    assert imported(**BASE).display_name == "CLINIQUE D’ESSAI"
 
 
 @pytest.mark.parametrize("key", ["Référence", "N° FINESS", "N° SIRET"])

@@ -63,5 +63,5 @@ def test_position_outside_france_is_rejected():
 
 
 def test_town_is_extracted_from_postal_line():
-    assert split_postal_line("31059 TOULOUSE CEDEX 9") == PostalLine("31059", "TOULOUSE")
+    assert split_postal_line("31059 TOULOUSE CEDEX 9") == PostalLine("31059", "TOULOUSE CEDEX 9")
     assert split_postal_line("TOULOUSE") == PostalLine("", "")

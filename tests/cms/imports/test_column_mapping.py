@@ -13,7 +13,7 @@ from tests.cms.imports.helpers import count_states, stage_rows, upload
 
 pytestmark = pytest.mark.django_db
 
-LINE = {"Nom de l’établissement": "Clinique du Lac", "Localité": "Albi", "Entré le": "10/01/2024", "Vu": "x"}
+LINE = {"Établissement membre": "Clinique du Lac", "Localité": "Albi", "Entré le": "10/01/2024", "Vu": "x"}
 
 
 @pytest.fixture(autouse=True)
@@ -31,18 +31,18 @@ def test_column_mapping_is_suggested_submitted_and_reused(secretary_client):
     form = page.context["form"]
     suggested_mapping = {field.label: field.initial for field in form.mapping_fields}
     assert suggested_mapping == {
-        "Nom de l’établissement": "Organisation",
+        "Établissement membre": "Organisation",
         "Localité": "Commune",
         "Entré le": "",
         "Vu": "",
     }
 
-    form_data = {field.name: field.initial for field in form.mapping_fields} | {"column_2": "Candidature le"}
+    form_data = {field.name: field.initial for field in form.mapping_fields} | {"column_2": "Admission le"}
     (college_field,) = [field.name for field in form.needed_constant_fields if field.label == "Collège"]
     url = reverse("imports:columns", args=[batch.pk])
     preview = get_html(secretary_client.post(url, form_data | {college_field: "Établissements"}, follow=True))
     assert "Créer 1 adhésion" in preview
-    assert "« Entré le » est associée à « Candidature le »" in preview
+    assert "« Entré le » est associée à « Admission le »" in preview
 
     second_batch = stage_rows("memberships", LINE | {"Collège": "Établissements"})
     assert count_states(second_batch) == {"new": 1}, "the next file asks nothing"
@@ -51,7 +51,7 @@ def test_column_mapping_is_suggested_submitted_and_reused(secretary_client):
 def test_field_can_be_mapped_only_once(secretary_client):
     batch = stage_rows("memberships", LINE)
     url = reverse("imports:columns", args=[batch.pk])
-    duplicate_mapping = {f"column_{number}": "Candidature le" for number in range(2)}
+    duplicate_mapping = {f"column_{number}": "Admission le" for number in range(2)}
     assert "est choisie deux fois" in get_html(secretary_client.post(url, duplicate_mapping))
     assert ImportBatch.objects.get().status == "pairing"
 

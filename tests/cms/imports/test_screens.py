@@ -49,8 +49,8 @@ def test_import_flow_creates_organisation(secretary_client, small_file):
         secretary_client, "confirm", batch.pk
     )
     assert set(Organisation.objects.values_list("display_name", flat=True)) == {
-        "Centre hospitalier d’Essai",
-        "Amis de l’Essai",
+        "CENTRE HOSPITALIER D'ESSAI",
+        "AMIS DE L'ESSAI",
     }
     assert "déjà été confirmé" in post_import_action(secretary_client, "confirm", batch.pk)
     assert Organisation.objects.count() == 2

@@ -140,7 +140,7 @@ def given_a_contact(site):
         (deleted, "a été supprimée depuis"),
         (joined_the_network, "a de nouveaux éléments liés : adhésion"),
         (given_a_site, "a de nouveaux éléments liés : organisation"),
-        (given_a_contact, "a de nouveaux éléments liés : contact"),
+        (given_a_contact, "les contacts de"),
     ],
 )
 def test_undo_is_refused_after_record_changes(imported, touch, expected_message):

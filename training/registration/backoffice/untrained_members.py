@@ -56,12 +56,12 @@ class UntrainedReport(reports.ReportView):
         return (
             self.page_title,
             COLUMN_HEADINGS,
-            [[str(member), member.city, day] for member, day in get_untrained_members()],
+            [[str(member), member.town, day] for member, day in get_untrained_members()],
         )
 
     def get_context_data(self, **kwargs):
         rows = [
-            [link_to_record(member), member.city, french_date(day) if day else "Jamais"]
+            [link_to_record(member), member.town, french_date(day) if day else "Jamais"]
             for member, day in get_untrained_members()
         ]
         offer = [[link_to_record(course)] for course in Course.objects.training().online().order_by("title")]

@@ -87,7 +87,7 @@ class UploadView(FormatMixin, ImportPageMixin, TemplateView):
         return super().get_context_data(**kwargs) | {
             "format": self.format,
             "form": kwargs.get("form") or self.format.upload_form_class(),
-            "columns": self.format.columns(),
+            "columns": self.format.get_listed_columns(),
             "other_formats": [
                 other
                 for other in get_allowed_formats(self.request.user)
