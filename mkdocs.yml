@@ -55,6 +55,7 @@ nav:
       - CONTRIBUTING.md
       - docs/architecture.md
       - docs/drill.md
+      - docs/chorus-pro.md
       - Design decisions:
           - Dependencies: docs/decisions.md
           - Platform: docs/decisions/platform.md

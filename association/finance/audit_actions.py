@@ -11,6 +11,7 @@ audit.register(
         "finance.write_off": "Passage en perte",
         "finance.reverse_write_off": "Passage en perte annulé",
         "finance.chorus_pro": "Références ou dépôt Chorus Pro",
+        "finance.reject": "Rejet sur Chorus Pro",
         "finance.record": "Saisie",
         "finance.allocate": "Paiement",
         "finance.deallocate": "Paiement retiré",

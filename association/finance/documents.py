@@ -2,12 +2,13 @@
 
 from collections.abc import Collection
 
-from association.finance.factur_x import embed_invoice_data
+from association.finance.factur_x import Variant, embed_invoice_data
 from association.finance.models import Allocation, Invoice
 from association.finance.rules import VAT_LEGAL_NOTICES, VAT_RATES, Source, compute_vat
 from cms.core.french import euros, french_date
 from cms.documents import pdf
 
+TEMPLATE = "association/finance/documents/invoice.typ"
 #: The terms that an invoice to a professional must state, by their subject code in Factur-X (UNTDID 4451).
 PAYMENT_TERMS = {
     "AAB": "Pas d’escompte pour paiement anticipé.",
@@ -21,7 +22,7 @@ NON_COMMERCIAL_TERMS = PAYMENT_TERMS | {
 }
 
 
-def render_invoice(invoice: Invoice) -> bytes:
+def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> bytes:
     """Render an invoice as a Factur-X PDF. To hand it to somebody, call `get_invoice_pdf()` instead.
 
     An imported call was issued elsewhere. It gives a mere statement, without data for a program to book.
@@ -39,7 +40,7 @@ def render_invoice(invoice: Invoice) -> bytes:
     if prepayment:
         prepaid = {"amount": euros(prepayment.amount), "on": prepayment.payment.received_on}
         left_to_pay -= prepayment.amount
-    data = {
+    data: dict = {
         "number": invoice.number,
         "issued_on": invoice.issued_on,
         "due_on": invoice.due_on,
@@ -59,14 +60,13 @@ def render_invoice(invoice: Invoice) -> bytes:
         "vat_notice": invoice.vat_notice,
         "terms": list(terms.values()),
     }
-    document = pdf.compile(
-        "association/finance/documents/invoice.typ",
-        get_amounts_data(lines, invoice.vat_regime) | data,
-        standards=["a-3a"],
-    )
+    data = get_amounts_data(lines, invoice.vat_regime) | data
+    if variant == Variant.PLAIN:  # The portal may take any PDF/A-3 for a Factur-X.
+        return pdf.compile(TEMPLATE, data)
+    document = pdf.compile(TEMPLATE, data, standards=["a-3a"])
     if invoice.is_imported:
         return document
-    return embed_invoice_data(document, invoice, lines, terms, prepayment)
+    return embed_invoice_data(document, invoice, lines, terms, prepayment, variant)
 
 
 def _get_prepayment(invoice: Invoice) -> Allocation | None:

@@ -1,13 +1,15 @@
-"""The data of an invoice as the Factur-X standard embeds them in its PDF, in the EN 16931 profile.
+"""The data of an invoice as the Factur-X standard embeds them in its PDF.
 
 The keys "BT-…" and "BG-…" are the standard's business terms and groups, which the factur-x library takes.
-"BR-FR-…" are the French rules of the standard AFNOR XP Z12-012.
+"BR-FR-…" are the French rules of the standard AFNOR XP Z12-012. docs/chorus-pro.md compares the variants.
 """
 
 import re
 from collections.abc import Mapping, Sequence
+from enum import StrEnum
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Any
 
 from association.finance.models import Allocation, Invoice, InvoiceLine
 from association.finance.recipients import get_invoice_recipient
@@ -34,11 +36,27 @@ OTHER_MEANS = "1"
 #: The billing modes of services that are still to pay, and already paid (BR-FR-08).
 SERVICES_MODE = "S1"
 PAID_SERVICES_MODE = "S2"
+#: The same two modes on the portal of Chorus Pro, which rejects those of the reform.
+PORTAL_MODES = {SERVICES_MODE: "A1", PAID_SERVICES_MODE: "A2"}
 SIREN_SCHEME = "0002"
 SIRET_SCHEME = "0009"
+ROUTING_SCHEME = "0224"
 DIRECTORY_SCHEME = "0225"
 EMAIL_SCHEME = "EM"
 TOWN_PATTERN = re.compile(r"(?P<postcode>\d{5})\s+(?P<city>.+)")
+#: A platform rejects an invoice whose routing code has any other character (BR-FR-24).
+ROUTING_CODE_PATTERN = re.compile(r"[A-Za-z0-9+\-_.]+")
+
+
+class Variant(StrEnum):
+    """The data that the PDF of an invoice embeds. Its pages are the same in each."""
+
+    #: The rules of the reform, for approved platforms. This is the file that is stored and e-mailed.
+    PLATFORM = "platform"
+    #: The older syntax that the portal of Chorus Pro takes.
+    CHORUS_PRO = "chorus"
+    #: No data. The portal reads the page, and the depositor checks what it has read.
+    PLAIN = "plain"
 
 
 def embed_invoice_data(
@@ -47,6 +65,7 @@ def embed_invoice_data(
     lines: Sequence[InvoiceLine],
     terms: Mapping[str, str],
     prepayment: Allocation | None,
+    variant: Variant,
 ) -> bytes:
     """Return a PDF/A-3 document with the invoice attached as XML.
 
@@ -59,17 +78,21 @@ def embed_invoice_data(
     data = _describe_invoice(invoice, terms) | _describe_amounts(invoice, lines)
     if prepayment:
         data |= _describe_prepayment(invoice, prepayment)
+    profile = "en16931"
+    if variant == Variant.CHORUS_PRO:
+        data |= _describe_for_portal(invoice, data)
+    elif invoice.siret and ROUTING_CODE_PATTERN.fullmatch(invoice.service_code):
+        data |= _describe_routing(invoice, data)
+        profile = "extended"  # Only this one allows a buyer two identifiers.
     # The tests check the schema and the Schematron rules. The library would send the invoice to a server.
-    xml = facturx.generate_cii_xml(
-        to_template_value(data), "en16931", check_xsd=False, check_schematron=False
-    )
+    xml = facturx.generate_cii_xml(to_template_value(data), profile, check_xsd=False, check_schematron=False)
     metadata = {"title": str(invoice), "author": invoice.seller["name"], "subject": invoice.subject}
     # The library's generate_from_binary() returns the original PDF followed by the new one.
     with TemporaryDirectory() as folder:
         path = Path(folder, "invoice.pdf")
         path.write_bytes(document)
         facturx.generate_from_file(
-            str(path), xml, "factur-x", "en16931", check_xsd=False, pdf_metadata=to_template_value(metadata)
+            str(path), xml, "factur-x", profile, check_xsd=False, pdf_metadata=to_template_value(metadata)
         )
         return path.read_bytes()
 
@@ -107,6 +130,28 @@ def _describe_invoice(invoice: Invoice, terms: Mapping[str, str]) -> dict:
     if seller["iban"]:
         data |= {"BT-81": CREDIT_TRANSFER, "BT-84": seller["iban"].replace(" ", ""), "BT-86": seller["bic"]}
     return data
+
+
+def _describe_for_portal(invoice: Invoice, data: Mapping[str, Any]) -> dict:
+    """Return the terms that the portal wants otherwise: its own billing mode, and each party by its SIRET."""
+    scheme = {"legal_identifier_schemeid": SIRET_SCHEME}
+    return {
+        "BT-23": PORTAL_MODES[data["BT-23"]],
+        "BG-4": data["BG-4"] | scheme | {"legal_identifier": invoice.seller["siret"]},
+        "BG-7": data["BG-7"] | scheme | {"legal_identifier": invoice.siret},
+    }
+
+
+def _describe_routing(invoice: Invoice, data: Mapping[str, Any]) -> dict:
+    """Return the terms that give a platform the service code: in BT-46, beside the SIRET (BR-FR-CPRO-11)."""
+    identifiers = {SIRET_SCHEME: invoice.siret, ROUTING_SCHEME: invoice.service_code}
+    # The extended profile wants each line to repeat the exemption from VAT (BR-FXEXT-O-08rev).
+    [vat] = data["BG-23"]
+    exemption = {"EXT-FR-FE-178": vat["BT-120"], "EXT-FR-FE-179": vat["BT-121"]}
+    return {
+        "BG-7": data["BG-7"] | {"identifiers": identifiers},
+        "BG-25": [line | exemption for line in data["BG-25"]],
+    }
 
 
 def _describe_prepayment(invoice: Invoice, prepayment: Allocation) -> dict:

@@ -119,6 +119,9 @@ class Invoice(CustomerRecord):
     reason = models.CharField("motif", max_length=300, blank=True)
     reminded_on = models.DateField("dernière relance", null=True)
     deposited_on = models.DateField("déposée sur Chorus Pro le", null=True)
+    #: A rejection clears `deposited_on`, and the next deposit clears the rejection. The audit log keeps both.
+    rejected_on = models.DateField("rejet sur Chorus Pro noté le", null=True)
+    rejection_reason = models.CharField("motif du rejet", max_length=300, blank=True)
     issued_by = account_field("établie par")
 
     # Annotations of InvoiceQuerySet.with_balance().
@@ -144,6 +147,11 @@ class Invoice(CustomerRecord):
                 )
                 | Q(corrected_invoice__isnull=False, due_on=None) & ~Q(reason=""),
                 name="invoice_is_due_or_corrects_another",
+            ),
+            models.CheckConstraint(
+                condition=Q(rejected_on=None, rejection_reason="")
+                | Q(rejected_on__isnull=False, deposited_on=None) & ~Q(rejection_reason=""),
+                name="invoice_rejected_for_a_reason",
             ),
         ]
 

@@ -28,8 +28,14 @@ declare_table(
     "Factures, appels de cotisation et avoirs",
     person=("person",),
     address=("email",),
-    texts=("customer_name", "customer_address", "reason", "notes", "reply_to"),
-    export_columns={"Document": str, "Au nom de": "customer_name", "Objet": "subject", "Motif": "reason"},
+    texts=("customer_name", "customer_address", "reason", "notes", "reply_to", "rejection_reason"),
+    export_columns={
+        "Document": str,
+        "Au nom de": "customer_name",
+        "Objet": "subject",
+        "Motif": "reason",
+        "Motif du rejet": "rejection_reason",
+    },
     **ACCOUNTING_RECORD_POLICY,
 )
 declare_table(

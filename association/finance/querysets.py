@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any, Self
 
@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 
 
 WHOLE_LEDGER_PERMISSION = "finance.audit_invoice"
+#: No payment shows that a credit note was accepted. A public hospital has fifty days to deal with it.
+MAX_REJECTION_DELAY = timedelta(days=60)
 MONEY_FIELD: models.DecimalField = models.DecimalField(max_digits=11, decimal_places=2)
 ZERO = Value(0, output_field=MONEY_FIELD)
 
@@ -148,6 +150,17 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         unpaid = rows.filter(outstanding_sum__gt=0).order_by().values("pk")
         is_credited = Q(corrected_invoice__deposited_on__isnull=False) | Q(corrected_invoice__in=unpaid)
         return rows.filter(Q(outstanding_sum__gt=0) | is_credited)
+
+    def rejected(self) -> Self:
+        """Return the documents that Chorus Pro has sent back and that are still to deposit."""
+        return self.to_deposit().filter(rejected_on__isnull=False)
+
+    def deposited(self) -> Self:
+        """Return the deposits that may yet be rejected: unpaid invoices, and recent credit notes."""
+        first_day = today() - MAX_REJECTION_DELAY
+        is_recent_credit_note = Q(corrected_invoice__isnull=False, deposited_on__gte=first_day)
+        rows = self.filter(deposited_on__isnull=False).with_balance()
+        return rows.filter(Q(outstanding_sum__gt=0) | is_recent_credit_note)
 
 
 class InvoiceLineQuerySet(QuerySet):

@@ -189,6 +189,8 @@ class TransitionView(BaseObjectMixin, ActionView):
     is_primary = False
     #: Whether a list offers the action for a selection. Its form must then suit any record, and have no file.
     allows_bulk = False
+    #: The view of a selection, if it is not `BulkTransitionView`. It receives this class as `transition`.
+    bulk_view_class: type[ActionView] | None = None
     service: Callable[..., object]
     service_argument = ""
     guard: Callable[[Any], object] | None = None

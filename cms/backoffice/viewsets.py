@@ -177,7 +177,7 @@ class RecordViewSet(ModelViewSet):
             urlpatterns.append(path(route, self.construct_view(transition), name=transition.slug))
             if transition.allows_bulk:
                 bulk_view = self.construct_view(
-                    BulkTransitionView,
+                    transition.bulk_view_class or BulkTransitionView,
                     transition=transition,
                     permission_required=transition.permission_required,
                 )

@@ -29,7 +29,7 @@ def test_accountant_reminds_collects_credits_and_refunds(open_page_as_role, clin
     page.goto("/admin/invoice/")
     assert_accessible(page)
     submit("Relancer les impayés")
-    expect(main).to_contain_text("1 ligne sur 1")
+    expect(main).to_contain_text("1 facture relancée")
     assert Message.objects.get(kind="finance.reminder").address == "anne@clinique.invalid"
 
     page.goto(invoice.get_backoffice_url())

@@ -7,11 +7,12 @@ from typing import Any
 from django import forms
 from django.db.models import QuerySet
 
+from association.finance.backoffice.reminders import BaseReminderView, BulkReminderView
 from association.finance.journal.models import FinancialYear
 from association.finance.models import Invoice, Payment
 from association.finance.recipients import get_invoice_recipient
 from association.finance.rules import describe_date_doubt
-from association.finance.services import invoices, payments, sending
+from association.finance.services import invoices, payments, reminders, sending
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
 from cms.core.dated import today
@@ -153,22 +154,14 @@ class RecordPaymentView(InvoiceTransition):
         return self.object
 
 
-class RemindView(InvoiceTransition):
+class RemindView(BaseReminderView, InvoiceTransition):
     slug = "relancer"
-    label = "Relancer"
-    email_opening = "dues_reminder_opening"
-    icon = "mail"
-    service = staticmethod(sending.send_reminder)
-    guard = staticmethod(sending.check_late)
+    guard = staticmethod(reminders.check_late)
     allows_bulk = True
-    success_message = "la relance est enregistrée."
+    bulk_view_class = BulkReminderView
 
-    def get_consequences(self):
-        invoice = self.object
-        return [f"{invoice.customer_name} doit {euros(invoice.outstanding)}.", self.describe_delivery()]
-
-    def get_email_opening_url(self) -> str:
-        return super().get_email_opening_url() if self.object.is_unpaid_call else ""
+    def filter_requested(self, invoices):
+        return invoices.filter(pk=self.object.pk)
 
 
 class ResendView(InvoiceTransition):

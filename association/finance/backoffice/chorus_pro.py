@@ -1,25 +1,25 @@
-"""The list of invoices to deposit on Chorus Pro, and the form for the buyer's references."""
-
-import io
-import zipfile
+"""The list of invoices to deposit on Chorus Pro, and the forms for a rejection and the buyer's references."""
 
 from django import forms
+from django.db import transaction
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin import messages
 
-from association.finance.backoffice.actions import InvoiceTransition
+from association.finance.backoffice.actions import InvoiceTransition, ReasonForm
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.services import chorus_pro
-from association.finance.services.files import get_invoice_pdf
 from association.organisations.identifiers import clean_siret
 from cms.backoffice.fields import DatePickerField
+from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.transitions import ActionView
+from cms.backoffice.views.bulk import BulkTransitionView
 from cms.core.dated import today
 from cms.core.french import euros
+from cms.core.refusals import shows_refusal_on_form
 
 
 class SiretField(forms.CharField):
@@ -28,6 +28,16 @@ class SiretField(forms.CharField):
             return clean_siret(super().clean(value)) or ""
         except ValueError as error:
             raise forms.ValidationError(str(error)) from None
+
+
+class BatchForm(forms.Form):
+    """The ticked documents of the list, for a download."""
+
+    invoices = forms.ModelMultipleChoiceField(
+        Invoice.objects.all(),
+        error_messages={"required": "Cochez les documents à mettre dans le lot."},
+    )
+    deposited_on = DatePickerField("Date du dépôt", required=False)
 
 
 class DepositForm(forms.Form):
@@ -63,7 +73,6 @@ class DepositListView(ActionView):
     button_label = "Enregistrer le dépôt"
     permission_required = "manage"
     template_name = "association/finance/backoffice/chorus_pro.html"
-    form_class = DepositForm
     success_message = "le dépôt est enregistré."
 
     @cached_property
@@ -75,17 +84,23 @@ class DepositListView(ActionView):
     def ready_invoices(self) -> list[Invoice]:
         return [invoice for invoice in self.invoices if not chorus_pro.get_missing_references(invoice)]
 
-    def get(self, request, *args, **kwargs):
-        if "zip" in request.GET:
-            return self.download_ready_invoices()
-        return super().get(request, *args, **kwargs)
+    def get_form_class(self):
+        return BatchForm if "download" in self.request.POST else DepositForm
 
-    def download_ready_invoices(self) -> HttpResponse:
-        content = io.BytesIO()
-        with zipfile.ZipFile(content, "w") as archive:
-            for invoice in self.ready_invoices:
-                archive.writestr(f"{invoice.number}.pdf", get_invoice_pdf(invoice))
-        return generated_file_response(content.getvalue(), f"Chorus Pro {today()}.zip", "application/zip")
+    def form_valid(self, form):
+        return self.download_batch(form) if isinstance(form, BatchForm) else super().form_valid(form)
+
+    @shows_refusal_on_form
+    def download_batch(self, form: BatchForm) -> HttpResponse:
+        content = chorus_pro.build_batch(form.cleaned_data["invoices"].order_by("issued_on", "pk"))
+        return generated_file_response(content, f"lot_chorus_pro_{today():%Y%m%d}.zip", "application/zip")
+
+    def get_ticked_keys(self) -> list[str]:
+        """Return the posted ticks, or else those of a first batch, which leaves out what was rejected."""
+        if self.request.method == "POST":
+            return self.request.POST.getlist("invoices")
+        keys = [str(invoice.pk) for invoice in self.ready_invoices if not invoice.rejected_on]
+        return keys[: chorus_pro.MAX_BATCH_SIZE]
 
     def post(self, request, *args, **kwargs):
         if "complete" not in request.POST:
@@ -96,7 +111,9 @@ class DepositListView(ActionView):
 
     def get_context_data(self, **kwargs):
         has_siret = bool(FinanceSettings.current().siret)
-        ticked = self.request.POST.getlist("invoices")
+        ticked = self.get_ticked_keys()
+        deposited = Invoice.objects.for_staff(self.request.user).deposited().order_by("-deposited_on", "pk")
+        settings_url = reverse("wagtailsettings:edit", args=["finance", "financesettings"])
         return super().get_context_data(**kwargs) | {
             "rows": [
                 {
@@ -107,7 +124,11 @@ class DepositListView(ActionView):
                 }
                 for invoice in self.invoices
             ],
+            "deposited_rows": [
+                {"invoice": invoice, "total": euros(invoice.sign(invoice.total))} for invoice in deposited
+            ],
             "lacks_siret": not has_siret,
+            "settings_link": link_if_allowed(settings_url, "saisissez-le dans l’onglet Réglages"),
             "ready_count": len(self.ready_invoices),
             "unknown_count": chorus_pro.get_customers_of_unknown_sector().count(),
             "can_complete": any(
@@ -119,7 +140,8 @@ class DepositListView(ActionView):
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
-        form.fields["invoices"].queryset = Invoice.objects.for_staff(self.request.user)
+        field = form.fields["invoices"]
+        field.queryset = Invoice.objects.for_staff(self.request.user).select_related("organisation")
         return form
 
     def perform(self, data):
@@ -129,6 +151,24 @@ class DepositListView(ActionView):
         return reverse("invoice:chorus" if self.request.method == "POST" else "invoice:index")
 
 
+class BulkRejectionView(BulkTransitionView):
+    def get_back_url(self):
+        return reverse("invoice:chorus")
+
+
+class RecordRejectionView(InvoiceTransition):
+    slug = "rejet"
+    label = "Enregistrer un rejet"
+    icon = "warning"
+    service = staticmethod(chorus_pro.record_rejection)
+    guard = staticmethod(chorus_pro.check_deposited)
+    form_class = ReasonForm
+    allows_bulk = True
+    bulk_view_class = BulkRejectionView
+    success_message = "le rejet est enregistré."
+    consequences = ["Le document revient dans la liste à déposer sur Chorus Pro, avec le motif du rejet."]
+
+
 class ReferencesForm(forms.Form):
     siret = SiretField(label="N° SIRET du client", required=False)
     service_code = forms.CharField(label="Code service", max_length=100, required=False)
@@ -136,7 +176,7 @@ class ReferencesForm(forms.Form):
     deposited_on = DatePickerField(
         "Date du dépôt sur Chorus Pro",
         required=False,
-        help_text="Après un rejet, effacez-la pour déposer de nouveau.",
+        help_text="Effacez-la si le dépôt a été enregistré par erreur.",
     )
 
 
@@ -145,7 +185,6 @@ class CorrectReferencesView(InvoiceTransition):
     label = "Références du client"
     icon = "edit"
     button_label = "Enregistrer"
-    service = staticmethod(chorus_pro.correct_references)
     guard = staticmethod(chorus_pro.check_not_for_person)
     form_class = ReferencesForm
     consequences = [
@@ -163,6 +202,13 @@ class CorrectReferencesView(InvoiceTransition):
             name: getattr(invoice, name) or getattr(invoice.organisation, name, None)
             for name in ReferencesForm.base_fields
         }
+
+    @transaction.atomic
+    def perform(self, data):
+        user = self.request.user
+        chorus_pro.correct_deposit_date(invoice=self.object, deposited_on=data.pop("deposited_on"), user=user)
+        chorus_pro.correct_references(invoice=self.object, user=user, **data)
+        return self.object
 
     def get_detail_url(self, record):
         return reverse("invoice:chorus") if "liste" in self.request.GET else super().get_detail_url(record)

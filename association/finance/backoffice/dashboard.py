@@ -28,8 +28,19 @@ def overdue_invoices(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="finance.manage_invoice")
 def invoices_to_deposit(user: User) -> dashboard.DashboardPanel:
-    invoices = Invoice.objects.for_staff(user).to_deposit()
+    invoices = Invoice.objects.for_staff(user).to_deposit().filter(rejected_on=None)
     return dashboard.build_panel("Factures à déposer sur Chorus Pro", invoices, reverse("invoice:chorus"))
+
+
+@dashboard.register(permission="finance.manage_invoice")
+def rejected_invoices(user: User) -> dashboard.DashboardPanel:
+    return dashboard.build_panel(
+        "Factures rejetées sur Chorus Pro",
+        Invoice.objects.for_staff(user).rejected(),
+        reverse("invoice:chorus"),
+        is_urgent=True,
+        describe=lambda invoice: f"{invoice.customer_name}, {invoice.number}",
+    )
 
 
 @dashboard.register(permission="finance.audit_invoice")

@@ -15,21 +15,25 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from association.finance.backoffice import actions
 from association.finance.backoffice.accounts import AccountView, link_to_customer
-from association.finance.backoffice.chorus_pro import CorrectReferencesView, DepositListView
+from association.finance.backoffice.chorus_pro import (
+    CorrectReferencesView,
+    DepositListView,
+    RecordRejectionView,
+)
 from association.finance.backoffice.customers import BillingDetailsView, SectorsView, link_to_billing_details
 from association.finance.backoffice.free_invoice import FreeInvoiceView
+from association.finance.factur_x import Variant
 from association.finance.models import Invoice, InvoiceFile, Payment
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.finance.rules import InvoiceState, Source
-from association.finance.services.files import get_invoice_pdf
-from association.finance.services.sending import get_invoices_to_remind
+from association.finance.services.files import get_invoice_pdf, render_for_deposit
+from association.finance.services.reminders import get_invoices_to_remind
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link, link_to_record, tone_by
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.search import Number
 from cms.backoffice.views.base import PermissionCheckedMixin
-from cms.backoffice.views.bulk import SELECTION_PARAM
 from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
@@ -37,8 +41,8 @@ from cms.core.french import euros, french_date
 
 #: A number such as F2026-0001, with or without its dash.
 LEDGER_NUMBER = Number(r"(?P<number__startswith>[A-Z]{1,2}\d{4})(?P<number__endswith>\d{4,5})")
-#: The button that reminds all customers lists this many at a time, which keeps its URL short enough.
-MAX_REMINDERS = 200
+#: The end of the file name of each variant that the portal of Chorus Pro takes.
+DEPOSIT_SUFFIXES: dict[str, str] = {Variant.CHORUS_PRO: "chorus_pro", Variant.PLAIN: "simple"}
 #: By source, the function that finds the record which an invoice charges. The higher apps add theirs.
 origin_finders: dict[str, Callable[[Invoice], Model | None]] = {Source.OTHER: lambda invoice: None}
 
@@ -49,6 +53,10 @@ class InvoicePdfView(PermissionCheckedMixin, View):
 
     def get(self, request, pk):
         invoice = get_object_or_404(Invoice.objects.for_staff(request.user).with_balance(), pk=pk)
+        variant = request.GET.get("variant", "")
+        if variant in DEPOSIT_SUFFIXES:
+            content = render_for_deposit(invoice, Variant(variant))
+            return generated_file_response(content, f"{invoice.number}_{DEPOSIT_SUFFIXES[variant]}.pdf")
         for former in invoice.files.exclude(replaced_on=None):
             if request.GET.get("version") == str(former.pk):
                 return generated_file_response(former.read(), f"{invoice.number} remplacé.pdf")
@@ -68,15 +76,42 @@ class InvoiceInspectView(RecordInspectView):
     def overpayments(self) -> list[Payment]:
         return list(Payment.objects.for_staff(self.request.user).for_customer(self.object).unallocated())
 
+    @cached_property
+    def is_to_deposit(self) -> bool:
+        # A credit note is to deposit if its invoice is, so the queryset must see both.
+        keys = [self.object.pk, self.object.corrected_invoice_id]
+        return Invoice.objects.filter(pk__in=keys).to_deposit().filter(pk=self.object.pk).exists()
+
     @property
     def header_buttons(self):
-        if not self.overpayments:
+        buttons = []
+        if self.is_to_deposit and self.user_has_permission(DepositListView.permission_required):
+            url = reverse("invoice:chorus")
+            buttons.append(HeaderButton("Déposer sur Chorus Pro", url=url, icon_name="upload"))
+        if self.overpayments:
+            url = self.overpayments[-1].get_backoffice_url()
+            buttons.append(HeaderButton("Voir le trop-perçu", url=url, icon_name="view"))
+        return buttons
+
+    def get_deposit_notices(self) -> list[Notice]:
+        if not self.is_to_deposit:
             return []
-        url = self.overpayments[-1].get_backoffice_url()
-        return [HeaderButton("Voir le trop-perçu", url=url, icon_name="view")]
+        if not self.object.rejected_on:
+            return [
+                Notice("Ce client public attend ce document sur Chorus Pro : il reste à déposer.", "info")
+            ]
+        return [
+            Notice(
+                f"Rejet sur Chorus Pro : « {self.object.rejection_reason} ». Corrigez les références du "
+                "client, puis déposez de nouveau. Si le portail exige un nouveau numéro, créez un avoir, "
+                "puis une nouvelle facture."
+            )
+        ]
 
     def get_notices(self):
-        notices = get_undelivered_notices(self.object) if self.object.outstanding else []
+        notices = self.get_deposit_notices()
+        if self.object.outstanding:
+            notices += get_undelivered_notices(self.object)
         if credit := sum(payment.credit for payment in self.overpayments):
             notices.append(
                 Notice(f"Ce client a un trop-perçu de {euros(credit)}, à affecter ou à rembourser.")
@@ -103,6 +138,8 @@ class InvoiceInspectView(RecordInspectView):
             ("Reste dû", lambda _: outstanding),
             "reminded_on",
             "deposited_on",
+            "rejected_on",
+            "rejection_reason",
             "corrected_invoice",
             "reason",
             "issued_by",
@@ -161,9 +198,10 @@ class InvoiceIndexView(RecordIndexView):
 
 
 def get_reminder_url(*sources: str) -> str:
-    """Return the URL of the bulk reminder for the invoices of some sources, or "" if none needs one."""
-    keys = [invoice.pk for invoice in get_invoices_to_remind() if invoice.source in sources][:MAX_REMINDERS]
-    return reverse("invoice:relancer_bulk", query={SELECTION_PARAM: keys}) if keys else ""
+    """Return the URL that reminds everybody who is late for some sources, or "" if nobody can be."""
+    if not any(invoice.source in sources for invoice in get_invoices_to_remind()):
+        return ""
+    return reverse("invoice:relancer_bulk", query={"source": sources})
 
 
 class InvoiceFilterSet(WagtailFilterSet):
@@ -199,6 +237,7 @@ class InvoiceViewSet(RecordViewSet):
         actions.RemindView,
         actions.ResendView,
         CorrectReferencesView,
+        RecordRejectionView,
         actions.ReverseWriteOffView,
         actions.IssueCreditNoteView,
         actions.WriteOffView,
@@ -249,6 +288,7 @@ class InvoiceViewSet(RecordViewSet):
         ("Reste dû", "outstanding"),
         ("Échéance", "due_on"),
         ("Dernière relance", "reminded_on"),
+        ("Dépôt sur Chorus Pro", "deposited_on"),
         ("Statut", "status_display"),
     ]
 

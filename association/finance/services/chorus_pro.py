@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import io
+import zipfile
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from typing import TYPE_CHECKING
@@ -9,10 +11,11 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
+from association.finance.factur_x import Variant
 from association.finance.journal.models import FinancialYear, JournalLine
 from association.finance.journal.posting import get_customer_code
 from association.finance.models import FinanceSettings, Invoice
-from association.finance.services.files import store_invoice_pdf
+from association.finance.services.files import render_for_deposit, store_invoice_pdf
 from association.finance.services.invoices import Customer, lock_invoices
 from association.organisations.models import Organisation
 from association.organisations.services.contacts import set_billing_email
@@ -26,6 +29,8 @@ if TYPE_CHECKING:
 
 #: The fields of an invoice that route it to its buyer. The organisation has fields of the same names.
 REFERENCES = ("siret", "service_code", "order_number")
+#: The files of a batch are rendered during one request.
+MAX_BATCH_SIZE = 100
 
 
 def get_missing_references(invoice: Invoice | Customer) -> list[str]:
@@ -124,51 +129,100 @@ def complete_references(*, invoices: Iterable[Invoice], user: User | None = None
         _replace_references(invoice, get_known_references(invoice), user)
 
 
+def build_batch(invoices: Collection[Invoice]) -> bytes:
+    """Return the ZIP file that the portal takes as a batch: one Factur-X for each document, and no folder.
+
+    Raises:
+        BusinessRuleError: There are too many documents, or one lacks a reference.
+    """
+    if len(invoices) > MAX_BATCH_SIZE:
+        raise BusinessRuleError(f"Un lot compte {MAX_BATCH_SIZE} documents au plus : décochez les autres.")
+    if incomplete := [invoice.number for invoice in invoices if get_missing_references(invoice)]:
+        raise BusinessRuleError(
+            f"Chorus Pro rejetterait ce lot : il manque des références à {', '.join(incomplete)}. "
+            "Complétez ces documents, ou décochez-les."
+        )
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
+        for invoice in invoices:
+            archive.writestr(f"{invoice.number}.pdf", render_for_deposit(invoice, Variant.CHORUS_PRO))
+    return content.getvalue()
+
+
 @transaction.atomic
 def record_deposit(*, invoices: Collection[Invoice], deposited_on: date, user: User | None = None) -> None:
-    """Record the day on which invoices were deposited. Those that already have one keep it.
+    """Record the day on which invoices were deposited, which ends a rejection. Those that have one keep it.
 
     Raises:
         BusinessRuleError: The date is in the future, or before the date of an invoice.
     """
     for invoice in lock_invoices(invoices):
         if invoice.deposited_on is None:
-            _update(invoice, {"deposited_on": deposited_on}, user)
+            _set_deposit_date(invoice, deposited_on, user)
+
+
+@transaction.atomic
+def correct_deposit_date(*, invoice: Invoice, deposited_on: date | None, user: User | None = None) -> None:
+    """Change the day of a deposit or, with None, undo a deposit that was recorded by mistake.
+
+    Raises:
+        BusinessRuleError: The date is in the future, or before the date of the invoice.
+    """
+    [invoice] = lock_invoices([invoice])
+    _set_deposit_date(invoice, deposited_on, user)
+
+
+@transaction.atomic
+def record_rejection(*, invoice: Invoice, reason: str, user: User | None = None) -> None:
+    """Record that the portal or the buyer has sent a document back. It is then to deposit again.
+
+    Raises:
+        BusinessRuleError: The document is not deposited.
+    """
+    [invoice] = lock_invoices([invoice])
+    check_deposited(invoice)
+    values = {"deposited_on": None, "rejected_on": today(), "rejection_reason": reason}
+    Invoice.objects.filter(pk=invoice.pk).update(**values)
+    audit.record(invoice, "finance.reject", user=user, changes=_get_changes(invoice, values))
 
 
 @transaction.atomic
 def correct_references(
     *,
     invoice: Invoice,
-    siret: str,
-    service_code: str,
-    order_number: str,
-    deposited_on: date | None,
+    siret: str | None = None,
+    service_code: str | None = None,
+    order_number: str | None = None,
     user: User | None = None,
 ) -> None:
     """Correct the references that route an invoice, which a buyer often gives only once it has seen it.
 
-    Names and amounts never change, and the former PDF is kept. Its credit notes that await deposit take
-    the same references.
+    A reference that is None stays as it is. Names, amounts and the deposit never change, and the former PDF
+    is kept. Its credit notes that await deposit take the same references.
 
     Args:
-        deposited_on: None puts the invoice back among those to deposit, after Chorus Pro has rejected it.
+        user: None when the buyer gives them by a personal link.
 
     Raises:
-        BusinessRuleError: The SIRET is that of another legal entity, or the date is in the future or before
-            the date of the invoice.
+        BusinessRuleError: The invoice is made out to a person, or the SIRET is that of another legal entity.
     """
     [invoice] = lock_invoices([invoice])
     check_not_for_person(invoice)
-    if not siret.startswith(invoice.siret[:9]):
+    if siret is not None and not siret.startswith(invoice.siret[:9]):
         raise BusinessRuleError(
             f"Le SIRET doit commencer par le SIREN du client, {invoice.siret[:9]}. Pour facturer une autre "
             "entité, annulez ce document par un avoir, puis établissez une nouvelle facture."
         )
-    _update(invoice, {"deposited_on": deposited_on}, user)
-    references = {"siret": siret, "service_code": service_code, "order_number": order_number}
+    given = {"siret": siret, "service_code": service_code, "order_number": order_number}
+    references = {name: value for name, value in given.items() if value is not None}
     for document in lock_invoices([invoice, *invoice.credit_notes.filter(deposited_on=None)]):
         _replace_references(document, references, user)
+
+
+def check_deposited(invoice: Invoice) -> None:
+    """Raise BusinessRuleError unless a document is recorded as deposited."""
+    if invoice.deposited_on is None:
+        raise BusinessRuleError(f"Le document {invoice.number} n’est pas noté comme déposé sur Chorus Pro.")
 
 
 def check_not_for_person(invoice: Invoice) -> None:
@@ -177,13 +231,15 @@ def check_not_for_person(invoice: Invoice) -> None:
         raise BusinessRuleError("Une facture au nom d’une personne ne porte pas ces références.")
 
 
-def _update(invoice: Invoice, values: dict, user: User | None) -> None:
-    day = values.get("deposited_on")
+def _set_deposit_date(invoice: Invoice, day: date | None, user: User | None) -> None:
     if day and not invoice.issued_on <= day <= today():
         raise BusinessRuleError(
             f"« {invoice} » : la date de dépôt doit être comprise entre le "
             f"{invoice.issued_on:%d/%m/%Y} et aujourd’hui."
         )
+    values: dict[str, object] = {"deposited_on": day}
+    if day:
+        values |= {"rejected_on": None, "rejection_reason": ""}
     if changes := _get_changes(invoice, values):
         Invoice.objects.filter(pk=invoice.pk).update(**values)
         audit.record(invoice, "finance.chorus_pro", user=user, changes=changes)

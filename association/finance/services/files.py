@@ -4,6 +4,7 @@ from django.core.files.base import ContentFile
 from django.db import transaction
 
 from association.finance.documents import render_invoice
+from association.finance.factur_x import Variant
 from association.finance.models import Invoice
 from association.finance.seller import get_seller
 
@@ -33,6 +34,11 @@ def get_invoice_pdf(invoice: Invoice) -> bytes:
     return stored.read() if stored else _render(invoice)
 
 
-def _render(invoice: Invoice) -> bytes:
+def render_for_deposit(invoice: Invoice, variant: Variant) -> bytes:
+    """Return a copy of an invoice for the portal of Chorus Pro. It is never stored."""
+    return _render(invoice, variant)
+
+
+def _render(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> bytes:
     invoice.seller = get_seller(invoice)
-    return render_invoice(invoice)
+    return render_invoice(invoice, variant)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from collections.abc import Sequence
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -11,16 +12,13 @@ from django_tasks import task
 
 from association.finance.card import helloasso
 from association.finance.links import InvoiceLink
-from association.finance.models import FinanceSettings, Invoice, Payment
+from association.finance.models import FinanceSettings, Invoice
 from association.finance.recipients import get_invoice_recipient
-from association.finance.rules import InvoiceState
 from association.finance.services.files import store_invoice_pdf
 from cms.core import audit
-from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import euros, format_count
+from cms.core.french import ZERO_EUROS, euros
 from cms.mail.services import AttachmentFile, queue_email
-from cms.reminders import can_remind
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -32,41 +30,64 @@ NO_ADDRESS = "Aucune adresse e-mail n’est connue : imprimez le document et en
 BACKGROUND_DELAY = timedelta(seconds=10)
 
 
-def send_invoice(invoice: Invoice, template: str = "invoice", key: str | None = None) -> Message | None:
-    """Queue an e-mail with an invoice loaded by `with_balance()`. Return None if no address is known.
+def send_invoice(invoice: Invoice, key: str | None = None) -> Message | None:
+    """Queue an e-mail with an invoice loaded by `with_balance()`. Return None if no address is known."""
+    return queue_invoice_email([invoice], kind="invoice", template="invoice", key=key)
 
-    An imported call has no attachment: the customer had another document, and could book this one too.
+
+def queue_invoice_email(
+    invoices: Sequence[Invoice], *, kind: str, template: str, key: str | None = None
+) -> Message | None:
+    """Queue one e-mail about invoices that have the same recipient. Return None if no address is known.
+
+    Every invoice, credit note and reminder leaves from here. An imported call has no attachment: the customer
+    had another document, and could book this one too.
+
+    Args:
+        invoices: Loaded by `with_balance()`. A failed delivery is shown on the first.
     """
-    recipient = get_invoice_recipient(invoice)
+    first = invoices[0]
+    recipient = get_invoice_recipient(first)
     if recipient is None:
         return None
-    attachments = []
-    if not invoice.is_imported:
-        content = store_invoice_pdf(invoice=invoice)
-        attachments.append(AttachmentFile(f"{invoice.number}.pdf", "application/pdf", content))
-    how_to_pay = FinanceSettings.current().payment_instructions
-    printed_how_to_pay = invoice.seller.get("how_to_pay")
-    has_new_instructions = bool(how_to_pay and printed_how_to_pay) and how_to_pay != printed_how_to_pay
+    attachments = [
+        AttachmentFile(f"{invoice.number}.pdf", "application/pdf", store_invoice_pdf(invoice=invoice))
+        for invoice in invoices
+        if not invoice.is_imported
+    ]
+    has_one_reply_address = all(invoice.reply_to == first.reply_to for invoice in invoices)
     return queue_email(
-        kind=f"finance.{template}",
+        kind=f"finance.{kind}",
         key=key,
         to=recipient.address,
         template=f"association/finance/emails/{template}.html",
-        context={
-            "invoice": invoice,
-            "name": recipient.name,
-            "url": InvoiceLink(invoice).url,
-            "takes_cards": helloasso.is_configured(),
-            "total": euros(invoice.total),
-            "outstanding": euros(invoice.outstanding),
-            "how_to_pay": how_to_pay,
-            "has_new_instructions": has_new_instructions,
-        },
+        context=_get_email_context(invoices) | {"name": recipient.name},
         recipient=recipient.record,
-        related_record=invoice,
+        related_record=first,
         attachments=attachments,
-        reply_to=invoice.reply_to,
+        reply_to=first.reply_to if has_one_reply_address else "",
     )
+
+
+def _get_email_context(invoices: Sequence[Invoice]) -> dict[str, object]:
+    rows = [
+        {"invoice": invoice, "url": InvoiceLink(invoice).url, "outstanding": euros(invoice.outstanding)}
+        for invoice in invoices
+    ]
+    how_to_pay = FinanceSettings.current().payment_instructions
+    printed = {invoice.seller.get("how_to_pay") or how_to_pay for invoice in invoices}
+    return {
+        "invoice": invoices[0],
+        "url": rows[0]["url"],
+        "rows": rows,
+        "has_dues": any(invoice.is_unpaid_call for invoice in invoices),
+        "has_attachments": not all(invoice.is_imported for invoice in invoices),
+        "takes_cards": helloasso.is_configured(),
+        "total": euros(sum((invoice.total for invoice in invoices), ZERO_EUROS)),
+        "outstanding": euros(sum((invoice.outstanding for invoice in invoices), ZERO_EUROS)),
+        "how_to_pay": how_to_pay,
+        "has_new_instructions": bool(how_to_pay) and printed != {how_to_pay},
+    }
 
 
 def send_invoice_later(invoice: Invoice) -> None:
@@ -99,53 +120,6 @@ def resend_invoice(*, invoice: Invoice, email: str = "", user: User | None = Non
     if send_invoice(invoice) is None:
         raise BusinessRuleError(NO_ADDRESS)
     audit.record(invoice, "finance.resend", user=user, changes=changes)
-
-
-@transaction.atomic
-def send_reminder(*, invoice: Invoice, on: date | None = None, user: User | None = None) -> None:
-    """E-mail a reminder for an overdue invoice.
-
-    Raises:
-        BusinessRuleError: The invoice is not overdue, the last reminder is too recent, the network has not
-            said how to pay, or no address is known.
-    """
-    on = on or today()
-    settings = FinanceSettings.current()
-    Invoice.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
-    invoice = Invoice.objects.with_balance(on).get(pk=invoice.pk)
-    check_late(invoice)
-    if not can_remind(invoice.reminded_on, on, min_days=max(settings.reminder_days, 1)):
-        raise BusinessRuleError(
-            f"Une relance a été envoyée le {invoice.reminded_on:%d/%m/%Y} : le délai entre deux relances est "
-            f"de {format_count(settings.reminder_days, 'jour')}."
-        )
-    check_payment_instructions()
-    if send_invoice(invoice, "reminder") is None:
-        raise BusinessRuleError(NO_ADDRESS)
-    audit.record(invoice, "finance.remind", user=user, changes={"reminded_on": [invoice.reminded_on, on]})
-    Invoice.objects.filter(pk=invoice.pk).update(reminded_on=on)
-
-
-def get_invoices_to_remind() -> list[Invoice]:
-    """Return the overdue invoices that have had no recent reminder, the oldest first.
-
-    Customers who have a credit are left out: it must be allocated or refunded first.
-    """
-    min_days = max(FinanceSettings.current().reminder_days, 1)
-    late = Invoice.objects.late().order_by("due_on", "pk")
-    in_credit = {payment.customer_key for payment in Payment.objects.unallocated()}
-    return [
-        invoice
-        for invoice in late
-        if invoice.customer_key not in in_credit
-        and can_remind(invoice.reminded_on, today(), min_days=min_days)
-    ]
-
-
-def check_late(invoice: Invoice) -> None:
-    """Raise BusinessRuleError unless an invoice is overdue."""
-    if invoice.state != InvoiceState.LATE:
-        raise BusinessRuleError(f"« {invoice} » n’est pas en retard.")
 
 
 def check_payment_instructions() -> None:

@@ -58,7 +58,7 @@ def remind_debtors(drill: Drill) -> None:
 
 
 def remind_debtor(drill: Drill, invoice: Invoice) -> None:
-    drill.as_role(Role.ACCOUNTANT).submit(url("invoice:relancer", invoice))
+    drill.as_role(Role.ACCOUNTANT).submit(url("invoice:relancer", invoice), {"invoices": [invoice]})
 
 
 def deposit_bad_cheque(drill: Drill) -> None:

@@ -24,7 +24,7 @@ from association.finance.models import BankLine, Invoice, Payment
 from association.finance.services.deletion import delete_invoices
 from association.finance.services.invoices import Customer, issue_credit_note
 from association.finance.services.payments import cancel_payment, refund_payment
-from association.finance.services.sending import send_reminder
+from association.finance.services.reminders import send_reminders
 from association.finance.tasks import read_open_checkouts
 from cms.backoffice.roles import Role
 from cms.core.dated import today
@@ -290,7 +290,7 @@ def test_fund_pays_from_its_reminder_without_signing_in(helloasso, client):
     set_finance_settings()
     invoice = make_invoice(100, customer=FUND, on=today() - timedelta(days=90))
     pay(invoice, amount=40)
-    send_reminder(invoice=invoice)
+    send_reminders(invoices=[invoice])
     url = extract_link(get_emails_to(FUND.email)[0], "/paiement/")
     assert client.post(url, {"pay": ""})["Refresh"] == f"0; url={helloasso.url}/payer/1"
     assert helloasso.intents[1]["totalAmount"] == 6000

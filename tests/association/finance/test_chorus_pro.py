@@ -9,11 +9,17 @@ from importlib import import_module
 import pytest
 from django.apps import apps
 from django.urls import reverse
+from pypdf import PdfReader
 
 from association.finance.backoffice.chorus_pro import DepositForm
 from association.finance.journal.closing import close_year
 from association.finance.models import Invoice
-from association.finance.services.chorus_pro import record_deposit, update_customer
+from association.finance.services.chorus_pro import (
+    correct_references,
+    record_deposit,
+    record_rejection,
+    update_customer,
+)
 from association.finance.services.files import get_invoice_pdf
 from association.finance.services.invoices import Customer, issue_credit_note
 from association.organisations.models import Organisation, OrganisationType
@@ -74,8 +80,54 @@ def test_invoice_is_completed_deposited_and_listed_again_after_a_rejection(hospi
     for _ in range(2):
         page = client.post(list_url, {"invoices": [invoice.pk], "deposited_on": today()}, follow=True).text
     assert "Aucun document à déposer" in page and reload_invoice(invoice).deposited_on == today()
+    assert "Déposés, en attente de paiement" in page
+    rejection = {"selected": [invoice.pk], "reason": "Engagement inconnu"}
+    client.post(reverse("invoice:rejet_bulk"), rejection)
+    assert "Engagement inconnu" in client.get(list_url).text
+    assert "Rejet sur Chorus Pro" in client.get(invoice.get_backoffice_url()).text
+    assert "Factures rejetées sur Chorus Pro" in client.get(reverse("wagtailadmin_home")).text
+    client.post(form_url, references | {"order_number": "EJ-43", "deposited_on": today()})
+    invoice = reload_invoice(invoice)
+    assert (invoice.order_number, invoice.deposited_on, invoice.rejection_reason) == ("EJ-43", today(), "")
     client.post(form_url, references)
     assert invoice in Invoice.objects.to_deposit()
+
+
+def test_rejection_lasts_until_the_next_deposit_or_a_credit_note(hospital):
+    again, cancelled, accepted, paid = invoices = [make_invoice(organisation=hospital) for _ in range(4)]
+    with pytest.raises(BusinessRuleError, match="pas noté comme déposé"):
+        record_rejection(invoice=again, reason="Doublon")
+    record_deposit(invoices=invoices, deposited_on=today())
+    pay(paid)
+    for invoice in (again, cancelled):
+        record_rejection(invoice=invoice, reason="Service inconnu")
+    assert set(Invoice.objects.rejected()) == {again, cancelled}
+    record_deposit(invoices=[again], deposited_on=today())
+    issue_credit_note(invoice=cancelled, reason="Rejet", send=False)
+    assert not Invoice.objects.to_deposit() and not Invoice.objects.rejected()
+    assert set(Invoice.objects.deposited()) == {again, accepted}
+
+
+def test_deposited_credit_note_is_followed_for_two_months(hospital):
+    long_ago = today() - timedelta(days=61)
+    invoice = make_invoice(organisation=hospital, on=long_ago)
+    old, recent = (
+        issue_credit_note(invoice=invoice, amount=Decimal(50), reason="Remise", on=long_ago, send=False)
+        for _ in range(2)
+    )
+    record_deposit(invoices=[invoice, old], deposited_on=long_ago)
+    record_deposit(invoices=[recent], deposited_on=long_ago + timedelta(days=1))
+    assert list(Invoice.objects.deposited()) == [recent]
+    record_rejection(invoice=recent, reason="Service inconnu")
+    assert list(Invoice.objects.rejected()) == [recent]
+
+
+def test_buyer_gives_one_reference_and_the_rest_stays(hospital):
+    invoice = make_invoice(organisation=hospital)
+    record_deposit(invoices=[invoice], deposited_on=today())
+    correct_references(invoice=invoice, order_number="EJ-42")
+    invoice = reload_invoice(invoice)
+    assert (invoice.order_number, invoice.siret, invoice.deposited_on) == ("EJ-42", hospital.siret, today())
 
 
 @pytest.mark.parametrize(
@@ -108,12 +160,18 @@ def test_accountant_answers_for_an_unknown_sector_completes_and_downloads_togeth
     details = {"sector": "public", "siret": "26810001300013", "billing_email": "compta@ch.invalid"}
     client.post(reverse("invoice:customer", args=[organisation.pk]), details)
     assert reload_invoice(invoices[0]).siret == details["siret"]
-    assert not zipfile.ZipFile(io.BytesIO(client.get(f"{url}?zip").content)).namelist()
+    batch = {"download": "", "invoices": [invoice.pk for invoice in invoices]}
+    assert "Chorus Pro rejetterait ce lot" in client.post(url, batch).text
     set_finance_settings(siret="73282932000074")
     assert "Compléter les documents" in client.get(url).text
     assert "ompléter" not in client.post(url, {"complete": ""}, follow=True).text
-    archive = zipfile.ZipFile(io.BytesIO(client.get(f"{url}?zip").content))
-    assert [archive.read(f"{row.number}.pdf") for row in invoices] == list(map(get_invoice_pdf, invoices))
+    stored = list(map(get_invoice_pdf, invoices))
+    archive = zipfile.ZipFile(io.BytesIO(client.post(url, batch).content))
+    assert archive.namelist() == [f"{invoice.number}.pdf" for invoice in invoices]
+    assert b">A1<" in PdfReader(archive.open(archive.namelist()[0])).attachments["factur-x.xml"][0]
+    plain = client.get(reverse("invoice:pdf", args=[invoices[0].pk]), {"variant": "plain"}).content
+    assert not PdfReader(io.BytesIO(plain)).attachments
+    assert list(map(get_invoice_pdf, invoices)) == stored and Invoice.objects.to_deposit().count() == 2
     former = invoices[0].files.first()
     response = client.get(reverse("invoice:pdf", args=[invoices[0].pk]), {"version": former.pk})
     assert response.content == former.read()

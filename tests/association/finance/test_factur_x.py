@@ -2,6 +2,7 @@
 
 import io
 from decimal import Decimal
+from functools import cache
 from pathlib import Path
 
 import facturx
@@ -12,6 +13,7 @@ from saxonche import PySaxonProcessor
 
 from association.finance.card.models import Checkout
 from association.finance.documents import render_invoice
+from association.finance.factur_x import Variant
 from association.finance.models import Payment
 from association.finance.rules import Source, VatRegime
 from association.finance.services.invoices import Customer, issue_credit_note
@@ -22,10 +24,11 @@ from tests.factories import OrganisationFactory, PersonFactory
 pytestmark = pytest.mark.django_db
 
 RULES_FOLDER = Path(facturx.__file__).parent / "xsd_and_schematron"
-RULE_FILES = (
-    "facturx-en16931/FACTUR-X_EN16931.xslt",
-    "cii-schematron-fr-ctc/BR-FR-Flux2-Schematron-CII.xslt",
-)
+RULE_FILES = {
+    "en16931": "facturx-en16931/FACTUR-X_EN16931.xslt",
+    "extended": "facturx-extended/FACTUR-X_EXTENDED.xslt",
+    "reform": "cii-schematron-fr-ctc/BR-FR-Flux2-Schematron-CII.xslt",
+}
 SVRL = "{http://purl.oclc.org/dsdl/svrl}"
 
 
@@ -34,9 +37,13 @@ def find_broken_rules():
     """Compile the official EN 16931 and French rules, and return a function that lists what an XML breaks."""
     saxon = PySaxonProcessor(license=False)
     compiler = saxon.new_xslt30_processor()
-    rule_sets = [compiler.compile_stylesheet(stylesheet_file=str(RULES_FOLDER / name)) for name in RULE_FILES]
 
-    def find(xml):
+    @cache
+    def compile_rules(name):
+        return compiler.compile_stylesheet(stylesheet_file=str(RULES_FOLDER / RULE_FILES[name]))
+
+    def find(xml, names=("en16931", "reform")):
+        rule_sets = map(compile_rules, names)
         node = saxon.parse_xml(xml_text=xml.decode())
         reports = [etree.fromstring(rules.transform_to_string(xdm_node=node).encode()) for rules in rule_sets]
         assert all(report.find(f"{SVRL}fired-rule") is not None for report in reports)
@@ -49,8 +56,9 @@ def find_broken_rules():
     return find
 
 
-def extract_xml(invoice):
-    return facturx.get_xml_from_pdf(render_invoice(invoice), check_xsd=False, check_schematron=False)[1]
+def extract_xml(invoice, variant=Variant.PLATFORM):
+    document = render_invoice(invoice, variant)
+    return facturx.get_xml_from_pdf(document, check_xsd=False, check_schematron=False)[1]
 
 
 def make_customer(kind):
@@ -128,10 +136,10 @@ def test_rules_reject_an_unreachable_buyer_and_a_wrong_total(find_broken_rules):
 
 
 def read_xml(document):
-    """Validate the embedded XML against the EN 16931 schema, and return a function that reads an XPath."""
+    """Validate the embedded XML against its schema, and return a function that reads an XPath."""
     assert document.count(b"%PDF-") == 1
     _, xml = facturx.get_xml_from_pdf(document, check_xsd=False, check_schematron=False)
-    assert facturx.xml_check_xsd(xml, "factur-x", "en16931")
+    assert facturx.xml_check_xsd(xml, "factur-x")
     root = etree.fromstring(xml)
     return lambda path: root.xpath(f"string(//ram:{path})", namespaces=root.nsmap)
 
@@ -181,3 +189,46 @@ def test_credit_note_names_its_invoice():
     assert (value("TypeCode"), value("DuePayableAmount")) == ("381", "30.00")
     assert value("InvoiceReferencedDocument/*") == invoice.number
     assert invoice.number in parse_pdf(document).words
+
+
+def make_hospital_call(regime=VatRegime.OUT_OF_SCOPE):
+    set_finance_settings(siret="73282932000074", vat_number="FR44732829320")
+    references = {"siret": "26810001300013", "service_code": "DAF_2", "order_number": "EJ-12"}
+    customer = Customer("Centre hospitalier", "1 rue Haute\n81000 Albi", **references)
+    return make_invoice(900, customer=customer, source=Source.DUES, vat_regime=regime)
+
+
+def test_portal_gets_its_own_billing_mode_and_sirets(find_broken_rules):
+    invoice = make_hospital_call()
+    credit_note = issue_credit_note(invoice=invoice, amount=Decimal(30), reason="Remise", send=False)
+    for document, type_code in ((invoice, "380"), (credit_note, "381")):
+        value = read_xml(render_invoice(document, Variant.CHORUS_PRO))
+        legal_id = "ram:SpecifiedLegalOrganization/ram:ID[@schemeID='0009']"
+        assert value("GuidelineSpecifiedDocumentContextParameter/*") == "urn:cen.eu:en16931:2017"
+        assert value("BusinessProcessSpecifiedDocumentContextParameter/*") == "A1"
+        assert value(f"SellerTradeParty/{legal_id}") == "73282932000074"
+        assert value(f"BuyerTradeParty/{legal_id}") == "26810001300013"
+        assert (value("BuyerReference"), value("BuyerOrderReferencedDocument/*")) == ("DAF_2", "EJ-12")
+        assert value("TypeCode") == type_code
+        assert value("SpecifiedTradeSettlementPaymentMeans/ram:TypeCode") == "30"
+        assert find_broken_rules(extract_xml(document, Variant.CHORUS_PRO), ["en16931"]) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("regime", [VatRegime.OUT_OF_SCOPE, VatRegime.EXEMPT, VatRegime.FULL])
+def test_platform_gets_the_service_code_beside_the_siret(find_broken_rules, regime):
+    invoice = make_hospital_call(regime)
+    for document in (invoice, issue_credit_note(invoice=invoice, reason="Erreur", send=False)):
+        value = read_xml(render_invoice(document))
+        assert value("BuyerTradeParty/ram:GlobalID[@schemeID='0224']") == "DAF_2"
+        assert value("BuyerTradeParty/ram:GlobalID[@schemeID='0009']") == "26810001300013"
+        assert value("BuyerTradeParty/ram:SpecifiedLegalOrganization/ram:ID") == "268100013"
+        assert find_broken_rules(extract_xml(document), ["extended", "reform"]) == []
+
+
+def test_plain_pdf_has_the_same_words_and_no_data():
+    invoice = make_hospital_call()
+    plain = render_invoice(invoice, Variant.PLAIN)
+    assert b"factur-x" not in plain.lower() and not PdfReader(io.BytesIO(plain)).attachments
+    assert b"pdfaid:part" not in plain
+    assert parse_pdf(plain).words == parse_pdf(render_invoice(invoice)).words

@@ -39,7 +39,7 @@ def hospital():
 
 
 def correct(invoice, **references):
-    defaults = {"siret": SIRET, "service_code": "", "order_number": "", "deposited_on": None}
+    defaults = {"siret": SIRET, "service_code": "", "order_number": ""}
     correct_references(invoice=invoice, **defaults | references)
 
 

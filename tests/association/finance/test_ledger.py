@@ -17,7 +17,8 @@ from association.finance.services.deletion import delete_invoices
 from association.finance.services.invoices import Customer, issue_credit_note, reverse_write_off, write_off
 from association.finance.services.numbering import take_number
 from association.finance.services.payments import allocate_payment, cancel_payment, refund_payment
-from association.finance.services.sending import get_invoices_to_remind, resend_invoice, send_reminder
+from association.finance.services.reminders import send_reminders
+from association.finance.services.sending import resend_invoice
 from association.merging.services.merging import merge
 from association.merging.services.undoing import get_undo_blockers
 from cms.core.dated import today
@@ -138,18 +139,18 @@ def test_reminder_goes_to_the_current_address_and_not_twice():
     clinic = OrganisationFactory(email="")
     invoice = make_invoice(organisation=clinic, on=DAY)
     with pytest.raises(BusinessRuleError, match="comment payer"):
-        send_reminder(invoice=invoice)
+        send_reminders(invoices=[invoice])
     set_finance_settings()
     with pytest.raises(BusinessRuleError, match="Aucune adresse"):
-        send_reminder(invoice=invoice)
+        send_reminders(invoices=[invoice])
     clinic.email = "accueil@clinique.invalid"
     clinic.save()
-    send_reminder(invoice=invoice)
+    send_reminders(invoices=[invoice])
     message = Message.objects.get()
     assert (message.address, message.attachments.count()) == (clinic.email, 1)
     assert IBAN in message.text
     with pytest.raises(BusinessRuleError, match="entre deux relances"):
-        send_reminder(invoice=invoice)
+        send_reminders(invoices=[invoice])
 
 
 def test_corrected_address_receives_the_invoice_and_its_credit_note():
@@ -187,13 +188,6 @@ def test_merge_cannot_be_undone_once_a_moved_invoice_is_paid():
     assert get_undo_blockers(done) == []
     pay(invoice)
     assert "relie les comptes" in get_undo_blockers(done)[0]
-
-
-def test_customer_with_a_credit_is_not_reminded_in_bulk():
-    make_invoice(on=DAY)
-    assert len(get_invoices_to_remind()) == 1
-    pay(make_invoice(), amount=150)
-    assert get_invoices_to_remind() == []
 
 
 def test_bank_line_whose_payment_was_cancelled_is_no_longer_a_sure_match():

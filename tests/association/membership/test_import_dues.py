@@ -15,7 +15,8 @@ from association.finance.journal.closing import get_open_items
 from association.finance.models import Invoice, Payment
 from association.finance.services.files import get_invoice_pdf
 from association.finance.services.payments import cancel_payment
-from association.finance.services.sending import get_invoices_to_remind, resend_invoice, send_reminder
+from association.finance.services.reminders import get_invoices_to_remind, send_reminders
+from association.finance.services.sending import resend_invoice
 from association.membership.dues.imports import DueResource, describe_imported_dues, suggest_year
 from association.membership.dues.rules import DueAccount, ImportedDue, compare_imported_due
 from association.membership.dues.services import dues
@@ -192,7 +193,7 @@ def test_imported_call_is_never_handed_out_as_an_invoice(clinic):
     set_finance_settings()
     run_import("memberships", line(clinic, **{"Appelée le": "15/01/2026", "À payer avant le": "31/03/2026"}))
     invoice = Invoice.objects.get()
-    send_reminder(invoice=invoice)
+    send_reminders(invoices=[invoice])
     resend_invoice(invoice=invoice)
     assert Message.objects.count() == 2 and not Attachment.objects.exists()
     for message in Message.objects.all():

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import BankLine, Invoice, Payment
+from association.finance.services.chorus_pro import record_deposit
 from association.finance.services.invoices import Customer, write_off
 from association.organisations.models import Organisation
 from cms.core.dated import today
@@ -11,10 +12,11 @@ from tests.association.finance.factories import make_invoice, pay
 
 
 def populate(canary):
-    """Create, for a member, an overdue invoice, a written-off one and an overpaid one; and bank lines."""
+    """Create, for a member, overdue, written-off, deposited and overpaid invoices; and bank lines."""
     customer = Customer(f"{canary} client", organisation=Organisation.objects.members().first())
     make_invoice(customer=customer, subject="En retard", on=today() - timedelta(days=90))
     write_off(invoice=make_invoice(customer=customer, subject="Perdue"), reason="Liquidation")
+    record_deposit(invoices=[make_invoice(customer=customer, subject="Déposée")], deposited_on=today())
     pay(make_invoice(customer=customer), amount=150, reference="Trop-perçu")
     for is_ignored in (False, True):
         BankLine.objects.create(booked_on=today(), amount=100, label=f"VIR {canary}", is_ignored=is_ignored)
@@ -33,6 +35,7 @@ URL_PARAMETERS = {
     ("/admin/invoice/", "pk"): get_late_invoice_pk,
     ("/admin/invoice/client/", "pk"): lambda: Organisation.objects.members().first().pk,
     ("/admin/customer_chooser/", "pk"): lambda: Organisation.objects.members().first().pk,
+    ("/admin/invoice/rejet/", "pk"): lambda: Invoice.objects.get(subject="Déposée").pk,
     ("/admin/invoice/retablir/", "pk"): lambda: Invoice.objects.get(subject="Perdue").pk,
     ("/admin/payment/", "pk"): get_payment_pk,
     ("/paiement/facture/", "token"): lambda: InvoiceLink(Invoice.objects.get(subject="En retard")).token,

@@ -1,0 +1,155 @@
+"""Services that remind customers of overdue invoices, and say which reminders would be unfair."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+
+from association.finance.bank import rules as bank_rules
+from association.finance.bank.services import match_lines
+from association.finance.models import BankLine, FinanceSettings, Invoice, Payment
+from association.finance.recipients import get_invoice_recipient
+from association.finance.rules import InvoiceState
+from association.finance.services.invoices import lock_invoices
+from association.finance.services.sending import NO_ADDRESS, check_payment_instructions, queue_invoice_email
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.french import format_count
+from cms.reminders import can_remind
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+@dataclass(frozen=True)
+class Reminder:
+    """An overdue invoice, as the person who sends reminders must see it.
+
+    Attributes:
+        email: The address that would be written to, or "".
+        doubt: Why the customer may be unable to pay, or may have paid. The user decides.
+        refusal: Why it cannot be reminded today.
+    """
+
+    invoice: Invoice
+    email: str
+    doubt: str
+    refusal: str
+
+
+def prepare_reminders(invoices: Sequence[Invoice]) -> list[Reminder]:
+    """Describe overdue invoices with what Chorus Pro, the bank and the customer's account know of them."""
+    settings = FinanceSettings.current()
+    to_deposit = set(Invoice.objects.to_deposit().values_list("pk", flat=True))
+    transfer_days = _get_pending_transfer_days()
+    in_credit = {payment.customer_key for payment in Payment.objects.unallocated()}
+    reminders = []
+    for invoice, email in zip(invoices, _get_emails(invoices), strict=True):
+        doubts = []
+        if day := transfer_days.get(invoice.pk):
+            doubts.append(f"Un paiement du {day:%d/%m/%Y} attend dans le rapprochement bancaire.")
+        if invoice.pk in to_deposit and invoice.rejected_on:
+            doubts.append(f"Rejet sur Chorus Pro : « {invoice.rejection_reason} ».")
+        elif invoice.pk in to_deposit:
+            doubts.append("Pas encore de dépôt sur Chorus Pro.")
+        if invoice.customer_key in in_credit:
+            doubts.append("Ce client a un trop-perçu, à affecter ou à rembourser.")
+        refusal = get_refusal(_check_delay, invoice, today(), settings) if email else NO_ADDRESS
+        reminders.append(Reminder(invoice, email, " ".join(doubts), refusal))
+    return reminders
+
+
+def _get_emails(invoices: Sequence[Invoice]) -> list[str]:
+    """Return the address of each invoice, or "". Each customer is looked up once."""
+    emails: dict[tuple, str] = {}
+    keys = [(invoice.organisation_id, invoice.person_id, invoice.email) for invoice in invoices]
+    for invoice, key in zip(invoices, keys, strict=True):
+        if key not in emails:
+            recipient = get_invoice_recipient(invoice)
+            emails[key] = recipient.address if recipient else ""
+    return [emails[key] for key in keys]
+
+
+def _get_pending_transfer_days() -> dict[int, date]:
+    """Return, by primary key of invoice, the day of a credit that is not reconciled and probably pays it."""
+    lines = list(BankLine.objects.credits().pending().order_by("booked_on", "pk"))
+    days = {}
+    for line, match in zip(lines, match_lines(lines), strict=True):
+        for candidate in _get_likely_invoices(line, match):
+            days[candidate.pk] = line.booked_on
+    return days
+
+
+def _get_likely_invoices(line: BankLine, match: bank_rules.Match) -> list[bank_rules.Candidate]:
+    """Return the proposed invoices whose number or customer a credit names. An equal amount is not enough."""
+    if not match.suggestions or any(candidate.is_payment for candidate in match.suggestions[0]):
+        return []
+    if match.is_exact or match.has_number:
+        return list(match.suggestions[0])
+    words = bank_rules.get_words(line.label)
+    likely = []
+    for suggestion in match.suggestions:
+        has_amount = bank_rules.get_total(suggestion) == line.remainder
+        for candidate in suggestion:
+            is_similar = has_amount and candidate.count_shared_words(words) > 0
+            if not candidate.is_payment and (is_similar or candidate.is_named_in(words)):
+                likely.append(candidate)
+    return likely
+
+
+@transaction.atomic
+def send_reminders(*, invoices: Iterable[Invoice], on: date | None = None, user: User | None = None) -> int:
+    """E-mail each debtor one reminder of its overdue invoices, and return the number of e-mails.
+
+    An invoice that has an address of its own is reminded there, and does not reveal the others.
+
+    Raises:
+        BusinessRuleError: The network has not said how to pay, or an invoice is not overdue, was reminded too
+            recently or has no address. Nothing is then sent.
+    """
+    on = on or today()
+    settings = FinanceSettings.current()
+    check_payment_instructions()
+    keys = [invoice.pk for invoice in lock_invoices(invoices)]
+    rows = Invoice.objects.with_balance(on).filter(pk__in=keys).select_related("organisation", "person")
+    locked = list(rows.order_by("due_on", "pk"))
+    by_debtor: dict[tuple, list[Invoice]] = {}
+    for invoice, email in zip(locked, _get_emails(locked), strict=True):
+        check_late(invoice)
+        _check_delay(invoice, on, settings)
+        if not email:
+            raise BusinessRuleError(f"{invoice.number} : {NO_ADDRESS}")
+        by_debtor.setdefault((invoice.customer_key, email.casefold()), []).append(invoice)
+    for debts in by_debtor.values():
+        template = "reminder" if len(debts) == 1 else "grouped_reminder"
+        queue_invoice_email(debts, kind="reminder", template=template)
+    for invoice in locked:
+        audit.record(invoice, "finance.remind", user=user, changes={"reminded_on": [invoice.reminded_on, on]})
+    Invoice.objects.filter(pk__in=keys).update(reminded_on=on)
+    return len(by_debtor)
+
+
+def get_invoices_to_remind() -> list[Invoice]:
+    """Return the overdue invoices that have had no recent reminder, the oldest first."""
+    settings = FinanceSettings.current()
+    late = Invoice.objects.late().order_by("due_on", "pk")
+    return [invoice for invoice in late if not get_refusal(_check_delay, invoice, today(), settings)]
+
+
+def check_late(invoice: Invoice) -> None:
+    """Raise BusinessRuleError unless an invoice is overdue."""
+    if invoice.state != InvoiceState.LATE:
+        raise BusinessRuleError(f"« {invoice} » n’est pas en retard.")
+
+
+def _check_delay(invoice: Invoice, on: date, settings: FinanceSettings) -> None:
+    if not can_remind(invoice.reminded_on, on, min_days=max(settings.reminder_days, 1)):
+        raise BusinessRuleError(
+            f"Une relance a été envoyée le {invoice.reminded_on:%d/%m/%Y} : le délai entre deux relances est "
+            f"de {format_count(settings.reminder_days, 'jour')}."
+        )
