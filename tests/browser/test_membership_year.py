@@ -37,13 +37,12 @@ def test_year_of_dues_from_the_call_to_the_write_off(open_page_as_role, clinic, 
     page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     main = page.locator("main")
     page.goto("/admin/due/annee/")
-    act(page, "Préparer l’année")
-    expect(main).to_contain_text("2 cotisations préparées")
-    page.get_by_role("link", name="Appeler les cotisations").click()
-    expect(main).to_contain_text("anne@clinique.invalid")
     assert_accessible(page)
     page.get_by_label("IBAN du réseau").fill(IBAN)
-    page.get_by_role("button", name="Appeler les cotisations").click()
+    page.get_by_role("button", name="Continuer vers l’aperçu").click()
+    expect(main).to_contain_text("anne@clinique.invalid")
+    assert_accessible(page)
+    page.get_by_role("button", name="Envoyer les appels").click()
     expect(main).to_contain_text("2 cotisations appelées. 2 e-mails non envoyés")
 
     # The clinic has paid a part, and the board waives 250 euros.
@@ -57,7 +56,7 @@ def test_year_of_dues_from_the_call_to_the_write_off(open_page_as_role, clinic, 
     # The hospital is reminded, and in the end its dues are written off.
     late = hospital.dues.get().invoice
     Invoice.objects.filter(pk=late.pk).update(issued_on=today - timedelta(2), due_on=today - timedelta(1))
-    page.goto("/admin/due/annee/")
+    page.goto("/admin/due/")
     assert_accessible(page)
     act(page, "Relancer")
     expect(page.locator("main form").get_by_role("button", name="Relancer")).to_have_count(0)

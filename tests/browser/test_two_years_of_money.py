@@ -16,6 +16,7 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from association.finance.models import Invoice
+from association.membership.models import College
 from association.organisations.models import Organisation
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
@@ -155,23 +156,28 @@ def import_members(desk):
 
 
 def set_rates(desk):
-    brackets = {"bracket_field": "Nb de lits", "brackets": "300 : 800"}
-    for rate in (
-        {"college": "Hôpitaux", "amount": "500"} | brackets,
-        {"college": "Cliniques", "amount": "350"},
-    ):
-        desk.open("duesrate:add")
-        desk.fill(year="2027", decision="AG du 12 juin 2026", **rate)
-        desk.press("Enregistrer")
+    hospitals = College.objects.get(name__startswith="Hôpitaux").pk
+    clinics = College.objects.get(name__startswith="Cliniques").pk
+    desk.open("due:rates", 2027)
+    desk.page.locator(f"details:has(#id_brackets_{hospitals}) summary").click()
+    rates = {
+        f"amount_{hospitals}": "500",
+        f"bracket_field_{hospitals}": "Nb de lits",
+        f"brackets_{hospitals}": "300 : 800",
+        f"amount_{clinics}": "350",
+    }
+    desk.fill(decision="AG du 12 juin 2026", **rates)
+    desk.press("Enregistrer sans appeler")
 
 
-def call_dues(desk, year):
-    desk.open("due:year", year)
-    desk.follow("Préparer l’année")
-    desk.press("Préparer l’année")
-    desk.follow("Appeler les cotisations")
-    desk.sees("5 cotisations appelées, 2 350,00 € en tout", "compta@dax.invalid", "2 adhérents à compléter")
-    desk.press("Appeler les cotisations")
+def call_dues(desk, year, **fields):
+    desk.open("due:rates", year)
+    desk.fill(**fields)
+    desk.press("Continuer vers l’aperçu")
+    desk.sees("compta@dax.invalid", "à compléter")
+    for checkbox in desk.page.locator("[name=dues]").all():
+        checkbox.check()
+    desk.press("Envoyer les appels")
     desk.sees("5 cotisations appelées.")
 
 
@@ -288,11 +294,7 @@ def test_closed_year_stays_the_same_through_the_next_one(on, create_staff_user):
     invoice_sponsor(desk)
 
     desk = on("2027-12-10", secretary)
-    desk.open("due:year", 2028)
-    desk.follow("Reprendre les montants")
-    desk.fill(decision="AG du 11 juin 2027")
-    desk.press("Reprendre les montants")
-    call_dues(desk, 2028)
+    call_dues(desk, 2028, decision="AG du 11 juin 2027")
 
     desk = on("2028-01-17", accountant)
     exported, journal = export_and_close(desk, 2027, debtors="4 750,00")

@@ -17,6 +17,7 @@ from association.membership.backoffice.requirements import (
 )
 from association.membership.confirmations.rules import ConfirmationProgress
 from association.membership.dues.rules import DueState
+from association.membership.dues.services.years import get_members_missed_by_call
 from association.membership.models import ChangeProposal, Confirmation, Due, Membership
 from association.membership.rules.lifecycle import Status
 from association.organisations.models import Organisation
@@ -109,6 +110,17 @@ def dues_to_call_panel(user: User) -> dashboard.DashboardPanel:
     return build_list_panel("Cotisations à appeler", waiting, "due:index", state=DueState.TO_CALL)
 
 
+@dashboard.register(permission="membership.manage_due")
+@dashboard.until_changed
+def members_missed_by_call_panel() -> dashboard.DashboardPanel:
+    missed = get_members_missed_by_call()
+    lines = [
+        (f"{member}, {year}", reverse("due:rates", args=[year])) for year, member in missed[:MAX_PANEL_ITEMS]
+    ]
+    url = lines[0][1] if lines else ""
+    return dashboard.DashboardPanel("Adhérents sans appel de cotisation", len(missed), url, lines)
+
+
 @dashboard.register(permission="membership.settle_confirmation")
 def requested_people_changes_panel(user: User) -> dashboard.DashboardPanel:
     pending = Confirmation.objects.exclude(remarks="").filter(settled_at=None).select_related("organisation")
@@ -150,7 +162,7 @@ dashboard.register_quick_link(
 dashboard.register_quick_link(
     "Adhésions", "membership:index", icon="group", permission="membership.change_membership"
 )
-dashboard.register_quick_link("Cotisations", "due:board", icon="tag", permission="membership.manage_due")
+dashboard.register_quick_link("Cotisations", "due:index", icon="tag", permission="membership.manage_due")
 dashboard.register_quick_link(
     "Organisations", "organisation:index", icon="home", permission="organisations.change_organisation"
 )

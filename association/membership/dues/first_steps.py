@@ -1,16 +1,15 @@
-"""The setup checklist step in which a new network sets the rates of its dues."""
+"""The setup checklist step in which a new network calls its first dues."""
 
-from association.membership.models import DuesRate
+from association.membership.models import Due
 from cms.backoffice import first_steps
 
 
 @first_steps.register(
-    "Fixer les tarifs des cotisations",
-    "duesrate:index",
-    rank=35,
-    permission="membership.add_duesrate",
-    description="Un montant, ou des tranches, par collège et par année. Ils servent "
-    "aux appels de cotisation et à l’import.",
+    "Appeler les cotisations",
+    "due:call",
+    rank=60,
+    permission="membership.manage_due",
+    description="Fixez le tarif de chaque collège, puis vérifiez les appels avant de les envoyer.",
 )
-def has_dues_rates() -> bool:
-    return DuesRate.objects.exists()
+def has_called_dues() -> bool:
+    return Due.objects.exclude(invoice=None).exists()

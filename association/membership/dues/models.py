@@ -189,6 +189,12 @@ class Due(models.Model):
         return round_to_cents(self.outstanding_sum)
 
     @property
+    def awaits_order_number(self) -> bool:
+        """Whether the member requires an order number, and has not given that of the due's year."""
+        organisation = self.membership.organisation
+        return organisation.requires_order_number and not organisation.get_order_number(self.year)
+
+    @property
     def transferred_to(self) -> Organisation | None:
         """The organisation that was invoiced for the balance when it absorbed the member, if any."""
         if self.invoice and self.invoice.organisation_id != self.membership.organisation_id:

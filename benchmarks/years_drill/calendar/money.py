@@ -29,16 +29,11 @@ def set_up_invoicing(drill: Drill) -> None:
 
 def call_dues(drill: Drill) -> None:
     """Set this year's rates, then call the dues of every member."""
-    for college in College.objects.filter(in_use=True).order_by("pk"):
-        take_step(drill, set_rate, college)
+    colleges = College.objects.filter(in_use=True).order_by("pk")
+    rates = {f"amount_{college.pk}": drill.random.randrange(200, 900, 25) for college in colleges}
     secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
-    secretary.submit(url("due:prepare", drill.today.year))
+    secretary.submit(url("due:rates", drill.today.year), rates)
     secretary.submit(url("due:call_all", drill.today.year))
-
-
-def set_rate(drill: Drill, college: College) -> None:
-    rate = {"year": drill.today.year, "college": college, "amount": drill.random.randrange(200, 900, 25)}
-    drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR).submit(url("duesrate:add"), rate)
 
 
 def invoice_sponsor(drill: Drill) -> None:

@@ -12,7 +12,7 @@ from PIL import Image
 from playwright.sync_api import Page, sync_playwright
 
 from association.governance.models import Body, Meeting
-from association.membership.models import Due, Membership
+from association.membership.models import Membership
 from cms.site.pages.models import NewsPage
 from newsletter.issues.models import Newsletter
 from training.catalogue.models import Course
@@ -34,7 +34,7 @@ def get_back_office_urls() -> dict[str, str]:
         "news": reverse("wagtailadmin_pages:edit", args=[news.pk]),
         "newsletter": reverse("newsletter:inspect", args=[Newsletter.objects.earliest("pk").pk]),
         "membership": Membership.objects.earliest("pk").get_backoffice_url(),
-        "dues": reverse("due:year", args=[Due.objects.latest("year").year]),
+        "dues": reverse("due:index"),
         "meeting": reverse("meeting:inspect", args=[assembly.pk]),
         "console": reverse("console:console", args=[assembly.pk]),
         "course": reverse("course:inspect", args=[Course.objects.earliest("pk").pk]),

@@ -10,8 +10,9 @@ from hypothesis import strategies as st
 
 from association.custom_fields.models import CustomField
 from association.custom_fields.services import delete_field
+from association.membership.dues.backoffice.call_forms import RatesForm
 from association.membership.dues.rules import find_bracket, parse_brackets
-from association.membership.dues.services import dues
+from association.membership.dues.services import dues, years
 from association.membership.models import Due, DuesRate
 from cms.core.errors import BusinessRuleError
 from tests import factories
@@ -78,27 +79,29 @@ def test_call_states_the_number_of_the_last_preparation_and_skips_unknown_number
     growing.organisation.custom_values[rate.bracket_field.key] = "400"
     growing.organisation.save()
     dues.prepare_dues(year=YEAR)
-    dues.call_all(year=YEAR)
+    years.call_all(year=YEAR)
     assert dict(Due.objects.values_list("membership", "amount")) == {small.pk: 300, growing.pk: 900}
     assert "Lits : 400 (tranche : 400 et plus)" in growing.dues.get().invoice.lines.get().description
 
 
-def test_previews_name_the_member_whose_number_is_unknown(rate, admin_client):
+def test_preview_names_the_member_whose_number_is_unknown(rate, admin_client):
     add_member(rate, "80")
     url = add_member(rate, "", display_name="Clinique muette").organisation.get_backoffice_url()
     link = f'<a href="{url}">« Clinique muette »</a>'
     dues.prepare_dues(year=YEAR)
-    for name in ("due:prepare", "due:call_all"):
-        page = get_html(admin_client.get(reverse(name, args=[YEAR])))
-        assert f"ni d’appel, faute de « Lits » : {link}" in page
-    assert f"Sans cotisation pour {YEAR}&nbsp;: {link}." in get_html(
-        admin_client.get(reverse("due:year", args=[YEAR]))
-    )
+    page = get_html(admin_client.get(reverse("due:call_all", args=[YEAR])))
+    assert f"ni d’appel, faute de « Lits » : {link}" in page
 
 
-def test_brackets_are_copied_to_the_next_year(rate):
-    (copy,) = dues.copy_rates(year=YEAR + 1, decision=AG)
-    assert copy.describe_amounts() == rate.describe_amounts()
+def test_grid_offers_the_brackets_of_the_year_before_and_checks_them(rate):
+    options = {"year": YEAR + 1, "user": factories.UserFactory()}
+    data = RatesForm(**options).initial | {"decision": AG}
+    form = RatesForm(data, **options)
+    assert form.is_valid()
+    [copy] = form.cleaned_data["rates"]
+    assert (copy.year, copy.describe_amounts()) == (YEAR + 1, rate.describe_amounts())
+    name = f"brackets_{rate.college_id}"
+    assert "illisible" in RatesForm(data | {name: "beaucoup"}, **options).errors[name][0]
 
 
 def test_field_of_a_rate_cannot_be_deleted(rate):

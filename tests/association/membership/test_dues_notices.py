@@ -18,7 +18,7 @@ from tests.cms.backoffice.helpers import get_html
 pytestmark = pytest.mark.django_db
 
 
-def test_closing_and_board_name_the_dues_that_were_never_called(admin_client):
+def test_closing_names_the_dues_that_were_never_called(admin_client):
     year = today().year - 1
     due = create_prepared_due(year=year)
     for other in (year - 1, year + 1):
@@ -28,14 +28,12 @@ def test_closing_and_board_name_the_dues_that_were_never_called(admin_client):
         page = get_html(admin_client.get(reverse(name))).replace("&amp;", "&")
         assert f'<a href="{url}">2 cotisations à appeler pour {year - 1}, {year} : 150,00 €' in page
     assert len(admin_client.get(url).context_data["object_list"]) == 2
-    board = get_html(admin_client.get(reverse("due:year", args=[year])))
-    assert f"1 cotisation à appeler pour {year} : 120,00 €" in board
     close_year(year=year)
     page = get_html(admin_client.get(reverse("finance_closing")))
     assert "Reste à faire" not in page and "compte dans l’exercice ouvert" in page
 
 
-def test_previews_name_the_members_that_paid_less_last_year(admin_client):
+def test_preview_names_the_members_that_paid_less_last_year(admin_client):
     college = factories.CollegeFactory()
     exempt = create_prepared_due(
         college=college, organisation=factories.OrganisationFactory(display_name="A & <b>")
@@ -45,10 +43,10 @@ def test_previews_name_the_members_that_paid_less_last_year(admin_client):
     dues.exempt_due(due=exempt, reason="Usagers")
     dues.reduce_due(due=reduced, amount=Decimal(50), reason="Travaux")
     create_rate(college, year=2027)
-    page = get_html(admin_client.get(reverse("due:prepare", args=[2027])))
+    dues.prepare_dues(year=2027)
+    page = get_html(admin_client.get(reverse("due:call_all", args=[2027])))
     assert "« A &amp; &lt;b&gt; » (0,00 €)</a>" in page and "(50,00 €)</a>" in page
     assert "(120,00 €)</a>" not in page
-    dues.prepare_dues(year=2027)
     dues.exempt_due(due=exempt.membership.dues.get(year=2027), reason="Usagers")
     page = get_html(admin_client.get(reverse("due:call_all", args=[2027])))
     assert reduced.membership.dues.get(year=2027).get_backoffice_url() in page

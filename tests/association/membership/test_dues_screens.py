@@ -1,14 +1,18 @@
 """Tests of the back-office dues screens: overview, actions and detail page."""
 
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
 from django.urls import reverse
 
+from association.finance.models import Invoice
+from association.membership.dues.backoffice.call_forms import RatesForm
 from association.membership.dues.rules import DueState
+from association.membership.dues.services import dues
 from association.membership.models import Due, DuesRate, DuesSettings, Membership
 from cms.backoffice.roles import Role
+from cms.core.french import euros
 from cms.mail.bounce_reports import BounceKind
 from cms.mail.message_queue import message_queue
 from cms.mail.models import Message
@@ -36,54 +40,85 @@ def on(slug, due):
     return reverse(f"due:{slug}", args=[due.pk])
 
 
-def test_list_leads_to_the_year_that_remains_to_be_called(backoffice_client):
+def test_first_call_takes_two_forms_on_a_site_without_settings(admin_client):
     this_year = factories.today().year
+    college = factories.CollegeFactory()
+    for name, email in (("Clinique A", "a@essai.invalid"), ("Clinique B", "")):
+        factories.create_member(
+            factories.OrganisationFactory(display_name=name, email=email), college=college
+        )
+    url = admin_client.get(reverse("due:call")).url
+    assert url == reverse("due:rates", args=[this_year])
+    errors = admin_client.post(url).context["form"].errors
+    assert set(errors) == {f"amount_{college.pk}", "decision", "name", "address", "siret", "iban"}
 
-    def get_target():
-        buttons = backoffice_client.get(reverse("due:index")).context["view"].header_buttons
-        return next(button.url for button in buttons if button.label == "Appeler les cotisations")
+    rates = {f"amount_{college.pk}": "1250,50", "decision": AG}
+    seller = {"name": "Onco Essai", "address": "1 rue Neuve", "siret": "732 829 320 00074", "iban": IBAN}
+    refused = admin_client.post(url, rates | seller | {"siret": "732829320", "iban": "FR76 0000"})
+    assert set(refused.context["form"].errors) == {"siret", "iban"}
+    assert not DuesRate.objects.exists()
+    preview = admin_client.post(url, rates | seller, follow=True)
+    for expected in ("2 appels prêts, 2 501,00 €", "a@essai.invalid", "1 adhérent sans adresse"):
+        assert expected in get_html(preview), expected
+    assert not admin_client.get(url).context["form"].seller_fields
 
-    assert get_target() == reverse("due:year", args=[this_year])
-    create_called_due(year=this_year)
-    assert get_target() == reverse("due:year", args=[this_year + 1])
-    assert "fixez les tarifs" in get_html(
-        backoffice_client.get(reverse("due:call_all", args=[this_year + 1]))
-    )
-    create_prepared_due(year=this_year)
-    assert get_target() == reverse("due:year", args=[this_year])
+    url = reverse("due:call_all", args=[this_year])
+    data = {"dues": preview.context["form"]["dues"].value(), "opening": "Merci de votre fidélité."}
+    assert "ne peut pas précéder" in admin_client.post(url, data | {"due_on": "2020-01-01"}).text
+    data["due_on"] = "2100-01-01"
+    assert "2 cotisations appelées. Un e-mail" in get_html(admin_client.post(url, data, follow=True))
+    text = Message.objects.get(address="a@essai.invalid").text
+    assert IBAN in text and "Merci de votre fidélité." in text
+    printed = Due.objects.first().invoice.seller
+    assert (printed["name"], printed["siret"]) == ("Onco Essai", "73282932000074")
+    assert "n’est à appeler" in admin_client.post(url, data, follow=True).text
 
 
-def test_yearly_workflow_from_previous_rates_to_calls(backoffice_client):
-    set_finance_settings()
-    college = factories.CollegeFactory(name="Établissements d’essai")
-    create_rate(college, "1250.00", YEAR - 1)
-    organisation = factories.OrganisationFactory(display_name="Clinique A", email="a@essai.invalid")
-    factories.create_member(organisation=organisation, college=college)
-    factories.create_member(
-        organisation=factories.OrganisationFactory(display_name="Clinique B"), college=college
-    )
-    create_rate(factories.CollegeFactory(), "10.00", YEAR - 1)
-    response = backoffice_client.post(year("copy_rates"), {"decision": AG}, follow=True)
-    assert f"2 montants repris pour {YEAR}." in get_html(response)
-    assert DuesRate.objects.get(year=YEAR, college=college).amount == Decimal("1250.00")
-    preview = get_html(backoffice_client.get(year("prepare")))
-    for expected in ("Clinique A", "Clinique B", "2 à 1 250,00 €, soit 2 500,00 €", "Rien ne part encore"):
-        assert expected in preview, expected
-    assert "2 cotisations préparées" in get_html(backoffice_client.post(year("prepare"), follow=True))
-    preview = get_html(backoffice_client.get(year("call_all")))
-    assert "a@essai.invalid" in preview
-    assert "sans adresse" in preview
-    assert "2 adhérents à compléter" in preview and "exige le SIRET du réseau" in preview
-    response = backoffice_client.post(year("call_all"), {"due_on": "2100-01-01"}, follow=True)
-    assert "2 cotisations appelées. Un e-mail non envoyé" in get_html(response)
-    assert Message.objects.count() == 1
-    second_response = backoffice_client.post(year("call_all"), {"due_on": "2100-01-01"})
-    assert f"Les cotisations de {YEAR} sont toutes appelées" in get_html(second_response)
+def test_network_details_are_asked_only_of_those_who_may_set_them(create_staff_user):
+    form = RatesForm(year=YEAR, user=create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
+    assert form.seller_field_names == ["siret", "iban", "how_to_pay"]
+    assert "son adresse" in form.seller_refusal
+
+
+def test_rates_are_saved_without_calling_and_waiting_dues_follow_them(backoffice_client):
+    college = factories.CollegeFactory()
+    factories.create_member(college=college)
+    data = {f"amount_{college.pk}": "100", "decision": AG, "save_only": "1"}
+    backoffice_client.post(year("rates"), data)
+    assert DuesRate.objects.get().amount == 100
+    assert not Due.objects.exists()
+    dues.prepare_dues(year=YEAR)
+    backoffice_client.post(year("rates"), data | {f"amount_{college.pk}": "80"})
+    assert DuesRate.objects.get().amount == Due.objects.get().amount == 80
+
+
+def test_call_that_lacks_the_order_number_of_its_year_is_set_apart(backoffice_client):
+    def create_due(number, order_year):
+        organisation = factories.OrganisationFactory(
+            requires_order_number=True, order_number=number, order_year=order_year, service_code="DAF-7"
+        )
+        return create_prepared_due(organisation=organisation)
+
+    outdated = create_due("EJ-ANCIEN", YEAR - 1)
+    ready = create_due("EJ-0042", YEAR)
+    page = backoffice_client.get(year("call_all"))
+    assert "EJ-0042" in page.text and "DAF-7" in page.text and "EJ-ANCIEN" not in page.text
+    assert [row.due for row in page.context["held_rows"]] == [outdated]
+    assert page.context["ticked"] == [ready]
+    for due, numbers in ((ready, ["EJ-0042"]), (outdated, ["EJ-0042", ""])):
+        backoffice_client.post(year("call_all"), {"due_on": "2100-01-01", "dues": [due.pk]})
+        assert [invoice.order_number for invoice in Invoice.objects.order_by("pk")] == numbers
+
+
+def test_exemption_from_the_preview_returns_to_it(backoffice_client):
+    url = f"{on('exonerer', create_prepared_due())}?next={year('call_all')}"
+    assert url in backoffice_client.get(year("call_all")).text
+    assert backoffice_client.post(url, {"reason": "Usagers"}).url == year("call_all")
 
 
 def test_due_added_after_preview_requires_new_preview(backoffice_client):
-    create_prepared_due()
     data = {
+        "dues": [create_prepared_due().pk],
         "due_on": "2100-01-01",
         "preview_hash": backoffice_client.get(year("call_all")).context["preview_hash"],
     }
@@ -93,45 +128,30 @@ def test_due_added_after_preview_requires_new_preview(backoffice_client):
     assert not Due.objects.exclude(invoice=None).exists()
     assert f'name="preview_hash" value="{response.context["preview_hash"]}"' in response.text
     backoffice_client.post(year("call_all"), data | {"preview_hash": response.context["preview_hash"]})
-    assert Due.objects.exclude(invoice=None).count() == 2
+    assert Due.objects.exclude(invoice=None).count() == 1
 
 
-def test_yearly_actions_explain_why_nothing_was_done(backoffice_client):
-    """Regression: a past deadline showed « Il n’y a plus rien à appeler » although dues remained to call."""
-    set_finance_settings()
-    assert "préparez d’abord l’année" in get_html(
-        backoffice_client.post(year("call_all"), {"due_on": "2100-01-01"})
-    )
-    assert "le réseau n’a pas d’adhérent" in get_html(backoffice_client.post(year("prepare")))
-    college = factories.CollegeFactory(name="Établissements d’essai")
-    factories.create_member(college=college)
-    assert "aucun montant n’est fixé pour « Établissements d’essai »" in get_html(
-        backoffice_client.post(year("prepare"))
-    )
-    assert f"aucun n’est fixé pour {YEAR - 1}" in get_html(
-        backoffice_client.post(year("copy_rates"), {"decision": AG})
-    )
-    create_prepared_due(), create_prepared_due()
-    refused = get_html(backoffice_client.post(year("call_all"), {"due_on": "2020-01-01"}))
-    assert refused.count("L’échéance ne peut pas précéder") == 1
-    assert "1 adhérent sans adresse" not in refused
-    assert "2 adhérents sans adresse e-mail : ajoutez celle d’un représentant" in refused
-    assert not Due.objects.exclude(invoice=None).exists()
+def test_list_opens_on_this_year_unpaid_first_under_its_bar(backoffice_client):
+    today = factories.today()
+    create_called_due(year=today.year - 1)
+    college = factories.CollegeFactory()
+    paid, pending = (create_called_due(college=college, year=today.year) for _ in range(2))
+    past = today - timedelta(days=1)
+    late = create_called_due(college=college, year=today.year, on=past, due_on=past)
+    pay(paid.invoice)
+    pay(late.invoice, amount=20)
 
-
-def test_overview_and_export_total_per_college(backoffice_client):
-    first = factories.CollegeFactory(name="Collège A")
-    second = factories.CollegeFactory(name="Collège B")
-    pay(create_called_due(college=first).invoice, amount=20)
-    create_called_due(college=first, due_on=date(2026, 1, 31))
-    create_prepared_due(college=second, amount="0.00")
-    page = get_html(backoffice_client.get(year("year")))
-    for expected in ("Collège A", "Collège B", "240,00 €", "220,00 €", "1 cotisation en retard"):
-        assert expected in page, expected
-    lines = backoffice_client.get(year("year"), {"export": "csv"}).content.decode("utf-8-sig").splitlines()
-    assert lines[0] == "Collège;Adhérents;Dû;Reçu;Reste dû;dont en retard;Réduit ou perdu"
-    assert "Collège A;2;240,00;20,00;220,00;120,00;0,00" in lines
-    assert lines[-1] == "Total;3;240,00;20,00;220,00;120,00;0,00"
+    page = backoffice_client.get(reverse("due:index"))
+    assert list(page.context["object_list"]) == [late, pending, paid]
+    assert "Relancer les retards" in page.text
+    view = page.context["view"]
+    bar = view.get_summary_bar()
+    assert bar.title.endswith(euros(Decimal(360)))
+    assert [part.figure for part in bar.parts] == [euros(Decimal(amount)) for amount in (140, 120, 100)]
+    listed = [list(backoffice_client.get(part.url).context["object_list"]) for part in bar.parts]
+    assert listed == [[late, paid], [pending], [late]]
+    [chip] = view.active_filters
+    assert len(backoffice_client.get(chip.removed_filter_url).context["object_list"]) == 4
 
 
 def test_the_list_is_filtered_and_exported_with_its_totals(backoffice_client):
@@ -168,13 +188,13 @@ def test_staff_call_reduce_exempt_and_lift_exemption_of_one_due(backoffice_clien
 
 
 @pytest.mark.parametrize(("data", "amount"), [({}, 365), ({"pro_rata": "on"}, 306)])
-def test_newcomer_is_pointed_out_and_prorated_on_request(backoffice_client, data, amount):
+def test_newcomer_is_prorated_on_request(backoffice_client, data, amount):
     college = factories.CollegeFactory()
     create_rate(college, "365.00")
     factories.create_member(college=college)
     Membership.objects.update(active_from=date(YEAR, 3, 1))
-    assert "ou 306,00 € au prorata" in get_html(backoffice_client.get(year("prepare")))
-    backoffice_client.post(year("prepare"), data)
+    set_finance_settings()
+    backoffice_client.post(year("rates"), data | {f"amount_{college.pk}": "365", "decision": AG})
     assert reload_due(Due.objects.get()).outstanding == amount
 
 
@@ -204,9 +224,13 @@ def test_balance_on_membership_page_requires_dues_permission(staff_client, role,
 
 
 def test_dashboard_shows_uncalled_dues(backoffice_client):
-    create_prepared_due()
+    this_year = factories.today().year
+    college = create_called_due(year=this_year).college
+    create_prepared_due(college=college, year=this_year)
+    newcomer = factories.create_member(college=college)
     page = get_html(backoffice_client.get(reverse("wagtailadmin_home")))
     assert "Cotisations à appeler" in page
+    assert "Adhérents sans appel de cotisation" in page and f"{newcomer}, {this_year}" in page
 
 
 def test_unpaid_filter_lists_called_dues_with_a_balance(backoffice_client):
@@ -220,13 +244,13 @@ def test_unpaid_filter_lists_called_dues_with_a_balance(backoffice_client):
     assert set(listed) == {unpaid, partly_paid}
 
 
-def test_call_screen_asks_for_the_iban_while_no_way_to_pay_is_known(backoffice_client):
-    create_prepared_due(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
-    url = year("call_all")
+def test_call_of_one_due_asks_for_the_iban_while_no_way_to_pay_is_known(backoffice_client):
+    due = create_prepared_due(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
+    url = on("appeler", due)
     data = {"due_on": "01/01/2099"}
     assert "iban" not in backoffice_client.get(url).context["form"].fields
     set_finance_settings(iban="")
-    assert "pas indiqué comment payer" in get_html(backoffice_client.post(url, data))
+    assert "Indiquez comment payer" in get_html(backoffice_client.post(url, data))
     assert "IBAN n’est pas valide" in get_html(backoffice_client.post(url, data | {"iban": "FR76 0000"}))
     backoffice_client.post(url, data | {"iban": IBAN})
     assert IBAN in Message.objects.get(address="contact@essai.invalid").text

@@ -10,7 +10,7 @@ from django_tasks_db.models import DBTaskResult
 from association.finance.models import Invoice, InvoiceFile, Payment
 from association.finance.services.invoices import write_off
 from association.membership.dues.rules import DueState
-from association.membership.dues.services import dues
+from association.membership.dues.services import dues, years
 from association.membership.models import Due, DuesRate
 from association.membership.services import memberships
 from cms.core.errors import BusinessRuleError
@@ -26,24 +26,31 @@ from tests.association.membership.dues_factories import (
     reload_due,
 )
 from tests.association.membership.test_proposals_services import make_representative
+from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
 
 pytestmark = pytest.mark.django_db
 
 
-def test_previous_rates_are_copied_under_current_decision():
-    first = factories.CollegeFactory()
-    second = factories.CollegeFactory()
-    create_rate(first, "250.50", 2025)
-    create_rate(second, "0.00", 2025)
-    create_rate(second, "10.00", 2026)
-    copied_rates = dues.copy_rates(year=2026, decision=AG)
-    assert [(row.college, row.amount, row.decision) for row in copied_rates] == [
-        (first, Decimal("250.50"), AG)
-    ]
-    assert DuesRate.objects.get(college=second, year=2026).amount == Decimal("10.00")
-    with pytest.raises(BusinessRuleError, match="2026 a déjà un montant pour chaque collège"):
-        dues.copy_rates(year=2026, decision=AG)
+def test_year_to_call_is_the_one_that_has_members_left():
+    year = timezone.localdate().year
+    college = factories.CollegeFactory()
+    create_called_due(college=college, year=year, on=timezone.localdate())
+    assert (years.get_year_to_call(), years.get_members_missed_by_call()) == (year, [])
+    free = create_rate(factories.CollegeFactory(), "0.00", year).college
+    newcomer = factories.create_member(college=college)
+    factories.create_member(college=free)
+    assert (years.get_year_to_call(), years.get_members_missed_by_call()) == (year, [(year, newcomer)])
+
+    advance_clock(date(year + 1, 1, 10) - timezone.localdate())
+    assert years.get_year_to_call() == year + 1
+    create_rate(college, year=year + 1)
+    create_rate(free, "0.00", year + 1)
+    dues.prepare_dues(year=year + 1)
+    years.call_all(year=year + 1)
+    assert (years.get_year_to_call(), years.get_members_missed_by_call()) == (year, [(year, newcomer)])
+    dues.call_member_dues(membership=newcomer, year=year)
+    assert (years.get_year_to_call(), years.get_members_missed_by_call()) == (year + 1, [])
 
 
 def test_preview_lists_amounts_and_saves_nothing():
@@ -66,8 +73,7 @@ def test_preparing_again_adds_only_new_members():
     create_rate(college)
     factories.create_member(college=college)
     dues.prepare_dues(year=2026)
-    with pytest.raises(BusinessRuleError, match="tout est déjà prêt"):
-        dues.prepare_dues(year=2026)
+    assert dues.prepare_dues(year=2026).new_count == 0
     factories.create_member(college=college)
     assert dues.prepare_dues(year=2026).new_count == 1
     assert Due.objects.count() == 2
@@ -193,10 +199,10 @@ def test_membership_ending_on_1_january_owes_nothing_for_that_year():
 
 
 def test_large_call_leaves_its_files_and_emails_to_the_worker(monkeypatch):
-    monkeypatch.setattr(dues, "MAX_IMMEDIATE_CALLS", 1)
+    monkeypatch.setattr(years, "MAX_IMMEDIATE_CALLS", 1)
     create_prepared_due(organisation=factories.OrganisationFactory(billing_email="compta@essai.invalid"))
     create_prepared_due()
-    assert dues.call_all(year=2026) == dues.CallResult(called_count=2, email_count=1, errors="")
+    assert years.call_all(year=2026) == years.CallResult(called_count=2, email_count=1, errors="")
     assert not Message.objects.exists() and not InvoiceFile.objects.exists()
     for row in [*DBTaskResult.objects.filter(task_path__endswith="send_invoice")] * 2:
         row.task.call(*row.args_kwargs["args"])
@@ -207,7 +213,7 @@ def test_call_requires_payment_instructions():
     due = create_prepared_due(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
     set_finance_settings(iban="")
     with pytest.raises(BusinessRuleError, match="comment payer"):
-        dues.call_all(year=2026)
+        years.call_all(year=2026)
     with pytest.raises(BusinessRuleError, match="comment payer"):
         dues.call_due(due=due, send=False)
     assert not Message.objects.exists()

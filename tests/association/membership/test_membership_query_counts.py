@@ -66,14 +66,14 @@ def test_membership_pages_stay_within_query_budget(backoffice_client, members):
         *(f"/admin/{name}/?on=01/01/2026" for name in ("membership", "organisation")),
         *(reverse(name) for name in ("members_by_territory", "members_uncovered")),
         reverse("confirmationcampaign:add"),
-        reverse("due:prepare", args=[YEAR]),
+        reverse("due:rates", args=[YEAR]),
     )
     dues.prepare_dues(year=YEAR)
     opens(reverse("due:call_all", args=[YEAR]))
     set_finance_settings()
     for due in Due.objects.all():
         dues.call_due(due=due, send=False)
-    opens(reverse("due:year", args=[YEAR]), reverse("due:index"))
+    opens(reverse("due:rates", args=[YEAR]), reverse("due:index"))
 
     confirmation_campaign = confirmations.open_campaign(year=YEAR, deadline=deadline)
     Confirmation.objects.update(asked_on=today() - timedelta(days=20))

@@ -60,7 +60,7 @@ REPORTS = [
     reverse_lazy("members_uncovered"),
 ]
 #: Views whose query string takes search terms, a page number or a choice, but no date.
-OTHERS = ["/admin/declarations/", reverse_lazy("due:year", args=[2026])]
+OTHERS = ["/admin/declarations/", reverse_lazy("due:rates", args=[2026])]
 
 
 @pytest.fixture

@@ -26,8 +26,8 @@ IN_ORDER = [
     "Indiquer le SIRET du réseau",
     "Créer les collèges",
     "Ajouter les textes fondateurs",
-    "Fixer les tarifs des cotisations",
     "Importer vos adhérents",
+    "Appeler les cotisations",
     "Inviter les représentants",
     "Définir les droits de publication",
     "Importer votre site WordPress, ou publier une actualité",
@@ -90,7 +90,7 @@ def test_network_identity_and_region_are_set_on_one_page(first):
 def test_steps_about_money_are_left_out_without_billing(first, disable_modules):
     disable_modules(Module.BILLING)
     titles = {status.step.title for status in first.get("/admin/").context["steps"]}
-    assert set(IN_ORDER) - titles == {"Indiquer le SIRET du réseau", "Fixer les tarifs des cotisations"}
+    assert set(IN_ORDER) - titles == {"Indiquer le SIRET du réseau", "Appeler les cotisations"}
 
 
 def test_network_administrator_gets_the_checklist_without_being_a_superuser(create_staff_user):

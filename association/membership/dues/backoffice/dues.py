@@ -1,32 +1,36 @@
-"""Back-office list and detail pages for dues and rates. The yearly summary is in dues_year.py."""
+"""Back-office list and detail pages for dues and rates. The call of a whole year is in call.py."""
+
+from collections import defaultdict
+from decimal import Decimal
 
 import django_filters
+from django.db.models import Case, Max, QuerySet, When
+from django.http import QueryDict
 from django.urls import path, reverse
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.finance.backoffice.actions import RecordPaymentView, RemindView
-from association.finance.backoffice.invoices import origin_finders
+from association.finance.backoffice.invoices import get_reminder_url, origin_finders
 from association.finance.models import Invoice
 from association.finance.rules import Source
-from association.membership.dues.backoffice import dues_actions, dues_year
+from association.membership.dues.backoffice import call, dues_actions
 from association.membership.dues.rules import DueState
 from association.membership.dues.services.arrears import get_voting_right
-from association.membership.dues.services.dues import get_dues_to_call
 from association.membership.models import College, Due, DuesRate
 from association.organisations.backoffice.filters import get_used_departments
 from association.organisations.models import Organisation
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link_to_record, tone_by
+from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, Tone, link_to_record, tone_by
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import Notice, RecordInspectView, build_action_button
-from cms.backoffice.views.listing import RecordIndexView
+from cms.backoffice.views.listing import BarPart, RecordIndexView, SummaryBar
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import ZERO_EUROS, euros
+from cms.core.french import ZERO_EUROS, euros, format_list, round_to_cents
 
 
 class DueInspectView(RecordInspectView):
@@ -136,6 +140,7 @@ class DueFilterSet(WagtailFilterSet):
         field_name="membership__organisation__department",
         queryset=get_used_departments,
     )
+    received = checkbox_filter("Avec paiement", "filter_received")
 
     class Meta:
         model = Due
@@ -144,23 +149,83 @@ class DueFilterSet(WagtailFilterSet):
     def filter_unpaid(self, queryset, name, value):
         return queryset.filter(pk__in=Due.objects.owed().order_by().values("pk")) if value else queryset
 
+    def filter_received(self, queryset, name, value):
+        return queryset.filter(paid_sum__gt=0) if value else queryset
 
-def get_year_to_call() -> int:
-    """Return the current year or, once all its dues are called, the next one."""
-    year = today().year
-    is_called = Due.objects.filter(year=year).exists() and not get_dues_to_call(year).exists()
-    return year + 1 if is_called else year
+
+#: The filters that choose the dues of the bar. Its parts then set the others.
+BAR_FILTERS = ("year", "college", "department")
 
 
 class DueIndexView(RecordIndexView):
+    def setup(self, request, *args, **kwargs):
+        """Open on this year or, until it has dues, on the last one that has. Any parameter prevents it."""
+        if not request.GET:
+            year = Due.objects.filter(year__lte=today().year).aggregate(last=Max("year"))["last"]
+            request.GET = QueryDict(f"year={year}" if year else "")
+        super().setup(request, *args, **kwargs)
+
+    @property
+    def active_filters(self):
+        """The filters in force. Removing the last one leaves an empty search, which lists every year."""
+        return [
+            chip._replace(removed_filter_url=f"{self.index_url}?q=")
+            if chip.removed_filter_url == self.index_url
+            else chip
+            for chip in super().active_filters
+        ]
+
     @property
     def header_buttons(self):
-        board = HeaderButton("Tableau de l’année", url=reverse("due:board"), icon_name="table")
-        buttons = [*super().header_buttons, board]
+        buttons = []
         if self.user_has_permission("manage"):
-            url = reverse("due:year", args=[get_year_to_call()])
-            buttons.append(HeaderButton("Appeler les cotisations", url=url, icon_name="mail"))
-        return buttons
+            buttons.append(
+                HeaderButton(
+                    "Appeler les cotisations", url=reverse("due:call"), icon_name="mail", priority=10
+                )
+            )
+        can_remind = self.request.user.has_perm("finance.manage_invoice")
+        if can_remind and (url := get_reminder_url(Source.DUES)):
+            buttons.append(HeaderButton("Relancer les retards", url=url, icon_name="mail", priority=20))
+        return [*buttons, *super().header_buttons]
+
+    def get_bar_dues(self) -> QuerySet[Due]:
+        dues = Due.objects.with_balance()
+        for name in BAR_FILTERS:
+            dues = self.filters.filters[name].filter(dues, self.filters.form.cleaned_data[name])
+        return dues
+
+    def get_summary_bar(self) -> SummaryBar | None:
+        if self.filter_errors or not self.filters.is_valid():
+            return None
+        rows = (
+            self.get_bar_dues().order_by().values_list("pk", "year", "state", "paid_sum", "outstanding_sum")
+        )
+        years = set()
+        paid = ZERO_EUROS
+        outstanding: dict[str, Decimal] = defaultdict(Decimal)
+        for _, year, state, paid_sum, outstanding_sum in rows:
+            years.add(str(year))
+            paid += round_to_cents(paid_sum)
+            outstanding[state] += round_to_cents(outstanding_sum)
+        if not years:
+            return None
+        pending = outstanding[DueState.CALLED] + outstanding[DueState.PARTLY]
+        late = outstanding[DueState.LATE]
+        parts = [
+            self.build_bar_part("Payé", paid, Tone.SUCCESS, received=["yes"]),
+            self.build_bar_part("Attendu", pending, Tone.WARNING, state=[DueState.CALLED, DueState.PARTLY]),
+            self.build_bar_part("En retard", late, Tone.DANGER, state=[DueState.LATE]),
+        ]
+        if to_call := outstanding[DueState.TO_CALL]:
+            parts.append(self.build_bar_part("À appeler", to_call, Tone.INFO, state=[DueState.TO_CALL]))
+        return SummaryBar(f"Appelé pour {format_list(sorted(years))} : {euros(paid + pending + late)}", parts)
+
+    def build_bar_part(self, label: str, amount: Decimal, tone: Tone, **filters: list[str]) -> BarPart:
+        query = {name: self.request.GET.getlist(name) for name in BAR_FILTERS} | filters
+        url = reverse("due:index", query=query)
+        is_current = all(self.request.GET.getlist(name) == values for name, values in filters.items())
+        return BarPart(label, euros(amount), int(amount * 100), url, tone, is_current)
 
     def export_rows(self, queryset):
         """Yield the rows of the list, followed by a row of totals."""
@@ -191,7 +256,7 @@ class DueViewSet(RecordViewSet):
     search_fields = ("membership__organisation__search_text",)
     search_numbers = (Number.stored_in("invoice__number"),)
     search_order = 90
-    ordering = ("-year", "membership__organisation__search_text", "pk")
+    ordering = ("urgency", "-year", "membership__organisation__search_text", "pk")
     transitions = dues_actions.DUE_ACTION_VIEWS
     form_fields = []
     list_display = [
@@ -228,28 +293,40 @@ class DueViewSet(RecordViewSet):
 
     def get_queryset(self, request):
         dues = Due.objects.with_balance().select_related("membership__organisation", "college", "invoice")
-        return with_email_state(dues, "invoice")
+        # Late dues come first, then the other unpaid ones, then those that are settled.
+        urgency = Case(When(outstanding_sum__lte=0, then=2), When(due_on__lt=today(), then=0), default=1)
+        return with_email_state(dues.alias(urgency=urgency), "invoice")
 
     def get_urlpatterns(self):
         view = self.construct_view
         return [
             *super().get_urlpatterns(),
-            path("annee/", view(dues_year.CurrentDuesYearView), name="board"),
-            path("annee/<int:year>/", view(dues_year.DuesYearSummaryView), name="year"),
-            path("annee/<int:year>/montants/", view(dues_year.CopyRatesView), name="copy_rates"),
-            path("annee/<int:year>/preparer/", view(dues_year.PrepareDuesView), name="prepare"),
-            path("annee/<int:year>/appeler/", view(dues_year.CallAllView), name="call_all"),
+            path("annee/", view(call.YearToCallView), name="call"),
+            path("annee/<int:year>/", view(call.RatesView), name="rates"),
+            path("annee/<int:year>/appeler/", view(call.CallAllView), name="call_all"),
         ]
 
 
+class DuesRateIndexView(RecordIndexView):
+    @property
+    def header_buttons(self):
+        if not self.request.user.has_perm("membership.manage_due"):
+            return []
+        return [HeaderButton("Fixer les tarifs", url=reverse("due:call"), icon_name="edit")]
+
+
 class DuesRateViewSet(RecordViewSet):
+    """The rates of all years, to read. They are set in the grid of `call.RatesView`."""
+
     model = DuesRate
     icon = "list-ol"
-    add_label = "Fixer un montant"
+    add_enabled = False
+    edit_enabled = False
+    index_view_class = DuesRateIndexView
     select_related = ("college", "bracket_field")
     ordering = ("-year", "college__order", "pk")
     list_filter = ["year", "college"]
-    panels = ["year", "college", "amount", "bracket_field", "brackets", "decision"]
+    form_fields = []
     list_display = [
         "college",
         Column("year", label="Année", sort_key="year"),

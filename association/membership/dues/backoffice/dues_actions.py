@@ -3,11 +3,15 @@
 from datetime import date, timedelta
 
 from django import forms
+from django.db import transaction
 from django.utils import timezone
+from wagtail.admin.utils import get_valid_next_url_from_request
 
 from association.finance.backoffice.actions import ReasonForm, amount_field
-from association.finance.backoffice.customers import get_billing_warnings, get_seller_warnings
-from association.finance.models import FinanceSettings, clean_iban
+from association.finance.backoffice.customers import get_billing_warnings
+from association.finance.backoffice.seller import SellerDetailsForm
+from association.finance.models import FinanceSettings
+from association.finance.services.seller import complete_seller
 from association.membership.dues.services import dues
 from association.membership.representatives.services import get_billing_addresses
 from cms.backoffice.fields import DatePickerField
@@ -23,10 +27,6 @@ class ReductionForm(ReasonForm):
     field_order = ["amount"]
 
 
-class ProRataForm(forms.Form):
-    pro_rata = forms.BooleanField(label="Réduire au prorata de la durée d’adhésion", required=False)
-
-
 def get_default_payment_deadline() -> date:
     return timezone.localdate() + timedelta(days=FinanceSettings.current().dues_payment_days)
 
@@ -35,51 +35,19 @@ class DeadlineForm(forms.Form):
     due_on = DatePickerField("À payer au plus tard le", initial=get_default_payment_deadline)
 
 
-class CallDueForm(DeadlineForm):
+class CallDueForm(SellerDetailsForm, DeadlineForm):
     without_email = forms.BooleanField(
         label="Ne pas envoyer d’e-mail", required=False, help_text="Par exemple, si l’adhérent a déjà payé."
-    )
-
-    def clean(self):
-        self.cleaned_data["send"] = not self.cleaned_data.pop("without_email")
-
-
-class PaymentInstructionsMixin:
-    """A mixin for views that request payment. It asks for the IBAN while no way to pay is known."""
-
-    def get_form(self, form_class=None):
-        form = super().get_form(form_class)
-        can_set = self.request.user.has_perm("finance.change_financesettings")
-        if can_set and not FinanceSettings.current().payment_instructions:
-            form.fields["iban"] = forms.CharField(
-                required=False,
-                label="IBAN du réseau",
-                help_text="Il est imprimé sur tous les appels. Pour un autre moyen de paiement, ouvrez les "
-                "réglages des factures.",
-            )
-        return form
-
-    def form_valid(self, form):
-        if iban := form.cleaned_data.pop("iban", ""):
-            try:
-                dues.set_iban(iban=clean_iban(iban), user=self.request.user)
-            except ValueError as error:
-                form.add_error("iban", str(error))
-                return self.form_invalid(form)
-        return super().form_valid(form)
-
-
-class DecisionForm(forms.Form):
-    decision = forms.CharField(
-        label="Décision",
-        max_length=200,
-        help_text="« Assemblée générale du 12 juin 2026, résolution n° 4 ».",
     )
 
 
 class DueTransitionView(TransitionView):
     permission_required = "manage"
     service_argument = "due"
+
+    def get_detail_url(self, record):
+        """Return to the preview of the call, if the user came from there."""
+        return get_valid_next_url_from_request(self.request) or super().get_detail_url(record)
 
     def describe_delivery(self, document: str) -> str:
         """Return a sentence that says where a document will be e-mailed, or that it must be printed."""
@@ -96,12 +64,11 @@ class DueTransitionView(TransitionView):
         return "La cotisation n’est pas encore appelée : aucun e-mail n’est envoyé. L’appel portera le motif."
 
 
-class CallDueView(PaymentInstructionsMixin, DueTransitionView):
+class CallDueView(DueTransitionView):
     slug = "appeler"
     label = "Envoyer l’appel"
     email_opening = "dues_call_opening"
     icon = "mail"
-    service = staticmethod(dues.call_due)
     guard = staticmethod(dues.check_to_call)
     form_class = CallDueForm
     is_primary = True
@@ -112,10 +79,24 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
         return [
             f"Montant demandé : {euros(self.object.outstanding)}.",
             self.describe_delivery("l’appel"),
-            *get_seller_warnings(),
             *get_billing_warnings(self.object.membership.organisation, self.object.year),
             *dues.describe_advance_call(self.object.year),
         ]
+
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"user": self.request.user}
+
+    def get_context_data(self, **kwargs):
+        context = super().get_context_data(**kwargs)
+        return context | {"missing_prerequisite": context["form"].seller_refusal}
+
+    @transaction.atomic
+    def perform(self, data):
+        user = self.request.user
+        complete_seller(values=data, user=user)
+        return dues.call_due(
+            due=self.object, due_on=data["due_on"], send=not data["without_email"], user=user
+        )
 
 
 class ReduceDueView(DueTransitionView):

@@ -7,22 +7,25 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from association.membership.dues.rules import DueState
-from association.membership.dues.services.dues import DuesPreparationPlan
+from association.membership.dues.services import years
+from association.membership.dues.services.dues import DuesPreparationPlan, get_dues_to_call
 from association.membership.models import Due, Membership
 from cms.backoffice.display import display_value, link_to_record
 from cms.core.french import euros, format_count
+
+MAX_NAMED_MEMBERS = 5
 
 
 def get_uncalled_work(dues: QuerySet[Due]) -> list[tuple[str, str]]:
     """Return one (sentence, URL of their list) about those of some dues that were never called, if any."""
     if not (uncalled := list(dues.in_state(DueState.TO_CALL))):
         return []
-    years = sorted({due.year for due in uncalled})
+    due_years = sorted({due.year for due in uncalled})
     sentence = (
-        f"{format_count(len(uncalled), 'cotisation')} à appeler pour {', '.join(map(str, years))} : "
+        f"{format_count(len(uncalled), 'cotisation')} à appeler pour {', '.join(map(str, due_years))} : "
         f"{euros(sum(due.outstanding for due in uncalled))}, hors du compte clients et des relances"
     )
-    return [(sentence, reverse("due:index", query={"state": DueState.TO_CALL, "year": years}))]
+    return [(sentence, reverse("due:index", query={"state": DueState.TO_CALL, "year": due_years}))]
 
 
 def link_to_members(memberships: Iterable[Membership]) -> str:
@@ -30,29 +33,57 @@ def link_to_members(memberships: Iterable[Membership]) -> str:
     return display_value([link_to_record(row.organisation, f"« {row} »") for row in memberships])
 
 
-def describe_former_reductions(year: int, memberships: Iterable[Membership] = ()) -> list[str]:
-    """Return a sentence about the members that paid less last year, and are about to be asked in full.
+def describe_progress(year: int) -> str:
+    """Return a sentence that says who is left to call in a year whose call has begun, or ""."""
+    if not years.is_called(year):
+        return ""
+    waiting = get_dues_to_call(year).select_related("membership__organisation")
+    members = [*(due.membership for due in waiting), *years.get_members_to_prepare(year)]
+    if not members:
+        return f"Toutes les cotisations de {year} sont appelées."
+    sentence = (
+        f"L’appel de {year} a déjà eu lieu. Il reste {format_count(len(members), 'adhérent')} à appeler"
+    )
+    if len(members) > MAX_NAMED_MEMBERS:
+        return f"{sentence}."
+    return format_html("{} : {}.", sentence, link_to_members(members))
 
-    Each name leads to this year's due, or to last year's until this one is prepared.
 
-    Args:
-        memberships: Those whose due is about to be prepared. The dues left to call are always looked at.
-    """
+def describe_former_reductions(year: int) -> list[str]:
+    """Return a sentence about the members that paid less last year, and are about to be asked in full."""
     coming = {due.membership_id: due for due in Due.objects.filter(year=year, reduction=0).to_call()}
     reduced = (
-        Due.objects.filter(year=year - 1, membership__in=[*coming, *(row.pk for row in memberships)])
+        Due.objects.filter(year=year - 1, membership__in=coming)
         .with_balance()
         .filter(~Q(reduction_reason="") | Q(credited_sum__gt=0))
     )
     links = [
-        link_to_record(coming.get(due.membership_id, due), f"« {due.membership} » ({euros(due.net_amount)})")
+        link_to_record(coming[due.membership_id], f"« {due.membership} » ({euros(due.net_amount)})")
         for due in reduced.select_related("membership__organisation")
     ]
     sentence = (
-        "Exonération ou réduction en {}, non reconduite : {}. Pour la reconduire, ouvrez la cotisation de {} "
-        "une fois préparée, avant de l’appeler."
+        "Exonération ou réduction en {}, non reconduite : {}. Pour la reconduire, cliquez sur « Réduire » ou "
+        "« Exonérer » dans sa ligne."
     )
-    return [format_html(sentence, str(year - 1), display_value(links), str(year))] if links else []
+    return [format_html(sentence, str(year - 1), display_value(links))] if links else []
+
+
+def describe_skipped_members(plan: DuesPreparationPlan) -> list[str]:
+    """Return French sentences about the members that a call would leave out, or ask an outdated amount."""
+    sentences = describe_missing_numbers(plan)
+    if plan.without_college:
+        members = link_to_members(plan.without_college)
+        sentences.append(format_html("Pas de cotisation ni d’appel, faute de collège : {}.", members))
+    if (
+        outdated := plan.new_count
+        + len(plan.changed)
+        + sum(len(row.members) for row in plan.colleges_without_rate)
+    ):
+        sentences.append(
+            f"{format_count(outdated, 'cotisation')} à ajouter ou à mettre à jour : revenez aux tarifs, puis "
+            "continuez."
+        )
+    return sentences
 
 
 def describe_missing_numbers(plan: DuesPreparationPlan) -> list[str]:
@@ -67,7 +98,7 @@ def describe_missing_numbers(plan: DuesPreparationPlan) -> list[str]:
         members.setdefault((outcome, name), []).append(membership)
     return [
         format_html(
-            "{}, faute de « {} » : {}. Complétez ce champ, puis préparez de nouveau l’année.",
+            "{}, faute de « {} » : {}. Complétez ce champ, puis revenez aux tarifs et continuez.",
             *key,
             link_to_members(memberships),
         )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -13,7 +12,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from association.finance.models import FinanceSettings, Invoice, InvoiceLine
+from association.finance.models import Invoice, InvoiceLine
 from association.finance.rules import Source
 from association.finance.services.invoices import (
     Customer,
@@ -24,22 +23,13 @@ from association.finance.services.invoices import (
 )
 from association.membership.dues.rules import DueState, Price, ProRata, prorate
 from association.membership.models import College, Due, DuesRate, Membership
-from association.membership.representatives.services import (
-    get_billing_addresses,
-)
 from cms.core import audit
-from cms.core.errors import BusinessRuleError, apply_to_each, get_refusal
-from cms.core.french import ZERO_EUROS, euros, format_count, format_list
+from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.french import ZERO_EUROS, euros
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
     from association.people.models import User
-
-
-#: The number of distinct error messages that a bulk action reports in full.
-MAX_REPORTED_ERRORS = 5
-#: Above this number of calls, the worker makes the PDFs and the e-mails.
-MAX_IMMEDIATE_CALLS = 20
 
 
 @dataclass
@@ -70,15 +60,6 @@ class DueChange:
 
 
 @dataclass(frozen=True)
-class CallResult:
-    """The numbers of dues called and of e-mails queued, and the error messages of the other dues."""
-
-    called_count: int
-    email_count: int
-    errors: str
-
-
-@dataclass(frozen=True)
 class AdmissionDues:
     """What a new member owes for the current year.
 
@@ -103,7 +84,6 @@ class DuesPreparationPlan:
     changed: list[DueChange]
     #: The memberships that have no college on the reference date.
     without_college: list[Membership]
-    existing_count: int
     #: Membership id → the sentence about its bracket.
     brackets: dict[int, str]
     #: The memberships whose rate has brackets and whose number is unknown, each with the name of that number.
@@ -129,48 +109,6 @@ class DuesPreparationPlan:
         return sum((college_total.total for college_total in self.colleges_with_rate), ZERO_EUROS)
 
 
-@transaction.atomic
-def copy_rates(*, year: int, decision: str, user: User | None = None) -> list[DuesRate]:
-    """Copy the previous year's rates to a year, for the colleges in use, and return the new rates.
-
-    A college that already has a rate for the year keeps it.
-
-    Args:
-        decision: The reference of the general assembly's decision for the new year.
-
-    Raises:
-        BusinessRuleError: There is no rate to copy.
-    """
-    colleges = list(College.objects.select_for_update(of=("self",)).filter(in_use=True))
-    colleges_with_rate = set(DuesRate.objects.filter(year=year).values_list("college", flat=True))
-    previous_rates = {rate.college_id: rate for rate in DuesRate.objects.filter(year=year - 1)}
-    new_rates = []
-    for college in colleges:
-        previous = previous_rates.get(college.pk)
-        if previous is None or college.pk in colleges_with_rate:
-            continue
-        rate = DuesRate(
-            college=college,
-            year=year,
-            amount=previous.amount,
-            bracket_field_id=previous.bracket_field_id,
-            brackets=previous.brackets,
-            decision=decision,
-        )
-        new_rates.append(rate)
-    if not new_rates:
-        if previous_rates:
-            reason = f"{year} a déjà un montant pour chaque collège"
-        else:
-            reason = f"aucun n’est fixé pour {year - 1}"
-        raise BusinessRuleError(f"Aucun montant à reprendre : {reason}.")
-    for rate in new_rates:
-        rate.save()
-        changes = {"amount": [None, rate.amount], "decision": [None, decision]}
-        audit.record(rate, "membership.copy_rates", user=user, changes=changes)
-    return new_rates
-
-
 def get_rates(year: int) -> dict[int, DuesRate]:
     """Return the rates of a year, by college id."""
     return {
@@ -178,13 +116,14 @@ def get_rates(year: int) -> dict[int, DuesRate]:
     }
 
 
-def _get_reference_day(year: int) -> date:
+def get_reference_day(year: int) -> date:
+    """Return the day of a year that is closest to today. Its members are those who owe the dues."""
     return min(max(timezone.localdate(), date(year, 1, 1)), date(year, 12, 31))
 
 
 def get_members_without_due(year: int) -> QuerySet[Membership]:
     """Return the members that have no due for a year, on the day of that year that is closest to today."""
-    members = Membership.objects.active(_get_reference_day(year)).exclude(dues__year=year)
+    members = Membership.objects.active(get_reference_day(year)).exclude(dues__year=year)
     return members.select_related("organisation").order_by("organisation__search_text", "pk")
 
 
@@ -195,7 +134,7 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
         on: The date on which members and their colleges are read. It defaults to the day of that year that is
             closest to today.
     """
-    on = on or _get_reference_day(year)
+    on = on or get_reference_day(year)
     rates = get_rates(year)
     members = Membership.objects.active(on).with_college(on).select_related("organisation")
     updatable_dues = {
@@ -206,7 +145,6 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
     by_price = defaultdict(list)
     without_college = []
     changed = []
-    existing_count = len(frozen_ids)
     brackets = {}
     without_number = {}
     for membership in members.order_by("organisation__search_text", "pk"):
@@ -216,8 +154,6 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
         due = updatable_dues.get(membership.pk)
         price = rate.get_price(membership.organisation) if rate else Price(amount=None)
         brackets[membership.pk] = price.bracket
-        if due:
-            existing_count += 1
         if rate and price.amount is None:
             without_number[membership] = str(rate.bracket_field)
         elif due:
@@ -232,9 +168,7 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
     for college in College.objects.order_by("order", "name"):
         keys = sorted((college_id, amount) for college_id, amount in by_price if college_id == college.pk)
         totals += [CollegeTotal(college, amount, by_price[college_id, amount]) for college_id, amount in keys]
-    return DuesPreparationPlan(
-        year, totals, changed, without_college, existing_count, brackets, without_number
-    )
+    return DuesPreparationPlan(year, totals, changed, without_college, brackets, without_number)
 
 
 @transaction.atomic
@@ -248,17 +182,12 @@ def prepare_dues(
 
     Args:
         pro_rata: Reduce the new dues of those who are members for only a part of the year.
-
-    Raises:
-        BusinessRuleError: There is nothing to create or update.
     """
-    _lock_preparation()
+    lock_preparation()
     # Lock the dues, so that a concurrent call or reduction either finishes before the amounts are
     # read or waits until the end.
     list(Due.objects.select_for_update(of=("self",)).filter(year=year).order_by("pk"))
     plan = plan_dues_preparation(year=year, on=on)
-    if not plan.new_count and not plan.changed:
-        raise BusinessRuleError(f"Rien à préparer pour {year} : {_explain_empty_plan(plan)}.")
     for group in plan.colleges_with_rate:
         for membership in group.members:
             due = Due.objects.create(
@@ -283,31 +212,9 @@ def prepare_dues(
     return plan
 
 
-def _explain_empty_plan(plan: DuesPreparationPlan) -> str:
-    reasons = [f"aucun montant n’est fixé pour « {group.college} »" for group in plan.colleges_without_rate]
-    reasons += [f"« {name} » manque pour « {member} »" for member, name in plan.without_number.items()]
-    if plan.without_college:
-        reasons.append(f"{format_count(len(plan.without_college), 'adhérent')} sans collège")
-    if plan.existing_count:
-        reasons.append(
-            "les cotisations des autres adhérents sont prêtes" if reasons else "tout est déjà prêt"
-        )
-    return format_list(reasons or ["le réseau n’a pas d’adhérent cette année-là"])
-
-
 def get_dues_to_call(year: int) -> QuerySet[Due]:
     """Return a year's dues that are waiting for their call."""
     return Due.objects.filter(year=year).to_call()
-
-
-@transaction.atomic
-def set_iban(*, iban: str, user: User | None = None) -> None:
-    """Save the IBAN that is printed on calls and reminders, and log the change."""
-    settings = FinanceSettings.objects.select_for_update().get(pk=FinanceSettings.load().pk)
-    changes = {"iban": [settings.iban, iban]}
-    settings.iban = iban
-    settings.save(update_fields=["iban"])
-    audit.record(settings, "wagtail.edit", user=user, changes=changes)
 
 
 @transaction.atomic
@@ -390,13 +297,13 @@ def prepare_member_due(*, membership: Membership, year: int, user: User | None =
     Raises:
         BusinessRuleError: The member has no college, or its amount is unknown.
     """
-    _lock_preparation()
+    lock_preparation()
     due = Due.objects.filter(membership=membership, year=year).first()
     if due:
         return lock_due(due)
     periods = membership.college_periods.all()
     # The period of a member that is admitted for a later date has not begun.
-    period = periods.active(_get_reference_day(year)).first() or periods.order_by("pk").last()
+    period = periods.active(get_reference_day(year)).first() or periods.order_by("pk").last()
     if period is None:
         raise BusinessRuleError(f"« {membership} » n’a pas de collège : sa cotisation est inconnue.")
     amount, bracket = _get_amount_and_bracket(period.college, membership.organisation, year)
@@ -469,43 +376,6 @@ def describe_advance_call(year: int) -> list[str]:
         f"1er janvier {year}."
     )
     return [sentence] if year > timezone.localdate().year else []
-
-
-def call_all(*, year: int, due_on: date | None = None, user: User | None = None) -> CallResult:
-    """Call all the dues of a year that are waiting for their call.
-
-    Each due has its own transaction, so one that was called in the meantime does not block the others.
-
-    Raises:
-        BusinessRuleError: No due was called. The message gives the reasons.
-    """
-    waiting = list(get_dues_to_call(year).select_related("membership__organisation"))
-    if not waiting:
-        if Due.objects.filter(year=year).exists():
-            raise BusinessRuleError(f"Les cotisations de {year} sont toutes appelées, payées ou exonérées.")
-        raise BusinessRuleError(f"Aucune cotisation n’est prête pour {year} : préparez d’abord l’année.")
-    reachable = get_billing_addresses(due.membership.organisation for due in waiting)
-    is_large = len(waiting) > MAX_IMMEDIATE_CALLS
-    called, errors = _apply_to_each(
-        waiting, lambda due: call_due(due=due, due_on=due_on, in_background=is_large, user=user)
-    )
-    emailed = [due for due in called if due.membership.organisation_id in reachable]
-    return CallResult(called_count=len(called), email_count=len(emailed), errors=errors)
-
-
-def _apply_to_each(dues: Iterable[Due], action: Callable[[Due], object]) -> tuple[list[Due], str]:
-    """Apply an action to each due. Return the dues that succeeded and the distinct errors of the others.
-
-    Raises:
-        BusinessRuleError: The action failed for every due.
-    """
-    outcome = apply_to_each(dues, action)
-    reasons = list(dict.fromkeys(reason for _, reason in outcome.refused))
-    if len(reasons) > MAX_REPORTED_ERRORS:
-        reasons[MAX_REPORTED_ERRORS:] = [f"De même pour {len(reasons) - MAX_REPORTED_ERRORS} autres."]
-    if not outcome.done:
-        raise BusinessRuleError(" ".join(reasons))
-    return outcome.done, " ".join(reasons)
 
 
 def get_pro_rata(due: Due) -> ProRata:
@@ -602,7 +472,7 @@ def _get_updatable_dues(year: int) -> QuerySet[Due]:
     return Due.objects.filter(year=year, invoice=None, reduction_reason="")
 
 
-def _lock_preparation() -> None:
+def lock_preparation() -> None:
     """Let only one transaction at a time set rates or create dues."""
     list(College.objects.select_for_update(of=("self",)).order_by("pk"))
 
