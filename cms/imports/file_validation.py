@@ -108,7 +108,7 @@ def check_file(
             )
         lines = len(content.splitlines()) if len(content) <= MAX_SMALL_FILE_BYTES["csv"] else inf
         return ValidatedFile("csv", lines * MAX_COLUMNS <= MAX_SMALL_FILE_CELLS)
-    check = _check_opendocument if kind == "ods" else _check_workbook
+    check = _check_opendocument if kind == "ods" else check_workbook
     return ValidatedFile(kind, read_with_limits(limits, lambda: check(content, limits)))
 
 
@@ -129,8 +129,8 @@ def _check_opendocument(content: bytes, limits: ResourceLimits) -> bool:
     return _is_small(extent, unzipped_size)
 
 
-def _check_workbook(content: bytes, limits: ResourceLimits) -> bool:
-    """Reject an invalid or oversized workbook. Return whether it is small."""
+def check_workbook(content: bytes, limits: ResourceLimits) -> bool:
+    """Reject an invalid or oversized workbook. Return whether it is small. Call it in read_with_limits()."""
     damaged = BusinessRuleError("Ce classeur .xlsx est endommagé ou incomplet : enregistrez-le à nouveau.")
     if not content.startswith(ZIP_SIGNATURE):
         raise BusinessRuleError("Ce fichier a l’extension .xlsx, mais n’est pas un classeur Excel.")

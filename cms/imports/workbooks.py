@@ -94,6 +94,16 @@ def iter_all_worksheet_rows(content: bytes) -> Iterator[list]:
         raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
 
 
+def read_tables(content: bytes) -> list[WorksheetRows]:
+    """Return the worksheets of `list_tables()` as stored: with their hidden rows, and no cell repeated."""
+    try:
+        workbook = _open_workbook(content)
+        worksheets = map(workbook.get_sheet_by_name, _find_tables(workbook))
+        return [WorksheetRows(worksheet.name, _iter_rows(worksheet)) for worksheet in worksheets]
+    except PARSE_ERRORS:
+        raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
+
+
 def _find_tables(workbook: CalamineWorkbook) -> list[str]:
     """Return the names of the visible worksheets that have several rows and columns, or else of the first."""
     visible = [

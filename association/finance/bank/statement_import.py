@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
-from datetime import timedelta
+from dataclasses import astuple, dataclass, replace
+from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
@@ -13,8 +13,8 @@ from association.finance.bank import returns, rules
 from association.finance.bank.models import BankLine
 from association.finance.bank.rules import Kind, Transaction
 from association.finance.bank.services import get_origins, get_refunds
-from association.finance.bank.statements.base import Statement
-from association.finance.bank.statements.reading import read_statement
+from association.finance.bank.statements.base import Statement, join_statements
+from association.finance.bank.statements.reading import read_statements
 from association.finance.models import FinanceSettings, Invoice
 from cms.core import audit
 from cms.core.dated import today
@@ -51,10 +51,14 @@ class ImportCounts:
 
 @dataclass(frozen=True)
 class ExaminedStatement:
-    """A statement, and the French sentences that a person must read before its import."""
+    """The statements of a file, and the French sentences that a person must read before their import."""
 
-    statement: Statement
+    parts: list[Statement]
     doubts: list[str]
+
+    @property
+    def statement(self) -> Statement:
+        return join_statements(self.parts)
 
 
 def examine_statement(content: bytes, columns: Mapping[str, Any] | None = None) -> ExaminedStatement:
@@ -65,7 +69,8 @@ def examine_statement(content: bytes, columns: Mapping[str, Any] | None = None) 
     Raises:
         BusinessRuleError: The file is not a statement, or has no transaction.
     """
-    statement = read_statement(content, columns)
+    parts = read_statements(content, columns)
+    statement = join_statements(parts)
     iban = FinanceSettings.current().iban
     doubts = statement.problems[:10]
     if len(statement.problems) > len(doubts):
@@ -80,14 +85,15 @@ def examine_statement(content: bytes, columns: Mapping[str, Any] | None = None) 
     others = {account for account in accounts if not rules.is_same_account(account, iban)}
     names = ", ".join(account[:40] for account in sorted(others)[:5])
     if others and others != accounts:
-        statement.transactions = [line for line in statement.transactions if line.account not in others]
+        for part in parts:
+            part.transactions = [line for line in part.transactions if line.account not in others]
         doubts.append(f"Les opérations des autres comptes de ce fichier sont laissées de côté : {names}.")
     elif others and (iban or len(others) > 1):
         doubts.append(f"Ce relevé concerne {names}, et l’IBAN du réseau est {iban or 'à renseigner'}.")
-    days = [line.booked_on for line in statement.transactions]
+    days = [line.booked_on for part in parts for line in part.transactions]
     if days and (min(days) < today() - MAX_AGE or max(days) > today() + MAX_ADVANCE):
         doubts.append(f"Ses dates sont inattendues : du {min(days):%d/%m/%Y} au {max(days):%d/%m/%Y}.")
-    return ExaminedStatement(statement, doubts)
+    return ExaminedStatement(parts, doubts)
 
 
 def import_statement(
@@ -100,7 +106,7 @@ def import_statement(
     """Store the credits, returns and fees of a statement that no earlier one had. No payment is changed.
 
     Args:
-        columns: For a CSV file, the fields of `CsvLayout` that a person chose.
+        columns: For a table, the fields of `CsvLayout` that a person chose.
         is_confirmed: Whether a person has read the doubts of `examine_statement()`.
 
     Raises:
@@ -109,27 +115,37 @@ def import_statement(
     examined = examine_statement(content, columns)
     if examined.doubts and not is_confirmed:
         raise BusinessRuleError(" ".join(examined.doubts))
-    statement = examined.statement
+    # The oldest come first, because a debit is known to be a return by the credit that it mirrors.
+    parts = sorted(examined.parts, key=_get_first_day)
+    with transaction.atomic():
+        # The row of the settings serves as a lock, so that two uploads cannot both find a line new.
+        FinanceSettings.objects.select_for_update().get(pk=FinanceSettings.load().pk)
+        counts = [astuple(_import_part(part, user)) for part in parts]
+    return ImportCounts(*map(sum, zip(*counts, strict=True)))
+
+
+def _get_first_day(statement: Statement) -> date:
+    return min((line.booked_on for line in statement.transactions), default=date.min)
+
+
+def _import_part(statement: Statement, user: User | None) -> ImportCounts:
     lines = [line for line in statement.transactions if line.amount]
     if not lines:
         return ImportCounts(unbooked=statement.pending_count)
     days = [line.booked_on for line in lines]
     margin = timedelta(days=returns.MAX_CANCELLATION_GAP_DAYS)
-    with transaction.atomic():
-        # The row of the settings serves as a lock, so that two uploads cannot both find a line new.
-        FinanceSettings.objects.select_for_update().get(pk=FinanceSettings.load().pk)
-        stored = list(BankLine.objects.filter(booked_on__range=(min(days) - margin, max(days) + margin)))
-        booked = [line for line in lines if not line.is_cancelled]
-        booked += returns.undo_cancelled(lines, [row.as_transaction() for row in stored])
-        new = rules.get_new_transactions(
-            booked,
-            [row.as_transaction() for row in stored if row.file_format == statement.file_format],
-            [row.as_transaction() for row in stored if row.file_format != statement.file_format],
-        )
-        credits = [replace(line, kind=returns.get_kind(line)) for line in new if line.amount > 0]
-        _store(credits, statement.file_format, user)  # First, because a debit of this file may mirror one.
-        debits = _classify([line for line in new if line.amount < 0])
-        _store([line for line in debits if line.kind], statement.file_format, user)
+    stored = list(BankLine.objects.filter(booked_on__range=(min(days) - margin, max(days) + margin)))
+    booked = [line for line in lines if not line.is_cancelled]
+    booked += returns.undo_cancelled(lines, [row.as_transaction() for row in stored])
+    new = rules.get_new_transactions(
+        booked,
+        [row.as_transaction() for row in stored if row.file_format == statement.file_format],
+        [row.as_transaction() for row in stored if row.file_format != statement.file_format],
+    )
+    credits = [replace(line, kind=returns.get_kind(line)) for line in new if line.amount > 0]
+    _store(credits, statement.file_format, user)  # First, because a debit of this file may mirror one.
+    debits = _classify([line for line in new if line.amount < 0])
+    _store([line for line in debits if line.kind], statement.file_format, user)
     kinds = [line.kind for line in debits]
     return ImportCounts(
         new=len(credits),

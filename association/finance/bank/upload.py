@@ -25,7 +25,7 @@ MAX_PREVIEW_ROWS = 10
 class StatementForm(forms.Form):
     file = forms.FileField(
         label="Relevé bancaire",
-        help_text="Fichier CSV, OFX, CAMT ou CFONB 120, téléchargé sur le site de votre banque.",
+        help_text="Fichier CSV, Excel (.xlsx), OFX, CAMT ou CFONB 120 de votre banque, ou ZIP de relevés.",
         error_messages={"required": "Choisissez un fichier.", "empty": "Ce fichier est vide."},
     )
 
@@ -37,7 +37,7 @@ def column_field(label: str, help_text: str = "", required: bool = False) -> for
 
 
 class ColumnsForm(forms.Form):
-    """The columns of a CSV file, named as in `CsvLayout`. It has no field for the other formats."""
+    """The columns of a table, named as in `CsvLayout`. It has no field for the other formats."""
 
     day = column_field("Date", required=True)
     amount = column_field("Montant, ou crédit", required=True)

@@ -1,6 +1,8 @@
 """Helpers that put invoices and payments in the ledger, through its services."""
 
 from decimal import Decimal
+from io import BytesIO
+from zipfile import ZIP_DEFLATED, ZipFile
 
 from association.finance.bank.statement_import import import_statement
 from association.finance.journal.fec import FEC_COLUMNS, iter_fec_rows
@@ -54,6 +56,15 @@ def make_statement(*lines, on=None):
     """Return a bank's CSV file of one day's transactions (today's by default), given as (label, amount)."""
     rows = [f"{on or today():%d/%m/%Y};{label};{amount}" for label, amount in lines]
     return "\r\n".join(["Date;Libellé;Montant", *rows]).encode("cp1252")
+
+
+def make_archive(files):
+    """Return a ZIP file of some contents, by name."""
+    buffer = BytesIO()
+    with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
+        for name, content in files.items():
+            archive.writestr(name, content)
+    return buffer.getvalue()
 
 
 def make_bank_line(label, amount, on=None):

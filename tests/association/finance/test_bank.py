@@ -19,6 +19,7 @@ from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.factories import (
+    make_archive,
     make_bank_line,
     make_invoice,
     make_statement,
@@ -26,6 +27,7 @@ from tests.association.finance.factories import (
     reload_invoice,
     set_finance_settings,
 )
+from tests.cms.imports.helpers import xlsx_bytes
 from tests.concurrency import run_race, without_locks
 
 pytestmark = pytest.mark.django_db
@@ -65,6 +67,22 @@ def test_doubtful_statement_is_stored_only_once_confirmed(content, doubt):
         import_statement(content=content())
     assert not BankLine.objects.exists()
     assert import_statement(content=content(), is_confirmed=True) == ImportCounts(new=1)
+
+
+def test_statements_of_an_archive_may_overlap_and_an_unreadable_file_is_named():
+    yesterday = today() - timedelta(1)
+    content = make_archive(
+        {
+            "mars/retour.csv": make_statement(("VIR CLINIQUE DU PARC", -100)),
+            "a.csv": make_statement(("VIR CLINIQUE DU PARC", 100), on=yesterday),
+            "a.xlsx": xlsx_bytes([["Date", "Libellé", "Montant"], [yesterday, "CLINIQUE DU PARC", 100]]),
+            "__MACOSX/._a.csv": b"\x00\x05",
+            "a.pdf": b"%PDF-1.7",
+        }
+    )
+    with pytest.raises(BusinessRuleError, match=r"^Fichier «.a\.pdf.»"):
+        import_statement(content=content)
+    assert import_statement(content=content, is_confirmed=True) == ImportCounts(new=1, known=1, returns=1)
 
 
 def test_statement_without_transactions_is_refused():

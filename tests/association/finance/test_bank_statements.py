@@ -2,12 +2,18 @@
 
 from datetime import date
 from decimal import Decimal
+from io import BytesIO
+from zipfile import ZIP_BZIP2, ZIP_DEFLATED
 
 import pytest
+from openpyxl import Workbook
 
 from association.finance.bank.rules import Kind
-from association.finance.bank.statements.reading import read_statement
+from association.finance.bank.statements.reading import read_statements
 from cms.core.errors import BusinessRuleError
+from tests.association.finance.factories import make_archive
+from tests.cms.imports.helpers import xlsx_bytes
+from tests.files import DOCX, make_zip, make_zip_bomb
 
 OFX = """OFXHEADER:100\nDATA:OFXSGML\nVERSION:102\nENCODING:USASCII\nCHARSET:1252\n
 <OFX><BANKMSGSRSV1><STMTTRNRS><STMTRS><CURDEF>EUR<BANKTRANLIST>
@@ -73,7 +79,8 @@ STATEMENTS = {
 
 
 def read(content):
-    return read_statement(content.encode("cp1252"))
+    [statement] = read_statements(content.encode("cp1252"))
+    return statement
 
 
 @pytest.mark.parametrize("bank", STATEMENTS)
@@ -144,3 +151,61 @@ def test_xml_entity_cannot_read_a_file(tmp_path):
     (secret := tmp_path / "secret").write_text("CANARY")
     doctype = f'<!DOCTYPE Document [<!ENTITY x SYSTEM "{secret.as_uri()}">]><Document'
     assert "CANARY" not in repr(read(CAMT.replace("<Document", doctype).replace("HÔPITAL", "&x;")))
+
+
+def summarise(statements):
+    return [(line.account, str(line.amount)) for statement in statements for line in statement.transactions]
+
+
+def test_workbook_with_a_summary_and_a_worksheet_for_each_account_is_read():
+    """The Crédit Mutuel and the CIC write this layout."""
+    workbook = Workbook()
+    workbook.active.append(["Compte", "R.I.B.", "Solde", "Dev"])
+    workbook.active.append(["Courant", "30006 00001 12345678901", 12.5, "EUR"])
+    day = date(2025, 3, 3)
+    for account, debit, credit in [("12345678901", None, 0.1 + 0.2), ("98765432100", -12, None)]:
+        worksheet = workbook.create_sheet(f"Cpt {account}")
+        worksheet.append([f"R.I.B. : 30006 00001 {account}"])
+        worksheet.append(["Date", "Valeur", "Libellé", "Débit", "Crédit", "Solde", "Dev"])
+        worksheet.append([day, day, "VIR", debit, credit, None, "EUR"])
+        worksheet.append([None, None, None, "Solde au 04/03/2025 :", None, 12.5, "EUR"])
+    workbook.save(file := BytesIO())
+    statements = read_statements(file.getvalue())
+    assert summarise(statements) == [("12345678901", "0.30"), ("98765432100", "-12.00")]
+    assert [(part.transactions[0].booked_on, part.problems) for part in statements] == [(day, [])] * 2
+
+
+def test_accounts_listed_one_below_the_other_are_told_apart():
+    """The Crédit Agricole writes this layout."""
+    rows = []
+    for title, debit, credit in [("Compte n° 12345678901", 12, None), ("Livret A n° 98765432100", None, 7.5)]:
+        rows += [[title], [None, "Solde au 04/03/2025", "1 238,50 €"], []]
+        rows += [["Date", "Libellé", "Débit euros", "Crédit euros"], [date(2025, 3, 3), "VIR", debit, credit]]
+    [statement] = read_statements(xlsx_bytes(rows))
+    assert summarise([statement]) == [("12345678901", "-12.00"), ("98765432100", "7.50")]
+    assert not statement.problems
+
+
+def test_chosen_columns_apply_only_to_the_tables_laid_out_like_the_one_shown():
+    content = make_archive({"a.csv": CSV.encode(), "b.csv": b"03/03/2025;5,00;7,00;B"})
+    assert summarise(read_statements(content, {"amount": 2, "labels": [3]})) == [("", "10.00"), ("", "7.00")]
+    assert read_statements(content, {"labels": [3]})[0].transactions[0].label == "A"
+
+
+@pytest.mark.parametrize(
+    ("make", "message"),
+    [
+        (lambda: make_archive({"a.csv": bytes(11_000_000)}), "trop volumineuse"),
+        (lambda: make_zip(*map(str, range(401))), "trop volumineuse"),
+        (lambda: make_zip_bomb("a.csv", ZIP_DEFLATED), "endommagé"),
+        (lambda: make_zip_bomb("a.csv", ZIP_BZIP2), "endommagé"),
+        (lambda: make_zip("a.csv")[:-30], "endommagé"),
+        (lambda: make_zip(".DS_Store"), "pas un relevé lisible"),
+        (lambda: DOCX, "pas un relevé lisible"),
+        (lambda: xlsx_bytes([["Nom", "Prénom"], ["Durand", "Léa"]]), "pas un relevé lisible"),
+        (lambda: xlsx_bytes([range(201)]), "201 colonnes"),
+    ],
+)
+def test_bad_archive_or_workbook_is_refused(make, message):
+    with pytest.raises(BusinessRuleError, match=message):
+        read_statements(make())

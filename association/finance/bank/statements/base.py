@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from decimal import Decimal
 
@@ -20,14 +20,14 @@ DECIMAL_PATTERN = re.compile(r"([+-]?)0*(\d{1,9}|(?=[.,]\d))(?:[.,](\d{0,2})0*)?
 NO_LABEL = "Sans libellé"
 UNKNOWN_FORMAT_MESSAGE = (
     "Ce fichier n’est pas un relevé lisible. Sur le site de votre banque, téléchargez les opérations au "
-    "format CSV, OFX, CAMT ou CFONB 120."
+    "format CSV, Excel (.xlsx), OFX, CAMT ou CFONB 120."
 )
 DAMAGED_MESSAGE = "Ce relevé est incomplet ou endommagé : téléchargez-le de nouveau."
 
 
 @dataclass(frozen=True)
 class CsvLayout:
-    """The indexes of the columns of a CSV file. `amount` holds signed amounts, or only the credits.
+    """The indexes of the columns of a table. `amount` holds signed amounts, or only the credits.
 
     Attributes:
         direction: The column that says « D » or « C » when the amounts have no sign.
@@ -51,15 +51,15 @@ class CsvLayout:
 
 @dataclass
 class Statement:
-    """What was read in a file.
+    """What was read in a file, or in one worksheet.
 
     Attributes:
         file_format: A name that two files share only if they word their labels in the same way.
         transactions: Those that are booked or cancelled.
         pending_count: The number of those that are not booked yet. A later statement will have them.
         problems: One French sentence for each line that could not be read.
-        layout: The columns that were read, in a CSV file.
-        columns: The heading and a sample value of each column, in a CSV file.
+        layout: The columns that were read, in a table.
+        columns: The heading and a sample value of each column, in a table.
     """
 
     file_format: str
@@ -69,6 +69,10 @@ class Statement:
     layout: CsvLayout | None = None
     columns: list[str] = field(default_factory=list)
 
+    def name_problems(self, place: str) -> None:
+        """Start each problem with the name of the file or the worksheet."""
+        self.problems = [f"{place}. {problem}" for problem in self.problems]
+
     @contextmanager
     def reading(self, place: str) -> Iterator[None]:
         """Note the refusal of one line under the name of its place, and go on."""
@@ -76,6 +80,19 @@ class Statement:
             yield
         except BusinessRuleError as error:
             self.problems.append(f"{place}. {error}")
+
+
+def join_statements(statements: Sequence[Statement]) -> Statement:
+    """Return several statements as one, to check them. Its columns are those most in need of a check."""
+    tables = [statement for statement in statements if statement.layout]
+    guessed = [table for table in tables if table.layout and table.layout.is_guessed]
+    shown = [*guessed, *tables, *statements][0]
+    return replace(
+        shown,
+        transactions=[line for statement in statements for line in statement.transactions],
+        pending_count=sum(statement.pending_count for statement in statements),
+        problems=[problem for statement in statements for problem in statement.problems],
+    )
 
 
 def parse_date(text: str, patterns: tuple[str, ...] = ("%d/%m/%Y", "%d/%m/%y", "%Y/%m/%d")) -> date:

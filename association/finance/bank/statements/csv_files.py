@@ -1,4 +1,4 @@
-"""The reader of statements in CSV, which each bank lays out in its own way."""
+"""The reader of statements in CSV or XLSX, which each bank lays out in its own way."""
 
 from __future__ import annotations
 
@@ -22,7 +22,9 @@ from association.finance.bank.statements.base import (
 )
 from cms.core.cleaners import fold_text
 from cms.core.errors import BusinessRuleError, get_refusal
+from cms.imports.cell_texts import cell_to_text
 from cms.imports.csv_files import iter_csv_rows
+from cms.imports.workbooks import read_tables
 
 #: Banks describe the account above the table. The Crédit Agricole takes a dozen lines.
 MAX_TITLE_LINES = 30
@@ -47,14 +49,44 @@ BALANCE_PATTERN = re.compile(
 )
 #: An IBAN, or an account number of at least eleven characters, in the lines above the headings.
 ACCOUNT_PATTERN = re.compile(r"\bFR\d\d(?: ?[\dA-Z]){23}\b|\b\d{6}[\dA-Z]{5,17}\b")
+#: The Crédit Agricole lists the accounts one below the other, each under a title that gives its number.
+ACCOUNT_TITLE_PATTERN = re.compile(r"\D+ n°\s?(\d{11})")
 
 
 def read_csv(content: bytes, columns: Mapping[str, Any] | None = None) -> Statement:
     """Read a CSV file by its headings, or else by guessing. The columns that a person chose prevail."""
     rows = [[cell.strip() for cell in row] for row in iter_csv_rows(content, MAX_TITLE_LINES)]
+    return _read_table("csv", rows, columns)
+
+
+def read_xlsx(content: bytes, columns: Mapping[str, Any] | None = None) -> list[Statement]:
+    """Read the worksheets of a checked workbook that have a statement's headings, or else guess the first.
+
+    The Crédit Mutuel and the CIC write a summary, then one worksheet for each account.
+    """
+    tables = {
+        worksheet.name: [list(map(_format_cell, row)) for row in worksheet.rows]
+        for worksheet in read_tables(content)
+    }
+    recognised = [name for name, rows in tables.items() if _find_layout(rows)]
+    statements = []
+    for name in recognised or list(tables)[:1]:
+        statement = _read_table("xlsx", tables[name], columns)
+        if len(tables) > 1:
+            statement.name_problems(f"Feuille « {name} »")
+        statements.append(statement)
+    return statements
+
+
+def _format_cell(value: object) -> str:
+    """Return the text of a cell. A computed amount, such as 0.30000000000000004, loses its noise."""
+    return cell_to_text(round(value, 6) if isinstance(value, float) else value)
+
+
+def _read_table(kind: str, rows: list[list[str]], columns: Mapping[str, Any] | None) -> Statement:
     detected = _find_layout(rows) or _guess_layout(rows)
     layout = replace(detected, **columns) if columns else detected
-    file_format = "csv" if layout.labels == detected.labels else f"csv{layout.labels}"[:20]
+    file_format = kind if layout.labels == detected.labels else f"{kind}{layout.labels}"[:20]
     headings = rows[layout.start - 1] if layout.start else []
     sample = next(filter(any, rows[layout.start :]), [])
     names = [" : ".join(text[:30] for text in pair if text) for pair in zip_longest(headings, sample)]
@@ -63,6 +95,8 @@ def read_csv(content: bytes, columns: Mapping[str, Any] | None = None) -> Statem
     account_match = ACCOUNT_PATTERN.search(title)
     account = account_match[0] if account_match else ""
     for number, row in enumerate(rows[layout.start :], layout.start + 1):
+        if row and not any(row[1:]) and (account_title := ACCOUNT_TITLE_PATTERN.fullmatch(row[0])):
+            account = account_title[1]
         with statement.reading(f"Ligne {number}"):
             _read_row(statement, layout, row, account)
     return statement
