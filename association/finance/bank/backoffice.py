@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 
 from django import forms
 from django.shortcuts import redirect
@@ -102,9 +103,18 @@ class Row:
             ]
         return [(get_choice_value(group), self._describe(group)) for group in self.match.suggestions]
 
+    def get_fee(self, suggestion: Suggestion) -> Decimal:
+        """Return the charges by which a return exceeds what it undoes. A credit has none."""
+        if self.line.amount > 0:
+            return ZERO_EUROS
+        return -self.line.remainder - get_total(suggestion)
+
     def _describe(self, suggestion: Suggestion) -> str:
         if self.line.amount < 0:
-            return describe_origin(suggestion[0])
+            description = describe_origin(suggestion[0])
+            if fee := self.get_fee(suggestion):
+                description += f" ({'plus' if fee > 0 else 'moins'} {euros(abs(fee))} de frais bancaires)"
+            return description
         excess = self.line.remainder - get_total(suggestion)
         description = " + ".join(map(describe_candidate, suggestion))
         if excess > 0:
@@ -160,7 +170,10 @@ class ReconciliationView(StatementUploadView):
         elif value == PAYOUT:
             services.reconcile_payout(line=row.line, user=self.request.user)
         elif value in suggestions:
-            services.reconcile(line=row.line, candidates=suggestions[value], user=self.request.user)
+            chosen = suggestions[value]
+            services.reconcile(
+                line=row.line, candidates=chosen, fee=row.get_fee(chosen), user=self.request.user
+            )
         else:
             raise BusinessRuleError("La facture choisie vient de changer : vérifiez votre choix.")
 
@@ -249,7 +262,7 @@ class ReopenLineView(BankLineTransition):
     success_message = "opération remise à rapprocher."
     consequences = [
         "Ses paiements restent enregistrés. Si l’un d’eux est une erreur, annulez-le sur sa fiche.",
-        "Un paiement annulé pour impayé reste annulé. Les écritures de frais et de remise sont annulées.",
+        "Un paiement annulé pour impayé reste annulé. Les écritures de frais sont annulées.",
     ]
 
 

@@ -59,7 +59,8 @@ class BankLine(models.Model):
     label = models.CharField("libellé", max_length=MAX_LABEL_LENGTH)
     file_format = models.CharField("format du relevé", max_length=20)
     kind = models.CharField("nature", max_length=6, blank=True, default="")  # A value of `Kind`.
-    #: What the bank kept: the whole of a debit, or what is missing from a credit.
+    #: What the bank kept: all or part of a debit, or what is missing from a credit. It is negative on a
+    #: return that is net of its charges.
     fee = models.DecimalField("frais", max_digits=11, decimal_places=2, default=0)
     #: The part of a credit that HelloAsso pays out for card payments, which are already recorded.
     payout = models.DecimalField("versement de HelloAsso", max_digits=11, decimal_places=2, default=0)

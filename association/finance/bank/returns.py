@@ -5,7 +5,9 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from association.finance.bank.rules import (
     COMMON_WORDS,
@@ -14,6 +16,7 @@ from association.finance.bank.rules import (
     Candidate,
     Kind,
     Transaction,
+    find_bare_numbers,
     find_invoice_numbers,
     get_means,
     get_words,
@@ -27,6 +30,10 @@ MAX_REFUND_GAP_DAYS = 15
 REFUND_WORDS = get_words("remboursement rembt remb rbt")
 #: A bank returns a cheque within two months, and it may have waited a month to be deposited.
 MAX_CHEQUE_RETURN_DAYS = 90
+#: The most euros that a bank is taken to add to a return, or to deduct from it.
+MAX_RETURN_FEE = Decimal(50)
+#: How a return says that it includes charges. These words name nobody.
+CHARGES_PATTERN = re.compile(r"\b(frais|bancaires|inclus|compris|deduits?|dont|moins|plus|eur|euros)\b")
 RETURN_PATTERN = re.compile(
     r"\b(impaye|imp\b|rejet|(?<!aller.)retour|annul|extourne|contre.?pass|rappel de fonds|sans provision"
     r"|recall|return|reversal|chargeback)"
@@ -96,7 +103,42 @@ def is_own_refund(debit: Transaction, refund: Candidate) -> bool:
 
 
 def find_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candidate]:
-    """Return the earlier payments and credits of a debit's amount: those that it mirrors, or else all.
+    """Return the payments and credits of exactly a debit's amount that it may undo, best first."""
+    return _rank_origins(debit, [origin for origin in origins if origin.amount == -debit.amount])
+
+
+def find_returned(debit: Transaction, origins: Sequence[Candidate]) -> list[Candidate]:
+    """Return what a debit that is known to be a return may undo, with or without charges, best first.
+
+    What its label designates comes before what only has its amount. A larger sum than the debit must be
+    designated, because banks add their charges more often than they deduct them.
+    """
+    debit = replace(debit, label=CHARGES_PATTERN.sub("", fold_text(debit.label)))
+    exact = find_origins(debit, origins)
+    if designated := [origin for origin in exact if _is_designated(debit, origin)]:
+        return designated
+    close = [origin for origin in origins if _may_differ_by_charges(debit, origin)]
+    close = _rank_origins(debit, close)
+    if designated := [origin for origin in close if _is_designated(debit, origin)]:
+        return designated + exact
+    return exact or [origin for origin in close if origin.amount < -debit.amount]
+
+
+def _may_differ_by_charges(debit: Transaction, origin: Candidate) -> bool:
+    fee = abs(debit.amount + origin.amount)
+    return 0 < fee <= min(MAX_RETURN_FEE, origin.amount, -debit.amount)
+
+
+def _is_designated(debit: Transaction, origin: Candidate) -> bool:
+    return (
+        _is_mirror(debit, origin)
+        or origin.is_named_in(get_words(debit.label))
+        or bool(find_bare_numbers(debit.label) & origin.invoice_numbers)
+    )
+
+
+def _rank_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candidate]:
+    """Return the payments and credits that precede a debit: those that it mirrors, or else all.
 
     Those of another invoice than the debit quotes are left out, as are the implausible ones. The closest in
     words come first, then those of the same means, then payments before credits, then the latest.
@@ -106,7 +148,7 @@ def find_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candi
     means = get_means(debit.label)
 
     def is_possible(origin: Candidate) -> bool:
-        if origin.amount != -debit.amount or origin.on > debit.booked_on:
+        if origin.on > debit.booked_on:
             return False
         if numbers and origin.invoice_numbers:
             return bool(numbers & origin.invoice_numbers)
@@ -146,11 +188,11 @@ def may_include(deposit: Transaction, debit: Transaction) -> bool:
 
 
 def suggest_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candidate]:
-    """Return `find_origins()`, less the credits that a payment entered by hand may stand for.
+    """Return `find_returned()`, less the credits that a payment entered by hand may stand for.
 
     To undo such a credit alone would leave the invoice paid.
     """
-    possible = find_origins(debit, origins)
+    possible = find_returned(debit, origins)
     entered_days = [origin.on for origin in possible if origin.is_payment and not origin.label]
     suggested = []
     for origin in possible:

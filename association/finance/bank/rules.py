@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -26,6 +26,7 @@ NUMBER_PATTERN = re.compile(
     rf"((?<!RE){Series.INVOICE.value}|(?<![A-Z]){Series.IMPORTED.value})\W?(20\d\d)\W?(\d{{4,5}})(?!\d)",
     re.IGNORECASE,
 )
+BARE_NUMBER_PATTERN = re.compile(r"(?<!\d)(20\d\d)\W?(\d{4,5})(?!\d)")
 #: The `Payment.Means` that a label may state. The first wins: « VIR CHEQUE VACANCES » is a transfer.
 MEANS_PATTERNS = {"transfer": r"\bvir(t|ement)?s?\b", "cheque": r"chq|\bcheq"}
 #: A payout of HelloAsso may come in the name of its payment institution.
@@ -121,6 +122,13 @@ def find_invoice_numbers(label: str) -> set[str]:
     return {f"{series.upper()}{year}-{rank}" for series, year, rank in NUMBER_PATTERN.findall(label)}
 
 
+def find_bare_numbers(label: str) -> set[str]:
+    """Return the invoice numbers that a label may quote without their letter, in both series."""
+    found = BARE_NUMBER_PATTERN.findall(NUMBER_PATTERN.sub(" ", label))
+    prefixes = (Series.INVOICE.value, Series.IMPORTED.value)
+    return {f"{prefix}{year}-{rank}" for year, rank in found for prefix in prefixes}
+
+
 def get_means(label: str) -> str:
     """Return the means of payment that a label states, or ""."""
     text = " ".join(tokenize_text(label))
@@ -153,6 +161,7 @@ class Candidate:
         label: For a debit, how the bank worded the money received. It is empty if no statement had it.
         returned_on: The day the bank took the payment back, if it did.
         subject: What an invoice is for. It tells the dues of one year from those of the next.
+        customer_key: What is equal for the records of one customer, even after a change of name.
     """
 
     pk: int
@@ -166,6 +175,11 @@ class Candidate:
     label: str = ""
     returned_on: date | None = None
     subject: str = ""
+    customer_key: Hashable = None
+
+    @property
+    def customer(self) -> Hashable:
+        return self.customer_key or self.names
 
     @cached_property
     def name_words(self) -> list[frozenset[str]]:
@@ -227,13 +241,14 @@ def match_transactions(transactions: Iterable[Transaction], candidates: Sequence
 
 def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
     """Match by reference, then by amount and name. A payment already entered comes before any invoice."""
-    numbers = find_invoice_numbers(line.label)
     words = get_words(line.label)
     payments = [item for item in candidates if _may_record(item, line)]
     invoices = [item for item in candidates if not item.is_payment]
     unpaid = [item for item in invoices if item.amount]
-    quoted = tuple(item for item in invoices if item.number in numbers)
     named = tuple(item for item in unpaid if item.is_named_in(words))
+    guessed = _guess_numbers(line, words, payments, unpaid)
+    numbers = find_invoice_numbers(line.label) | guessed
+    quoted = tuple(item for item in invoices if item.number in numbers)
     if numbers:
         entered = [payment for payment in payments if payment.invoice_numbers & numbers]
     else:
@@ -242,13 +257,14 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
     if entered:
         best = _match_entered_payments(line, entered, named, numbers)
     elif quoted:
-        best = _match_quoted_invoices(quoted, named, numbers)
+        best = _match_balance(line, quoted, unpaid) or _match_quoted_invoices(quoted, named, numbers)
     else:
         best = _match_named_invoices(line, named, numbers)
 
     # The transfer may have been entered by hand on another invoice of this customer.
-    customers = {item.names for suggestion in best.suggestions for item in suggestion}
-    may_be_entered_elsewhere = not entered and any(payment.names in customers for payment in payments)
+    customers = {item.customer for suggestion in best.suggestions for item in suggestion}
+    customer_payments = [payment for payment in payments if payment.customer in customers]
+    may_be_entered_elsewhere = not entered and bool(customer_payments)
     related_payments = entered if numbers else payments
     returned = [payment for payment in related_payments if payment.returned_on]
     is_exact = (
@@ -258,12 +274,48 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
         and not may_be_entered_elsewhere
         and not returned
         and line.kind != Kind.RETURN
+        # A number without its letter may be the payer's own reference, unless the name confirms it.
+        and (not guessed or all(item.is_named_in(words) for item in best.suggestions[0]))
     )
 
-    others = returned + _rank_similar(line, words, payments + unpaid)
-    suggestions = best.suggestions + [(item,) for item in others]
+    others = _rank_similar(line, words, payments + unpaid)
+    if any(get_total(suggestion) == line.amount for suggestion in best.suggestions):
+        # Beside a suggestion that adds up, only another reading that adds up is worth showing.
+        others = [group for group in others if _is_rival(line, words, group, customers)]
+    suggestions = best.suggestions + [(payment,) for payment in returned + customer_payments] + others
     distinct = list(dict.fromkeys(suggestions))
     return Match(distinct[:MAX_SUGGESTIONS], is_exact=is_exact, has_number=bool(numbers))
+
+
+def _guess_numbers(
+    line: Transaction, words: frozenset[str], payments: list[Candidate], unpaid: list[Candidate]
+) -> set[str]:
+    """Return the invoice numbers that a label seems to quote without their letter.
+
+    Such digits may be a date or the payer's own reference. They need the amount or our hyphen, and count for
+    nothing if the label names only other customers.
+    """
+    bare = find_bare_numbers(line.label)
+    meant = [item for item in payments + unpaid if item.invoice_numbers & bare]
+    if not meant:
+        return set()
+    numbers = find_invoice_numbers(line.label)
+    quoted = [item for item in unpaid if item.number in numbers]
+    named = {item.customer for item in payments + unpaid if item.is_named_in(words)}
+    if named and named.isdisjoint(item.customer for item in meant + quoted):
+        return set()
+    missing = line.amount - get_total(quoted)
+    if get_total(meant) != missing:
+        same_amount = [item for item in meant if item.amount == missing]
+        hyphenated = [item for item in meant if item.number[1:] in line.label and not numbers]
+        meant = same_amount[:1] or hyphenated
+    return {number for item in meant for number in item.invoice_numbers & bare}
+
+
+def _is_rival(line: Transaction, words: frozenset[str], group: Suggestion, customers: set[Hashable]) -> bool:
+    """Return whether a suggestion has the exact amount, and is of these customers or of one that is named."""
+    is_related = group[0].customer in customers or group[0].is_named_in(words)
+    return is_related and get_total(group) == line.amount
 
 
 def _count_gap_days(payment: Candidate, line: Transaction) -> int:
@@ -289,6 +341,22 @@ def _match_entered_payments(
     return Match([(payment,) for payment in entered], is_exact=is_close and not is_ambiguous)
 
 
+def _match_balance(line: Transaction, quoted: Suggestion, unpaid: list[Candidate]) -> Match | None:
+    """Match a transfer that also pays all the other invoices of the quoted customers, or one of them."""
+    missing = line.amount - get_total(quoted)
+    if missing <= 0:
+        return None
+    customers = {invoice.customer for invoice in quoted}
+    owed = tuple(invoice for invoice in quoted if invoice.amount)
+    others = tuple(item for item in unpaid if item.customer in customers and item not in quoted)
+    groups = [others, *((invoice,) for invoice in others)]
+    suggestions = [owed + group for group in groups if get_total(group) == missing]
+    if not suggestions:
+        return None
+    # An invoice that is already settled may have been paid twice.
+    return Match(suggestions if owed else [*suggestions, quoted])
+
+
 def _match_quoted_invoices(quoted: Suggestion, named: Suggestion, numbers: set[str]) -> Match:
     are_all_known = len(quoted) == len(numbers)
     # A label that names only another customer probably has a mistyped number.
@@ -300,20 +368,30 @@ def _match_named_invoices(line: Transaction, named: Suggestion, numbers: set[str
     suggestions: list[Suggestion] = [(invoice,) for invoice in named if invoice.amount == line.amount]
     if not suggestions and get_total(named) == line.amount:
         suggestions = [named]
-    has_one_customer = len({invoice.names for invoice in named}) == 1
+    has_one_customer = len({invoice.customer for invoice in named}) == 1
     # Dues are the same every year: an old transfer must not settle a later call.
     are_earlier = all(invoice.on <= line.booked_on for suggestion in suggestions for invoice in suggestion)
     return Match(suggestions, is_exact=not numbers and has_one_customer and are_earlier)
 
 
-def _rank_similar(line: Transaction, words: frozenset[str], candidates: list[Candidate]) -> list[Candidate]:
-    """Return the candidates whose name resembles the label, then those of the same amount if they are few."""
-    scores = {item: item.count_shared_words(words) for item in candidates}
-    similar = [item for item, score in scores.items() if score]
-    similar.sort(key=lambda item: (-scores[item], item.amount != line.amount))
-    same_amount = [item for item in candidates if item.amount == line.amount]
+def _rank_similar(line: Transaction, words: frozenset[str], candidates: list[Candidate]) -> list[Suggestion]:
+    """Return the suggestions whose name resembles the label, then those of the same amount if they are few.
+
+    Each is one candidate, or all the invoices of a customer if the transaction is exactly their balance.
+    """
+    by_customer: dict[Hashable, list[Candidate]] = defaultdict(list)
+    for item in candidates:
+        if not item.is_payment:
+            by_customer[item.customer].append(item)
+    balances = [tuple(invoices) for invoices in by_customer.values() if len(invoices) > 1]
+    groups: list[Suggestion] = [(item,) for item in candidates]
+    groups += [balance for balance in balances if get_total(balance) == line.amount]
+    scores = {group: group[0].count_shared_words(words) for group in groups}
+    similar = [group for group, score in scores.items() if score]
+    similar.sort(key=lambda group: (-scores[group], get_total(group) != line.amount))
+    same_amount = [group for group in groups if get_total(group) == line.amount]
     # A transfer many times larger than an invoice does not pay it.
-    similar = [item for item in similar if line.amount <= MAX_OVERPAYMENT_FACTOR * item.amount]
+    similar = [group for group in similar if line.amount <= MAX_OVERPAYMENT_FACTOR * get_total(group)]
     if len(same_amount) > MAX_SUGGESTIONS:
         return similar
     return similar + same_amount

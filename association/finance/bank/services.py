@@ -14,7 +14,7 @@ from association.finance.bank import returns, rules
 from association.finance.bank.models import BankLine, BankLineState
 from association.finance.bank.rules import Candidate, Match
 from association.finance.journal import posting
-from association.finance.journal.models import Journal, JournalLine
+from association.finance.journal.models import Journal, JournalEntry, JournalLine
 from association.finance.models import MAX_AMOUNT, Invoice, Payment
 from association.finance.services.invoices import lock_invoices
 from association.finance.services.payments import cancel_payment, record_payment
@@ -47,6 +47,7 @@ def get_candidates(lines: Sequence[BankLine]) -> list[Candidate]:
             names=_get_names(row),
             invoice_numbers=frozenset([row.number]),
             subject=row.subject,
+            customer_key=row.customer_key,
         )
         for row in invoices.select_related("organisation").order_by("customer_name", "due_on", "pk")
     ]
@@ -78,6 +79,14 @@ def get_origins(**filters: object) -> list[Candidate]:
         for row in BankLine.objects.credits().pending().filter(**remainders)
     ]
     return payment_origins + credit_origins
+
+
+def _get_close_origins(amounts: Sequence[Decimal]) -> list[Candidate]:
+    """Return what returns of these amounts may undo, give or take the bank's charges."""
+    if not amounts:
+        return []
+    margin = returns.MAX_RETURN_FEE
+    return get_origins(amount__range=(min(amounts) - margin, max(amounts) + margin))
 
 
 def get_origin_choices(line: BankLine) -> list[Candidate]:
@@ -120,6 +129,7 @@ def _describe_payments(payments: QuerySet[Payment]) -> list[Candidate]:
             label=_join_labels(row),
             means=rules.get_means(_join_labels(row)) or row.means,
             returned_on=row.cancelled_on,
+            customer_key=row.customer_key,
         )
         for row in payments
     ]
@@ -144,8 +154,8 @@ def match_lines(lines: Sequence[BankLine]) -> list[Match]:
     credit_matches = rules.match_transactions(remainders, get_candidates(credits))
     matches = dict(zip(credits, credit_matches, strict=True))
     debits = [line.as_transaction() for line in BankLine.objects.returns().pending()]
-    origins = get_origins(amount__in={-debit.amount for debit in debits})
-    suspects = {item.number for debit in debits for item in returns.find_origins(debit, origins)}
+    origins = _get_close_origins([-debit.amount for debit in debits])
+    suspects = {item.number for debit in debits for item in returns.find_returned(debit, origins)}
     quoted = {number for debit in debits for number in rules.find_invoice_numbers(debit.label)}
     # A cancelled payment was a wrong match, or was rejected by the bank.
     cancelled = Payment.objects.filter(bank_lines__in=credits, cancelled_on__isnull=False)
@@ -176,7 +186,7 @@ def reconcile(
     Args:
         candidates: From `get_candidates()` for a credit, and from `get_origins()` for a debit.
         fee: The euros that the bank kept out of a credit, or that it included in a debit. The candidates
-            must then make up the line exactly.
+            must then make up the line exactly. It is negative if a return is net of its charges.
 
     Raises:
         BusinessRuleError: The line is not pending or is in the future, a payment or a balance has changed
@@ -186,17 +196,22 @@ def reconcile(
     check_not_future(line.booked_on)
     expected = abs(line.remainder + fee)
     total = rules.get_total(candidates)
-    if fee < 0 or (line.amount < 0 and fee > -line.amount):
+    min_fee = -returns.MAX_RETURN_FEE if line.amount < 0 else ZERO_EUROS
+    if fee < min_fee or (line.amount < 0 and fee > -line.amount):
         raise BusinessRuleError("Ces frais ne sont pas possibles sur cette opération.")
     if total != expected and (fee or line.amount < 0):
         raise BusinessRuleError(f"Votre choix totalise {euros(total)}, et il faut {euros(expected)}.")
-    if line.amount > 0:
-        payments = _record_credit(line, expected, candidates, user)
+    if not candidates:
+        payments = []
+        if fee:
+            label = returns.describe_fee(line.as_transaction())
+            _post(line, label, {"bank_fee": fee, "bank": -fee})
+    elif line.amount > 0:
+        payments = _record_credit(line, candidates, fee, user)
     else:
-        payments = _record_return(line, candidates, user)
+        payments = _record_return(line, candidates, fee, user)
     line.payments.add(*payments)
     BankLine.objects.filter(pk=line.pk).update(fee=F("fee") + fee)
-    _post_entries(line, payments, fee)
     audit.record(line, "finance.reconcile", user=user)
 
 
@@ -234,19 +249,14 @@ def reconcile_payout(*, line: BankLine, user: User | None = None) -> None:
     if not amount:
         raise BusinessRuleError("Aucun paiement par carte n’attendait de versement à cette date.")
     BankLine.objects.filter(pk=line.pk).update(payout=F("payout") + amount)
-    posting.post_entry(
-        journal=Journal.BANK,
-        on=line.booked_on,
-        reference=_get_reference(line),
-        label="Versement de HelloAsso",
-        debits={"bank": amount, "card": -amount},
-    )
+    _post(line, "Versement de HelloAsso", {"bank": amount, "card": -amount})
     audit.record(line, "finance.reconcile", user=user)
 
 
 def _record_credit(
-    line: BankLine, amount: Decimal, candidates: Sequence[Candidate], user: User | None
+    line: BankLine, candidates: Sequence[Candidate], fee: Decimal, user: User | None
 ) -> list[Payment]:
+    amount = line.remainder + fee
     ids = [item.pk for item in candidates if item.is_payment]
     _lock_payments(ids)
     payments = list(_get_payments_without_credit().filter(pk__in=ids))
@@ -257,26 +267,51 @@ def _record_credit(
     rest = amount - entered
     if rest < 0 or (invoices and not rest):
         raise BusinessRuleError(f"Votre choix dépasse le montant à rapprocher, {euros(amount)}.")
-    return payments + _pay_invoices(line, rest, invoices, user)
+    customers = {invoice.customer_key for invoice in invoices}
+    if not fee and len(payments) + len(customers) == 1:
+        return payments + _pay_invoices(line, rest, invoices, "bank", user)
+    if payments:
+        # Their entries are on the bank account, and the accountant may already have them.
+        numbers = ", ".join(payment.number for payment in payments)
+        label = f"Remise en banque, regroupement de {numbers}"
+        _post(line, label, {"deposit": entered, "bank": -entered}, Journal.OTHER)
+    payments += _pay_invoices(line, rest, invoices, "deposit", user)
+    _post_total(line, "Encaissement", payments, fee)
+    return payments
 
 
-def _record_return(line: BankLine, candidates: Sequence[Candidate], user: User | None) -> list[Payment]:
+def _record_return(
+    line: BankLine, candidates: Sequence[Candidate], fee: Decimal, user: User | None
+) -> list[Payment]:
     if any(item.on > line.booked_on for item in candidates):
         raise BusinessRuleError(
             f"Ce débit du {line.booked_on:%d/%m/%Y} ne peut pas annuler une somme reçue après lui."
         )
     if all(item.is_payment for item in candidates):
         reason = f"Revenu impayé le {line.booked_on:%d/%m/%Y}, selon le relevé bancaire"
-        return [
-            cancel_payment(payment=payment, reason=reason, on=line.booked_on, user=user)
+        cash_role = "deposit" if fee or len(candidates) > 1 else "bank"
+        payments = [
+            cancel_payment(payment=payment, reason=reason, on=line.booked_on, cash_role=cash_role, user=user)
             for payment in _lock_payments([item.pk for item in candidates])
         ]
+        if cash_role == "deposit":
+            _post_total(line, "Impayé", payments, fee)
+        return payments
     if len(candidates) > 1:
         raise BusinessRuleError("Cochez soit des paiements, soit un seul encaissement non rapproché.")
     credit = _lock_pending(BankLine(pk=candidates[0].pk))
     if credit.remainder != candidates[0].amount:
         raise BusinessRuleError(CHANGED_MESSAGE)
     BankLine.objects.filter(pk=line.pk).update(returned_line=credit)
+    amount = credit.remainder
+    posting.post_entry(
+        journal=Journal.BANK,
+        on=credit.booked_on,
+        reference=_get_reference(line),
+        label="Encaissement revenu impayé, selon le relevé",
+        debits={"bank": amount, "deposit": -amount},
+    )
+    _post(line, "Impayé, selon le relevé", {"bank": -amount - fee, "bank_fee": fee, "deposit": amount})
     return []
 
 
@@ -284,32 +319,22 @@ def _lock_payments(ids: Sequence[int]) -> list[Payment]:
     return list(Payment.objects.filter(pk__in=ids).select_for_update(of=("self",)).order_by("pk"))
 
 
-def _post_entries(line: BankLine, payments: Sequence[Payment], fee: Decimal) -> None:
-    """Post what gives the bank account one entry of the amount and date of the line.
+def _post(line: BankLine, label: str, debits: dict[str, Decimal], journal: str = Journal.BANK) -> None:
+    reference = _get_reference(line)
+    posting.post_entry(journal=journal, on=line.booked_on, reference=reference, label=label, debits=debits)
 
-    Each payment has its own entry, which may be exported before any statement shows it. If there are several,
-    or a fee, they are therefore moved together to the account of deposits, which the line then empties.
-    """
+
+def _post_total(line: BankLine, name: str, payments: Sequence[Payment], fee: Decimal) -> None:
+    """Post one line on the bank account for payments that wait on the account of deposits, and their fee."""
     total = sum((payment.amount for payment in payments), ZERO_EUROS).copy_sign(line.amount)
-
-    def post(journal: str, label: str, debits: dict[str, Decimal]) -> None:
-        reference = _get_reference(line)
-        posting.post_entry(
-            journal=journal, on=line.booked_on, reference=reference, label=label, debits=debits
-        )
-
-    if len(payments) > 1 or (payments and fee):
-        numbers = ", ".join(payment.number for payment in payments)
-        name = "Remise en banque" if total > 0 else "Impayé"
-        post(Journal.OTHER, f"{name}, regroupement de {numbers}", {"deposit": total, "bank": -total})
-        debits = {"bank": total - fee, "bank_fee": fee, "deposit": -total}
-        post(Journal.BANK, f"{name}, selon le relevé", debits)
-    elif fee:
-        post(Journal.BANK, returns.describe_fee(line.as_transaction()), {"bank_fee": fee, "bank": -fee})
+    numbers = ", ".join(payment.number for payment in payments)
+    debits = {"bank": total - fee, "bank_fee": fee, "deposit": -total}
+    if total or fee:
+        _post(line, f"{name}, selon le relevé ({numbers})", debits)
 
 
 def _pay_invoices(
-    line: BankLine, amount: Decimal, invoices: list[Invoice], user: User | None
+    line: BankLine, amount: Decimal, invoices: list[Invoice], cash_role: str, user: User | None
 ) -> list[Payment]:
     """Record one payment per customer. A single customer may pay less or more than they owe."""
     by_customer: dict[object, list[Invoice]] = {}
@@ -336,6 +361,7 @@ def _pay_invoices(
             received_on=line.booked_on,
             means=rules.get_means(line.label) or Payment.Means.TRANSFER,
             reference=line.label[:100] if is_only_payer else "",
+            cash_role=cash_role,
             user=user,
         )
         payments.append(payment)
@@ -358,7 +384,11 @@ def reopen_line(*, line: BankLine, user: User | None = None) -> None:
     """Make a line pending again, and reverse its fees. Its payments stay recorded, or stay cancelled."""
     BankLine.objects.filter(pk=line.pk).update(is_ignored=False, fee=0, payout=0, returned_line=None)
     line.payments.clear()
-    posting.reverse_documents([_get_reference(line)], date.min)
+    entries = JournalEntry.objects.filter(reference=_get_reference(line)).standing()
+    moves = JournalLine.objects.filter(entry__in=entries, role="deposit").values_list("amount", flat=True)
+    # What the line took from the account of deposits is the money of its payments, which stays in the bank.
+    cash_role = "bank" if sum(moves) else ""
+    posting.reverse_documents([_get_reference(line)], date.min, cash_role=cash_role)
     audit.record(line, "finance.reopen_line", user=user)
     for debit in line.returns.all():
         reopen_line(line=debit, user=user)

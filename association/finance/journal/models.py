@@ -37,6 +37,10 @@ class JournalEntryQuerySet(models.QuerySet):
     def exportable(self) -> Self:
         return self.exclude(journal=Journal.HISTORY)
 
+    def standing(self) -> Self:
+        """Return the entries that are not reversed, and reverse no other."""
+        return self.filter(reversed_entry=None, reversal=None)
+
     def to_export(self, until: date) -> Self:
         """Return the entries up to a day, included, that no export has taken."""
         return self.exportable().filter(export=None, booked_on__lte=until)

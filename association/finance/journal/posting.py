@@ -16,6 +16,9 @@ from association.finance.services.numbering import take_number
 from cms.core.dated import today
 from cms.core.french import ZERO_EUROS
 
+#: A payment is posted to the bank, or to the account of deposits if it is only part of a statement's line.
+CASH_ROLES = ("bank", "deposit")
+
 
 def lock_journal() -> None:
     """Make other postings, exports and closings wait until the transaction ends. The lock is a spare row."""
@@ -45,13 +48,19 @@ def post_entry(
 
 @transaction.atomic
 def reverse_entry(
-    *, entry: JournalEntry, on: date | None = None, history_journal: str = Journal.HISTORY
-) -> JournalEntry:
+    *,
+    entry: JournalEntry,
+    on: date | None = None,
+    history_journal: str = Journal.HISTORY,
+    cash_role: str = "",
+) -> JournalEntry | None:
     """Post the opposite of an entry, on the same accounts, and return it. A second call posts nothing more.
 
     Args:
         on: It defaults to today, and is never before the entry.
         history_journal: Where the opposite of imported history goes. The accountant never receives HI.
+        cash_role: One of `CASH_ROLES`, to put on that account what the entry has on either. An entry that
+            only moves money between the two then has no opposite.
     """
     lock_journal()
     if existing := JournalEntry.objects.filter(reversed_entry=entry).first():
@@ -63,16 +72,35 @@ def reverse_entry(
         label=f"Annulation {entry.label}",
         reversed_entry=entry,
     )
-    return _save(reversal, [line.copy(-line.amount) for line in entry.lines.all()])
+    lines = [line.copy(-line.amount) for line in entry.lines.all()]
+    if cash_role:
+        lines = _gather_cash(lines, cash_role)
+    return _save(reversal, lines) if lines else None
+
+
+def _gather_cash(lines: list[JournalLine], role: str) -> list[JournalLine]:
+    """Replace the lines of `CASH_ROLES` with their total on one of them. An account in use is kept."""
+    others = [line for line in lines if line.role not in CASH_ROLES]
+    total = sum((line.amount for line in lines if line.role in CASH_ROLES), ZERO_EUROS)
+    if not total:
+        return others
+    kept = [line.copy(total) for line in lines if line.role == role]
+    return others + (kept or _lines({role: total}))
 
 
 def reverse_documents(
-    numbers: Iterable[str], on: date, history_journal: str = Journal.HISTORY, **filters: object
+    numbers: Iterable[str],
+    on: date,
+    history_journal: str = Journal.HISTORY,
+    cash_role: str = "bank",
+    **filters: object,
 ) -> None:
-    """Reverse the entries of some invoices or payments that still stand. `date.min` keeps their days."""
-    standing = JournalEntry.objects.filter(reference__in=numbers, reversed_entry=None, reversal=None)
-    for entry in standing.filter(**filters):
-        reverse_entry(entry=entry, on=on, history_journal=history_journal)
+    """Reverse the entries of some documents that still stand. `date.min` keeps their days.
+
+    Money that went through the account of deposits is in the bank by now, and by default is taken from there.
+    """
+    for entry in JournalEntry.objects.standing().filter(reference__in=numbers, **filters):
+        reverse_entry(entry=entry, on=on, history_journal=history_journal, cash_role=cash_role)
 
 
 def post_invoice(invoice: Invoice, income_year: int | None = None) -> None:
@@ -101,10 +129,10 @@ def post_invoice(invoice: Invoice, income_year: int | None = None) -> None:
         _post_for(invoice, Journal.OTHER, date(income_year, 1, 1), f"Produit de l’exercice {label}", lines)
 
 
-def post_payment(payment: Payment, is_history: bool = False) -> None:
+def post_payment(payment: Payment, is_history: bool = False, cash_role: str = "bank") -> None:
     """Post a new payment, with one line for each invoice that it settles, or a refund."""
     shares = {row.invoice: -row.amount for row in payment.allocations.select_related("invoice")}
-    role = "card" if payment.means == Payment.Means.HELLOASSO else "bank"
+    role = "card" if payment.means == Payment.Means.HELLOASSO else cash_role
     lines = _lines({role: payment.signed_amount})
     lines += _spread_lines(payment, shares, -payment.signed_amount)
     journal = Journal.HISTORY if is_history else Journal.BANK

@@ -35,6 +35,7 @@ def record_payment(
     owed: Decimal | None = None,
     imported: bool = False,
     on: date | None = None,
+    cash_role: str = "bank",
     user: User | None = None,
 ) -> Payment:
     """Record a payment and allocate it to invoices, earliest due first. The rest is the customer's credit.
@@ -44,6 +45,7 @@ def record_payment(
         owed: The balance of the first invoice, as the form showed it. See `check_unchanged()`.
         imported: The payment was recorded before Maillage. It is numbered apart, and has no receipt.
         on: The day of entry, which dates and numbers the receipt. It defaults to today.
+        cash_role: The account that is debited, among `posting.CASH_ROLES`.
 
     Raises:
         BusinessRuleError: The amount is not valid, the date is in the future, the invoices have several
@@ -60,7 +62,7 @@ def record_payment(
     _save_numbered(payment, first, Series.IMPORTED if imported else Series.RECEIPT, user)
     _allocate(payment, amount, locked, user)
     history = JournalEntry.objects.filter(reference=first.number, journal=Journal.HISTORY)
-    posting.post_payment(payment, is_history=imported and history.exists())
+    posting.post_payment(payment, is_history=imported and history.exists(), cash_role=cash_role)
     if not imported:
         _recover_refunds(payment, user)
     return payment
@@ -194,7 +196,12 @@ def refund_payment(
 
 @transaction.atomic
 def cancel_payment(
-    *, payment: Payment, reason: str, on: date | None = None, user: User | None = None
+    *,
+    payment: Payment,
+    reason: str,
+    on: date | None = None,
+    cash_role: str = "bank",
+    user: User | None = None,
 ) -> Payment:
     """Cancel a payment or a refund that was entered by mistake or rejected by the bank.
 
@@ -204,6 +211,7 @@ def cancel_payment(
     Args:
         on: The day of the bank's return, which dates the opposite entry. It defaults to today, and is never
             before the payment.
+        cash_role: The account that gives the money back, among `posting.CASH_ROLES`.
 
     Raises:
         BusinessRuleError: It is already cancelled, or the day is in the future.
@@ -211,7 +219,7 @@ def cancel_payment(
     payment = _lock_payment(payment)
     on = max(on or today(), payment.received_on)
     check_not_future(on)
-    posting.reverse_documents([payment.number], on, history_journal=Journal.BANK)
+    posting.reverse_documents([payment.number], on, history_journal=Journal.BANK, cash_role=cash_role)
     payment.cancelled_on = on
     payment.cancellation_reason = reason.strip()
     payment.save(update_fields=["cancelled_on", "cancellation_reason"])

@@ -52,6 +52,10 @@ def get_balances():
     return {role: amount for role, amount in sums if amount and role.startswith(("bank", "deposit"))}
 
 
+def get_bank_moves():
+    return [row["Debit"] - row["Credit"] for row in read_fec() if row["CompteNum"] == "512000"]
+
+
 def import_with_statuses(*statuses):
     rows = [f"{today()};CLINIQUE DU PARC;250;{status}" for status in statuses]
     return import_statement(content="\n".join(["Date;Libellé;Montant;Statut", *rows]).encode())
@@ -91,8 +95,9 @@ def test_credit_returned_in_the_same_file_settles_nothing(label):
         250,
         {},
     )
+    assert get_bank_moves() == [250, -250]
     services.reopen_line(line=credit)
-    assert BankLine.objects.pending().count() == 2
+    assert (BankLine.objects.pending().count(), get_bank_moves()) == (2, [250, -250, -250, 250])
 
 
 def test_return_months_later_cancels_the_payment_on_its_day():
@@ -201,13 +206,13 @@ def test_deposit_net_of_fees_has_one_entry_and_one_of_its_cheques_comes_back_wit
         services.reconcile(line=line, candidates=candidates, fee=Decimal(2))
     services.reconcile(line=line, candidates=candidates, fee=Decimal(3))
     assert get_balances() == {"bank": 297, "bank_fee": 3}
+    assert get_bank_moves() == [100, -100, 297]
 
     debit = make_bank_line("CHEQUE IMPAYE", -115)
     services.reconcile(line=debit, candidates=services.get_origins(amount__lte=115), fee=Decimal(15))
     assert [reload_invoice(invoice).outstanding for invoice in invoices] == [100, 0]
     assert (BankLine.objects.pending().count(), get_balances()) == (0, {"bank": 182, "bank_fee": 18})
-    entries = JournalLine.objects.filter(role="bank", entry__journal="BQ", entry__reference__startswith="RB")
-    assert [entry.amount for entry in entries] == [297, -115]
+    assert get_bank_moves() == [100, -100, 297, -115]
     assert Payment.objects.received().count() == 1
 
 
@@ -273,3 +278,53 @@ def test_recorded_refund_explains_one_debit_that_is_not_called_a_return(labels, 
     refund_payment(payment=second, amount=Decimal(250), received_on=ago(days))
     content = make_statement(*((label.format(invoice.number), -250) for label in labels))
     assert import_statement(content=content).returns == returns
+
+
+def test_transfer_for_two_hospitals_is_one_line_of_the_bank_account_and_so_is_each_return():
+    invoices = [bill("CH Dax", 900), bill("CH Pau", 600)]
+    accept(make_bank_line(f"VIR {invoices[0].number} {invoices[1].number}", 1500))
+    assert (get_bank_moves(), get_balances()) == ([1500], {"bank": 1500})
+    accept(make_bank_line("RETOUR VIR CH PAU", -600))
+    assert (get_bank_moves(), get_balances()) == ([1500, -600], {"bank": 900})
+
+
+def test_reopened_line_keeps_its_payments_in_the_bank_and_loses_its_fee():
+    bill("CH Dax", 900), bill("CH Pau", 600)
+    line = make_bank_line("VIR", 1490)
+    services.reconcile(line=line, candidates=services.get_candidates([line]), fee=Decimal(10))
+    for _ in range(2):
+        services.reopen_line(line=line)
+    assert (get_bank_moves(), get_balances()) == ([1490, 10], {"bank": 1500})
+
+
+@pytest.mark.parametrize(
+    ("label", "amount", "is_reconciled", "charges"),
+    [
+        ("IMPAYE {}", -265, True, "plus 15,00"),
+        ("RETOUR VIR CLINIQUE DU PARC FRAIS DEDUITS", -235, True, "moins 15,00"),
+        ("RETOUR VIR CLINIQUE DU PARC FRAIS INCLUS", -265, False, "plus 15,00"),
+    ],
+)
+def test_return_with_charges_is_proposed_and_is_one_line(rf, label, amount, is_reconciled, charges):
+    invoice = bill()
+    pay(bill("CH Dax"))
+    credit = make_bank_line(f"VIR CLINIQUE DU PARC {invoice.number}", 250)
+    if is_reconciled:
+        accept(credit)
+    make_bank_line(label.format(invoice.number), amount)
+    view = ReconciliationView()
+    row = view.rows[-1]
+    [(value, text)] = row.choices
+    assert charges in text
+    view.request = rf.post("/", {row.field_name: value})
+    view.request.user = None
+    view.apply_decision(row)
+    assert (BankLine.objects.pending().count(), reload_invoice(invoice).outstanding) == (0, 250)
+    assert get_bank_moves() == [250, 250, amount]
+    assert get_balances() == {"bank": 500 + amount, "bank_fee": -amount - 250}
+
+
+@pytest.mark.parametrize(("amount", "count"), [(-300, 1), (-301, 0), (-235, 0)])
+def test_return_that_names_nobody_may_only_add_small_charges(amount, count):
+    pay(bill(), means="cheque")
+    assert len(get_match(make_bank_line("CHEQUE IMPAYE 1234567", amount)).suggestions) == count

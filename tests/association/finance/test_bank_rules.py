@@ -218,3 +218,47 @@ def test_name_and_amount_alone_are_only_a_proposal(label, is_sure):
 )
 def test_account_is_recognised_by_its_iban_or_its_number(account, is_same):
     assert is_same_account(account, "FR76 3000 6000 0112 3456 7890 189") == is_same
+
+
+def get_groups(line, candidates=INVOICES):
+    [match] = match_transactions([line], candidates)
+    return [[item.pk for item in suggestion] for suggestion in match.suggestions], match.is_sure
+
+
+@pytest.mark.parametrize(
+    ("line", "groups", "is_sure"),
+    [
+        (transfer("TRESORERIE DAX 2025-0002"), [[2]], False),
+        (transfer("FACTURE 20250002"), [[2]], False),
+        (transfer("CLINIQUE DE DAX 2025-0002"), [[2]], True),
+        (transfer("ACOMPTE 2025-0002", 200), [[2]], False),
+        (transfer("F2025-0001 ET 2025-0002", 1000), [[1, 2]], False),
+        (transfer("F2025-0001 MANDAT 2025-0002"), [[1]], True),
+        (transfer("CH DAX MANDAT 2025-0002"), [[1]], False),
+        (transfer("LOYER 20250002", 200), [], False),
+    ],
+    ids=lambda value: getattr(value, "label", ""),
+)
+def test_number_without_its_letter_is_proposed_alone_unless_it_is_the_payers_own(line, groups, is_sure):
+    assert get_groups(line) == (groups, is_sure)
+
+
+def test_number_without_its_letter_finds_the_payment_entered_by_hand():
+    payment = replace(INVOICES[0], pk=9, number="R2025-0001", on=DAY, is_payment=True)
+    assert get_groups(transfer("VIR 2025-0001"), [*INVOICES[1:], payment]) == ([[9]], False)
+
+
+@pytest.mark.parametrize(
+    ("line", "groups"),
+    [
+        (transfer("TRESORERIE ETIENNE F2025-0003 ET COTIS 2024", 750), [[3, 4, 6]]),
+        (transfer("2025-0003 ET COTIS 2024", 680), [[3, 4]]),
+        (transfer("VIR", 750), [[3, 4, 6]]),
+        (transfer("F2025-0003", 700), [[3]]),
+        (transfer("F2025-0005", 90), [[7], [5]]),
+    ],
+    ids=lambda value: getattr(value, "label", ""),
+)
+def test_transfer_of_a_customers_balance_is_split_over_its_invoices(line, groups):
+    others = [invoice(6, "Clinique Saint-Étienne", 70), invoice(7, "Institut Bergonié", 90)]
+    assert get_groups(line, INVOICES + others) == (groups, False)

@@ -118,9 +118,10 @@ class Ledger(RuleBasedStateMachine):
             ][:1]
         amount = sum(item.amount for item in candidates) * (1 if kind == "deposit" else -1) - fee
         line = BankLine.objects.create(booked_on=today() - delay, amount=amount, label=kind)
-        before = add_up(read_fec(), "CompteNum").get("512000", 0)
+        before = JournalEntry.objects.latest("pk").pk
         bank.reconcile(line=line, candidates=candidates, fee=fee)
-        assert add_up(read_fec(), "CompteNum").get("512000", 0) == before + amount
+        moves = JournalLine.objects.filter(entry__gt=before, account="512000")
+        assert [move.amount for move in moves] == [amount]
         if is_undone:
             bank.reopen_line(line=line)
 
@@ -160,7 +161,7 @@ class Ledger(RuleBasedStateMachine):
     def entries_and_letters_balance_and_numbers_follow_each_other(self):
         rows = read_fec()
         assert add_up(rows, "EcritureNum") == add_up(rows, "EcritureLet") == {}
-        assert "487000" not in add_up(rows, "CompteNum")
+        assert not {"487000", "511000"} & set(add_up(rows, "CompteNum"))
         for year in {row["EcritureDate"][:4] for row in rows}:
             numbers = list(
                 dict.fromkeys(row["EcritureNum"] for row in rows if row["EcritureDate"][:4] == year)
