@@ -7,7 +7,7 @@ from wagtail.admin.auth import require_admin_access
 
 from association.correspondence.views import LinkedFileView
 from association.meetings.date_poll_views import DatePollAnswerView
-from association.membership.confirmations.public_page import ConfirmationView
+from association.membership.organisation_page.views import ConfirmationView, OrganisationPageView
 from association.organisations.views import town_suggestions
 from association.people.accounts.backoffice.own_name import AccountView
 from association.people.declaration_link_views import RequestedDeclarationView
@@ -41,6 +41,7 @@ urlpatterns = [
     path("adherer/", include("association.membership.joining.public.urls")),
     path("espace/groupes/", include("association.groups.espace.urls")),
     path("espace/instances/", include("association.governance.espace")),
+    path("mon-organisation/<str:token>/", OrganisationPageView.as_view(), name="organisation_page"),
     path("confirmation/<str:token>/", ConfirmationView.as_view(), name="confirm_organisation"),
     path("", include("association.finance.public")),
     path("espace/factures/", include("association.finance.espace")),

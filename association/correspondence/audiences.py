@@ -21,6 +21,7 @@ class Addressee:
         role: In what capacity they are written to, in French.
         missing_reason: Why there is no address, in French.
         topic: The lines that end their e-mail to recall what it is about, such as a session and its dates.
+        contact_name: The name of an organisation's contact, who has no record as a person.
     """
 
     address: str = ""
@@ -29,6 +30,7 @@ class Addressee:
     role: str = ""
     missing_reason: str = NO_ADDRESS
     topic: str = ""
+    contact_name: str = ""
 
     @classmethod
     def for_person(
@@ -44,7 +46,7 @@ class Addressee:
 
     @property
     def name(self) -> str:
-        return self.person.formal_name if self.person else ""
+        return self.person.formal_name if self.person else self.contact_name
 
     @property
     def public_label(self) -> str:

@@ -1,15 +1,17 @@
 """The contacts of members that « Écrire » can reach."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
 
 from association.correspondence import audiences
 from association.correspondence.audiences import Addressee, Audience
 from association.membership.representatives.models import Representative
 from association.membership.representatives.services import get_organisation_recipients
-from association.organisations.models import Organisation
+from association.organisations.models import Organisation, OrganisationContact
 from association.people.models import Person
 
 Organisations = Mapping[int, Organisation]
+Role = OrganisationContact.Role
 
 
 def find_representatives(organisations: Organisations) -> Iterator[Addressee]:
@@ -22,7 +24,8 @@ def find_representatives(organisations: Organisations) -> Iterator[Addressee]:
         elif isinstance(recipient.record, Person):
             yield Addressee(recipient.address, recipient.record, organisation)
         else:
-            yield Addressee(recipient.address, None, organisation, "à défaut de représentant joignable")
+            role = "à défaut de représentant joignable"
+            yield Addressee(recipient.address, None, organisation, role, contact_name=recipient.name)
 
 
 def find_deputies(organisations: Organisations) -> Iterator[Addressee]:
@@ -34,22 +37,40 @@ def find_deputies(organisations: Organisations) -> Iterator[Addressee]:
         yield Addressee.for_person(term.person, organisations[term.organisation_id], "suppléant")
 
 
+def find_contacts(organisations: Organisations, role: str) -> Iterator[Addressee]:
+    """Yield the contacts that the organisations have in one role."""
+    for contact in OrganisationContact.objects.filter(organisation__in=list(organisations), role=role):
+        organisation = organisations[contact.organisation_id]
+        label = contact.get_role_display().lower()
+        yield Addressee(contact.email, None, organisation, label, contact_name=contact.name)
+
+
+def find_representatives_and_correspondents(organisations: Organisations) -> Iterator[Addressee]:
+    """Yield the representatives, then their correspondents, who are in copy of what they receive."""
+    representatives = list(find_representatives(organisations))
+    yield from representatives
+    reached = {(addressee.organisation, addressee.address) for addressee in representatives}
+    for addressee in find_contacts(organisations, Role.CORRESPONDENT):
+        if (addressee.organisation, addressee.address) not in reached:
+            yield addressee
+
+
 def find_billing_contacts(organisations: Organisations) -> Iterator[Addressee]:
     """Yield whoever receives the invoices of each organisation."""
-    others = {}
-    for key, organisation in organisations.items():
-        if organisation.billing_email:
-            yield Addressee(organisation.billing_email, None, organisation, "facturation")
-        else:
-            others[key] = organisation
-    yield from find_representatives(others)
+    contacts = list(find_contacts(organisations, Role.BILLING))
+    yield from contacts
+    covered = {contact.organisation for contact in contacts}
+    others = {key: organisation for key, organisation in organisations.items() if organisation not in covered}
+    yield from find_representatives_and_correspondents(others)
 
 
 #: The label and the finder of each role.
 ROLES: dict[str, tuple[str, Callable[[Organisations], Iterator[Addressee]]]] = {
-    "holder": ("Représentants", find_representatives),
+    "holder": ("Représentants, avec leurs correspondants en copie", find_representatives_and_correspondents),
     "deputy": ("Suppléants", find_deputies),
+    "correspondent": ("Correspondants", partial(find_contacts, role=Role.CORRESPONDENT)),
     "billing": ("Contacts de facturation", find_billing_contacts),
+    "training": ("Contacts de formation", partial(find_contacts, role=Role.TRAINING)),
 }
 
 

@@ -9,6 +9,16 @@ kinds.register(
     permission="membership.view_membership",
     resend_advice="Écrivez de nouveau à cet adhérent, avec « Reprendre un message ».",
 )
+kinds.register(
+    "membership.copy",
+    "Copie pour un contact d’un adhérent",
+    resend_advice="Renvoyez l’e-mail d’origine, ou écrivez à ce contact.",
+)
+kinds.register(
+    "membership.page_link",
+    "Lien vers la page d’un adhérent",
+    resend_advice="Envoyez un nouveau lien depuis la fiche de l’adhérent.",
+)
 kinds.register("membership.proposal_answer", "Réponse à une proposition de modification")
 kinds.register(
     "membership.confirmation",

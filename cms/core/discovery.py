@@ -21,7 +21,7 @@ DISCOVERED_MODULES = {
     "audit_actions": "what the audit log may say of a record (cms.core.audit)",
     "calendar_source": "the dates of one person, in « Mon agenda » (association.people.personal_calendar)",
     "calendar_answers": "how an answer sent from a calendar is recorded (cms.mail.calendar_replies)",
-    "confirmed_parts": "what members read again each year (association.membership.confirmations)",
+    "confirmed_parts": "what members read on their page (association.membership.confirmations)",
     "crisis_part": "what begins and ends with a crisis (cms.site.editorial.crisis_kit)",
     "email_openings": "e-mails that the network may open with its own words (cms.mail.openings)",
     "file_sources": "records that make their documents and images public (cms.site.pages.files)",

@@ -28,11 +28,16 @@ def render_email(template: str, context: Mapping[str, object]) -> RenderedEmail:
     """Render an e-mail template, which extends cms/mail/emails/base.html.
 
     The subject is also the heading at the top of both bodies. The plain text is derived from the HTML.
+
+    The frame reads two optional variables: `copy`, which marks the e-mail as the copy of another, and
+    `organisation_page_url` (association.people.organisation_links).
     """
     sender = identity.get_current_identity()
     # A template calls only the function of the opening that it shows.
     openings = {name: partial(format_opening, text) for name, text in sender.openings.items()}
     full_context = {
+        "copy": None,
+        "organisation_page_url": "",
         **openings,
         **context,
         "identity": sender,
@@ -43,4 +48,6 @@ def render_email(template: str, context: Mapping[str, object]) -> RenderedEmail:
     html = spell_out_greeting(
         render_to_string(template, full_context | {"part": "body", "heading": subject}).lstrip()
     )
+    if full_context["copy"]:
+        subject = f"Copie : {subject}"
     return RenderedEmail(subject, html_to_plain_text(html), html)

@@ -82,7 +82,7 @@ def test_member_corrects_data_by_confirmation_link_and_staff_read_it(
     expect(main).to_contain_text("la confirmation est ouverte, ")
     assert_accessible(staff_page)
 
-    link = re.search(r"/confirmation/\S+/", Message.objects.get(kind="membership.confirmation").text)[0]
+    link = re.search(r"/mon-organisation/\S+/", Message.objects.get(kind="membership.confirmation").text)[0]
     member_page = open_page()
     member_page.goto(link)
     expect(member_page.get_by_role("heading", level=1)).to_have_text("Clinique des Essais")

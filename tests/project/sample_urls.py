@@ -199,6 +199,7 @@ VALUES = (
         ("/boite-locale/", "pk"): lambda: get_first_pk(Attachment),
         ("/admin/due/annee/", "year"): lambda: 2026,
         ("/confirmation/", "token"): lambda: "jeton",
+        ("/mon-organisation/", "token"): lambda: "jeton",
         ("/espace/organisation/", "pk"): lambda: get_first_row("membership.Representative").organisation_id,
         ("/espace/groupes/", "slug"): lambda: get_active_group().slug,
         ("/espace/groupes/", "meeting"): lambda: get_active_group().meetings.get().pk,

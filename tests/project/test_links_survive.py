@@ -23,6 +23,7 @@ from association.membership.joining.services.applications import ApplicationLink
 from association.membership.joining.services.signing import SignatureLink
 from association.merging.services.merging import merge
 from association.people.models import PersonEmail
+from association.people.organisation_links import OrganisationLink
 from association.people.personal_calendar.services import CalendarFeedLink, CalendarPageLink
 from association.people.services.account_detaching import secure_reclaimed_person
 from association.people.services.declaration_requests import DeclarationLink
@@ -91,6 +92,10 @@ def get_sent_links():
         "group_join_decision": (make_join_decision_link().token, make_join_decision_link().person),
         "date_poll_answer": (DatePollLink(polled).token, polled.person),
         "sign_texts": (SignatureLink(signing_link).token, representative_person),
+        "organisation_page": (
+            OrganisationLink(organisation, representative_person).token,
+            representative_person,
+        ),
         "confirm_organisation": (
             ConfirmationLink(confirmation, representative_person).token,
             representative_person,

@@ -51,6 +51,7 @@ from association.membership.models import (
     OnlineSignature,
     Signature,
 )
+from association.membership.organisation_page.backoffice import SendPageLinkView
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
 from cms.backoffice import detail_buttons
@@ -324,6 +325,7 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     extra_views = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
         ("attestation/", CertificateView, "certificate"),
+        ("lien/<int:pk>/", SendPageLinkView, "page_link"),
     ]
     form_fields = []
     list_display = [

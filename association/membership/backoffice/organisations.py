@@ -30,6 +30,7 @@ from association.membership.backoffice.requirements import annotate_missing_sign
 from association.membership.confirmations.backoffice.confirmations import build_confirmations_section
 from association.membership.mail_audiences import MEMBERS
 from association.membership.models import Confirmation, Membership
+from association.membership.organisation_page.backoffice import SendPageLinkView
 from association.membership.representatives.backoffice.detail_sections import (
     REPRESENTATIVES_TAB,
     VIEW_PERMISSION,
@@ -194,6 +195,24 @@ class MemberOrganisationInspectView(OrganisationInspectView):
             if user.has_perm(VIEW_DUES_PERMISSION):
                 sections.append(dues_section(self.memberships))
         return [*sections, *super().get_sections(), *notes]
+
+    def contacts_section(self) -> TableSection:
+        """Show the contacts of a member even if it has none, with the way to add them."""
+        section = super().contacts_section()
+        if not (self.membership and self.user_has_permission("change")):
+            return section
+        section.empty = (
+            "Aucun contact. Ajoutez l’assistante de direction, la comptabilité ou le service formation."
+        )
+        edit_url = reverse("organisation:edit", args=[self.object.pk], fragment="panel-contacts-section")
+        section.add_link = ("Modifier les contacts", edit_url)
+        has_page = self.membership.status in Status.open() and self.membership.status != Status.CANDIDATE
+        if has_page and self.request.user.has_perm("membership.change_membership"):
+            section.other_link = (
+                SendPageLinkView.label,
+                reverse("membership:page_link", args=[self.object.pk]),
+            )
+        return section
 
     def build_messages_section(self) -> TableSection:
         user = self.request.user

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from django.db.models import QuerySet
-from django.http import Http404
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView, View
@@ -15,6 +15,8 @@ from association.membership.confirmations.proposal_fields import (
     sort_field_names,
 )
 from association.membership.models import ChangeProposal, Confirmation, Membership, OnlineSignature
+from association.membership.organisation_page.overview import OverviewMixin
+from association.membership.organisation_page.services import Access
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.organisations.models import Organisation
@@ -70,9 +72,15 @@ class OrganisationsView(PersonalAreaMixin, TemplateView):
         return self.render_to_response(self.get_context_data(representations=rows))
 
 
-class OrganisationView(OrganisationPage, TemplateView):
+class OrganisationView(OrganisationPage, OverviewMixin, TemplateView):
     title = "Mon organisation"
     template_name = "association/membership/espace/organisation/detail.html"
+    access = Access(keeps_record=True, sees_invoices=True, sees_training=True)
+
+    def post(self, request: HttpRequest, pk: int) -> HttpResponse:
+        if not self.takes_order_number:
+            raise Http404
+        return self.save_order_number()
 
     def get_context_data(self, **kwargs):
         organisation = self.organisation

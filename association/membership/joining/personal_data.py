@@ -16,6 +16,7 @@ APPLICATION_PERSON_ROLES = ("contact", "holder", "deputy")
 IDENTITY_FIELDS_BY_ROLE = {
     role: (f"{role}_first_name", f"{role}_last_name", f"{role}_email") for role in APPLICATION_PERSON_ROLES
 }
+CONTACT_EMAIL_FIELDS = ("billing_email", "training_email")
 #: An undeliverable address that replaces an erased one where the column is required.
 ERASED_CONTACT_EMAIL = "efface@effacement.invalid"
 
@@ -29,6 +30,8 @@ def erase_from_applications(rows, subject):
         if role != "deputy":
             emptied[f"{role}_email"] = ERASED_CONTACT_EMAIL
         mentions.rows(rows, *names).update(**emptied)
+    for name in CONTACT_EMAIL_FIELDS:
+        mentions.rows(rows, name).update(**{name: ""})
     mentions.redact_rows(rows, "message", "answer")
 
 
@@ -42,6 +45,7 @@ declare_table(
         *IDENTITY_FIELDS_BY_ROLE["contact"],
         *IDENTITY_FIELDS_BY_ROLE["holder"],
         *IDENTITY_FIELDS_BY_ROLE["deputy"],
+        *CONTACT_EMAIL_FIELDS,
         "message",
         "answer",
     ),

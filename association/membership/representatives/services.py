@@ -18,6 +18,7 @@ from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import EventKind
 from association.organisations.models import Organisation, OrganisationContact
 from association.people.models import Person, PersonEmail, User
+from association.people.organisation_links import send_copies
 from association.people.recipients import Recipient, organisation_recipient_finders
 from association.records.term_services import TermService, get_remaining_terms
 from association.records.terms import HOLDER, TermConflict
@@ -79,13 +80,23 @@ def notify_previous_holders(
 def notify_of_suspension(organisation: Organisation, day: date) -> None:
     """E-mail the holder that the member is suspended and no longer convened. The reason is not given."""
     terms = get_unexpired_terms([organisation.pk])[organisation.pk]
+    template = "association/membership/representatives/emails/suspended.html"
     for representative in _select_representatives_to_notify(terms):
-        queue_email(
+        context = {"person": representative.person, "organisation": organisation, "day": day}
+        message = queue_email(
             kind="membership.suspended",
             to=representative.person.preferred_email,
-            template="association/membership/representatives/emails/suspended.html",
-            context={"person": representative.person, "organisation": organisation, "day": day},
+            template=template,
+            context=context,
             recipient=representative.person,
+        )
+        send_copies(
+            message,
+            organisation=organisation,
+            template=template,
+            context=context,
+            addressee=representative.person.formal_name,
+            key=f"membership.suspended:{day}:{organisation.pk}",
         )
 
 

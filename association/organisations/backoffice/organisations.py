@@ -264,7 +264,7 @@ class OrganisationInspectView(RecordInspectView):
         ]
         sections.append(licences_section(organisation))
         tables = (self.sites_section(), self.contacts_section(), self.partnerships_section())
-        sections += [table for table in tables if table.rows]
+        sections += [table for table in tables if table.rows or table.add_link]
         sections += get_extra_sections(organisation, self.request.user)
         sections.append(self.build_fields_section("Suivi", self.tracking_fields))
         return sections

@@ -111,7 +111,7 @@ def test_add_button_shows_contact_form_without_recording_answer(client, address)
     data = typed(client, address)
     data.pop("correct")
     page = client.post(address, data | {"add": ""})
-    assert "Service à contacter" in get_html(page)
+    assert "Contact n°" in get_html(page)
     assert Confirmation.objects.unanswered().exists()
 
 

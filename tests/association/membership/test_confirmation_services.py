@@ -14,6 +14,7 @@ from association.membership.confirmations.rules import accepts_answers
 from association.membership.confirmations.services import confirmations, proposals
 from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.membership.models import ChangeProposal, Confirmation
+from association.people.organisation_links import OrganisationLink
 from association.people.services.emails import add_email
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
@@ -66,8 +67,8 @@ def test_link_is_emailed_to_holder_or_else_to_contact_point(clinic):
         ["contact@clinique.invalid", user.person.preferred_email]
     )
     message = Message.objects.get(address="contact@clinique.invalid")
-    link, token = re.search(r"/confirmation/(\S+)/", message.text).group(0, 1)
-    assert ConfirmationLink.load(token).target == of(clinic)
+    link, token = re.search(r"/mon-organisation/(\S+)/", message.text).group(0, 1)
+    assert OrganisationLink.load(token).target == clinic
     assert message.is_secret
     for name in ("Clinique", "Martin", "clinique"):
         assert name not in link

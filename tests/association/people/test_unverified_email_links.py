@@ -38,7 +38,7 @@ def paul():
 
 @pytest.mark.parametrize(
     ("kind", "path"),
-    [("membership.confirmation", "/confirmation/"), ("groups.convocation", "/reunions/reponse/")],
+    [("membership.confirmation", "/mon-organisation/"), ("groups.convocation", "/reunions/reponse/")],
 )
 def test_link_sent_to_unverified_email_is_revoked(client, paul, kind, path):
     link = re.search(rf"https?://[^/\s]+({path}[^\s?\"<]+)", Message.objects.get(kind=kind).text)[1]

@@ -18,7 +18,9 @@ from association.governance.meetings.services.participants import (
 )
 from association.governance.models import Answer, Meeting, Participant
 from association.meetings.emails import get_calendar_event, get_email_context, get_organiser
+from association.organisations.models import Organisation
 from association.people.models import Person
+from association.people.organisation_links import send_copies
 from cms.core import merged_records
 from cms.links.tokens import RevocableLink
 from cms.mail.calendar import ParticipationStatus
@@ -33,6 +35,11 @@ KINDS_WITHOUT_CALENDAR_FILE = (
 )  # fmt: skip
 #: E-mails that have the convocation attached as a PDF.
 KINDS_WITH_PDF = ("convocation", "meeting_changed")
+#: E-mails to a member's representative that its correspondents receive in copy.
+COPIED_KINDS = (
+    "convocation", "meeting_changed", "reminder", "cancelled", "documents_added", "minutes", "consultation",
+    "consultation_result",
+)  # fmt: skip
 
 
 @dataclass(frozen=True)
@@ -45,6 +52,14 @@ class Recipient:
     @property
     def email(self) -> str | None:
         return self.person.preferred_email if self.person else None
+
+    @property
+    def represented_member(self) -> Organisation | None:
+        """The member whose representative this is. A seat or an invitation is held in one's own name."""
+        participant = self.participant
+        if participant.seat_id or participant.is_guest:
+            return None
+        return participant.organisation
 
 
 def get_meeting_recipients(meeting: Meeting, lines: Iterable[Participant] | None = None) -> list[Recipient]:
@@ -157,23 +172,36 @@ def make_email_sender(
     if kind == "consultation":
         context["texts"] = [resolution.text for resolution in meeting.items.get().resolutions.all()]
     common = get_meeting_email_context(meeting) | context
+    template = f"association/governance/meetings/emails/{kind}.html"
     link_class = MinutesLink if kind == "minutes" else ConvocationLink
 
     def write_to(recipient: Recipient) -> None:
         person = cast(Person, recipient.person)
         link = link_class(recipient.participant, person)
         is_tracked = kind in (*KINDS_WITH_PDF, "new_link", "consultation")
-        queue_email(
+        personal = {"person": person, "participant": recipient.participant}
+        message = queue_email(
             kind=f"governance.{kind}",
             to=cast(str, recipient.email),
-            template=f"association/governance/meetings/emails/{kind}.html",
-            context=common | {"person": person, "participant": recipient.participant, "link": link.url},
+            template=template,
+            context=common | personal | {"link": link.url},
             recipient=person,
             related_record=recipient.participant if is_tracked else None,
             attachments=attachments,
             invitation=make_invitation(recipient) if make_invitation else None,
             key=f"{get_message_key_prefix(meeting)}{kind}:{recipient.participant.pk}:{person.pk}:{occasion}",
         )
+        if kind in COPIED_KINDS and recipient.represented_member:
+            send_copies(
+                message,
+                organisation=recipient.represented_member,
+                template=template,
+                # The link of the minutes only opens their PDF. The other one votes.
+                context=common | personal | {"link": link.url if kind == "minutes" else ""},
+                addressee=person.formal_name,
+                attachments=attachments,
+                key=f"governance.{kind}:{recipient.participant.pk}:{occasion}",
+            )
 
     return write_to
 

@@ -11,6 +11,7 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 
 from association.membership.confirmations.proposal_fields import (
+    CONTACTS_FIELD_NAME,
     format_proposal_value,
     get_proposal_field_label,
     sort_field_names,
@@ -72,6 +73,7 @@ class AcceptProposalForm(AnswerProposalForm):
     def __init__(self, *args, choices, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["accepted"].choices = choices
+        self.fields["accepted"].required = bool(choices)
         self.fields["accepted"].error_messages["required"] = (
             "Cochez les modifications à accepter, ou refusez toute la proposition."
         )
@@ -141,6 +143,8 @@ class AcceptProposalView(BaseAnswerProposalView):
         return super().get_initial() | {"accepted": [line.field for line in lines if not line.is_conflict]}
 
     def get_consequences(self):
+        if not self.object.values:
+            return ["Ce message est marqué comme traité. L’organisation reçoit votre réponse par e-mail."]
         sentences = [
             "Les modifications cochées sont enregistrées sur la fiche, y compris sur le site public.",
             (
@@ -148,6 +152,10 @@ class AcceptProposalView(BaseAnswerProposalView):
                 "réponse."
             ),
         ]
+        if CONTACTS_FIELD_NAME in self.object.values:
+            sentences.append(
+                "Chaque contact qui a un rôle reçoit ses e-mails et a accès à la page de l’adhérent."
+            )
         if "postcode" in self.object.values:
             sentences.append("Le département est mis à jour d’après le code postal.")
         if POSTAL_ADDRESS_FIELDS & self.object.values.keys() and self.object.organisation.has_position:
@@ -164,6 +172,10 @@ class DeclineProposalView(BaseAnswerProposalView):
     form_class = AnswerProposalForm
     is_destructive = True
     consequences = ["La fiche ne change pas. Le représentant reçoit votre réponse par e-mail."]
+
+    @classmethod
+    def is_possible(cls, record: ChangeProposal) -> bool:
+        return bool(record.values) and super().is_possible(record)
 
 
 class ProposalInspectView(RecordInspectView):
@@ -199,7 +211,8 @@ class ProposalFilterSet(WagtailFilterSet):
 
 
 def format_changed_fields(proposal: ChangeProposal) -> str:
-    return ", ".join(get_proposal_field_label(name) for name in sort_field_names(proposal.values))
+    labels = [get_proposal_field_label(name) for name in sort_field_names(proposal.values)]
+    return ", ".join(labels) or "message au réseau"
 
 
 class ProposalViewSet(RecordViewSet):

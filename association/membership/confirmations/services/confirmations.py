@@ -14,9 +14,11 @@ from association.membership.confirmations.confirmed_parts import mark_parts_conf
 from association.membership.confirmations.proposal_fields import ProposedValue
 from association.membership.confirmations.services import proposals
 from association.membership.models import Confirmation, ConfirmationCampaign, Membership
-from association.membership.representatives.services import get_link_recipients, get_organisation_recipients
+from association.membership.representatives.services import get_organisation_recipients
 from association.organisations.models import Organisation
 from association.people.models import Person, User
+from association.people.organisation_links import OrganisationLink, Role, get_contacts, get_record_keepers
+from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
@@ -29,7 +31,7 @@ REMINDER_DAYS = 14
 
 
 class ConfirmationLink(PersonalLink):
-    """The link through which a member confirms its data, valid while its recipient represents the member."""
+    """The link that opens a member's page during a campaign, from Mon espace or an e-mail of 1.1."""
 
     purpose = "membership.confirmation"
     url_name = "confirm_organisation"
@@ -40,7 +42,7 @@ class ConfirmationLink(PersonalLink):
         return Confirmation.objects.select_related("campaign", "organisation")
 
     def get_allowed_recipients(self) -> Iterable[Person | str]:
-        return get_link_recipients(self.target.organisation)
+        return get_record_keepers(self.target.organisation)
 
     def is_valid(self) -> bool:
         return self.target.campaign.accepts_answers()
@@ -154,7 +156,12 @@ def confirm(*, confirmation: Confirmation) -> Confirmation:
 
 @transaction.atomic
 def correct(
-    *, confirmation: Confirmation, values: Mapping[str, ProposedValue], remarks: str = "", comment: str = ""
+    *,
+    confirmation: Confirmation,
+    values: Mapping[str, ProposedValue],
+    remarks: str = "",
+    comment: str = "",
+    author: str = "",
 ) -> Confirmation:
     """Record a member's answer with corrections, which become a change proposal for staff to review.
 
@@ -170,7 +177,7 @@ def correct(
     remarks = remarks.strip()
     try:
         confirmation.proposal = proposals.propose_by_link(
-            organisation=confirmation.organisation, values=values, comment=comment
+            organisation=confirmation.organisation, values=values, comment=comment, author=author
         )
     except proposals.NoChangeError:
         if not remarks:
@@ -232,20 +239,11 @@ def _send_links(
         if recipient is None:
             continue
         person = recipient.record if isinstance(recipient.record, Person) else None
-        queue_email(
-            kind="membership.confirmation",
-            to=recipient.address,
-            template="association/membership/confirmations/emails/confirmation.html",
-            context={
-                "confirmation": confirmation,
-                "campaign": campaign,
-                "name": recipient.name,
-                "token": ConfirmationLink(confirmation, person or recipient.address).token,
-                "again": confirmation.asked_on is not None,
-            },
-            recipient=recipient.record,
-            key=f"membership.confirmation:{confirmation.pk}:{today.isoformat()}",
-        )
+        _send_link(confirmation, campaign, recipient)
+        for contact in get_contacts(confirmation.organisation, [Role.CORRESPONDENT]):
+            _send_link(
+                confirmation, campaign, Recipient(contact.email, contact.name, confirmation.organisation)
+            )
         if confirmation.asked_on is None:
             confirmation.asked_on = today
         else:
@@ -255,6 +253,23 @@ def _send_links(
         sent += 1
     audit.record(campaign, "membership.ask_confirmation", user=user, data={"written": sent})
     return sent
+
+
+def _send_link(confirmation: Confirmation, campaign: ConfirmationCampaign, recipient: Recipient) -> None:
+    queue_email(
+        kind="membership.confirmation",
+        to=recipient.address,
+        template="association/membership/confirmations/emails/confirmation.html",
+        context={
+            "confirmation": confirmation,
+            "campaign": campaign,
+            "name": recipient.name,
+            "url": OrganisationLink(confirmation.organisation, recipient.reader).url,
+            "again": confirmation.asked_on is not None,
+        },
+        recipient=recipient.record,
+        key=f"membership.confirmation:{confirmation.pk}:{timezone.localdate()}:{recipient.address.lower()}",
+    )
 
 
 def _lock_campaign_creation() -> None:
@@ -276,6 +291,8 @@ def _lock_unanswered(confirmation: Confirmation) -> Confirmation:
     """Lock and reload a confirmation. Raise BusinessRuleError if it is answered or no longer open."""
     confirmation = _lock_confirmation(confirmation)
     if confirmation.answered_at:
-        raise BusinessRuleError("Vous avez déjà répondu. Pour corriger autre chose, écrivez au réseau.")
+        raise BusinessRuleError(
+            "Vous avez déjà répondu. Pour corriger autre chose : « Signaler un changement »."
+        )
     check_accepts_answers(confirmation.campaign)
     return confirmation

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Model
 from django.utils import timezone
 
 from association.membership.confirmations.proposal_fields import (
@@ -33,6 +32,8 @@ from association.membership.models import ChangeProposal
 from association.membership.representatives.services import get_organisation_recipient
 from association.organisations.models import Organisation, OrganisationContact
 from association.organisations.territory import find_department
+from association.people.organisation_links import get_page_url, send_copies
+from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
@@ -85,26 +86,39 @@ class NoChangeError(BusinessRuleError):
 
 @transaction.atomic
 def propose_by_link(
-    *, organisation: Organisation, values: Mapping[str, ProposedValue], comment: str = ""
+    *, organisation: Organisation, values: Mapping[str, ProposedValue], comment: str = "", author: str = ""
 ) -> ChangeProposal:
-    """Create a change proposal from a confirmation link, which takes the place of a signed-in user.
+    """Create a change proposal from a personal link, which takes the place of a signed-in user.
 
     Staff review one proposal at a time. So if one made through a link is pending, its values are replaced and
     the comment is appended to it.
 
+    Args:
+        comment: A message to staff, which may be the whole proposal: a new director, for example.
+        author: The name or address of whoever the link was sent to. It ends the comment.
+
     Raises:
-        NoChangeError: Nothing changes.
+        NoChangeError: Nothing changes, and there is no comment.
         BusinessRuleError: A value is invalid, or a signed-in representative's proposal is pending, which a
             link may not alter.
     """
     organisation = _lock_organisation(organisation.pk)
-    changes = _diff_with_organisation(organisation, values)
+    comment = comment.strip()
+    try:
+        changes = _diff_with_organisation(organisation, values)
+    except NoChangeError:
+        if not comment:
+            raise
+        changes = {}
     waiting = organisation.proposals.waiting().select_for_update(of=("self",)).first()
     if waiting and waiting.proposed_by_id:
         raise BusinessRuleError(REPRESENTATIVE_PROPOSAL_PENDING)
     proposal = waiting or ChangeProposal(organisation=organisation)
     proposal.values = changes
-    proposal.comment = "\n".join(filter(None, [proposal.comment, comment.strip()]))
+    signature = f"Envoyé par {author}." if author else ""
+    for text in (comment, signature):
+        if text not in proposal.comment:
+            proposal.comment = f"{proposal.comment}\n{text}".strip()
     proposal.save()
     _log(proposal, "membership.edit_proposal" if waiting else "membership.propose", None)
     return proposal
@@ -194,9 +208,9 @@ def decide(
 
 def get_decided_state(values: Collection[str], accepted: Collection[str]) -> ChangeProposal.State:
     """Return the state of a proposal, given its fields and those that are accepted."""
-    if not accepted:
-        return State.DECLINED
-    return State.ACCEPTED if len(accepted) == len(values) else State.PARTLY
+    if len(accepted) == len(values):
+        return State.ACCEPTED
+    return State.PARTLY if accepted else State.DECLINED
 
 
 def get_proposed_changes(proposal: ChangeProposal) -> list[ProposedChange]:
@@ -294,25 +308,22 @@ def _replace_contacts(organisation: Organisation, contacts: Iterable[dict]) -> N
 
 
 def _notify_author(proposal: ChangeProposal) -> None:
-    """E-mail the author of a proposal what was accepted, what was declined, and why."""
+    """E-mail the author of a proposal what was accepted, what was declined, and why.
+
+    The answer to a proposal made through a link goes to the organisation's current recipient.
+    """
     user = proposal.proposed_by
-    if user is None:
-        _notify_link_recipient(proposal)
-        return
-    if not user.is_active:
-        return
     person = getattr(user, "person", None)
-    if person:
-        _send_decision_email(proposal, person.preferred_email or user.email, person.formal_name, person)
+    if user is None:
+        recipient = get_organisation_recipient(proposal.organisation)
+    elif not user.is_active:
+        recipient = None
+    elif person:
+        recipient = Recipient(person.preferred_email or user.email, person.formal_name, person)
     else:
-        _send_decision_email(proposal, user.email, str(user), None)
-
-
-def _notify_link_recipient(proposal: ChangeProposal) -> None:
-    """E-mail the decision on a proposal made through a link to the organisation's current recipient."""
-    recipient = get_organisation_recipient(proposal.organisation) if proposal.confirmations.exists() else None
+        recipient = Recipient(user.email, str(user), None)
     if recipient:
-        _send_decision_email(proposal, recipient.address, recipient.name, recipient.record)
+        _send_decision_email(proposal, recipient)
 
 
 def _format_field_labels(names: Iterable[str]) -> str:
@@ -320,20 +331,27 @@ def _format_field_labels(names: Iterable[str]) -> str:
     return format_list(labels) if labels else ""
 
 
-def _send_decision_email(proposal: ChangeProposal, address: str, name: str, recipient: Model | None) -> None:
+def _send_decision_email(proposal: ChangeProposal, recipient: Recipient) -> None:
+    organisation = proposal.organisation
     declined = sort_field_names(proposal.values.keys() - set(proposal.accepted))
-    queue_email(
+    template = "association/membership/confirmations/emails/proposal_answer.html"
+    context = {
+        "proposal": proposal,
+        "name": recipient.name,
+        "accepted": _format_field_labels(proposal.accepted),
+        "declined": _format_field_labels(declined),
+    }
+    page_url = "" if proposal.proposed_by else get_page_url(organisation, recipient.reader)
+    message = queue_email(
         kind="membership.proposal_answer",
-        to=address,
-        template="association/membership/confirmations/emails/proposal_answer.html",
-        context={
-            "proposal": proposal,
-            "name": name,
-            "accepted": _format_field_labels(proposal.accepted),
-            "declined": _format_field_labels(declined),
-        },
-        recipient=recipient,
+        to=recipient.address,
+        template=template,
+        context=context | {"organisation_page_url": page_url},
+        recipient=recipient.record,
         key=f"membership.proposal:{proposal.pk}",
+    )
+    send_copies(
+        message, organisation=organisation, template=template, context=context, addressee=recipient.name
     )
 
 

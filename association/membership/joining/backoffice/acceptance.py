@@ -137,6 +137,7 @@ class AcceptApplicationView(ApplicationTransition):
         "L’organisation devient candidate : son adhésion attend la décision d’admission.",
         "Le représentant, et le suppléant s’il y en a un, sont désignés à partir d’aujourd’hui, avec "
         "leur fonction et leur adresse.",
+        "À l’admission, le contact deviendra le correspondant de l’organisation.",
         "La page de suivi du contact est mise à jour. Aucun e-mail n’est envoyé.",
     ]
 

@@ -121,6 +121,8 @@ class ApplicationInspectView(RecordInspectView):
             "college",
             ("Mode d’adhésion", lambda application: application.get_joining_display()),
             "network",
+            "billing_email",
+            "training_email",
             "message",
             ("Textes acceptés", lambda application: [str(text) for text in application.texts.all()]),
         ]

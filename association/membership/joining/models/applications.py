@@ -75,6 +75,9 @@ class Application(models.Model):
     deputy_function = models.CharField("fonction du suppléant", max_length=120, blank=True)
     deputy_email = models.EmailField("adresse e-mail du suppléant", blank=True)
 
+    billing_email = models.EmailField("e-mail de facturation", blank=True)
+    training_email = models.EmailField("e-mail du service formation", blank=True)
+
     message = models.TextField("message", blank=True)
     texts = models.ManyToManyField(FoundingText, related_name="+", verbose_name="textes acceptés")
 

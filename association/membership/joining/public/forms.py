@@ -67,6 +67,7 @@ HELP_TEXTS = {
     "finess": "9 caractères, pour un établissement de santé.",
     "siret": "14 chiffres.",
     "contact_email": "Vous y recevrez le lien pour confirmer et suivre votre demande.",
+    "billing_email": "Reçoit les appels de cotisation et les factures. À défaut, le représentant.",
     "network": "Si vous rejoignez le réseau par un réseau territorial.",
     "college": "Le réseau vérifie ce choix avec vous.",
 }
@@ -155,6 +156,9 @@ class ApplicationForm(DetachedModelForm):
     def contact_fields(self):
         names = ("first_name", "last_name", "function", "email", "phone")
         return self.section(*(f"contact_{name}" for name in names))
+
+    def other_contact_fields(self) -> list[forms.BoundField]:
+        return self.section("billing_email", "training_email")
 
     def holder_fields(self):
         return self.section(*(f"holder_{name}" for name in ("first_name", "last_name", "function", "email")))

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 
 from association.membership.joining.services import signing
+from association.membership.joining.services.applicant_contacts import add_applicant_contacts
 from association.membership.joining.services.applications import ApplicationLink
 from association.membership.rules.lifecycle import Status
 from association.membership.services import memberships
@@ -32,6 +33,7 @@ def admit(*, membership: Membership, on: date, decision: str, user: User | None 
         BusinessRuleError: In the same cases as memberships.admit().
     """
     membership = memberships.admit(membership=membership, on=on, decision=decision, user=user)
+    add_applicant_contacts(membership)
     if (
         membership.status == Status.ADMITTED
         and signing.get_unsigned_texts(membership)

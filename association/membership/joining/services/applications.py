@@ -41,7 +41,8 @@ SUBMITTED_FIELDS = (
     "name", "type", "finess", "siret", "street", "address_extra", "postcode", "city", "college", "joining",
     "network", "contact_first_name", "contact_last_name", "contact_function", "contact_email",
     "contact_phone", "holder_first_name", "holder_last_name", "holder_function", "holder_email",
-    "deputy_first_name", "deputy_last_name", "deputy_function", "deputy_email", "message",
+    "deputy_first_name", "deputy_last_name", "deputy_function", "deputy_email", "billing_email",
+    "training_email", "message",
 )  # fmt: skip
 #: The fields that an application and an organisation have in common.
 COMPARED_FIELDS = ("name", "type", "finess", "siret", "street", "address_extra", "postcode", "city")

@@ -24,6 +24,7 @@ from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.membership.services.memberships import lock_membership, sign_text
 from association.people.models import Person, PersonEmail, User
+from association.people.organisation_links import send_copies
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
@@ -217,19 +218,21 @@ def send_link_email(
     link: SigningLink, recipient: SigningRecipient, kind: str, template: str, **context: object
 ) -> None:
     """Queue the e-mail that contains a link, in the transaction that created or renewed the link."""
-    queue_email(
+    context |= {"link": link, "membership": link.membership, "name": recipient.name}
+    message = queue_email(
         kind=kind,
         to=recipient.address,
         template=template,
-        context={
-            "link": link,
-            "membership": link.membership,
-            "name": recipient.name,
-            "token": SignatureLink(link).token,
-            **context,
-        },
+        context=context | {"token": SignatureLink(link).token},
         recipient=recipient.person,
         key=f"{kind}:{link.pk}:{link.email_count}",
+    )
+    send_copies(
+        message,
+        organisation=link.membership.organisation,
+        template=template,
+        context=context | {"token": ""},
+        addressee=recipient.name,
     )
 
 

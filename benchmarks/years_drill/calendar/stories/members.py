@@ -166,7 +166,7 @@ def chase_members(drill: Drill) -> None:
     since = drill.now
     deadline = drill.today + timedelta(days=30)
     secretary.submit(url("confirmationcampaign:add"), {"deadline": deadline})
-    link = choose(drill, find_links(drill, "/confirmation/", since=since).values(), "member to confirm")
+    link = choose(drill, find_links(drill, "/mon-organisation/", since=since).values(), "member to confirm")
     member = drill.visitor()
     link = member.get(link).link("Corriger")
     member.submit(link, {"remarks": drill.values.sentence()}, button="Transmettre les corrections")

@@ -178,7 +178,7 @@ def test_contact_points_are_added_one_by_one(client, person, mine, hospital):
     first = {"contacts-TOTAL_FORMS": 1, "contacts-INITIAL_FORMS": 1, "contacts-0-label": "Accueil",
              "contacts-0-phone": "05 36 49 00 03", "contacts-0-email": ""}  # fmt: skip
     page = client.post(organisation_url(hospital, "proposer/"), form_data(hospital, **first, add=""))
-    assert "Service à contacter n° 2" in page.text
+    assert "Contact n° 2" in page.text
     assert not ChangeProposal.objects.exists()
     second = {"contacts-TOTAL_FORMS": 2, "contacts-1-label": "3C", "contacts-1-email": "3c@clinique.invalid",
               "contacts-1-public": "on"}  # fmt: skip

@@ -1,0 +1,42 @@
+"""The attendance of a member at the meetings of governing bodies."""
+
+from datetime import date
+from typing import Any
+
+from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models.functions import TruncDate
+
+from association.governance.models import Meeting, Participant, Presence, Proxy
+from association.membership.confirmations.confirmed_parts import ParticipationPart, register_participation
+from association.organisations.models import Organisation
+from cms.core.french import french_date
+
+
+def get_participations(organisation_id: int | OuterRef) -> QuerySet[Participant]:
+    """Return the entries of an organisation on the rolls of the meetings that were held."""
+    proxies = Proxy.objects.filter(giver=OuterRef("pk"), ended_at=None, holder__presences__isnull=False)
+    rows = Participant.objects.filter(organisation=organisation_id, meeting__state__in=Meeting.State.held())
+    return rows.filter(meeting__is_recorded_afterwards=False, meeting__is_consultation=False).annotate(
+        day=TruncDate("meeting__starts_at"),
+        was_present=Exists(Presence.objects.filter(participant=OuterRef("pk"))),
+        was_represented=Exists(proxies),
+    )
+
+
+def format_attendance(participant: Any) -> str:
+    """Return in French how an entry of get_participations() took part."""
+    if participant.was_present:
+        return "Présence"
+    return "Pouvoir donné" if participant.was_represented else "Absence"
+
+
+def describe_attendance(organisation: Organisation, since: date) -> list[str]:
+    """Describe in French each meeting to which a member was convened."""
+    rows: Any = get_participations(organisation.pk).select_related("meeting__body")
+    return [
+        f"{row.meeting.body}, le {french_date(row.day)} : {format_attendance(row).lower()}"
+        for row in rows.filter(day__gte=since).order_by("-day", "pk")
+    ]
+
+
+register_participation(ParticipationPart("Instances", describe_attendance))

@@ -1,0 +1,227 @@
+"""Services of a member's page: who sees which part, its links, and the order number of the year's dues."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+
+from django.db import transaction
+from django.db.models import Q
+
+from association.finance.journal.models import FinancialYear
+from association.finance.models import Invoice
+from association.finance.services import chorus_pro
+from association.membership.models import Due
+from association.membership.representatives.models import Representative
+from association.membership.representatives.services import get_organisation_recipients
+from association.organisations.models import Organisation, OrganisationContact
+from association.people.models import Person, User
+from association.people.organisation_links import (
+    OrganisationLink,
+    Role,
+    get_contact_emails,
+    get_contacts,
+    get_record_keepers,
+)
+from association.people.recipients import Recipient
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.mail.services import queue_email
+
+
+@dataclass(frozen=True)
+class Access:
+    """The parts of a member's page that one reader sees, besides its representatives and contacts.
+
+    Attributes:
+        keeps_record: Whether they confirm and correct the record, and see all of its participation.
+    """
+
+    keeps_record: bool
+    sees_invoices: bool
+    sees_training: bool
+
+
+def get_access(organisation: Organisation, reader: Person | str | None) -> Access:
+    """Return what a person, or the owner of an e-mail address, sees of an organisation."""
+    if reader in get_record_keepers(organisation):
+        return Access(keeps_record=True, sees_invoices=True, sees_training=True)
+    return Access(
+        keeps_record=False,
+        sees_invoices=reader in get_contact_emails(organisation, [Role.BILLING]),
+        sees_training=reader in get_contact_emails(organisation, [Role.TRAINING]),
+    )
+
+
+# The order number.
+
+
+def get_call(organisation: Organisation, year: int) -> Invoice | None:
+    """Return the call for the dues of a year, with its balance, or None if they are not called."""
+    dues = Due.objects.filter(membership__organisation=organisation, year=year)
+    calls = Invoice.objects.filter(pk__in=dues.values("invoice"), organisation=organisation)
+    return calls.with_balance().first()
+
+
+def get_order_years(organisation: Organisation) -> list[int]:
+    """Return the years whose dues can take an order number: this one unless settled, and the next."""
+    year = today().year
+    call = get_call(organisation, year)
+    if call and not call.outstanding:
+        return [year + 1]
+    return [year, year + 1]
+
+
+@transaction.atomic
+def give_order_number(
+    *, organisation: Organisation, year: int, order_number: str, service_code: str
+) -> Invoice | None:
+    """Record the references that a member wants on the call for its dues of one year.
+
+    A call that is already issued takes them too, unless it is on Chorus Pro or in a closed year.
+
+    Returns:
+        The call of that year as it now stands, or None if it is not issued yet.
+
+    Raises:
+        BusinessRuleError: The dues of that year are settled, or too far ahead.
+    """
+    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    if year not in get_order_years(organisation):
+        raise BusinessRuleError(f"La cotisation {year} n’attend plus de n° d’engagement.")
+    values: dict[str, object] = {"service_code": service_code}
+    # An empty number for one year does not erase that of another.
+    if order_number or organisation.order_year == year:
+        values |= {"order_number": order_number, "order_year": year if order_number else None}
+    chorus_pro.update_customer(organisation=organisation, values=values)
+    call = get_call(organisation, year)
+    if call and can_take_references(call):
+        chorus_pro.correct_references(
+            invoice=call,
+            siret=call.siret,
+            service_code=service_code,
+            order_number=order_number,
+            deposited_on=None,
+        )
+    audit.record(organisation, "membership.give_order_number", data={"year": year})
+    return get_call(organisation, year)
+
+
+def can_take_references(call: Invoice) -> bool:
+    is_in_open_year = call.issued_on.year > FinancialYear.get_last_closed()
+    return is_in_open_year and not call.is_imported and call.deposited_on is None
+
+
+def get_members_without_order_number(year: int) -> list[Organisation]:
+    """Return the members, public or known to require one, whose dues of a year still lack an order number."""
+    settled = Due.objects.filter(year=year).with_balance()
+    settled = settled.filter(
+        Q(outstanding_sum=0) | Q(invoice__order_number__gt="") | Q(invoice__deposited_on__isnull=False)
+    )
+    members = Organisation.objects.members().filter(
+        Q(sector=Organisation.Sector.PUBLIC) | Q(requires_order_number=True)
+    )
+    members = members.exclude(pk__in=settled.values("membership__organisation"))
+    return [member for member in members if not member.get_order_number(year)]
+
+
+def get_order_recipients(organisations: Collection[Organisation]) -> dict[int, list[Recipient]]:
+    """Return who is asked for an order number, by organisation, in a constant number of queries.
+
+    They are its billing contacts and correspondents or, if it has none, its representative.
+    """
+    by_key = {organisation.pk: organisation for organisation in organisations}
+    asked: dict[int, dict[str, Recipient]] = {key: {} for key in by_key}
+    contacts = OrganisationContact.objects.filter(
+        organisation__in=by_key, role__in=[Role.BILLING, Role.CORRESPONDENT]
+    )
+    for contact in contacts:
+        address = contact.email.lower()
+        key = contact.organisation_id
+        asked[key].setdefault(address, Recipient(address, contact.name, by_key[key]))
+    without_contact = [key for key in by_key if not asked[key]]
+    for key, recipient in get_organisation_recipients(without_contact).items():
+        asked[key][recipient.address] = recipient
+    return {key: list(recipients.values()) for key, recipients in asked.items()}
+
+
+@transaction.atomic
+def ask_order_numbers(*, year: int, organisations: Collection[Organisation], user: User | None = None) -> int:
+    """E-mail members the link to their page, to give the order number of a year. Nobody gets two in a day.
+
+    Returns:
+        The number of members that were written to.
+
+    Raises:
+        BusinessRuleError: None of them has an e-mail address.
+    """
+    recipients = get_order_recipients(organisations)
+    reached = [organisation for organisation in organisations if recipients[organisation.pk]]
+    if not reached:
+        raise BusinessRuleError("Aucun adhérent à interroger n’a d’adresse e-mail.")
+    for organisation in reached:
+        _send_links(organisation, recipients[organisation.pk], order_year=year)
+    audit.record_all(reached, "membership.ask_order_number", user=user)
+    return len(reached)
+
+
+# The links.
+
+
+def get_readers(organisation: Organisation) -> dict[str, tuple[Recipient, str]]:
+    """Return, by e-mail address, each reachable representative and contact, with their role in French."""
+    readers = {}
+    terms = Representative.objects.authorised().of(organisation).select_related("person")
+    for term in terms.prefetch_related("person__emails"):
+        if address := term.person.preferred_email:
+            recipient = Recipient(address, term.person.formal_name, term.person)
+            readers[address] = (recipient, term.get_kind_display())
+    for contact in get_contacts(organisation, Role.values):
+        address = contact.email.lower()
+        recipient = Recipient(address, contact.name, organisation)
+        readers.setdefault(address, (recipient, contact.get_role_display()))
+    return readers
+
+
+def check_has_page(organisation: Organisation) -> None:
+    """Raise BusinessRuleError unless an organisation is admitted."""
+    if not OrganisationLink.get_queryset().filter(pk=organisation.pk).exists():
+        raise BusinessRuleError("Seule une organisation admise a une page.")
+
+
+@transaction.atomic
+def send_page_links(
+    *, organisation: Organisation, addresses: Collection[str], user: User | None = None
+) -> None:
+    """E-mail some of an organisation's representatives and contacts the link to its page, once a day at most.
+
+    Raises:
+        BusinessRuleError: The organisation is not admitted.
+    """
+    check_has_page(organisation)
+    readers = get_readers(organisation)
+    _send_links(
+        organisation, [recipient for address, (recipient, _) in readers.items() if address in addresses]
+    )
+    audit.record(organisation, "membership.send_page_link", user=user)
+
+
+def _send_links(
+    organisation: Organisation, recipients: Iterable[Recipient], order_year: int | None = None
+) -> None:
+    for recipient in recipients:
+        url = OrganisationLink(organisation, recipient.reader).url
+        queue_email(
+            kind="membership.page_link",
+            to=recipient.address,
+            template="association/membership/organisation_page/emails/link.html",
+            context={
+                "organisation": organisation,
+                "name": recipient.name,
+                "order_year": order_year,
+                "url": f"{url}?cotisation={order_year}" if order_year else url,
+            },
+            recipient=recipient.record,
+            key=f"membership.page_link:{organisation.pk}:{order_year}:{today()}:{recipient.address}",
+        )

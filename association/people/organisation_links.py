@@ -1,0 +1,112 @@
+"""The personal link to an organisation's page, and the copies that its correspondents receive."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any
+
+from django.db.models import Exists, OuterRef, QuerySet
+
+from association.organisations.models import Organisation, OrganisationContact
+from association.people.models import Person
+from association.people.recipients import get_billing_recipient
+from cms.links.tokens import PersonalLink
+from cms.mail.models import Message
+from cms.mail.services import AttachmentFile, queue_email
+
+Role = OrganisationContact.Role
+
+
+class OrganisationLink(PersonalLink[Organisation]):
+    """The link that opens a member's page to a representative or a contact, for as long as they are one."""
+
+    purpose = "membership.organisation"
+    url_name = "organisation_page"
+    #: It outlasts the year between two calls for dues, each of which brings a new one.
+    max_age = timedelta(days=400)
+
+    @classmethod
+    def get_queryset(cls) -> QuerySet[Organisation]:
+        """Return the admitted organisations. Anybody can apply in the name of a hospital."""
+        model: Any = Organisation._meta.get_field("memberships").related_model
+        admitted = model.objects.open().exclude(status=model.Status.CANDIDATE)
+        return Organisation.objects.filter(Exists(admitted.filter(organisation=OuterRef("pk"))))
+
+    def get_allowed_recipients(self) -> Iterator[Person | str]:
+        yield from get_record_keepers(self.target)
+        yield from get_contact_emails(self.target, Role.values)
+
+
+def get_contacts(organisation: Organisation | int, roles: Collection[str]) -> QuerySet[OrganisationContact]:
+    """Return the contacts that an organisation has in these roles, in their order."""
+    return OrganisationContact.objects.filter(organisation=organisation, role__in=roles)
+
+
+def get_contact_emails(organisation: Organisation, roles: Collection[str]) -> list[str]:
+    """Return the lower-case e-mail addresses of the contacts in these roles, each once."""
+    return list(dict.fromkeys(contact.email.lower() for contact in get_contacts(organisation, roles)))
+
+
+def get_record_keepers(organisation: Organisation) -> Iterator[Person | str]:
+    """Yield those who see the whole page of an organisation and keep its record.
+
+    They are its representatives, its correspondents, and the mailbox that is written to for lack of both.
+    """
+    terms = organisation.representatives.authorised().select_related("person")
+    for term in terms.exclude(person__source=Person.ERASED):
+        yield term.person
+    yield from get_contact_emails(organisation, [Role.CORRESPONDENT])
+    if recipient := get_billing_recipient(organisation, None):
+        yield recipient.reader
+
+
+def get_page_url(organisation: Organisation, reader: Person | str) -> str:
+    """Return the link to an organisation's page for a person or an address, or "" if it is not theirs."""
+    link = OrganisationLink(organisation, reader)
+    is_admitted = OrganisationLink.get_queryset().filter(pk=organisation.pk).exists()
+    return link.url if is_admitted and reader in link.get_allowed_recipients() else ""
+
+
+@dataclass(frozen=True)
+class Copy:
+    """What an e-mail says of itself as a copy: who received the original, and for which organisation."""
+
+    addressee: str
+    organisation: Organisation
+
+
+def send_copies(
+    original: Message,
+    *,
+    organisation: Organisation,
+    template: str,
+    context: Mapping[str, object],
+    addressee: str = "",
+    attachments: Collection[AttachmentFile] = (),
+    role: str = Role.CORRESPONDENT,
+    key: str = "",
+) -> None:
+    """Send an organisation's contacts of one role a copy of an e-mail, with the link to their own page.
+
+    Args:
+        context: The variables of the template. They must hold no link that votes or signs: the template
+            gets `copy`, and leaves out its button and what it says of the link.
+        addressee: The name of whoever received the original. It defaults to their address.
+        key: What identifies an e-mail that has several originals, so that it is copied once.
+    """
+    copy = Copy(addressee or original.address, organisation)
+    for address in get_contact_emails(organisation, [role]):
+        if address == original.address:
+            continue
+        queue_email(
+            kind="membership.copy",
+            to=address,
+            template=template,
+            context={**context, "copy": copy, "organisation_page_url": get_page_url(organisation, address)},
+            recipient=organisation,
+            attachments=attachments,
+            reply_to=original.reply_to,
+            key=f"copy:{key or original.message_id}:{address}",
+        )

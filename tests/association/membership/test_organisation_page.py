@@ -1,0 +1,245 @@
+"""Tests of a member's contacts: what they receive, what their page shows, and the order number they give."""
+
+import re
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+
+from association.correspondence.audiences import group_by_mailbox
+from association.finance.models import Invoice
+from association.finance.services import chorus_pro
+from association.finance.services.invoices import Customer
+from association.governance.meetings.services import convocation
+from association.governance.meetings.services.email_batches import send_emails
+from association.governance.meetings.services.meeting_emails import COPIED_KINDS, get_meeting_recipients
+from association.membership.confirmations.confirmed_parts import get_participation
+from association.membership.confirmations.rules import hash_proposed_changes
+from association.membership.confirmations.services import confirmations, proposals
+from association.membership.dues.services import dues
+from association.membership.joining.services import admissions, signing
+from association.membership.mail_audiences import get_member_addressees
+from association.membership.organisation_page import services
+from association.membership.organisation_page.services import Access, get_access
+from association.organisations.forms import OrderYearMixin
+from association.organisations.models import Organisation
+from association.organisations.services.contacts import add_contact
+from association.people.organisation_links import OrganisationLink
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
+from tests import factories
+from tests.association.finance.factories import make_invoice, pay
+from tests.association.governance import factories as governance
+from tests.association.membership.application_helpers import create_confirmed_application, review_and_accept
+from tests.association.membership.dues_factories import create_prepared_due, reload_due
+from tests.clock import advance_clock
+from tests.cms.backoffice.helpers import get_html
+
+pytestmark = pytest.mark.django_db
+
+DIRECTOR = "direction@ch.invalid"
+ASSISTANT = "assistante@ch.invalid"
+ACCOUNTS = "compta@ch.invalid"
+TRAINING = "formation@ch.invalid"
+
+
+def add_contacts(organisation):
+    add_contact(organisation=organisation, role="correspondent", email=ASSISTANT, name="Léa Roux")
+    add_contact(organisation=organisation, role="billing", email=ACCOUNTS)
+    add_contact(organisation=organisation, role="training", email=TRAINING)
+
+
+@pytest.fixture
+def due():
+    hospital = factories.OrganisationFactory(sector="public", siret="26810001300013")
+    factories.create_representative(factories.create_person(email=DIRECTOR), hospital)
+    add_contacts(hospital)
+    return create_prepared_due(organisation=hospital, year=today().year)
+
+
+@pytest.fixture
+def hospital(due):
+    return due.membership.organisation
+
+
+def call(due):
+    dues.call_due(due=reload_due(due))
+    return reload_due(due).invoice
+
+
+def give(hospital, number, year=None):
+    return services.give_order_number(
+        organisation=hospital, year=year or today().year, order_number=number, service_code="DAF"
+    )
+
+
+def get_personal_paths(message):
+    """Return the first segment of each personal link of an e-mail."""
+    return set(re.findall(r"https?://[^/\s]+/([\w-]+)/(?:[\w-]+/)*[\w.-]{20,}:", message.text + message.html))
+
+
+def test_each_role_sees_its_own_part(hospital):
+    director = hospital.representatives.get().person
+    assert get_access(hospital, director) == get_access(hospital, ASSISTANT) == Access(True, True, True)
+    assert get_access(hospital, ACCOUNTS) == Access(False, True, False)
+    assert get_access(hospital, TRAINING) == Access(False, False, True)
+    assert [heading for heading, _ in get_participation(hospital, training_only=True)] == [
+        "Formations et événements"
+    ]
+
+
+def test_link_ends_with_the_role_and_never_opens_for_a_desk_or_a_candidate(hospital):
+    token = OrganisationLink(hospital, ACCOUNTS).token
+    assert OrganisationLink.load(token).recipient == ACCOUNTS
+    hospital.contacts.filter(email=ACCOUNTS).update(role="", label="Standard")
+    assert OrganisationLink.load(token) is None
+    candidate = factories.create_candidate().organisation
+    add_contacts(candidate)
+    assert OrganisationLink.load(OrganisationLink(candidate, ASSISTANT).token) is None
+
+
+def test_link_expires(hospital):
+    token = OrganisationLink(hospital, ASSISTANT).token
+    advance_clock(timedelta(days=401))
+    assert OrganisationLink.load(token) is None
+
+
+def test_order_number_goes_on_the_call_of_its_year_and_on_nothing_else(due, hospital):
+    give(hospital, "EJ-0042")
+    hospital.refresh_from_db()
+    stand = make_invoice(organisation=hospital)
+    chorus_pro.complete_references(invoices=[stand])
+    assert (call(due).order_number, Invoice.objects.get(pk=stand.pk).order_number) == ("EJ-0042", "")
+    next_year = Customer.from_organisation(hospital, dues_year=due.year + 1)
+    assert (next_year.order_number, next_year.service_code) == ("", "DAF")
+
+
+def test_order_number_given_after_the_call_corrects_it_until_it_is_deposited(due, hospital):
+    invoice = call(due)
+    assert give(hospital, "EJ-1").order_number == "EJ-1"
+    assert give(hospital, "EJ-2").order_number == "EJ-2"
+    give(hospital, "EJ-NEXT", due.year + 1)
+    Invoice.objects.update(deposited_on=today())
+    assert give(hospital, "EJ-3").order_number == "EJ-2"
+    pay(invoice)
+    with pytest.raises(BusinessRuleError, match="n’attend plus"):
+        give(hospital, "EJ-4")
+
+
+def test_new_order_number_typed_beside_a_past_year_takes_the_current_one():
+    class Form(OrderYearMixin):
+        class Meta:
+            model = Organisation
+            fields = ("order_number", "order_year")
+
+    past = today().year - 1
+    for number, year in (("EJ-OLD", past), ("EJ-NEW", past + 1)):
+        hospital = Organisation(order_number="EJ-OLD", order_year=past)
+        form = Form({"order_number": number, "order_year": past}, instance=hospital)
+        assert form.is_valid() and form.cleaned_data["order_year"] == year
+
+
+def test_order_number_is_asked_once_of_the_office_of_those_that_lack_it(due, hospital):
+    factories.create_member(factories.OrganisationFactory(sector="private", email="a@clinique.invalid"))
+    assert services.get_members_without_order_number(due.year) == [hospital]
+    for _ in range(2):
+        services.ask_order_numbers(year=due.year, organisations=[hospital])
+    assert sorted(Message.objects.values_list("address", flat=True)) == [ASSISTANT, ACCOUNTS]
+    give(hospital, "EJ-1")
+    assert services.get_members_without_order_number(due.year) == []
+    assert services.get_members_without_order_number(due.year + 1) == [hospital]
+
+
+@pytest.mark.parametrize(
+    ("role", "addresses"),
+    [
+        ("holder", {DIRECTOR, ASSISTANT}),
+        ("correspondent", {ASSISTANT}),
+        ("billing", {ACCOUNTS}),
+        ("training", {TRAINING}),
+    ],
+)
+def test_message_reaches_each_role(hospital, role, addresses):
+    assert set(group_by_mailbox(get_member_addressees([hospital.pk], [role]))) == addresses
+
+
+def test_correspondent_is_in_copy_of_a_meeting_without_the_link_that_votes():
+    meeting = governance.create_assembly(colleges=["Hôpitaux"], per_college=1, convened=False)
+    add_contacts(Organisation.objects.get())
+    convocation.convene(meeting=meeting)
+    meeting = governance.reload_meeting(meeting)
+    original = Message.objects.get(kind="governance.convocation")
+    copy = Message.objects.get(kind="membership.copy")
+    assert (copy.address, copy.subject) == (ASSISTANT, f"Copie : {original.subject}")
+    assert [file.content_type for file in copy.attachments.all()] == ["application/pdf"]
+    assert "seances" in get_personal_paths(original)
+    context = {"titles": ["Budget"], "again": False, "withdrawn": False, "changes": [], "results": []}
+    for kind in set(COPIED_KINDS) - {"convocation", "consultation", "minutes"}:
+        send_emails(meeting, kind, get_meeting_recipients(meeting), occasion="test", **context)
+    copies = Message.objects.filter(kind="membership.copy")
+    assert [get_personal_paths(copy) for copy in copies] == [{"mon-organisation"}] * 6
+
+
+def test_applicant_becomes_correspondent_at_admission_and_is_told_without_the_link_that_signs(client):
+    factories.FoundingTextFactory()
+    application, _ = create_confirmed_application(client, billing_email=ACCOUNTS)
+    membership = review_and_accept(application).membership
+    assert not membership.organisation.contacts.exists()
+    admissions.admit(membership=membership, on=today(), decision="Bureau")
+    contacts = membership.organisation.contacts.values_list("role", "name", "email")
+    assert list(contacts) == [
+        ("correspondent", "Anne Contact", "anne@essais.invalid"),
+        ("billing", "", ACCOUNTS),
+    ]
+    signing.send_signing_link(membership=membership)
+    assert get_personal_paths(Message.objects.filter(kind="membership.signing_link").last()) == {"adherer"}
+    copy = Message.objects.filter(kind="membership.copy").last()
+    assert (copy.address, get_personal_paths(copy)) == ("anne@essais.invalid", {"mon-organisation"})
+
+
+def test_correspondent_gets_her_own_link_to_the_yearly_confirmation(hospital):
+    confirmations.open_campaign(year=today().year, deadline=today() + timedelta(days=30))
+    tokens = [re.search(r"/mon-organisation/(\S+)/", row.text)[1] for row in Message.objects.order_by("pk")]
+    readers = [OrganisationLink.load(token).recipient for token in tokens]
+    assert readers == [hospital.representatives.get().person, ASSISTANT]
+
+
+def test_message_alone_reaches_staff_and_is_answered(hospital):
+    proposal = proposals.propose_by_link(
+        organisation=hospital, values={}, comment="Départ en juin.", author=ASSISTANT
+    )
+    assert proposal.comment == f"Départ en juin.\nEnvoyé par {ASSISTANT}."
+    seen = hash_proposed_changes([])
+    proposal = proposals.decide(proposal=proposal, accepted=[], seen=seen, user=factories.UserFactory())
+    assert proposal.state == "accepted"
+    assert "a pris en compte votre message" in Message.objects.get(address=ASSISTANT).text
+
+
+def test_page_shows_and_accepts_only_what_the_role_allows(client, due, hospital):
+    invoice = call(due)
+    paths = {address: OrganisationLink(hospital, address).path for address in (ASSISTANT, ACCOUNTS, TRAINING)}
+    pages = {
+        address: get_html(client.get(f"{path}?corriger" if address != ASSISTANT else path))
+        for address, path in paths.items()
+    }
+    for text, readers in (
+        ("Léa Roux", {ASSISTANT, ACCOUNTS, TRAINING}),
+        (invoice.number, {ASSISTANT, ACCOUNTS}),
+        ("Formations et événements", {ASSISTANT, TRAINING}),
+        ("Groupes de travail</h3>", {ASSISTANT}),
+        ("Signaler un changement", {ASSISTANT}),
+        ("Transmettre les corrections", set()),
+    ):
+        assert {address for address, page in pages.items() if text in page} == readers, text
+    order = {"order": "oui", "year": due.year, "order_number": "EJ-7", "service_code": ""}
+    assert client.post(paths[TRAINING], order).status_code == 403
+    assert client.post(paths[ACCOUNTS], {"exact": "oui"}).status_code == 403
+    assert "porte désormais ces références" in get_html(client.post(paths[ACCOUNTS], order, follow=True))
+
+
+def test_staff_send_a_contact_the_link_of_the_page(backoffice_client, hospital):
+    url = reverse("membership:page_link", args=[hospital.pk])
+    assert url in get_html(backoffice_client.get(hospital.get_backoffice_url()))
+    backoffice_client.post(url, {"addresses": [TRAINING]})
+    assert Message.objects.get().address == TRAINING
