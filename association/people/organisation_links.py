@@ -59,11 +59,13 @@ def get_record_keepers(organisation: Organisation) -> Iterator[Person | str]:
         yield term.person
     yield from get_contact_emails(organisation, [Role.CORRESPONDENT])
     if recipient := get_billing_recipient(organisation, None):
-        yield recipient.reader
+        yield recipient.record if isinstance(recipient.record, Person) else recipient.address.lower()
 
 
 def get_page_url(organisation: Organisation, reader: Person | str) -> str:
     """Return the link to an organisation's page for a person or an address, or "" if it is not theirs."""
+    if isinstance(reader, str):
+        reader = reader.lower()
     link = OrganisationLink(organisation, reader)
     is_admitted = OrganisationLink.get_queryset().filter(pk=organisation.pk).exists()
     return link.url if is_admitted and reader in link.get_allowed_recipients() else ""

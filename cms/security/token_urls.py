@@ -33,6 +33,7 @@ TOKEN_PATH_PREFIXES = (
     "lettre/confirmer",
     "lettre/stop",
     "mon-agenda",
+    "mon-organisation",
     "paiement/facture",
     "paiement/inscription",
     "paiement/retour",

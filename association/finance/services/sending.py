@@ -15,6 +15,7 @@ from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.recipients import get_invoice_recipient
 from association.finance.services.files import store_invoice_pdf
+from association.people.organisation_links import Role, get_page_url, send_copies
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros
@@ -41,7 +42,8 @@ def queue_invoice_email(
     """Queue one e-mail about invoices that have the same recipient. Return None if no address is known.
 
     Every invoice, credit note and reminder leaves from here. An imported call has no attachment: the customer
-    had another document, and could book this one too.
+    had another document, and could book this one too. The other billing contacts get a copy or, if there is
+    none, the correspondents.
 
     Args:
         invoices: Loaded by `with_balance()`. A failed delivery is shown on the first.
@@ -56,17 +58,33 @@ def queue_invoice_email(
         if not invoice.is_imported
     ]
     has_one_reply_address = all(invoice.reply_to == first.reply_to for invoice in invoices)
-    return queue_email(
+    template = f"association/finance/emails/{template}.html"
+    context = _get_email_context(invoices) | {"name": recipient.name}
+    # An address that was given for this invoice alone is not one of the organisation's contacts.
+    organisation = None if first.person_id or first.email else first.organisation
+    page_url = get_page_url(organisation, recipient.reader) if organisation else ""
+    message = queue_email(
         kind=f"finance.{kind}",
         key=key,
         to=recipient.address,
-        template=f"association/finance/emails/{template}.html",
-        context=_get_email_context(invoices) | {"name": recipient.name},
+        template=template,
+        context=context | {"organisation_page_url": page_url},
         recipient=recipient.record,
         related_record=first,
         attachments=attachments,
         reply_to=first.reply_to if has_one_reply_address else "",
     )
+    if organisation:
+        send_copies(
+            message,
+            organisation=organisation,
+            template=template,
+            context=context,
+            addressee=recipient.name,
+            attachments=attachments,
+            role=Role.BILLING if organisation.billing_email else Role.CORRESPONDENT,
+        )
+    return message
 
 
 def _get_email_context(invoices: Sequence[Invoice]) -> dict[str, object]:

@@ -97,13 +97,7 @@ def give_order_number(
     chorus_pro.update_customer(organisation=organisation, values=values)
     call = get_call(organisation, year)
     if call and can_take_references(call):
-        chorus_pro.correct_references(
-            invoice=call,
-            siret=call.siret,
-            service_code=service_code,
-            order_number=order_number,
-            deposited_on=None,
-        )
+        chorus_pro.correct_references(invoice=call, service_code=service_code, order_number=order_number)
     audit.record(organisation, "membership.give_order_number", data={"year": year})
     return get_call(organisation, year)
 

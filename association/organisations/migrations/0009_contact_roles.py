@@ -34,7 +34,7 @@ class Migration(migrations.Migration):
                 ],
                 help_text="Correspondant (secrétariat de direction)\xa0: en copie de ce que "
                 "reçoit le représentant. "
-                "Facturation\xa0: reçoit les factures. Formation\xa0: suit les inscriptions.",
+                "Facturation\xa0: reçoit les factures. Formation\xa0: voit les formations suivies.",
                 max_length=15,
                 verbose_name="rôle",
             ),

@@ -370,7 +370,7 @@ class OrganisationContact(Orderable):
         choices=Role,
         blank=True,
         help_text="Correspondant (secrétariat de direction) : en copie de ce que reçoit le représentant. "
-        "Facturation : reçoit les factures. Formation : suit les inscriptions.",
+        "Facturation : reçoit les factures. Formation : voit les formations suivies.",
     )
     name = models.CharField("prénom et nom", max_length=120, blank=True)
     label = models.CharField("service ou fonction", max_length=120, blank=True)

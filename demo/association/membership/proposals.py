@@ -8,16 +8,24 @@ from datetime import date
 from association.membership.confirmations.proposal_fields import CONTACTS_FIELD_NAME, get_current_field_values
 from association.membership.models import ChangeProposal
 from association.membership.representatives.models import Representative
-from association.organisations.models import Organisation
+from association.organisations.models import Organisation, OrganisationContact
+from association.organisations.services.contacts import add_contact
 from demo.association.organisations.organisations import SOURCE
 from demo.utils.dates import local_datetime
 
 
 def create_proposals(accounts, secretary):
-    """Create two pending proposals and a declined one."""
+    """Create a correspondent, two pending proposals and a declined one."""
     representative = accounts["representant@demo.invalid"]
     doctor = accounts["medecin@demo.invalid"]
     hospital = representative.person.representations.order_by("pk").first().organisation
+    add_contact(
+        organisation=hospital,
+        role=OrganisationContact.Role.CORRESPONDENT,
+        email="assistante@demo.invalid",
+        name="Léa Exemple",
+        label="Assistante de direction (fictive)",
+    )
     centre = _add_deputy_to_centre(doctor.person)
     created = ChangeProposal.objects.bulk_create(
         [
@@ -54,6 +62,8 @@ def _add_deputy_to_centre(person):
 def _build_contact_change(organisation):
     present = get_current_field_values(organisation)[CONTACTS_FIELD_NAME]
     desk = {
+        "role": "",
+        "name": "",
         "label": "Secrétariat d’oncologie",
         "phone": "05 36 49 12 12",
         "email": "",
@@ -76,13 +86,20 @@ def _build_pending_proposal(organisation, user, values, comment):
 
 def _build_declined_proposal(organisation, user, secretary):
     present = get_current_field_values(organisation)[CONTACTS_FIELD_NAME]
-    desk = {"label": "Camille Exemple", "phone": "05 36 49 13 13", "email": "", "public": False}
+    desk = {
+        "role": "",
+        "name": "",
+        "label": "Camille Exemple",
+        "phone": "05 36 49 13 13",
+        "email": "",
+        "public": False,
+    }
     return ChangeProposal(
         organisation=organisation,
         proposed_by=user,
         values={CONTACTS_FIELD_NAME: [present, [*present, desk]]},
         state=ChangeProposal.State.DECLINED,
-        answer="On écrit à un service, pas à une personne : quel est son nom ?",
+        answer="Quelle est sa fonction, et à quelle adresse e-mail lui écrire ?",
         decided_by=secretary,
         decided_at=local_datetime(date(2026, 4, 7), 9, 15),
     )

@@ -10,6 +10,7 @@ from association.correspondence.audiences import group_by_mailbox
 from association.finance.models import Invoice
 from association.finance.services import chorus_pro
 from association.finance.services.invoices import Customer
+from association.finance.services.sending import resend_invoice
 from association.governance.meetings.services import convocation
 from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import COPIED_KINDS, get_meeting_recipients
@@ -113,6 +114,23 @@ def test_order_number_goes_on_the_call_of_its_year_and_on_nothing_else(due, hosp
     assert (call(due).order_number, Invoice.objects.get(pk=stand.pk).order_number) == ("EJ-0042", "")
     next_year = Customer.from_organisation(hospital, dues_year=due.year + 1)
     assert (next_year.order_number, next_year.service_code) == ("", "DAF")
+
+
+def test_call_goes_to_the_billing_contacts_or_else_to_the_representative_and_correspondent(due, hospital):
+    add_contact(organisation=hospital, role="billing", email="daf@ch.invalid")
+    invoice = call(due)
+    hospital.contacts.filter(role="billing").delete()
+    resend_invoice(invoice=invoice)
+    resend_invoice(invoice=invoice, email="tresorerie@ailleurs.invalid")
+    messages = Message.objects.order_by("pk")
+    assert [(row.address, "mon-organisation" in get_personal_paths(row)) for row in messages] == [
+        (ACCOUNTS, True),
+        ("daf@ch.invalid", True),
+        (DIRECTOR, True),
+        (ASSISTANT, True),
+        ("tresorerie@ailleurs.invalid", False),
+    ]
+    assert all(row.attachments.count() == 1 for row in messages)
 
 
 def test_order_number_given_after_the_call_corrects_it_until_it_is_deposited(due, hospital):
