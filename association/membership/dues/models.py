@@ -190,9 +190,10 @@ class Due(models.Model):
 
     @property
     def awaits_order_number(self) -> bool:
-        """Whether the member requires an order number, and has not given that of the due's year."""
+        """Whether the member requires an order number, or gave one before, and has none for this year."""
         organisation = self.membership.organisation
-        return organisation.requires_order_number and not organisation.get_order_number(self.year)
+        uses_one = organisation.requires_order_number or bool(organisation.order_number)
+        return uses_one and not organisation.get_order_number(self.year)
 
     @property
     def transferred_to(self) -> Organisation | None:

@@ -20,6 +20,7 @@ from association.membership.confirmations.services import confirmations, proposa
 from association.membership.dues.services import dues
 from association.membership.joining.services import admissions, signing
 from association.membership.mail_audiences import get_member_addressees
+from association.membership.models import Due
 from association.membership.organisation_page import services
 from association.membership.organisation_page.services import Access, get_access
 from association.organisations.forms import OrderYearMixin
@@ -114,6 +115,7 @@ def test_order_number_goes_on_the_call_of_its_year_and_on_nothing_else(due, hosp
     assert (call(due).order_number, Invoice.objects.get(pk=stand.pk).order_number) == ("EJ-0042", "")
     next_year = Customer.from_organisation(hospital, dues_year=due.year + 1)
     assert (next_year.order_number, next_year.service_code) == ("", "DAF")
+    assert Due(membership=reload_due(due).membership, year=due.year + 1).awaits_order_number
 
 
 def test_call_goes_to_the_billing_contacts_or_else_to_the_representative_and_correspondent(due, hospital):

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Any
 
+from django import forms
 from django.db import transaction
 from django.http import Http404
 from django.shortcuts import redirect
@@ -24,6 +26,7 @@ from association.membership.dues.backoffice.call_forms import CallForm, RatesFor
 from association.membership.dues.models import FIRST_YEAR, LAST_YEAR
 from association.membership.dues.services import dues, years
 from association.membership.models import Due
+from association.membership.organisation_page import services as order_numbers
 from association.membership.representatives.services import get_billing_addresses
 from association.organisations.models import Organisation
 from cms.backoffice.transitions import ActionView
@@ -60,6 +63,11 @@ class DuesYearView(ActionView):
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {"year": self.year}
+
+    @cached_property
+    def members_to_ask(self) -> list[Organisation]:
+        """The members that could be asked for the order number of this year."""
+        return order_numbers.get_members_without_order_number(self.year)
 
 
 class RatesView(DuesYearView):
@@ -238,3 +246,54 @@ class CallAllView(DuesYearView):
         )
         called = format_count(result.called_count, "cotisation appelée")
         self.success_message = f"{called}. {describe_email_count(result.email_count)}. {result.errors}"
+
+
+class AskOrderNumbersView(DuesYearView):
+    """Ask the members that may need one for the order number of a year's dues."""
+
+    label = "Demander les n° d’engagement"
+    button_label = "Envoyer la demande"
+    icon = "mail"
+
+    def get_page_subtitle(self) -> str:
+        return f"Cotisation {self.year}"
+
+    def get_back_url(self) -> str:
+        """Return to the step of the call that this screen was opened from."""
+        is_prepared = dues.get_dues_to_call(self.year).exists()
+        return reverse("due:call_all" if is_prepared else "due:rates", args=[self.year])
+
+    def get_consequences(self) -> list[str]:
+        if not self.members_to_ask:
+            return ["Aucun adhérent n’est à interroger."]
+        return [
+            "Sont proposés les établissements publics et ceux qui exigent un n° d’engagement, s’ils ne l’ont "
+            "pas encore donné.",
+            "Chacun reçoit un lien, sans compte, pour donner son n° d’engagement et son code service.",
+            "Un appel déjà émis reçoit ces références tant qu’il n’est pas déposé sur Chorus Pro.",
+        ]
+
+    def get_form(self, form_class: Any = None) -> forms.BaseForm:
+        form = super().get_form(form_class)
+        recipients = order_numbers.get_order_recipients(self.members_to_ask)
+        choices = []
+        for member in self.members_to_ask:
+            addresses = ", ".join(recipient.address for recipient in recipients[member.pk])
+            choices.append((member.pk, f"{member} : {addresses or 'aucune adresse e-mail'}"))
+        form.fields["members"] = forms.TypedMultipleChoiceField(
+            label="Adhérents à interroger",
+            choices=choices,
+            coerce=int,
+            initial=[key for key, rows in recipients.items() if rows],
+            widget=forms.CheckboxSelectMultiple,
+            error_messages={
+                "required": "Cochez au moins un adhérent.",
+                "invalid_choice": "Un adhérent vient de répondre : relisez la liste, puis confirmez.",
+            },
+        )
+        return form
+
+    def perform(self, data: dict[str, Any]) -> None:
+        members = [member for member in self.members_to_ask if member.pk in data["members"]]
+        count = order_numbers.ask_order_numbers(year=self.year, organisations=members, user=self.request.user)
+        self.success_message = f"{format_count(count, 'adhérent interrogé')}."

@@ -304,6 +304,7 @@ class DueViewSet(RecordViewSet):
             path("annee/", view(call.YearToCallView), name="call"),
             path("annee/<int:year>/", view(call.RatesView), name="rates"),
             path("annee/<int:year>/appeler/", view(call.CallAllView), name="call_all"),
+            path("annee/<int:year>/engagements/", view(call.AskOrderNumbersView), name="order_numbers"),
         ]
 
 
