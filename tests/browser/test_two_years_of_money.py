@@ -142,7 +142,7 @@ def import_members(desk):
     desk.upload("adherents.xlsx", content.getvalue())
     desk.press("Analyser le fichier")
     desk.press("Adhérents 2026")
-    desk.press("Dire ce que contient chaque colonne")
+    desk.page.get_by_role("link", name="Dire ce que contient chaque colonne").click()
     desk.page.get_by_label("Nb de lits").select_option(label="Créer un champ personnalisé (organisation)")
     desk.assert_accessible(desk.page)
     desk.press("Valider les colonnes")

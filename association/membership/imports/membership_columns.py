@@ -87,8 +87,8 @@ class MembershipResource(resources.Resource):
         "admitted_on",
         widget=StartDateCellWidget(),
         ask_if_missing=True,
-        help=f"{DATE_FORMAT_HELP} L’organisation est membre dès ce jour, même sans signature. Laissez vide "
-        "si la candidature est en attente.",
+        help=f"{DATE_FORMAT_HELP} L’organisation est membre dès ce jour, même sans signature. Une année "
+        "suffit.",
         example="15/03/2024",
         aliases=(
             *("adhérent depuis", "membre depuis", "date d’adhésion", "adhésion le", "année d’adhésion"),

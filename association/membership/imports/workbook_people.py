@@ -43,7 +43,8 @@ def _read_officer(line: ChainedLine, office: str) -> None:
     details = {ending: cells.get(f"{office} : {ending}", "") for ending in OFFICER_DETAILS}
     for heading in (masculine, feminine):
         if "@" in cells.get(heading, "") and " " not in cells[heading]:
-            details["e-mail"] = details["e-mail"] or cells.pop(heading)
+            address = cells.pop(heading)
+            details["e-mail"] = details["e-mail"] or address
         _blank_placeholder(line, heading)
     heading = feminine if cells.get(feminine) else masculine
     name = cells.get(heading, "")
