@@ -126,8 +126,10 @@ class WorkbookResource(resources.Resource):
         subjects = []
         for function in FUNCTIONS_BY_OFFICE[office]:
             help_text = "Prénom et NOM. Cette personne est le représentant, avec cette fonction."
-            options = {"widget": TextCellWidget(), "help": help_text, "aliases": FUNCTION_ALIASES[function]}
-            self._add(office, Column(function, **options), function)
+            column = Column(
+                function, widget=TextCellWidget(), help=help_text, aliases=FUNCTION_ALIASES[function]
+            )
+            self._add(office, column, function)
             subjects += [function, *FUNCTION_ALIASES[function]]
         for ending, word in OFFICER_DETAILS.items():
             heading = f"{office} : {ending}"

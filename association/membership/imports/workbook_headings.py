@@ -71,10 +71,10 @@ def _recognise_years(
     latest = suggest_year(labels)
     if not (years and latest) or YEAR in taken:
         return ColumnMapping({}, {})
-    mapping = {}
+    mapping: dict[str, str] = {}
     for heading, year in years.items():
         name = names.get(_get_key(YEAR_PATTERN.sub("", heading)), "")
-        name = {0: name, 1: PREVIOUS_YEAR_HEADINGS.get(name)}.get(int(latest) - year)
+        name = {0: name, 1: PREVIOUS_YEAR_HEADINGS.get(name, "")}.get(int(latest) - year, "")
         if not name or name in taken or name in mapping.values():
             return ColumnMapping({}, {})
         mapping[heading] = name
