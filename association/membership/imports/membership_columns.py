@@ -114,7 +114,7 @@ class MembershipResource(resources.Resource):
         "ended_on",
         widget=DateCellWidget(),
         help=f"{DATE_FORMAT_HELP} Dernier jour de l’adhésion, inclus, ou date du refus.",
-        aliases=("date de fin", "date de sortie"),
+        aliases=("date de fin", "date de sortie", "jusqu’au"),
     )
     ending_decision = Column("Fin : décision", "ending_decision", widget=TextCellWidget(200))
     ending_reason = Column("Fin : motif", "ending_reason", widget=TextCellWidget())
