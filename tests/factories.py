@@ -106,13 +106,21 @@ class FoundingTextFactory(factory.django.DjangoModelFactory):
     adopted_on = date(2018, 1, 1)
 
 
+REQUIRED_TEXTS = ["founding_agreement", "network_charter"]
+
+
 def create_founding_texts():
-    """Return the two founding texts that every member signs."""
-    kinds = models.FoundingText.Kind
-    return [
-        FoundingTextFactory(kind=kinds.FOUNDING_AGREEMENT),
-        FoundingTextFactory(kind=kinds.NETWORK_CHARTER),
-    ]
+    """Return the two founding texts. Every member must sign them, unless the test has set other rules."""
+    if not models.MembershipRules.objects.exists():
+        require_founding_texts()
+    return [FoundingTextFactory(kind=kind) for kind in REQUIRED_TEXTS]
+
+
+def require_founding_texts():
+    rules = models.MembershipRules.current()
+    rules.required_texts = REQUIRED_TEXTS
+    rules.save()
+    return rules
 
 
 def create_candidate(organisation=None, college=None, on=date(2024, 1, 10)):

@@ -46,7 +46,7 @@ audit.register(
         "membership.open_campaign": "Campagne de signature ouverte",
         "membership.remind_campaign": "Campagne de signature : relance",
         "membership.close_campaign": "Campagne de signature close",
-        "membership.note_network": "Réseau d’entrée enregistré",
+        "membership.note_network": "Réseau territorial enregistré",
         # Version 1.0.0 logged the steps of an exclusion.
         "membership.open_exclusion": "Procédure de radiation ouverte",
         "membership.summon": "Convocation à une audition",

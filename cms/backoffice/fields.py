@@ -30,7 +30,7 @@ class SlugPanel(FieldPanel):
 
     def __init__(self, field_name="slug", **kwargs):
         defaults = {
-            "heading": "Identifiant d’URL",
+            "heading": "Nom dans l’adresse web",
             "help_text": "Utilisé dans l’adresse des pages du site. Rempli automatiquement à partir du nom.",
             "widget": SlugInput,
         }

@@ -191,6 +191,8 @@ class TransitionView(BaseObjectMixin, ActionView):
     allows_bulk = False
     #: The view of a selection, if it is not `BulkTransitionView`. It receives this class as `transition`.
     bulk_view_class: type[ActionView] | None = None
+    #: Whether this instance acts for one record of a selection.
+    is_in_bulk = False
     service: Callable[..., object]
     service_argument = ""
     guard: Callable[[Any], object] | None = None

@@ -86,6 +86,7 @@ def test_online_application_leads_to_membership(open_page, open_page_as_role, as
     staff_page.goto(f"/admin/membership/admit/{membership.pk}/")
     staff_page.get_by_label("Décision").fill("Conseil d’administration du jour, n° 12")
     staff_page.get_by_role("button", name="Admettre").click()
+    staff_page.get_by_role("button", name="Confirmer").click()
     expect(staff_page.locator("main")).to_contain_text("Admis, signatures attendues")
 
     open_mail(applicant_page, "anne@rubans.invalid", "Votre organisation est admise")
@@ -115,7 +116,7 @@ def test_application_screens_are_accessible(open_page_as_role, assert_accessible
         "/admin/signaturecampaign/",
         "/admin/signaturecampaign/new/",
         campaign.get_backoffice_url(),
-        f"/admin/membership/resign/{member.pk}/",
+        f"/admin/membership/end/{member.pk}/",
     ):
         page.goto(url)
         assert_accessible(page)

@@ -37,7 +37,7 @@ def screen_urls(records):
         yield reverse(f"{name}:index")
     for view in ("inspect", "edit", "history", "note"):
         yield reverse(f"organisation:{view}", args=[organisation.pk])
-    for view in ("sign", "exclude", "merge"):
+    for view in ("sign", "end", "direction"):
         yield reverse(f"membership:{view}", args=[records["member"].pk])
     yield reverse("membership:admit", args=[records["candidate"].pk])
     yield reverse("membership:add")
@@ -98,8 +98,9 @@ def test_organisation_chooser_ignores_accents(open_page_as_role, records):
     dialog.get_by_label("Rechercher").fill("hopital eloi")
     expect(dialog.get_by_role("link", name="Clinique des Tilleuls")).to_have_count(0)
     dialog.get_by_role("link", name="Hôpital Saint-Éloi").click()
-    page.get_by_label("Collège demandé").select_option(label=college.name)
-    page.get_by_role("button", name="Enregistrer une candidature").click()
+    page.get_by_label("Collège", exact=True).select_option(label=college.name)
+    page.get_by_label("Candidature à examiner").check()
+    page.get_by_role("button", name="Ajouter l’adhérent").click()
     expect(page.get_by_text("la candidature est enregistrée")).to_be_visible()
     assert Organisation.objects.get(display_name="Hôpital Saint-Éloi").memberships.count() == 1
 

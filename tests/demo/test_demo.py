@@ -22,7 +22,6 @@ from association.membership.models import (
     MembershipEvent,
     Signature,
 )
-from association.membership.models.membership_rules import get_default_required_texts
 from association.membership.rules.lifecycle import (
     ALLOWED_STATUSES_BY_EVENT,
     DatedEvent,
@@ -47,7 +46,7 @@ from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComp
 from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries
 from observatory.models import Alert, Bulletin, Cycle, Sentinel
 from tests.demo.base import DemoTestCase, FullSizeTestCase
-from tests.factories import OrganisationFactory, UserFactory
+from tests.factories import REQUIRED_TEXTS, OrganisationFactory, UserFactory
 
 #: Phone number ranges that ARCEP reserves for fiction.
 FICTION = re.compile(r"(01 99 00|02 61 91|03 53 01|04 65 71|05 36 49|06 39 98) \d\d \d\d")
@@ -113,9 +112,7 @@ class TestHistories(DemoTestCase):
             signed = {signature.text.kind: signature.signed_on for signature in signatures}
             past_events = []
             for event in membership.events.all():
-                before = compute_membership_state(
-                    past_events, signed, event.on, get_default_required_texts()
-                ).status
+                before = compute_membership_state(past_events, signed, event.on, REQUIRED_TEXTS).status
                 if event.kind != EventKind.APPLICATION:
                     assert before in ALLOWED_STATUSES_BY_EVENT[event.kind], f"{membership} : {event}"
                 assert not past_events or event.on >= past_events[-1].on

@@ -10,7 +10,8 @@ from django.utils import timezone
 from wagtail.documents.models import Document
 from wagtail.images.models import Image
 
-from association.membership.joining.services.admissions import admit
+from association.membership.joining.services.admissions import welcome
+from association.membership.services.memberships import admit
 from cms.backoffice.roles import Role
 from knowledge.guidelines.services import publication
 from tests import factories
@@ -114,7 +115,8 @@ def test_decision_tree_is_locked_during_review(site, editor_client, published_be
 def asked_to_sign():
     """Admit a candidate, which sends them the link to sign the founding texts."""
     membership = factories.create_candidate(factories.OrganisationFactory(email="direction@chu.invalid"))
-    admit(membership=membership, on=factories.today(), decision="CA")
+    factories.require_founding_texts()
+    welcome(membership=admit(membership=membership, on=factories.today()), send_email=True)
 
 
 @pytest.mark.parametrize("read", [factories.create_member, asked_to_sign])

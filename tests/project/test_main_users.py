@@ -48,6 +48,8 @@ def test_administrator_admits_a_member_that_the_site_then_lists(site, staff_clie
     add_url = reverse("membership:add", query={"organisation": clinic.pk})
     assert administrator.get(add_url).context["form"].initial["organisation"] == str(clinic.pk)
     application = {"organisation": clinic.pk, "college": CollegeFactory().pk, "on": "10/01/2024"}
+    application["status"] = "candidate"
+    texts = create_founding_texts()
     response = administrator.post(add_url, application, follow=True)
     missing = "la décision d’admission, la convention constitutive signée et la charte du réseau signée"
     assert f"Il manque : {missing}." in get_html(response)
@@ -55,7 +57,7 @@ def test_administrator_admits_a_member_that_the_site_then_lists(site, staff_clie
 
     membership = Membership.objects.get()
     signature = {"signed_on": "01/02/2024", "signatory": "Dominique Petit", "capacity": "directrice"}
-    for text in create_founding_texts():
+    for text in texts:
         administrator.post(reverse("membership:sign", args=[membership.pk]), signature | {"text": text.pk})
     admit_url = reverse("membership:admit", args=[membership.pk])
     assert "membre immédiatement" in get_html(administrator.get(admit_url))

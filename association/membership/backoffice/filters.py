@@ -4,12 +4,13 @@ from datetime import date
 
 import django_filters
 from dateutil.relativedelta import relativedelta
+from django import forms
 from django.db.models import Exists, OuterRef, QuerySet
 from django.utils.text import capfirst
 
 from association.custom_fields.lists import CustomFiltersMixin
 from association.membership.backoffice.activities import get_activities
-from association.membership.backoffice.member_list import get_visible_invoices
+from association.membership.backoffice.member_list import Scope, get_visible_invoices
 from association.membership.models import College, Membership, MembershipRules
 from association.membership.representatives.models import Representative
 from association.membership.representatives.querysets import CONTACT_PROBLEMS
@@ -89,6 +90,9 @@ def filter_contact_problem(
 class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
     custom_fields_relation = "organisation"
 
+    scope = django_filters.ChoiceFilter(
+        label="Afficher", method="ignore", choices=Scope, widget=forms.HiddenInput
+    )
     status = django_filters.MultipleChoiceFilter(
         label="Statut", field_name="status_on", choices=Status, widget=CHECKBOXES
     )
@@ -129,6 +133,10 @@ class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
         self.filters["inactive"].extra["choices"] = choices
         if not self.request.user.has_perm("membership.view_due"):
             del self.filters["unpaid"]
+
+    def ignore(self, queryset, name, value):
+        """Leave the scope to the list, which also applies it when no filter is set."""
+        return queryset
 
     def filter_unpaid(self, queryset, name, value):
         unpaid = get_visible_invoices(self.request.user).unpaid(self.day).order_by()

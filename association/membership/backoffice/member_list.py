@@ -8,7 +8,7 @@ from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING
 
-from django.db.models import OuterRef, Prefetch
+from django.db.models import OuterRef, Prefetch, TextChoices
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
@@ -26,8 +26,9 @@ from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.people.models import Affiliation
 from cms.backoffice.display import EuroColumn
-from cms.backoffice.filters import get_as_of_date
-from cms.backoffice.views.listing import RecordIndexView
+from cms.backoffice.filters import AS_OF_DATE_PARAM, get_as_of_date
+from cms.backoffice.views.bulk import SELECTION_PARAM
+from cms.backoffice.views.listing import BarPart, RecordIndexView, SummaryBar
 from cms.core.french import format_count, round_to_cents
 
 if TYPE_CHECKING:
@@ -104,12 +105,86 @@ def get_unpaid_amount(membership: Membership) -> Decimal | None:
     return round_to_cents(membership.amount_owed) or None
 
 
+class Scope(TextChoices):
+    MEMBERS = "members", "Adhérents"
+    CANDIDATES = "candidates", "Candidats"
+    FORMER = "former", "Anciens"
+    ALL = "all", "Tous"
+
+
+STATUSES_BY_SCOPE = {
+    Scope.MEMBERS: {Status.ACTIVE, Status.SUSPENDED},
+    Scope.CANDIDATES: {Status.CANDIDATE, Status.ADMITTED},
+    Scope.FORMER: set(Status) - Status.open(),
+    Scope.ALL: set(Status),
+}
+#: A search, a debt or a missing signature is looked for among candidates and former members too.
+UNSCOPED_PARAMS = ("q", "unpaid", "missing", SELECTION_PARAM)
+
+
 class MemberListView(RecordIndexView):
+    results_template_name = "association/membership/backoffice/member_results.html"
+
+    @cached_property
+    def scope(self) -> Scope:
+        """The part of the list that is shown: present members, unless the URL asks for something else."""
+        query = self.request.GET
+        if query.get("status"):
+            return Scope.ALL
+        if query.get("scope") in Scope.values:
+            return Scope(query["scope"])
+        return Scope.ALL if any(query.get(name) for name in UNSCOPED_PARAMS) else Scope.MEMBERS
+
+    @cached_property
+    def counts(self) -> Counter[tuple[str, int | None, str | None]]:
+        """The number of memberships by (status, college id, short name), in the order of the colleges."""
+        day = get_as_of_date(self.request)
+        rows = Membership.objects.with_status(day).with_college(day).order_by("college_order", "college_id")
+        return Counter(rows.values_list("status_on", "college_id", "college_short_name"))
+
+    def get_url(self, **query: object) -> str:
+        """Return the URL of this list for the same date and columns, with no other filter than `query`."""
+        kept = {name: self.request.GET.getlist(name) for name in (AS_OF_DATE_PARAM, "columns")}
+        return reverse("membership:index", query=kept | query)
+
+    @property
+    def scope_links(self) -> list[dict[str, object]]:
+        links = []
+        for scope, statuses in STATUSES_BY_SCOPE.items():
+            count = sum(count for (status, *_), count in self.counts.items() if status in statuses)
+            url = self.get_url() if scope == Scope.MEMBERS else self.get_url(scope=scope.value)
+            links.append(
+                {"label": scope.label, "count": count, "url": url, "is_current": scope == self.scope}
+            )
+        return links
+
+    def get_summary_bar(self):
+        """Show the present members by college."""
+        by_college: Counter[tuple[int | None, str | None]] = Counter()
+        for (status, college_id, name), count in self.counts.items():
+            if status in STATUSES_BY_SCOPE[Scope.MEMBERS]:
+                by_college[college_id, name] += count
+        if self.scope != Scope.MEMBERS or not by_college:
+            return None
+        chosen = self.request.GET.getlist("college")
+        parts = [
+            BarPart(name, str(count), count, self.get_url(college=pk), is_current=str(pk) in chosen)
+            for (pk, name), count in by_college.items()
+            if name
+        ]
+        return SummaryBar(f"{format_count(by_college.total(), 'adhérent')}, par collège", parts)
+
+    @cached_property
+    def active_filters(self):
+        """The filters in force, except the scope, which has its own links."""
+        return [active for active in super().active_filters if active.auto_id != "id_scope"]
+
     def get_base_queryset(self):
         day = get_as_of_date(self.request)
         terms = Representative.objects.active(day).select_related("person").prefetch_related("person__emails")
         owed = get_visible_invoices(self.request.user).build_amount_owed(OuterRef("organisation"), day)
-        rows = super().get_base_queryset().annotate(amount_owed=owed)
+        rows = super().get_base_queryset().filter(status_on__in=sorted(STATUSES_BY_SCOPE[self.scope]))
+        rows = rows.annotate(amount_owed=owed)
         return rows.prefetch_related(Prefetch("organisation__representatives", terms, "current_terms"))
 
     @cached_property
@@ -126,10 +201,11 @@ class MemberListView(RecordIndexView):
         return [*super().columns, *extra]
 
     def get_table(self, object_list):
-        """Show the missing requirements if a row has some. They then take the place of the e-mail address."""
+        """Show what is missing only in a list of candidates, where it takes the place of their debt."""
         table = super().get_table(object_list)
         if "columns" not in self.request.GET:
-            table.columns.pop("email" if any(map(get_missing_requirements, object_list)) else "lacking", None)
+            are_candidates = bool(object_list) and all(map(get_missing_requirements, object_list))
+            table.columns.pop("unpaid" if are_candidates else "lacking", None)
         return table
 
     @property

@@ -1,11 +1,18 @@
 """Membership actions, each a confirmation page that lists the consequences and calls one service."""
 
 from django.db import transaction
+from django.forms import BooleanField
 
 from association.membership.backoffice import membership_forms as forms
 from association.membership.backoffice.requirements import get_missing_requirements
+from association.membership.backoffice.welcome import (
+    MANAGE_DUES_PERMISSION,
+    describe_dues_offer,
+    get_welcome_url,
+)
 from association.membership.dues.services.leaving import get_unpaid_dues, settle_unpaid_dues
 from association.membership.joining.services import admissions, signing
+from association.membership.joining.services.admissions import DuesCall
 from association.membership.leaving import services
 from association.membership.models import Membership, MembershipRules
 from association.membership.rules import founding_texts
@@ -13,20 +20,23 @@ from association.membership.rules.lifecycle import EventKind, Status
 from association.membership.services import life_events, memberships
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import ends_after_q, today
+from cms.core.errors import get_refusal
 from cms.core.french import format_count, format_list
 
 REPRESENTATION_ENDS_NOTICE = "Les mandats de ses représentants prennent fin, ainsi que les accès associés."
+NOTHING_SENT_YET_NOTICE = "Rien ne lui est envoyé sans votre accord, demandé à l’écran suivant."
 
 
-class RecordApplicationView(ActionView):
-    """The form that records an organisation's application, which creates the membership."""
+class AddMemberView(ActionView):
+    """The form that records a member, or a candidate, with all that it needs."""
 
     model = Membership
-    label = "Enregistrer une candidature"
+    label = "Ajouter un adhérent"
+    button_label = "Ajouter l’adhérent"
     icon = "plus"
     permission_required = "add"
-    form_class = forms.ApplicationForm
-    success_message = "la candidature est enregistrée."
+    form_class = forms.AddMemberForm
+    template_name = "association/membership/backoffice/add_member.html"
 
     def get_initial(self):
         chosen = self.request.GET.get("organisation", "")
@@ -35,17 +45,22 @@ class RecordApplicationView(ActionView):
             return initial | {"organisation": chosen}
         return initial
 
-    def get_consequences(self):
-        needed = founding_texts.get_missing_requirements(
-            Status.CANDIDATE, MembershipRules.current().required_texts
-        )
-        return [
-            "L’organisation devient candidate ; elle ne figure pas encore parmi les membres.",
-            f"Pour devenir membre, il lui faudra, dans n’importe quel ordre : {format_list(needed)}.",
-        ]
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"can_admit": self.user_has_permission("decide")}
+
+    def get_context_data(self, **kwargs):
+        required = MembershipRules.current().required_texts
+        lacking = founding_texts.get_missing_requirements(Status.ADMITTED, required)
+        return super().get_context_data(**kwargs) | {"lacking": format_list(lacking) if lacking else ""}
 
     def perform(self, data):
-        return memberships.apply_for_membership(user=self.request.user, **data)
+        membership = self.form.save(self.request.user)
+        recorded = "la candidature" if membership.status == Status.CANDIDATE else "l’admission"
+        self.success_message = f"{recorded} est enregistrée."
+        return membership
+
+    def get_detail_url(self, record):
+        return record.get_backoffice_url() if record.status == Status.CANDIDATE else get_welcome_url(record)
 
 
 class MembershipTransition(TransitionView):
@@ -76,6 +91,10 @@ class RecordSignatureView(MembershipTransition):
     success_message = "la signature est enregistrée."
 
     @classmethod
+    def is_possible(cls, membership):
+        return super().is_possible(membership) and membership.has_texts
+
+    @classmethod
     def is_next_step(cls, membership):
         return membership.status == Status.ADMITTED
 
@@ -92,50 +111,71 @@ class RecordSignatureView(MembershipTransition):
         ]
 
 
-class AdmitMemberView(MembershipEventView):
+class ArrivalView(MembershipEventView):
+    """The base of the actions after which an organisation is offered its welcome and its dues."""
+
+    is_primary = True
+
+    def get_detail_url(self, record):
+        return get_welcome_url(record)
+
+    def get_back_url(self):
+        return self.object.get_backoffice_url()
+
+
+class AdmitMemberView(ArrivalView):
     slug = "admit"
     label = "Admettre"
-    email_opening = "welcome_opening"
     kind = EventKind.ADMISSION
-    is_primary = True
-    form_class = forms.DecisionForm
-    service = staticmethod(admissions.admit)
+    form_class = forms.AdmissionForm
     allows_bulk = True
     success_message = "l’admission est enregistrée."
 
+    def get_form(self, form_class=None):
+        """Ask a selection about the welcome and the dues here, since it has no next screen."""
+        form = super().get_form(form_class)
+        if self.is_in_bulk:
+            form.fields["send_email"] = BooleanField(
+                label="Envoyer l’e-mail de bienvenue",
+                required=False,
+                initial=True,
+                help_text=f"Sauf pour une admission de plus de {admissions.MAX_WELCOME_DELAY_DAYS} jours.",
+            )
+            if self.request.user.has_perm(MANAGE_DUES_PERMISSION):
+                form.fields["call_dues"] = BooleanField(
+                    label="Appeler la cotisation de l’année", required=False
+                )
+        return form
+
     def get_consequences(self):
         if lacking := get_missing_requirements(self.object, Status.ADMITTED):
-            return [
-                "L’organisation est admise.",
-                f"Pour être membre, il lui manquera encore : {format_list(lacking)}.",
-                self.describe_email(),
+            sentences = [
+                f"L’organisation est admise. Pour être membre, il lui manquera {format_list(lacking)}."
             ]
-        return [
-            "L’organisation est admise et devient membre immédiatement : aucune signature ne manque.",
-            "Elle apparaît sur le site public, dans la liste et sur la carte.",
-            self.describe_welcome(),
-        ]
+        else:
+            sentences = [
+                "L’organisation est admise et devient membre immédiatement.",
+                "Elle apparaît sur le site public, dans la liste et sur la carte.",
+            ]
+        if not self.is_in_bulk:
+            return [*sentences, NOTHING_SENT_YET_NOTICE]
+        if signing.get_signing_recipient(self.object) is None:
+            sentences.append("Aucune adresse e-mail n’est connue.")
+        can_call = self.request.user.has_perm(MANAGE_DUES_PERMISSION)
+        if can_call and (offer := admissions.get_dues_offer(self.object)):
+            sentences.append(describe_dues_offer(offer))
+        return sentences
 
-    def describe_welcome(self) -> str:
-        recipient = signing.get_signing_recipient(self.object)
-        if recipient is None:
-            return "Aucune adresse e-mail n’est connue : l’e-mail de bienvenue ne sera pas envoyé."
-        return (
-            f"Un e-mail de bienvenue sera envoyé à {recipient.name}, {recipient.address}, sauf si "
-            f"l’admission date de plus de {admissions.MAX_WELCOME_DELAY_DAYS} jours."
-        )
-
-    def describe_email(self) -> str:
-        if not signing.get_unsigned_texts(self.object):
-            return (
-                "Aucun e-mail ne sera envoyé, car ces textes ne sont pas encore enregistrés. Avant "
-                "d’admettre, ajoutez-les dans « Textes fondateurs », ou décochez-les dans "
-                "« Règles d’adhésion »."
+    @transaction.atomic
+    def perform(self, data):
+        user = self.request.user
+        admissions.admit(membership=self.object, on=data["on"], decision=data["decision"], user=user)
+        if self.is_in_bulk:
+            dues_call = DuesCall.FULL if data.get("call_dues") else DuesCall.LATER
+            admissions.welcome(
+                membership=self.object, send_email=data["send_email"], dues_call=dues_call, user=user
             )
-        recipient = signing.get_signing_recipient(self.object)
-        if recipient is None:
-            return "Aucune adresse e-mail n’est connue : le lien de signature ne sera pas envoyé."
-        return f"Le lien de signature en ligne sera envoyé à {recipient.name}, {recipient.address}."
+        return self.object
 
 
 class SendLinkView(MembershipTransition):
@@ -150,10 +190,11 @@ class SendLinkView(MembershipTransition):
     success_message = "un nouveau lien de signature a été créé."
 
     def get_consequences(self):
+        if refusal := get_refusal(signing.check_can_send_link, self.object):
+            return [refusal]
         recipient = signing.get_signing_recipient(self.object)
-        to = f"{recipient.name}, {recipient.address}" if recipient else "personne : aucune adresse connue"
         return [
-            f"Le lien sera envoyé à {to}.",
+            f"Le lien sera envoyé à {recipient.name}, {recipient.address}.",
             "Les liens envoyés auparavant pour cette admission ne seront plus valables.",
         ]
 
@@ -199,16 +240,18 @@ class SuspendMembershipView(MembershipEventView):
     ]
 
 
-class ReinstateMembershipView(MembershipEventView):
+class ReinstateMembershipView(ArrivalView):
     slug = "reinstate"
     label = "Lever la suspension"
     icon = "view"
     kind = EventKind.REINSTATEMENT
-    is_primary = True
     form_class = forms.ReinstatementForm
     service = staticmethod(memberships.reinstate)
     success_message = "la suspension est levée."
-    consequences = ["L’organisation redevient membre et réapparaît sur le site public."]
+    consequences = [
+        "L’organisation redevient membre et réapparaît sur le site public.",
+        NOTHING_SENT_YET_NOTICE,
+    ]
 
 
 class ChangeCollegeView(MembershipTransition):
@@ -240,107 +283,74 @@ class ChangeDirectorView(MembershipTransition):
     icon = "user"
     permission_required = "change"
     form_class = forms.DirectorForm
-    service = staticmethod(life_events.change_director)
+    template_name = "association/membership/backoffice/change_director.html"
     success_message = "le changement de direction est enregistré."
     consequences = [
-        "La personne choisie prend son poste à la date indiquée. Si elle représente l’adhérent, elle reçoit "
-        "les convocations et les appels de cotisation, et voit l’organisation dans son espace.",
-        "Les postes et le mandat de représentant de son prédécesseur prennent fin la veille. S’il siège dans "
+        "Les postes et le mandat du prédécesseur prennent fin la veille de la date indiquée. S’il siège dans "
         "une instance pour cette organisation, son siège est signalé « À revoir ».",
-        "Si les représentants changent, le représentant actuel est prévenu par e-mail.",
+        "Si son adresse e-mail passe à son successeur, elle n’ouvre plus ni son compte ni ses liens "
+        "personnels. Le successeur crée son propre compte avec cette adresse.",
+        "Le représentant remplacé est prévenu par e-mail, s’il garde une adresse.",
     ]
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"organisation": self.object.organisation}
 
+    @transaction.atomic
+    def perform(self, data):
+        user = self.request.user
+        names = ("function", "on", "predecessor", "becomes_holder", "replace_email", "inherited_email")
+        values = {name: data[name] for name in names if name in data}
+        person = self.form.save_person(user)
+        life_events.change_director(membership=self.object, person=person, user=user, **values)
+        return self.object
 
-class BaseEndMembershipView(MembershipEventView):
-    """The base of the actions that end a membership permanently."""
 
+class EndMembershipView(MembershipTransition):
+    """The end of a membership by a resignation, a merger, a dissolution or an exclusion."""
+
+    slug = "end"
+    label = "Fin d’adhésion"
+    button_label = "Enregistrer la fin de l’adhésion"
+    icon = "logout"
+    permission_required = "change"
     is_destructive = True
+    form_class = forms.EndMembershipForm
+    template_name = "association/membership/backoffice/end_membership.html"
     success_message = "la fin de l’adhésion est enregistrée."
     consequences = [
         "L’organisation reste membre jusqu’au jour choisi inclus.",
         REPRESENTATION_ENDS_NOTICE,
-        "Son historique est conservé. Pour adhérer de nouveau, elle devra déposer une candidature.",
+        "Son historique est conservé, et elle pourra adhérer de nouveau.",
     ]
+    services_by_cause = {
+        EventKind.RESIGNATION: services.record_resignation,
+        EventKind.MERGER: life_events.record_merger,
+        EventKind.DISSOLUTION: memberships.dissolve,
+        EventKind.EXCLUSION: memberships.exclude,
+    }
+
+    def get_form_kwargs(self):
+        causes = [
+            cause
+            for cause in self.services_by_cause
+            if not get_refusal(memberships.check_event_allowed, self.object, cause)
+            and (cause != EventKind.EXCLUSION or self.user_has_permission("decide"))
+        ]
+        return super().get_form_kwargs() | {"organisation": self.object.organisation, "causes": causes}
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
-        if self.request.user.has_perm("membership.manage_due"):
-            dues = get_unpaid_dues(self.object)
-            if dues:
-                form.fields["unpaid_dues"] = forms.UnpaidDuesField(dues, can_transfer="into" in form.fields)
-                form.order_fields(form.field_order)
+        if self.request.user.has_perm(MANAGE_DUES_PERMISSION) and (dues := get_unpaid_dues(self.object)):
+            form.fields["unpaid_dues"] = forms.UnpaidDuesField(dues)
         return form
 
-    @transaction.atomic
-    def perform(self, data):
-        # The dues come first, so that a credit note reaches the representative whose term is about to end.
-        if outcome := data.pop("unpaid_dues", None):
-            settle_unpaid_dues(
-                membership=self.object,
-                outcome=outcome,
-                on=data["on"],
-                into=data.get("into"),
-                user=self.request.user,
-            )
-        return super().perform(data)
+    def get_context_data(self, **kwargs):
+        return super().get_context_data(**kwargs) | {"merger_consequences": self.describe_merger()}
 
-
-class RecordResignationView(BaseEndMembershipView):
-    slug = "resign"
-    label = "Enregistrer une démission"
-    icon = "logout"
-    kind = EventKind.RESIGNATION
-    permission_required = "change"
-    form_class = forms.ResignationForm
-    service = staticmethod(services.record_resignation)
-
-
-class RecordExclusionView(BaseEndMembershipView):
-    slug = "exclude"
-    label = "Enregistrer une radiation"
-    icon = "circle-xmark"
-    kind = EventKind.EXCLUSION
-    form_class = forms.ExclusionForm
-    service = staticmethod(memberships.exclude)
-
-    def get_consequences(self):
-        return [
-            "Avant la décision, l’adhérent doit avoir connu les griefs et avoir pu s’expliquer, dans les "
-            "formes prévues par vos statuts.",
-            *super().get_consequences(),
-            "Le motif n’est ni publié ni envoyé : notifiez la décision par courrier.",
-        ]
-
-
-class RecordDissolutionView(BaseEndMembershipView):
-    slug = "dissolve"
-    label = "Enregistrer une dissolution"
-    icon = "minus"
-    kind = EventKind.DISSOLUTION
-    permission_required = "change"
-    form_class = forms.EndMembershipForm
-    service = staticmethod(memberships.dissolve)
-
-
-class RecordMergerView(BaseEndMembershipView):
-    slug = "merge"
-    label = "Enregistrer une fusion"
-    icon = "resubmit"
-    kind = EventKind.MERGER
-    permission_required = "change"
-    form_class = forms.MergerForm
-    service = staticmethod(life_events.record_merger)
-
-    def get_initial(self):
-        # The activity of a legal entity goes on in its sites. Without sites, closing it would hide its care.
-        return super().get_initial() | {"close": self.object.organisation.sites.exists()}
-
-    def get_consequences(self):
+    def describe_merger(self) -> list[str]:
         organisation = self.object.organisation
-        sentences = super().get_consequences()
+        sentences = []
         if count := organisation.affiliations.filter(ends_after_q(today())).count():
             sentences.append(
                 f"{format_count(count, 'poste transféré')} à l’organisation absorbante, le lendemain."
@@ -351,12 +361,25 @@ class RecordMergerView(BaseEndMembershipView):
             )
         return [*sentences, "L’adhésion et les représentants de l’organisation absorbante ne changent pas."]
 
+    @transaction.atomic
+    def perform(self, data):
+        user = self.request.user
+        # The dues come first, so that a credit note reaches the representative whose term is about to end.
+        if outcome := data.get("unpaid_dues"):
+            settle_unpaid_dues(
+                membership=self.object, outcome=outcome, on=data["on"], into=data.get("into"), user=user
+            )
+        cause = data["cause"]
+        values = {name: data[name] for name in ("on", "reason", *self.form.FIELDS_BY_CAUSE[cause])}
+        self.services_by_cause[cause](membership=self.object, user=user, **values)
+        return self.object
+
 
 class EntryNetworkView(MembershipTransition):
     """The form that records the local network through which a member joined."""
 
     slug = "reseau"
-    label = "Indiquer le réseau d’entrée"
+    label = "Indiquer le réseau territorial"
     icon = "link"
     service = staticmethod(memberships.set_territorial_network)
     form_class = forms.EntryNetworkForm
@@ -375,8 +398,5 @@ MEMBERSHIP_ACTION_VIEWS = (
     EntryNetworkView,
     RefuseMembershipView,
     SuspendMembershipView,
-    RecordResignationView,
-    RecordExclusionView,
-    RecordDissolutionView,
-    RecordMergerView,
+    EndMembershipView,
 )

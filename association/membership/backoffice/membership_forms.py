@@ -1,38 +1,43 @@
 """The forms of the membership actions."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from django import forms
-from django.db.models import Q
+from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
 from association.membership.dues.services.leaving import UnpaidDuesOutcome
-from association.membership.models import College, Due, FoundingText
+from association.membership.imports.colleges import create_colleges
+from association.membership.joining.services.similar_organisations import find_similar_organisations
+from association.membership.models import Application, College, Due, FoundingText, Membership
+from association.membership.rules.lifecycle import EventKind, Status
 from association.membership.services import life_events
 from association.membership.uploads import StaffScanField
-from association.organisations.backoffice.organisations import organisation_chooser
-from association.organisations.models import Organisation
-from association.people.backoffice.fields import PersonField, validate_not_impostor
-from association.people.models import Person, PersonEmail
+from association.organisations.models import Organisation, OrganisationContact
+from association.organisations.services.contacts import add_contact
+from association.organisations.territory import find_department
+from association.people.backoffice.fields import OrganisationField, PersonField, validate_not_impostor
+from association.people.backoffice.new_person import FollowUpForm
+from association.people.models import Person, PersonEmail, User
+from association.people.services.new_people import STAFF_ENTRY_SOURCE, create_person
+from association.records.names import normalize_for_search
 from cms.backoffice.fields import DatePickerField, LastDayField
+from cms.core import audit
+from cms.core.cleaners import INVALID_NAME_MESSAGE, canonical_email, is_invalid_name, normalize_line
 from cms.core.french import euros, format_list
 
 
 class UnpaidDuesField(forms.ChoiceField):
     """The choice of what becomes of a leaving member's unpaid dues, which its help text lists."""
 
-    def __init__(self, dues: Iterable[Due], *, can_transfer: bool) -> None:
+    def __init__(self, dues: Iterable[Due]) -> None:
         balances = format_list(f"{euros(due.outstanding)} pour {due.year}" for due in dues)
         super().__init__(
             label="Cotisations impayées",
             help_text=f"Il reste à payer {balances}. Les avoirs et les factures sont envoyés par e-mail.",
-            choices=[
-                (outcome.value, outcome.label)
-                for outcome in UnpaidDuesOutcome
-                if can_transfer or outcome != UnpaidDuesOutcome.TRANSFER
-            ],
+            choices=UnpaidDuesOutcome,
             initial=UnpaidDuesOutcome.KEEP,
             widget=forms.RadioSelect,
         )
@@ -42,14 +47,6 @@ class EffectiveDateForm(forms.Form):
     """The base form, with the date on which the action takes effect."""
 
     on = DatePickerField("Date", initial=timezone.localdate)
-
-
-class DecisionForm(EffectiveDateForm):
-    decision = forms.CharField(
-        label="Décision",
-        max_length=200,
-        help_text="Instance, date et numéro : « Conseil d’administration du 12 mars 2026, n° 2026-04 ».",
-    )
 
 
 class ReasonForm(EffectiveDateForm):
@@ -74,67 +71,127 @@ class ReinstatementForm(OptionalDecisionForm, OptionalReasonForm):
     """The form for lifting a suspension, in which only the date is required."""
 
 
+class AdmissionForm(OptionalDecisionForm, EffectiveDateForm):
+    """The date of an admission and, if staff have it at hand, its decision."""
+
+
 class EndMembershipForm(OptionalReasonForm):
+    """The end of a membership. The fields that concern another cause than the chosen one are ignored."""
+
+    FIELDS_BY_CAUSE = {
+        EventKind.RESIGNATION: ("received_on", "letter_date", "signatory", "capacity", "letter"),
+        EventKind.MERGER: ("into", "close"),
+        EventKind.DISSOLUTION: (),
+        EventKind.EXCLUSION: ("decision",),
+    }
+    REQUIRED_BY_CAUSE = {
+        EventKind.RESIGNATION: ("received_on",),
+        EventKind.MERGER: ("into",),
+        EventKind.EXCLUSION: ("decision", "reason"),
+    }
+
+    cause = forms.ChoiceField(label="Cause", widget=forms.RadioSelect)
     on = LastDayField(
         "Membre jusqu’au",
         initial=timezone.localdate,
         help_text="Dernier jour inclus : le 31 décembre pour un départ en fin d’année, hier pour un effet "
         "immédiat.",
     )
-
-
-class ExclusionForm(EndMembershipForm, DecisionForm):
-    field_order = ["on", "unpaid_dues", "decision", "reason"]
-
-    reason = forms.CharField(label="Motif", widget=forms.Textarea(attrs={"rows": 3}))
-
-
-class ResignationForm(EndMembershipForm):
-    """The details of a resignation letter, and the last day of the membership."""
-
-    field_order = [
-        "on",
-        "unpaid_dues",
-        "received_on",
-        "letter_date",
-        "signatory",
-        "capacity",
-        "reason",
-        "letter",
-    ]
-
+    received_on = DatePickerField("Lettre reçue le", initial=timezone.localdate, required=False)
     letter_date = DatePickerField("Lettre du", required=False)
-    received_on = DatePickerField("Reçue le", initial=timezone.localdate)
     signatory = forms.CharField(
         label="Signée par", max_length=120, required=False, help_text="Prénom et nom."
     )
     capacity = forms.CharField(label="Qualité", max_length=120, required=False)
     letter = StaffScanField("Lettre numérisée")
-
-
-class MergerForm(EndMembershipForm):
-    field_order = ["into", "on", "unpaid_dues", "close", "reason"]
-
     into = forms.ModelChoiceField(
-        label="Organisation absorbante",
-        queryset=Organisation.objects.all(),
-        widget=organisation_chooser.widget_class,
+        label="Organisation absorbante", queryset=Organisation.objects.none(), required=False
     )
     close = forms.BooleanField(
         label="Fermer l’organisation absorbée dès le lendemain",
         required=False,
         help_text="Ses RCP et ses offres de soins quittent alors les annuaires. Ses sites y restent.",
     )
-
-
-class DirectorForm(forms.Form):
-    """The new director of a member. The predecessor is guessed from the functions of its people."""
-
-    person = PersonField(
-        "Nouveau directeur ou nouvelle directrice",
-        validators=[validate_not_impostor],
-        help_text="Si la personne n’a pas de fiche, créez-la dans l’onglet « Nouvelle personne ».",
+    decision = forms.CharField(
+        label="Décision", max_length=200, required=False, help_text="Instance, date et numéro."
     )
+
+    def __init__(self, *args, organisation: Organisation, causes: Sequence[EventKind], **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["cause"].choices = [(cause.value, cause.label) for cause in causes]
+        into = self.fields["into"]
+        into.queryset = Organisation.objects.open().filter(parent=None).exclude(pk=organisation.pk)
+        into.label_from_instance = format_with_town
+        # The activity of a legal entity goes on in its sites. Without sites, closing it would hide its care.
+        self.fields["close"].initial = organisation.sites.exists()
+        for name in self.REQUIRED_BY_CAUSE.get(self.data.get("cause"), ()):
+            self.fields[name].required = True
+
+    def clean(self):
+        data = super().clean()
+        for cause, names in self.FIELDS_BY_CAUSE.items():
+            if cause != data.get("cause"):
+                for name in names:
+                    data.pop(name, None)
+                    self.errors.pop(name, None)
+        if data.get("unpaid_dues") == UnpaidDuesOutcome.TRANSFER and data.get("cause") != EventKind.MERGER:
+            self.add_error("unpaid_dues", "Ce choix ne vaut que pour une fusion.")
+        return data
+
+
+def format_with_town(organisation: Organisation) -> str:
+    return ", ".join(filter(None, (str(organisation), organisation.city)))
+
+
+class PersonInPlaceForm(FollowUpForm):
+    """The base of the forms in which a person is either chosen on file or typed in place."""
+
+    NEW_PERSON_FIELDS = ("title", "first_name", "last_name", "email")
+
+    person = PersonField("Personne déjà enregistrée", required=False, validators=[validate_not_impostor])
+    title = forms.ChoiceField(label="Civilité", choices=[("", "—"), *Person.Title.choices], required=False)
+    first_name = forms.CharField(label="Prénom", max_length=80, required=False)
+    last_name = forms.CharField(label="Nom", max_length=80, required=False)
+    email = forms.EmailField(label="Adresse e-mail", max_length=254, required=False)
+    function = forms.CharField(label="Fonction", max_length=120, required=False)
+
+    def clean_email(self) -> str:
+        return canonical_email(self.cleaned_data["email"])
+
+    def check_typed_name(self, *, is_required: bool) -> None:
+        """Validate the name of a person who is not chosen on file."""
+        data = self.cleaned_data
+        if data.get("person") or "person" in self.errors:
+            return
+        for name in ("first_name", "last_name"):
+            data[name] = normalize_line(data.get(name, ""))
+            if is_invalid_name(data[name]):
+                self.add_error(name, INVALID_NAME_MESSAGE)
+        is_started = any(data.get(name) for name in self.NEW_PERSON_FIELDS)
+        if (is_required or is_started) and not data.get("last_name") and "last_name" not in self.errors:
+            self.add_error("last_name", "Indiquez son nom, ou choisissez une personne déjà enregistrée.")
+
+    def ask_about_person(self, organisation: Organisation | None, email: str) -> None:
+        """Ask whether the typed person is on file under a similar name or with `email`, and select them."""
+        data = self.cleaned_data
+        if data["person"] or not data["last_name"]:
+            return
+        data["person"] = self.resolve_existing_person(data | {"organisation": organisation, "email": email})
+        if data["person"] and data["person"].may_be_impostor:
+            self.add_error("same_person", data["person"].unverified_identity_message)
+
+    def save_person(self, user: User) -> Person | None:
+        """Return the person on file, or create the typed one. Return None if there is neither."""
+        data = self.cleaned_data
+        if data["person"] or not data["last_name"]:
+            return data["person"]
+        identity = {name: data[name] for name in self.NEW_PERSON_FIELDS}
+        return create_person(source=STAFF_ENTRY_SOURCE, user=user, **identity)
+
+
+class DirectorForm(PersonInPlaceForm):
+    """The new director of a member, who by default replaces its representative."""
+
     function = forms.CharField(label="Fonction", max_length=120, initial="Direction")
     on = DatePickerField("À partir du", initial=timezone.localdate)
     predecessor = forms.ModelChoiceField(
@@ -143,7 +200,7 @@ class DirectorForm(forms.Form):
         required=False,
         empty_label="Aucun prédécesseur",
     )
-    becomes_holder = forms.BooleanField(label="Devient représentant titulaire", required=False)
+    becomes_holder = forms.BooleanField(label="Devient représentant titulaire", required=False, initial=True)
     replace_email = forms.BooleanField(
         label="Remplacer l’adresse e-mail du prédécesseur dans les coordonnées de l’organisation",
         required=False,
@@ -152,9 +209,9 @@ class DirectorForm(forms.Form):
 
     def __init__(self, *args, organisation: Organisation, **kwargs):
         super().__init__(*args, **kwargs)
+        self.organisation = organisation
         posts = life_events.get_posts(organisation, timezone.localdate())
-        terms = organisation.representatives.active()
-        people = Person.objects.filter(Q(pk__in=posts.values("person")) | Q(pk__in=terms.values("person")))
+        people = life_events.get_possible_predecessors(organisation)
         functions = dict(posts.exclude(function="").values_list("person", "function"))
         holder = life_events.get_holder(organisation)
         director = life_events.guess_director(organisation)
@@ -164,7 +221,12 @@ class DirectorForm(forms.Form):
         predecessor.label_from_instance = lambda person: ", ".join(
             filter(None, (str(person), functions.get(person.pk)))
         )
-        self.fields["becomes_holder"].initial = holder in (None, director)
+        if director and director.preferred_email:
+            self.fields[
+                "email"
+            ].help_text = (
+                f"Si la boîte {director.preferred_email} lui est transmise, saisissez cette adresse."
+            )
         self.fields["becomes_holder"].help_text = f"Représentant actuel : {holder or 'aucun'}."
         addresses = [organisation.email, *organisation.contacts.values_list("email", flat=True)]
         emails = PersonEmail.objects.filter(
@@ -178,6 +240,23 @@ class DirectorForm(forms.Form):
         else:
             del self.fields["replace_email"]
 
+    def clean(self):
+        data = super().clean()
+        self.check_typed_name(is_required=True)
+        if self.errors:
+            return data
+        email = data["email"]
+        predecessor = data["predecessor"]
+        is_inherited = predecessor is not None and predecessor.emails.filter(address=email).exists()
+        data["inherited_email"] = email if is_inherited else ""
+        self.ask_about_person(self.organisation, "" if is_inherited else email)
+        person = data["person"]
+        if person and email and not is_inherited and not person.emails.filter(address=email).exists():
+            self.add_error(
+                "email", f"{person} a déjà une fiche : videz ce champ, puis ajoutez-y cette adresse."
+            )
+        return data
+
 
 class CollegeForm(OptionalDecisionForm, EffectiveDateForm):
     field_order = ["college", "on", "decision"]
@@ -185,22 +264,134 @@ class CollegeForm(OptionalDecisionForm, EffectiveDateForm):
     college = forms.ModelChoiceField(label="Nouveau collège", queryset=College.objects.filter(in_use=True))
 
 
-class ApplicationForm(forms.Form):
-    organisation = forms.ModelChoiceField(
-        label="Organisation", queryset=Organisation.objects.all(), widget=organisation_chooser.widget_class
-    )
-    college = forms.ModelChoiceField(label="Collège demandé", queryset=College.objects.filter(in_use=True))
-    on = DatePickerField("Candidature reçue le", initial=timezone.localdate)
+class AddMemberForm(PersonInPlaceForm, AdmissionForm):
+    """A new member: its organisation, college and representative, each on file or typed in place."""
 
-    def __init__(self, *args, **kwargs):
+    NEW_ORGANISATION_FIELDS = ("name", "street", "postcode", "city", "siret", "finess")
+
+    organisation = OrganisationField("Organisation déjà enregistrée", required=False)
+    name = forms.CharField(label="Nom de l’organisation", max_length=200, required=False)
+    street = forms.CharField(label="Adresse", max_length=200, required=False)
+    postcode = Organisation._meta.get_field("postcode").formfield()
+    city = forms.CharField(label="Commune", max_length=100, required=False)
+    siret = Organisation._meta.get_field("siret").formfield()
+    finess = Organisation._meta.get_field("finess").formfield()
+    college = forms.ModelChoiceField(
+        label="Collège",
+        queryset=College.objects.filter(in_use=True),
+        required=False,
+        empty_label="Nouveau collège…",
+    )
+    college_name = forms.CharField(
+        label="Nom du nouveau collège",
+        max_length=120,
+        required=False,
+        help_text="Une catégorie d’adhérents de vos statuts, par exemple « Établissements publics ».",
+    )
+    contact_name = forms.CharField(label="Prénom et nom du correspondant", max_length=120, required=False)
+    contact_email = forms.EmailField(label="E-mail du correspondant", max_length=254, required=False)
+    status = forms.ChoiceField(
+        label="Statut",
+        choices=[
+            (Status.ADMITTED.value, "Admission décidée"),
+            (Status.CANDIDATE.value, "Candidature à examiner"),
+        ],
+        initial=Status.ADMITTED.value,
+        widget=forms.RadioSelect,
+    )
+
+    def __init__(self, *args, can_admit: bool = True, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["organisation"].help_text = format_html(
-            'Si elle n’est pas dans la liste, <a href="{}">créez d’abord sa fiche</a>.',
-            reverse("organisation:add"),
+        self.has_organisations = Organisation.objects.exists()
+        self.has_people = Person.objects.in_address_book().exists()
+        self.has_colleges = self.fields["college"].queryset.exists()
+        if not can_admit:
+            self.fields["status"].choices = self.fields["status"].choices[1:]
+            self.fields["status"].initial = Status.CANDIDATE.value
+
+    def clean(self):
+        data = super().clean()
+        if data.get("organisation"):
+            for name in self.NEW_ORGANISATION_FIELDS:
+                self.errors.pop(name, None)
+        elif not data.get("name") and "name" not in self.errors:
+            self.add_error("name", "Indiquez le nom de l’organisation.")
+        if not data.get("college") and "college_name" not in self.errors:
+            data["college"] = self.find_named_college(data["college_name"])
+        if data.get("contact_name") and data.get("contact_email") == "":
+            self.add_error("contact_email", "Indiquez l’adresse e-mail du correspondant.")
+        self.check_typed_name(is_required=False)
+        if not self.errors:
+            data["organisation"] = data["organisation"] or self.resolve_organisation()
+            on_file = data["organisation"] if data["organisation"].pk else None
+            self.ask_about_person(on_file, data["email"])
+        return data
+
+    def find_named_college(self, name: str) -> College | None:
+        """Return the college that already has the typed name, whatever its case and accents."""
+        if not name:
+            self.add_error("college_name", "Indiquez le collège de l’organisation.")
+            return None
+        for college in College.objects.all():
+            if normalize_for_search(name) in map(normalize_for_search, (college.name, college.short_name)):
+                if not college.in_use:
+                    self.add_error("college_name", f"Le collège « {college} » n’est plus en vigueur.")
+                return college
+        return None
+
+    def resolve_organisation(self) -> Organisation:
+        """Return the similar organisation that staff say is the typed one, or else a new, unsaved one."""
+        values = {name: self.cleaned_data[name] for name in self.NEW_ORGANISATION_FIELDS}
+        organisation = Organisation(source=STAFF_ENTRY_SOURCE, **values)
+        try:
+            organisation.clean_fields(exclude=["slug", "search_text"])
+        except forms.ValidationError as error:
+            self.add_error(None, error)
+            return organisation
+        organisation.department = find_department(organisation.postcode)
+        typed = Application(**{name: getattr(organisation, name) or "" for name in values})
+        matches = {match.organisation.pk: match.organisation for match in find_similar_organisations(typed)}
+        matches |= Organisation.objects.filter(display_name__iexact=organisation.name).in_bulk()
+        key = self.ask_if_duplicate(
+            "same_organisation",
+            "Est-ce une organisation déjà enregistrée ?",
+            {pk: format_with_town(match) for pk, match in matches.items()},
+            "Non, c’est une autre organisation",
         )
-        self.fields["college"].help_text = format_html(
-            'S’il n’est pas dans la liste, <a href="{}">créez d’abord ce collège</a>.',
-            reverse("college:add"),
+        if key:
+            return matches[key]
+        for name in ("siret", "finess"):
+            number = getattr(organisation, name)
+            owner = Organisation.objects.filter(**{name: number}).first() if number else None
+            if owner:
+                self.add_error(name, f"Ce numéro est déjà celui de « {owner} ».")
+        return organisation
+
+    @transaction.atomic
+    def save(self, user: User) -> Membership:
+        """Create what was typed, then the membership."""
+        data = self.cleaned_data
+        organisation = data["organisation"]
+        college_name = data["college_name"]
+        if organisation.pk is None:
+            organisation.save()
+            audit.record(organisation, "wagtail.create", user=user)
+        if data["contact_email"]:
+            add_contact(
+                organisation=organisation,
+                role=OrganisationContact.Role.CORRESPONDENT,
+                email=data["contact_email"],
+                name=data["contact_name"],
+            )
+        return life_events.add_member(
+            organisation=organisation,
+            college=data["college"] or create_colleges([college_name], user=user)[college_name],
+            on=data["on"],
+            is_admitted=data["status"] == Status.ADMITTED,
+            decision=data["decision"],
+            holder=self.save_person(user),
+            function=data["function"],
+            user=user,
         )
 
 

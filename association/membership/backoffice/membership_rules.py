@@ -4,11 +4,13 @@ from collections.abc import Iterable
 
 from django import forms
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.functional import cached_property
+from django.utils.html import format_html
 from wagtail import hooks
 from wagtail.admin import messages
 
-from association.membership.models import MembershipRules
+from association.membership.models import FoundingText, MembershipRules
 from association.membership.rules.founding_texts import TextKind, get_missing_requirements
 from association.membership.rules.lifecycle import Status
 from association.membership.services import membership_rules as services
@@ -29,6 +31,22 @@ class MembershipRulesForm(forms.ModelForm):
     class Meta:
         model = MembershipRules
         fields = ["required_texts"]
+
+    def __init__(self, *args, **kwargs):
+        """Offer the texts that exist, and those that are already required."""
+        super().__init__(*args, **kwargs)
+        kinds = {
+            *FoundingText.objects.values_list("kind", flat=True),
+            *MembershipRules.current().required_texts,
+        }
+        field = self.fields["required_texts"]
+        field.choices = [(kind, label) for kind, label in TextKind.choices if kind in kinds]
+        if not kinds:
+            field.help_text = format_html(
+                'Aucun : la décision d’admission suffit. Pour faire signer un texte, <a href="{}">ajoutez-le '
+                "aux textes fondateurs</a>.",
+                reverse("foundingtext:add"),
+            )
 
 
 class MembershipRulesView(TopLevelPageMixin, ActionView):

@@ -29,9 +29,9 @@ from association.membership.backoffice.member_list import (
 from association.membership.backoffice.membership_actions import (
     MEMBERSHIP_ACTION_VIEWS,
     REPRESENTATION_ENDS_NOTICE,
+    AddMemberView,
     ChangeCollegeView,
     EntryNetworkView,
-    RecordApplicationView,
     RecordSignatureView,
     SendLinkView,
 )
@@ -40,6 +40,7 @@ from association.membership.backoffice.requirements import (
     get_missing_requirements,
 )
 from association.membership.backoffice.timeline import build_timeline
+from association.membership.backoffice.welcome import WelcomeView, get_uncalled_notices
 from association.membership.dues.backoffice.dues import format_state, get_arrears_notices, get_due_tone
 from association.membership.joining.backoffice import detail_sections
 from association.membership.leaving.models import Resignation
@@ -162,7 +163,7 @@ SECTION_ACTIONS = {
     "Signatures": RecordSignatureView,
     "Liens de signature": SendLinkView,
     "Collèges": ChangeCollegeView,
-    "Réseau d’entrée": EntryNetworkView,
+    "Réseau territorial": EntryNetworkView,
 }
 
 
@@ -177,6 +178,7 @@ def get_membership_notices(membership: Membership, user: User) -> list[Notice]:
     notices = []
     if user.has_perm(VIEW_DUES_PERMISSION):
         notices += get_arrears_notices(membership.organisation)
+    notices += get_uncalled_notices(membership, user)
     if lacking := get_missing_requirements(membership):
         notices.append(Notice(f"Il manque : {format_list(lacking)}."))
     if membership.ended_on and membership.status in Status.open():
@@ -204,11 +206,15 @@ def build_membership_sections(
     latest = memberships[0]
     networks = [[latest.territorial_network]] if latest.territorial_network else []
     sections = [
-        signatures_section(signatures, can_download),
+        *([signatures_section(signatures, can_download)] if latest.has_texts else []),
         *(section for row in memberships for section in detail_sections.get_joining_sections(row, user)),
         colleges_section(periods),
         TableSection(
-            "Réseau d’entrée", ["Réseau territorial"], networks, "Adhésion directe.", tab=MEMBERSHIP_TAB
+            "Réseau territorial",
+            ["Adhère par l’intermédiaire de"],
+            networks,
+            "Aucun : adhésion directe.",
+            tab=MEMBERSHIP_TAB,
         ),
     ]
     for section in sections:
@@ -311,7 +317,7 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     icon = "group"
     edit_enabled = False
     add_label = "Ajouter un adhérent"
-    add_view_class = RecordApplicationView
+    add_view_class = AddMemberView
     index_view_class = MemberListView
     inspect_view_class = MembershipRedirectView
     write_view_class = WriteToMembersView
@@ -324,13 +330,14 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     transitions = MEMBERSHIP_ACTION_VIEWS
     extra_views = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
+        ("accueillir/<int:pk>/", WelcomeView, "welcome"),
         ("attestation/", CertificateView, "certificate"),
         ("lien/<int:pk>/", SendPageLinkView, "page_link"),
     ]
     form_fields = []
     list_display = [
         "organisation",
-        Column("college_short_name", label="Collège", sort_key="college_order"),
+        Column("college_short_name", label="Collège", sort_key="college_order", classname="bo-wide"),
         StatusColumn(
             "status_on",
             label="Statut",

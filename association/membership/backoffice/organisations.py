@@ -17,7 +17,7 @@ from association.correspondence.letter_views import LETTER_VIEWS
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
 from association.membership.backoffice.member_list import VIEW_DUES_PERMISSION, get_visible_invoices
-from association.membership.backoffice.membership_actions import RecordApplicationView
+from association.membership.backoffice.membership_actions import AddMemberView
 from association.membership.backoffice.memberships import (
     SECTION_ACTIONS,
     STATUS_TONES,
@@ -159,7 +159,9 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         if is_open or self.object.parent_id or not user.has_perm("membership.add_membership"):
             return actions
         url = reverse("membership:add", query={"organisation": self.object.pk})
-        return [build_action_button(RecordApplicationView, url, is_primary=False), *actions]
+        button = build_action_button(AddMemberView, url, is_primary=False)
+        button["label"] = "Ajouter aux adhérents"
+        return [button, *actions]
 
     @property
     def history_link(self) -> tuple[str, str] | None:

@@ -6,20 +6,24 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef, QuerySet
 
-from association.membership.models import Membership, MembershipRules, Signature
+from association.membership.models import FoundingText, Membership, MembershipRules, Signature
 from association.membership.rules import founding_texts
 
 
 def annotate_missing_signatures(
     memberships: QuerySet[Membership], on: date | None = None
 ) -> QuerySet[Membership]:
-    """Annotate `lacks_<kind>` for each required text: true if it was not signed by `on`, or at all."""
+    """Annotate `lacks_<kind>` for each required text: true if it was not signed by `on`, or at all.
+
+    `has_texts` says whether the network has any text to sign.
+    """
     signatures = Signature.objects.filter(membership=OuterRef("pk"))
     if on:
         signatures = signatures.filter(signed_on__lte=on)
     required = MembershipRules.current().required_texts
     return memberships.annotate(
-        **{f"lacks_{kind}": ~Exists(signatures.filter(text__kind=kind)) for kind in required}
+        has_texts=Exists(FoundingText.objects.all()),
+        **{f"lacks_{kind}": ~Exists(signatures.filter(text__kind=kind)) for kind in required},
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
@@ -65,7 +66,10 @@ def evaluate_voting_right(unpaid: Iterable[UnpaidDue], rule: ArrearsRule, on: da
     )
     if not late:
         return VotingRight(True, "À jour de ses cotisations : le droit de vote est maintenu.")
-    owed = format_list([f"{euros(due.outstanding)} pour {due.year}" for due in late])
+    by_year: dict[int, Decimal] = defaultdict(Decimal)
+    for due in late:
+        by_year[due.year] += due.outstanding  # A merger can bring a second due for the same year.
+    owed = format_list([f"{euros(amount)} pour {year}" for year, amount in by_year.items()])
     if not rule.suspends:
         return VotingRight(
             True, f"Il reste dû {owed} : d’après les paramètres, un retard ne suspend pas le vote.", late

@@ -5,12 +5,10 @@ from typing import Self
 from django.db import models
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
-from association.membership.rules.founding_texts import TextKind
-
 
 def get_default_required_texts() -> list[str]:
-    """Return the default required texts: the founding agreement and the charter (circulaire 2007/357)."""
-    return [TextKind.FOUNDING_AGREEMENT.value, TextKind.NETWORK_CHARTER.value]
+    """Require no text on a new site, which has none yet. The first migration refers to this function."""
+    return []
 
 
 @register_setting(icon="group")

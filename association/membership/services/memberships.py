@@ -133,7 +133,7 @@ def sign_text(
     return refresh_status(membership)
 
 
-def admit(*, membership: Membership, on: date, decision: str, user: User | None = None) -> Membership:
+def admit(*, membership: Membership, on: date, decision: str = "", user: User | None = None) -> Membership:
     """Record the admission. The membership becomes active once the required texts are signed."""
     return _apply_event(membership, EventKind.ADMISSION, on, decision=decision, user=user)
 

@@ -17,7 +17,44 @@ MAX_WORKPLACE_CHOICES = 8
 ANSWER_REQUIRED_MESSAGE = "Répondez, puis enregistrez de nouveau."
 
 
-class NewPersonForm(forms.Form):
+class FollowUpForm(forms.Form):
+    """The base of the forms that are redisplayed with an extra question, such as about a likely duplicate."""
+
+    def resolve_existing_person(self, data: Mapping[str, Any]) -> Person | None:
+        """Ask whether a similar existing person is the one described, and return the one that staff chose."""
+        criteria = {name: data[name] for name in ("last_name", "first_name", "email", "organisation")}
+        keys = find_similar_person_ids(**criteria)
+        people = (
+            Person.objects.with_main_affiliation().prefetch_related("professions", "emails").in_bulk(keys)
+        )
+        labels = {key: format_person_with_email(people[key]) for key in keys}
+        question = "Est-ce une personne déjà enregistrée ?"
+        key = self.ask_if_duplicate("same_person", question, labels, "Non, c’est quelqu’un d’autre")
+        return people[key] if key else None
+
+    def ask_if_duplicate(
+        self, name: str, question: str, labels: Mapping[int, str], no_label: str
+    ) -> int | None:
+        """Ask which of some records is meant, if there are any. Return its primary key, or None."""
+        if not labels:
+            return None
+        # The value includes the ids shown, so the question is asked again if the matches change.
+        none_of_them = f"aucune-{'-'.join(map(str, labels))}"
+        choices = [*((str(key), label) for key, label in labels.items()), (none_of_them, no_label)]
+        key = self.ask_follow_up(name, question, choices)
+        return int(key) if key and key != none_of_them else None
+
+    def ask_follow_up(self, name: str, question: str, choices: list[tuple[str, str]]) -> str | None:
+        """Add a radio field for a follow-up question and return its value. If unanswered, add an error."""
+        self.fields[name] = forms.ChoiceField(label=question, choices=choices, widget=forms.RadioSelect)
+        value = self.data.get(self.add_prefix(name))
+        if value not in dict(choices):
+            self.add_error(name, ANSWER_REQUIRED_MESSAGE)
+            return None
+        return value
+
+
+class NewPersonForm(FollowUpForm):
     """A form that creates a person.
 
     It is redisplayed with an extra question if the person may already exist or several workplaces match.
@@ -80,31 +117,6 @@ class NewPersonForm(forms.Form):
         ]
         key = self.ask_follow_up("which_workplace", "Organisation correspondante", choices)
         return next((organisation for organisation in matches if str(organisation.pk) == key), None)
-
-    def resolve_existing_person(self, data: Mapping[str, Any]) -> Person | None:
-        """Ask whether a similar existing person is the one described, and return the one that staff chose."""
-        criteria = {name: data[name] for name in ("last_name", "first_name", "email", "organisation")}
-        keys = find_similar_person_ids(**criteria)
-        if not keys:
-            return None
-        people = (
-            Person.objects.with_main_affiliation().prefetch_related("professions", "emails").in_bulk(keys)
-        )
-        choices = [(str(key), format_person_with_email(people[key])) for key in keys]
-        # The value includes the ids shown, so the question is asked again if the matches change.
-        none_of_them = f"aucune-{'-'.join(map(str, keys))}"
-        choices.append((none_of_them, "Non, c’est quelqu’un d’autre"))
-        key = self.ask_follow_up("same_person", "Est-ce une personne déjà enregistrée ?", choices)
-        return people.get(int(key)) if key and key != none_of_them else None
-
-    def ask_follow_up(self, name: str, question: str, choices: list[tuple[str, str]]) -> str | None:
-        """Add a radio field for a follow-up question and return its value. If unanswered, add an error."""
-        self.fields[name] = forms.ChoiceField(label=question, choices=choices, widget=forms.RadioSelect)
-        value = self.data.get(self.add_prefix(name))
-        if value not in dict(choices):
-            self.add_error(name, ANSWER_REQUIRED_MESSAGE)
-            return None
-        return value
 
     def save(self) -> Person:
         """Return the existing person that staff chose, or else create one."""

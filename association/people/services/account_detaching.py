@@ -90,6 +90,54 @@ def remove_compromised_email(*, email: PersonEmail, user: User) -> Person:
     return person
 
 
+@transaction.atomic
+def release_mailbox(*, person: Person, address: str, user: User | None = None) -> None:
+    """Take from a person an address whose mailbox passes to their successor, such as « direction@… ».
+
+    Whoever reads that mailbox can no longer act as the person: their personal links are invalidated and their
+    account loses the address. An account that has no other one is closed and detached, so that they can open
+    another. Nothing is sent to the address.
+
+    Raises:
+        BusinessRuleError: It is a sign-in address of a staff account.
+    """
+    person = Person.objects.locked(person)
+    account = person.user
+    if account and (account.email == address or account.emailaddress_set.filter(email=address).exists()):
+        _release_sign_in_address(person, account, address, user)
+    person.emails.filter(address=address).delete()
+    replacement = person.emails.trusted().order_by("-preferred", "pk").first()
+    if replacement:
+        replacement.preferred = True
+        replacement.save(update_fields=["preferred"])
+    Person.objects.filter(pk=person.pk).update(links_revoked_at=timezone.now())
+    audit.record(person, "people.remove_email", user=user, changes={"emails": [address, None]})
+
+
+def _release_sign_in_address(person: Person, account: User, address: str, user: User | None) -> None:
+    staff.check_not_staff(account)
+    other_addresses = get_sign_in_addresses(account) - {address}
+    account.emailaddress_set.filter(email=address).delete()
+    # The browser of the office may be passed on too, with its session and its saved password.
+    account.set_unusable_password()
+    if account.email == address:
+        account.email = min(other_addresses, default=f"compte-{account.pk}@ferme.invalid")
+    account.save(update_fields=["email", "password"])
+    account.emailaddress_set.filter(email=account.email).update(primary=True)
+    security_log.record(SecurityEvent.Kind.EMAIL_CHANGED, user=account)
+    if other_addresses:
+        staff.end_sessions(user=account)
+        return
+    staff.revoke_access(user=account)
+    staff.deactivate_account(account, user)
+    account_names.clear_account_name(user=account)
+    person.user = None
+    person.save(update_fields=["user"])
+    security_log.record(SecurityEvent.Kind.ACCOUNT_DETACHED, user=account, person=person.pk)
+    changes = {"user": [address, None]}
+    audit.record(person, "people.detach_account", user=user, data={"user": account.pk}, changes=changes)
+
+
 def get_emails_verified_by_account(person: Person) -> QuerySet[PersonEmail]:
     """Return the person's addresses that the linked account has verified."""
     return person.emails.filter(address__in=get_all_verified_addresses(cast(User, person.user)))

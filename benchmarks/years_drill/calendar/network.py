@@ -1,6 +1,7 @@
 """The network itself: its identity, its public pages, its members and their people."""
 
 from django.db.models import QuerySet
+from django.urls import reverse
 from wagtail.models import Collection, Page
 
 from association.membership.models import College, Membership, MembershipRules
@@ -62,9 +63,12 @@ def create_colleges(drill: Drill) -> None:
 
 
 def adopt_founding_texts(drill: Drill) -> None:
-    for kind in MembershipRules.current().required_texts:
-        text = {"kind": kind, "version": "1", "adopted_on": drill.today}
-        drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR).submit(url("foundingtext:add"), text)
+    secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
+    kinds = ["founding_agreement", "network_charter"]
+    for kind in kinds:
+        secretary.submit(url("foundingtext:add"), {"kind": kind, "version": "1", "adopted_on": drill.today})
+    rules_url = reverse("wagtailsettings:edit", args=["membership", "membershiprules"])
+    secretary.submit(rules_url, {"required_texts": kinds})
 
 
 def admit_member(drill: Drill) -> None:
@@ -77,7 +81,8 @@ def admit_member(drill: Drill) -> None:
     secretary.submit(url("organisation:add"), {"name": name, "kind": "legal_entity"} | address | billing)
     organisation = Organisation.objects.get(name=name)
     secretary.submit(
-        url("membership:add"), {"organisation": organisation, "college": college, "on": drill.today}
+        url("membership:add"),
+        {"organisation": organisation, "college": college, "on": drill.today, "status": "candidate"},
     )
     membership = Membership.objects.get(organisation=organisation)
     with watching(drill, "/adherents/"):

@@ -129,6 +129,7 @@ class BulkTransitionView(ActionView):
         """Return the transition's view for a record, which it reads again from the database."""
         view = self.transition(**self.viewset.construct_view(self.transition).view_initkwargs)
         view.shows_success_message = False
+        view.is_in_bulk = True
         view.setup(self.record_request, pk=record.pk)
         return view
 

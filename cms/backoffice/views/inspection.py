@@ -228,6 +228,8 @@ class Notice:
 
     text: str
     tone: str = "warning"
+    #: The label and the URL of the action that settles the matter.
+    button: tuple[str, str] | None = None
 
 
 class RecordInspectView(ViewSetMixin, generic.InspectView):

@@ -2,7 +2,7 @@
 
 from wagtail.models import Site
 
-from association.membership.models import College, FoundingText
+from association.membership.models import College, FoundingText, MembershipRules
 from association.organisations.models import Authority, Region, TerritorySettings
 from cms.site.pages.models import NetworkSettings
 from demo.key_dates import AGREEMENTS, CHARTERS, FOUNDING
@@ -61,6 +61,8 @@ def _create_colleges():
 
 def _create_founding_texts():
     kinds = FoundingText.Kind
+    required = [kinds.FOUNDING_AGREEMENT.value, kinds.NETWORK_CHARTER.value]
+    update_record(MembershipRules.load(), required_texts=required)
     versions = [
         *((kinds.FOUNDING_AGREEMENT, *version) for version in AGREEMENTS),
         *((kinds.NETWORK_CHARTER, *version) for version in CHARTERS),

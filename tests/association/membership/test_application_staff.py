@@ -139,13 +139,25 @@ def test_applicant_can_withdraw(anonymous_client):
         review_and_accept(application)
 
 
+def test_application_can_be_admitted_as_it_is_accepted(anonymous_client, backoffice_client):
+    application, _ = create_confirmed_application(anonymous_client)
+    url = get_acceptance_url(application)
+    form = backoffice_client.get(url).context["form"]
+    data = {field.name: field.value() or "" for field in form} | {"admit": "on"}
+    response = backoffice_client.post(url, data)
+    application.refresh_from_db()
+    assert application.membership.status == "admitted"
+    assert response.url == reverse("membership:welcome", args=[application.membership_id])
+
+
 def test_admitted_applicant_signs_by_link_and_becomes_member(anonymous_client, backoffice_client):
     application, link = create_confirmed_application(anonymous_client)
     membership = review_and_accept(application).membership
-    page = get_html(backoffice_client.get(reverse("membership:admit", args=[membership.pk])))
-    assert "Le lien de signature en ligne sera envoyé à Paul Titulaire" in page
     decided = {"on": f"{timezone.localdate():%d/%m/%Y}", "decision": "CA du jour"}
-    backoffice_client.post(reverse("membership:admit", args=[membership.pk]), decided)
+    welcome_url = backoffice_client.post(reverse("membership:admit", args=[membership.pk]), decided).url
+    page = get_html(backoffice_client.get(welcome_url))
+    assert "lien de signature" in page and "À Paul Titulaire" in page
+    backoffice_client.post(welcome_url, {"send_email": "on"})
     assert "Votre organisation est admise" in get_html(anonymous_client.get(link))
     signing_url = get_emailed_link("membership.signing_link", "paul@essais.invalid")
     form = anonymous_client.get(signing_url).context["form"]
@@ -232,7 +244,7 @@ def test_applicant_cannot_read_hospital_data_and_loses_role_on_rejection(anonymo
     today = timezone.localdate()
     admissions.refuse(membership=membership, on=today, reason="Il n’y travaille pas.")
     real = factories.create_candidate(hospital, on=today)
-    admissions.admit(membership=real, on=today, decision="CA")
+    admissions.welcome(membership=memberships.admit(membership=real, on=today), send_email=True)
     assert anonymous_client.get(people).status_code == 404
     assert not Message.objects.filter(kind="membership.signing_link", address=stranger.email).exists()
 

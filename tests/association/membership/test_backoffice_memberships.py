@@ -60,9 +60,6 @@ def sign(client, membership, name="charte.pdf", content=PDF):
     )
 
 
-EXCLUSION = "Enregistrer une radiation"
-
-
 @pytest.mark.parametrize(
     ("status", "expected"),
     [
@@ -70,20 +67,20 @@ EXCLUSION = "Enregistrer une radiation"
             "candidate",
             {"Admettre", "Refuser la candidature"},
         ),
-        ("active", {"Suspendre", EXCLUSION}),
-        ("suspended", {"Lever la suspension", EXCLUSION}),
+        ("active", {"Suspendre"}),
+        ("suspended", {"Lever la suspension"}),
         ("refused", set()),
     ],
 )
 def test_only_applicable_actions_are_offered(backoffice_client, status, expected):
+    FoundingTextFactory()
     membership = create_candidate() if status in ("candidate", "refused") else create_member()
     if status == "suspended":
         memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation")
     if status == "refused":
         memberships.refuse(membership=membership, on=date(2024, 5, 1), reason="Hors territoire")
-    endings = {"Enregistrer une démission", "Enregistrer une dissolution", "Enregistrer une fusion"}
-    common_actions = endings | {"Changer de direction"}
-    expected = expected | common_actions if expected else {"Enregistrer une candidature"}
+    common_actions = {"Fin d’adhésion", "Changer de direction"}
+    expected = expected | common_actions if expected else {"Ajouter aux adhérents"}
     assert set(action_labels(backoffice_client, membership)) == expected
     page = detail_page(backoffice_client, membership)
     for slug in ("sign", "change-college", "reseau"):
@@ -92,12 +89,9 @@ def test_only_applicable_actions_are_offered(backoffice_client, status, expected
 
 ACTIONS = [
     ("suspend", {"reason": "Cotisation"}, Status.SUSPENDED),
-    (
-        "resign",
-        {"letter_date": "25/04/2024", "received_on": "29/04/2024", "signatory": "Anne Petit"},
-        Status.RESIGNED,
-    ),
-    ("dissolve", {}, Status.DISSOLVED),
+    ("end", {"cause": "resignation", "received_on": "29/04/2024"}, Status.RESIGNED),
+    # The fields of the other causes are ignored, even if they are wrong.
+    ("end", {"cause": "dissolution", "received_on": "hier", "into": "0"}, Status.DISSOLVED),
 ]
 
 
@@ -113,18 +107,19 @@ def test_each_action_shows_confirmation_then_applies(backoffice_client, slug, da
     assert membership.status == status
 
 
-def test_list_shows_missing_requirements_only_when_a_row_has_some(backoffice_client):
+def test_list_shows_missing_requirements_only_of_candidates_and_keeps_the_email(backoffice_client):
     create_member()
-    url = reverse("membership:index")
-    assert "lacking" not in backoffice_client.get(url).context["table"].columns
     create_candidate()
-    assert "lacking" in backoffice_client.get(url).context["table"].columns
+    for scope, expected in (("all", {"email"}), ("candidates", {"email", "lacking"})):
+        table = backoffice_client.get(reverse("membership:index"), {"scope": scope}).context["table"]
+        assert table.columns.keys() & {"email", "lacking"} == expected
 
 
 def test_a_suspension_is_lifted(backoffice_client):
     membership = create_member()
     memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation")
-    backoffice_client.post(address("reinstate", membership), {"on": "01/06/2024"})
+    response = backoffice_client.post(address("reinstate", membership), {"on": "01/06/2024"})
+    assert response.url == address("welcome", membership)
     membership.refresh_from_db()
     assert membership.status == Status.ACTIVE
 
@@ -132,7 +127,9 @@ def test_a_suspension_is_lifted(backoffice_client):
 def test_detail_page_shows_other_organisation_after_merger(backoffice_client):
     membership = create_member()
     other = OrganisationFactory(display_name="Groupe hospitalier")
-    backoffice_client.post(address("merge", membership), {"on": "03/05/2024", "into": other.pk})
+    backoffice_client.post(
+        address("end", membership), {"cause": "merger", "on": "03/05/2024", "into": other.pk}
+    )
     assert "Groupe hospitalier" in detail_page(backoffice_client, membership)
 
 

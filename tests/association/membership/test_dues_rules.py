@@ -154,3 +154,8 @@ def test_imported_row_completes_the_due_without_overwriting_what_is_recorded(rec
 def test_imported_row_that_contradicts_the_due_is_rejected_with_one_reason(recorded, row, message):
     [error] = compare(recorded, **row).errors
     assert message in error
+
+
+def test_two_overdue_dues_of_one_year_are_told_as_one_sum():
+    right = evaluate_voting_right([OWED, OWED], ArrearsRule(), OWED.due_on + timedelta(days=1))
+    assert f"dû {euros(2 * OWED.outstanding)} pour {OWED.year} :" in right.explanation

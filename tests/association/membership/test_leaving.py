@@ -28,8 +28,12 @@ def member():
 def test_exclusion_needs_a_decision_and_keeps_its_reason_from_readers(
     backoffice_client, staff_client, member
 ):
-    url = reverse("membership:exclude", args=[member.pk])
-    data = {"on": f"{today() - timedelta(days=1):%d/%m/%Y}", "reason": "Manquement répété"}
+    url = reverse("membership:end", args=[member.pk])
+    data = {
+        "cause": "exclusion",
+        "on": f"{today() - timedelta(days=1):%d/%m/%Y}",
+        "reason": "Manquement répété",
+    }
     assert list(backoffice_client.post(url, data).context["form"].errors) == ["decision"]
     page = get_html(backoffice_client.post(url, data | {"decision": "CA du 3 mai"}, follow=True))
     member.refresh_from_db()
@@ -54,12 +58,12 @@ def resignation_data(**changes):
         "on": today() - timedelta(days=1),
     }
     days = {name: f"{day:%d/%m/%Y}" for name, day in (days | changes).items()}
-    return days | {"signatory": "Anne Petit", "capacity": "Directrice", "reason": ""}
+    return days | {"cause": "resignation", "signatory": "Anne Petit", "capacity": "Directrice", "reason": ""}
 
 
 def test_resignation_stores_uploaded_letter(backoffice_client, member):
     data = resignation_data() | {"letter": SimpleUploadedFile("lettre.pdf", b"%PDF-1.4 lettre")}
-    response = backoffice_client.post(reverse("membership:resign", args=[member.pk]), data)
+    response = backoffice_client.post(reverse("membership:end", args=[member.pk]), data)
     assert response.status_code == 302, response.context["form"].errors
     member.refresh_from_db()
     assert member.status == "resigned"
@@ -80,7 +84,7 @@ def test_resignation_with_dates_out_of_order_is_rejected(backoffice_client, memb
     for field, in_days, error in cases:
         changes = {field: today() + timedelta(days=in_days)}
         page = backoffice_client.post(
-            reverse("membership:resign", args=[member.pk]), resignation_data(**changes)
+            reverse("membership:end", args=[member.pk]), resignation_data(**changes)
         )
         assert error in get_html(page), field
         member.refresh_from_db()
@@ -89,6 +93,6 @@ def test_resignation_with_dates_out_of_order_is_rejected(backoffice_client, memb
 
 def test_future_resignation_keeps_member_active(backoffice_client, member):
     end = today() + timedelta(days=37)
-    backoffice_client.post(reverse("membership:resign", args=[member.pk]), resignation_data(on=end))
+    backoffice_client.post(reverse("membership:end", args=[member.pk]), resignation_data(on=end))
     member.refresh_from_db()
     assert (member.status, member.last_day) == ("active", end)

@@ -13,10 +13,13 @@ from association.membership.models import Due
 from association.membership.services import life_events
 from association.organisations.models import OrganisationContact
 from association.people.models import Person
+from association.people.services.account_linking import link_by_verified_address
+from association.people.services.email_verification import get_sign_in_addresses
+from association.people.services.emails import add_email
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.finance.factories import pay
+from tests.association.finance.factories import make_invoice, pay
 from tests.association.membership import dues_factories
 from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
@@ -47,7 +50,10 @@ def test_new_director_takes_over_post_term_and_email_in_one_form(backoffice_clie
     OrganisationContact.objects.create(organisation=hospital, label="Direction", email="anne@ch.invalid")
     url = reverse("membership:direction", args=[member.pk])
     defaults = {field.name: field.value() for field in backoffice_client.get(url).context["form"]}
-    data = defaults | {"person": successor.pk, "on": "01/07/2025"}
+    data = {name: value or "" for name, value in defaults.items()} | {
+        "person": successor.pk,
+        "on": "01/07/2025",
+    }
     assert backoffice_client.post(url, data).status_code == 302
     assert backoffice_client.post(url, data).status_code == 200, "a second click is rejected"
     hospital.refresh_from_db()
@@ -56,6 +62,68 @@ def test_new_director_takes_over_post_term_and_email_in_one_form(backoffice_clie
     assert life_events.get_holder(hospital) == successor
     assert hospital.email == hospital.contacts.get().email == "luc@ch.invalid"
     assert Message.objects.filter(kind="membership.representatives_changed").count() == 1
+
+
+def submit_director(client, member, **typed):
+    """Submit the form with its defaults, as a browser does, and return the new representative."""
+    defaults = {field.name: field.value() for field in DirectorForm(organisation=member.organisation)}
+    data = {name: value for name, value in defaults.items() if value} | typed
+    response = client.post(reverse("membership:direction", args=[member.pk]), data)
+    assert response.status_code == 302, response.context["form"].errors
+    return life_events.get_holder(member.organisation)
+
+
+def test_successor_replaces_a_representative_without_function_and_inherits_the_mailbox(
+    backoffice_client, member
+):
+    account = factories.UserFactory(email="direction@ch.invalid")
+    former = factories.create_person(email=account.email, user=account)
+    factories.create_affiliation(former, member.organisation, function="")
+    factories.create_representative(former, member.organisation)
+    invoice = make_invoice(900, organisation=member.organisation)
+
+    successor = submit_director(
+        backoffice_client, member, first_name="Luc", last_name="Neveu", email="Direction@ch.invalid"
+    )
+    assert (successor.last_name, successor.preferred_email) == ("Neveu", "direction@ch.invalid")
+    assert former.affiliations.get().end_on == former.representations.get().end_on == factories.today()
+    former = Person.objects.get(pk=former.pk)
+    account.refresh_from_db()
+    assert (former.user, former.preferred_email, account.is_active) == (None, None, False)
+    assert former.links_revoked_at
+    assert not Message.objects.filter(address="direction@ch.invalid").exists()
+    own_account = factories.UserFactory(email="direction@ch.invalid", first_name="Luc", last_name="Neveu")
+    assert link_by_verified_address(user=own_account) == successor
+    assert Invoice.objects.visible_to(own_account).get() == invoice
+
+
+def pass_mailbox(member, director, on=DAY):
+    """Name a successor whose record already has the director's address."""
+    successor = factories.create_person(email="anne@ch.invalid")
+    life_events.change_director(
+        membership=member, person=successor, function="Directeur", on=on, predecessor=director
+    )
+
+
+def test_predecessor_keeps_an_account_that_has_another_address(member, director):
+    account = factories.UserFactory(email="anne@ch.invalid")
+    account.emailaddress_set.create(email="anne@maison.invalid", verified=True)
+    Person.objects.filter(pk=director.pk).update(user=account)
+    add_email(person=director, address="anne@maison.invalid")
+    pass_mailbox(member, director)
+    director = Person.objects.get(pk=director.pk)
+    assert director.user.is_active and not director.user.has_usable_password()
+    assert get_sign_in_addresses(director.user) == {director.preferred_email} == {"anne@maison.invalid"}
+
+
+def test_mailbox_passes_neither_in_advance_nor_from_a_staff_account(member, director):
+    with pytest.raises(BusinessRuleError, match="le jour de la prise de fonction"):
+        pass_mailbox(member, director, on=factories.today() + timedelta(days=1))
+    account = factories.UserFactory(email="anne@ch.invalid", is_superuser=True)
+    Person.objects.filter(pk=director.pk).update(user=account)
+    with pytest.raises(BusinessRuleError, match="équipe du réseau"):
+        pass_mailbox(member, director)
+    assert director.emails.exists()
 
 
 def test_new_director_leaves_another_holder_in_place(member):
@@ -86,10 +154,13 @@ def test_merger_moves_people_and_sites(backoffice_client, member, director):
     at_both = factories.create_affiliation(organisation=absorbed, main=True).person
     factories.create_affiliation(at_both, into)
     newcomer = factories.create_affiliation(organisation=absorbed, start_on=date(2025, 9, 1)).person
-    url = reverse("membership:merge", args=[member.pk])
+    url = reverse("membership:end", args=[member.pk])
     assert "3 postes transférés" in get_html(backoffice_client.get(url))
     assert (
-        backoffice_client.post(url, {"into": into.pk, "on": "30/06/2025", "close": "on"}).status_code == 302
+        backoffice_client.post(
+            url, {"cause": "merger", "into": into.pk, "on": "30/06/2025", "close": "on"}
+        ).status_code
+        == 302
     )
     absorbed.refresh_from_db()
     assert set(Person.objects.working_at(into)) == {director, at_both, newcomer}
@@ -124,10 +195,10 @@ def test_merger_into_its_own_site_changes_nothing(member):
     assert member.ended_on is None
 
 
-def leave(client, slug, due, **data):
+def leave(client, cause, due, **data):
     """Submit the form that ends the due's membership on 30 June, and return the response."""
-    data = {"on": "30/06/2025", "received_on": "02/06/2025"} | data
-    return client.post(reverse(f"membership:{slug}", args=[due.membership_id]), data)
+    data = {"cause": cause, "on": "30/06/2025", "received_on": "02/06/2025"} | data
+    return client.post(reverse("membership:end", args=[due.membership_id]), data)
 
 
 @pytest.mark.parametrize("is_called", [True, False])
@@ -138,35 +209,48 @@ def test_resignation_settles_unpaid_dues(backoffice_client, is_called, outcome, 
         if is_called
         else dues_factories.create_prepared_due("365", year=2025)
     )
-    assert "pour 2025" in get_html(leave(backoffice_client, "resign", due)), "the question must be answered"
-    assert leave(backoffice_client, "resign", due, unpaid_dues=outcome).status_code == 302
+    assert "pour 2025" in get_html(leave(backoffice_client, "resignation", due)), (
+        "the question must be answered"
+    )
+    assert leave(backoffice_client, "resignation", due, unpaid_dues=outcome).status_code == 302
     due = dues_factories.reload_due(due)
     assert (due.outstanding, due.membership.ended_on) == (outstanding, DAY)
 
 
 def test_record_and_export_show_the_last_day_that_was_typed(backoffice_client, member):
-    backoffice_client.post(reverse("membership:dissolve", args=[member.pk]), {"on": "30/06/2025"})
+    backoffice_client.post(
+        reverse("membership:end", args=[member.pk]), {"cause": "dissolution", "on": "30/06/2025"}
+    )
     page = get_html(backoffice_client.get(member.get_backoffice_url()))
     assert "30 juin 2025" in page and "juillet 2025" not in page
     assert (
         "30/06/2025"
-        in backoffice_client.get(reverse("membership:index"), {"export": "csv"}).getvalue().decode()
+        in backoffice_client.get(reverse("membership:index"), {"export": "csv", "scope": "former"})
+        .getvalue()
+        .decode()
     )
 
 
 def test_rejected_resignation_leaves_dues_unchanged(backoffice_client):
     due = dues_factories.create_called_due(year=2025)
     assert (
-        leave(backoffice_client, "resign", due, unpaid_dues="write_off", on="01/01/2020").status_code == 200
+        leave(backoffice_client, "resignation", due, unpaid_dues="write_off", on="01/01/2020").status_code
+        == 200
     )
     assert dues_factories.reload_due(due).outstanding == 120
+
+
+def test_only_a_merger_can_transfer_unpaid_dues(backoffice_client):
+    due = dues_factories.create_called_due(year=2025)
+    response = leave(backoffice_client, "resignation", due, unpaid_dues="transfer")
+    assert "que pour une fusion" in response.text
 
 
 def test_merger_invoices_the_balance_to_the_absorbing_organisation(backoffice_client):
     due = dues_factories.create_called_due(year=2025, on=date(2025, 1, 6))
     into = factories.OrganisationFactory()
     pay(due.invoice, amount=20)
-    assert leave(backoffice_client, "merge", due, unpaid_dues="transfer", into=into.pk).status_code == 302
+    assert leave(backoffice_client, "merger", due, unpaid_dues="transfer", into=into.pk).status_code == 302
     unpaid = Invoice.objects.unpaid().get()
     assert (unpaid.organisation, unpaid.outstanding) == (into, 100)
     assert Due.objects.owed().get().net_amount == 100

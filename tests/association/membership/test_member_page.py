@@ -91,6 +91,7 @@ def test_page_and_list_hide_what_the_role_may_not_view(staff_client):
 
 @pytest.mark.parametrize("status", ["candidate", "admitted", "active", "suspended"])
 def test_page_has_at_most_six_tabs_and_eight_actions_in_its_menu(client, status):
+    factories.create_founding_texts()
     membership = (
         factories.create_member() if status in ("active", "suspended") else factories.create_candidate()
     )
@@ -174,6 +175,26 @@ def test_note_is_added_once_and_deleted_only_from_its_organisation(backoffice_cl
             == 302
         )
         assert organisation.dated_notes.count() == remaining
+
+
+def test_list_opens_on_present_members_under_a_bar_by_college(backoffice_client):
+    public, private = (factories.CollegeFactory(short_name=name) for name in ("Public", "Privé"))
+    for name, college in (("A", public), ("B", public), ("C", private), ("Ancien", private)):
+        membership = factories.create_member(OrganisationFactory(display_name=name), college)
+    memberships.resign(membership=membership, on=date(2024, 6, 1))
+    factories.create_candidate(OrganisationFactory(display_name="Candidat"), public)
+    assert list_names(backoffice_client) == ["A", "B", "C"]
+    assert list_names(backoffice_client, on="31/05/2024") == ["A", "Ancien", "B", "C"]
+    assert list_names(backoffice_client, q="ancien") == ["Ancien"]
+    view = backoffice_client.get(reverse("membership:index")).context["view"]
+
+    def follow(url):
+        return [str(row) for row in backoffice_client.get(url).context["object_list"]]
+
+    parts = {part.label: (part.figure, follow(part.url)) for part in view.get_summary_bar().parts}
+    assert parts == {"Public": ("2", ["A", "B"]), "Privé": ("1", ["C"])}
+    links = [(link["count"], follow(link["url"])) for link in view.scope_links[1:3]]
+    assert links == [(1, ["Candidat"]), (1, ["Ancien"])]
 
 
 def test_list_filters_unpaid_dues_missing_holders_and_old_notes(backoffice_client):

@@ -17,6 +17,8 @@ CHARTER = "network_charter"
 
 @shared_fixture
 def rules():
+    factories.create_founding_texts()
+    factories.FoundingTextFactory(kind="statutes")
     return reverse("wagtailsettings:edit", args=["membership", "membershiprules", MembershipRules.load().pk])
 
 

@@ -41,6 +41,7 @@ def test_a_member_is_active_after_both_signatures_then_the_decision():
 
 
 def test_a_member_is_active_after_the_decision_then_both_signatures():
+    create_founding_texts()
     membership = memberships.admit(
         membership=create_candidate(), on=date(2024, 1, 20), decision="CA n° 2024-01"
     )
@@ -205,6 +206,7 @@ def test_concurrent_admissions_apply_once():
 
 
 def test_admitted_organisation_is_told_to_record_its_signatures():
+    create_founding_texts()
     membership = memberships.admit(membership=create_candidate(), on=date(2024, 3, 15), decision="CA")
     explanation = explain_not_member(membership.organisation, date(2024, 6, 1))
     assert "Enregistrer une signature" in explanation and "Règles d’adhésion" in explanation

@@ -13,7 +13,6 @@ from association.membership.models import (
     MembershipEvent,
     Signature,
 )
-from association.membership.models.membership_rules import get_default_required_texts
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import (
     DatedEvent,
@@ -25,6 +24,7 @@ from association.membership.rules.lifecycle import (
 from association.membership.services.memberships import suspend
 from tests import factories
 from tests.examples import few_examples
+from tests.factories import REQUIRED_TEXTS
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -118,13 +118,13 @@ def test_status_on_date_matches_event_replay(db, events, signatures, day):
     dated_events = [DatedEvent(kind, when) for when, kind in sorted(events, key=lambda event: event[0])]
     membership = Membership.objects.create(
         organisation=factories.OrganisationFactory(),
-        active_from=get_activation_date(dated_events, signatures, get_default_required_texts()),
+        active_from=get_activation_date(dated_events, signatures, REQUIRED_TEXTS),
         ended_on=get_end_date(dated_events),
     )
     for dated_event in dated_events:
         MembershipEvent.objects.create(membership=membership, kind=dated_event.kind, on=dated_event.on)
     row = Membership.objects.with_status(day).get()
-    expected = compute_membership_state(dated_events, signatures, day, get_default_required_texts()).status
+    expected = compute_membership_state(dated_events, signatures, day, REQUIRED_TEXTS).status
     assert row.status_on == expected
     assert Membership.objects.active(day).exists() == (expected == "active")
 
@@ -136,7 +136,9 @@ def test_missing_requirements_as_of_date(backoffice_client, db):
         membership=membership, text__kind=FoundingText.Kind.NETWORK_CHARTER
     ).signed_on
     MembershipEvent.objects.filter(membership=membership).update(on=signed - timedelta(days=2))
-    page = backoffice_client.get("/admin/membership/", on(signed - timedelta(days=1)))
+    page = backoffice_client.get(
+        "/admin/membership/", on(signed - timedelta(days=1)) | {"scope": "candidates"}
+    )
     assert "la charte du réseau signée" in table(page)
     assert "la charte du réseau signée" not in table(backoffice_client.get("/admin/membership/"))
 

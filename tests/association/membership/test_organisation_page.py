@@ -202,6 +202,7 @@ def test_correspondent_is_in_copy_of_a_meeting_without_the_link_that_votes():
 
 
 def test_applicant_becomes_correspondent_at_admission_and_is_told_without_the_link_that_signs(client):
+    factories.require_founding_texts()
     factories.FoundingTextFactory()
     application, _ = create_confirmed_application(client, billing_email=ACCOUNTS)
     membership = review_and_accept(application).membership

@@ -30,6 +30,7 @@ from tests.association.row_factories import (
     get_matching_rows,
     noon_in_days,
 )
+from tests.factories import require_founding_texts
 
 pytestmark = pytest.mark.django_db
 
@@ -147,6 +148,7 @@ def test_text_counts_as_signed_once_somebody_signed_it_or_was_asked_to():
             sent_at=noon_in_days(offset), expires_on=days_from_today(30), campaign=campaign
         )
 
+    require_founding_texts()
     signed = create_text("1")
     in_campaign = create_text("2")
     in_draft_campaign = create_text("3")

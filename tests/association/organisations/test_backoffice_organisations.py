@@ -73,7 +73,7 @@ def test_half_a_position_is_refused(backoffice_client, coordinate):
 
 
 def test_application_is_offered_only_when_eligible(backoffice_client):
-    label = "Enregistrer une candidature"
+    label = "Ajouter aux adhérents"
     parent = OrganisationFactory()
     assert label in get_detail_page(backoffice_client, parent)
     assert label not in get_detail_page(backoffice_client, OrganisationFactory(kind="site", parent=parent))

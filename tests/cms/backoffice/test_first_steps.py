@@ -6,7 +6,6 @@ import pytest
 from django.urls import reverse
 
 from association.finance.models import FinanceSettings
-from association.membership.services.membership_rules import change_rules
 from association.membership.services.site import init_site
 from association.organisations.models import Region, TerritorySettings
 from cms.backoffice.first_steps import get_steps
@@ -15,7 +14,7 @@ from cms.core.models import AuditEntry
 from cms.core.modules import Module
 from cms.site.pages.models import NetworkSettings
 from tests.cms.backoffice.helpers import get_edit_data, get_html
-from tests.factories import CollegeFactory, UserFactory
+from tests.factories import UserFactory, create_member
 
 pytestmark = pytest.mark.django_db
 
@@ -24,8 +23,6 @@ IN_ORDER = [
     "Mettre le site en ligne",
     "Renseigner l’identité du réseau",
     "Indiquer le SIRET du réseau",
-    "Créer les collèges",
-    "Ajouter les textes fondateurs",
     "Importer vos adhérents",
     "Appeler les cotisations",
     "Inviter les représentants",
@@ -57,12 +54,10 @@ def test_new_site_shows_checklist_and_tracks_progress(first, create_staff_user):
     assert get_completed_steps(first) == []
     for status in page.context["steps"]:
         assert first.get(status.step.url, follow=True).status_code == 200, status.step.title
-    CollegeFactory()
-    change_rules(required_texts=[])
+    create_member()
     create_staff_user(Role.NETWORK_ADMINISTRATOR)
     assert get_completed_steps(first) == [
-        "Créer les collèges",
-        "Ajouter les textes fondateurs",  # This network's statutes require no founding text.
+        "Importer vos adhérents",
         "Inviter un deuxième administrateur",
     ]
 

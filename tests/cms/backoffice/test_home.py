@@ -46,6 +46,7 @@ def test_dashboard_shows_empty_state_without_tasks(staff_client):
 
 
 def test_membership_administrator_sees_pending_tasks(staff_client):
+    create_founding_texts()
     create_candidate(OrganisationFactory(display_name="Clinique des Tilleuls"))
     admitted = create_candidate(OrganisationFactory(display_name="Réseau des Pins"))
     agreement = create_founding_texts()[0]

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 
 from association.membership.joining.services import admissions
+from association.membership.services import memberships
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.modules import Module
@@ -63,13 +64,15 @@ def test_recent_admission_with_nothing_to_sign_sends_welcome(days_ago, count):
     save_openings(welcome_opening="Nous sommes ravis.")
     membership = factories.create_candidate(factories.OrganisationFactory(email="direction@chu.invalid"))
     factories.sign_founding_texts(membership)
-    admissions.admit(membership=membership, on=today() - timedelta(days=days_ago), decision="CA")
+    memberships.admit(membership=membership, on=today() - timedelta(days=days_ago))
+    admissions.welcome(membership=membership, send_email=True)
     assert Message.objects.filter(kind="membership.welcome", text__contains="sommes ravis").count() == count
 
 
 def test_sending_screen_links_to_its_opening(staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    page = client.get(reverse("membership:admit", args=[factories.create_candidate().pk]))
+    member = factories.create_member(factories.OrganisationFactory(email="a@chu.invalid"), on=today())
+    page = client.get(reverse("membership:welcome", args=[member.pk]))
     assert f"{URL}#welcome_opening" in page.text
 
 
@@ -85,9 +88,3 @@ def test_second_greeting_and_merge_field_are_refused(staff_client):
     assert "commence déjà par saluer" in page.text
     assert "le même pour tous" in page.text
     assert NetworkSettings.current().welcome_opening == ""
-
-
-def test_admission_without_founding_text_promises_no_link(staff_client):
-    membership = factories.create_candidate(factories.OrganisationFactory(email="direction@chu.invalid"))
-    page = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get(reverse("membership:admit", args=[membership.pk]))
-    assert "Aucun e-mail ne sera envoyé" in page.text

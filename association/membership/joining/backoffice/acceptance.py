@@ -1,13 +1,16 @@
 """The view that accepts an application, showing the submitted values beside the organisation's own."""
 
 from django import forms
+from django.db import transaction
 from django.utils import timezone
 
+from association.membership.backoffice.welcome import get_welcome_url
 from association.membership.joining.rules.applications import ApplicationAction
+from association.membership.joining.services import admissions
 from association.membership.joining.services import applications as services
 from association.membership.joining.services.applicant_representatives import find_matching_people
 from association.membership.joining.services.similar_organisations import get_selected_organisation_if_similar
-from association.membership.models import Application, College
+from association.membership.models import Application, College, Membership
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.organisations.models import Organisation
 from association.people.models import Person
@@ -31,6 +34,11 @@ class AcceptApplicationForm(forms.Form):
     )
     college = forms.ModelChoiceField(label="Collège", queryset=College.objects.filter(in_use=True))
     on = DatePickerField("Candidature du")
+    admit = forms.BooleanField(
+        label="Admettre dès aujourd’hui",
+        required=False,
+        help_text="Si la décision est prise. L’e-mail de bienvenue et la cotisation sont proposés ensuite.",
+    )
 
     def __init__(self, *args, application, **kwargs):
         super().__init__(*args, **kwargs)
@@ -131,10 +139,11 @@ class AcceptApplicationView(ApplicationTransition):
     transition = ApplicationAction.ACCEPT
     is_primary = True
     form_class = AcceptApplicationForm
+    admitted: Membership | None = None
     template_name = "association/membership/joining/backoffice/accept.html"
     success_message = "l’organisation est candidate, et ses représentants sont désignés."
     consequences = [
-        "L’organisation devient candidate : son adhésion attend la décision d’admission.",
+        "L’organisation devient candidate et attend la décision, sauf si vous l’admettez dès aujourd’hui.",
         "Le représentant, et le suppléant s’il y en a un, sont désignés à partir d’aujourd’hui, avec "
         "leur fonction et leur adresse.",
         "À l’admission, le contact deviendra le correspondant de l’organisation.",
@@ -143,6 +152,13 @@ class AcceptApplicationView(ApplicationTransition):
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"application": self.object}
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        admit_field = form.fields.pop("admit")
+        if self.request.user.has_perm("membership.decide_membership"):
+            form.fields["admit"] = admit_field  # It comes last, after the representatives.
+        return form
 
     def get_initial(self):
         """Preselect the organisation that the applicant chose, but only if it matches the submitted data."""
@@ -168,8 +184,9 @@ class AcceptApplicationView(ApplicationTransition):
             "rows": get_comparison_rows(self.object, self.organisation),
         }
 
+    @transaction.atomic
     def perform(self, data):
-        return services.accept(
+        application = services.accept(
             application=self.object,
             seen=data["seen"],
             organisation=data["organisation"],
@@ -179,3 +196,13 @@ class AcceptApplicationView(ApplicationTransition):
             deputy=self.form.person("deputy"),
             user=self.request.user,
         )
+        if data.get("admit"):
+            admissions.admit(
+                membership=application.membership, on=timezone.localdate(), user=self.request.user
+            )
+            self.success_message = "l’organisation est admise, et ses représentants sont désignés."
+            self.admitted = application.membership
+        return application
+
+    def get_detail_url(self, record):
+        return get_welcome_url(self.admitted) if self.admitted else super().get_detail_url(record)

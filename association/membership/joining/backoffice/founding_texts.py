@@ -1,10 +1,11 @@
 """The « Textes fondateurs » back-office views: the versions of each text, and who has signed them."""
 
 from django.db.models import Count
+from django.urls import reverse
 from wagtail.admin.panels import FieldPanel, FieldRowPanel
 from wagtail.admin.ui.tables import Column, NumberColumn
 
-from association.membership.models import FoundingText
+from association.membership.models import FoundingText, MembershipRules
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -14,13 +15,18 @@ from cms.site.pages.restrictions.public_documents import get_unrestricted_docume
 
 class FoundingTextInspectView(RecordInspectView):
     def get_notices(self):
-        if get_unrestricted_documents().filter(pk=self.object.document_id).exists():
-            return []
-        return [
-            Notice(
+        notices = []
+        if not get_unrestricted_documents().filter(pk=self.object.document_id).exists():
+            text = (
                 "Ce texte est cité sur le site, mais n’est pas consultable : associez-lui un document public."
             )
-        ]
+            notices.append(Notice(text))
+        can_require = self.request.user.has_perm("membership.change_membershiprules")
+        if can_require and self.object.kind not in MembershipRules.current().required_texts:
+            url = reverse("wagtailsettings:edit", args=["membership", "membershiprules"])
+            text = "La signature de ce texte n’est pas exigée pour devenir membre."
+            notices.append(Notice(text, "info", button=("Règles d’adhésion", url)))
+        return notices
 
     def get_sections(self):
         return [*super().get_sections(), self.signatures_section()]

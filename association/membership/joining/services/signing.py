@@ -174,17 +174,7 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
             address is known.
     """
     membership = lock_membership(membership)
-    check_awaiting_signatures(membership)
-    if not get_unsigned_texts(membership):
-        raise BusinessRuleError(
-            "Le texte à signer n’est pas encore enregistré : ajoutez sa version en vigueur dans "
-            "« Textes fondateurs »."
-        )
-    recipient = get_signing_recipient(membership)
-    if recipient is None:
-        raise BusinessRuleError(
-            "Aucune adresse e-mail : ajoutez celle d’un représentant ou de l’organisation."
-        )
+    recipient = check_can_send_link(membership)
     now = timezone.now()
     membership.signing_links.filter(campaign=None, revoked_at=None).update(revoked_at=now)
     link = SigningLink.objects.create(
@@ -203,6 +193,22 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
         texts=get_unsigned_texts(membership),
     )
     return link
+
+
+def check_can_send_link(membership: Membership) -> SigningRecipient:
+    """Return the recipient of a signing link, or raise BusinessRuleError if none can be sent."""
+    check_awaiting_signatures(membership)
+    if not get_unsigned_texts(membership):
+        raise BusinessRuleError(
+            "Le texte à signer n’est pas encore enregistré : ajoutez sa version en vigueur dans "
+            "« Textes fondateurs »."
+        )
+    recipient = get_signing_recipient(membership)
+    if recipient is None:
+        raise BusinessRuleError(
+            "Aucune adresse e-mail : ajoutez celle d’un représentant ou de l’organisation."
+        )
+    return recipient
 
 
 def check_awaiting_signatures(membership: Membership) -> None:

@@ -23,7 +23,7 @@ class InviteAllView(ActionView):
     permission_required = "add"
     template_name = "association/membership/backoffice/dues_action.html"
     reject_stale_preview = True
-    success_message = "Les invitations sont faites."
+    success_message = "Les représentants sont invités à créer leur compte."
 
     @cached_property
     def preview(self) -> list[services.Invitation]:
