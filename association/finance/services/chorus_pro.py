@@ -177,7 +177,7 @@ def record_rejection(*, invoice: Invoice, reason: str, user: User | None = None)
     """Record that the portal or the buyer has sent a document back. It is then to deposit again.
 
     Raises:
-        BusinessRuleError: The document is not deposited.
+        BusinessRuleError: The document is not deposited, or is paid.
     """
     [invoice] = lock_invoices([invoice])
     check_deposited(invoice)
@@ -220,9 +220,11 @@ def correct_references(
 
 
 def check_deposited(invoice: Invoice) -> None:
-    """Raise BusinessRuleError unless a document is recorded as deposited."""
+    """Raise BusinessRuleError unless a document is deposited and not paid. It needs `with_balance()`."""
     if invoice.deposited_on is None:
         raise BusinessRuleError(f"Le document {invoice.number} n’est pas noté comme déposé sur Chorus Pro.")
+    if invoice.paid and not invoice.outstanding:
+        raise BusinessRuleError(f"Le document {invoice.number} est déjà payé.")
 
 
 def check_not_for_person(invoice: Invoice) -> None:

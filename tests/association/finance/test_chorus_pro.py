@@ -99,6 +99,8 @@ def test_rejection_lasts_until_the_next_deposit_or_a_credit_note(hospital):
         record_rejection(invoice=again, reason="Doublon")
     record_deposit(invoices=invoices, deposited_on=today())
     pay(paid)
+    with pytest.raises(BusinessRuleError, match="déjà payé"):
+        record_rejection(invoice=paid, reason="Doublon")
     for invoice in (again, cancelled):
         record_rejection(invoice=invoice, reason="Service inconnu")
     assert set(Invoice.objects.rejected()) == {again, cancelled}
