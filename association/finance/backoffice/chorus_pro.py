@@ -37,7 +37,8 @@ class BatchForm(forms.Form):
         Invoice.objects.all(),
         error_messages={"required": "Cochez les documents à mettre dans le lot."},
     )
-    deposited_on = DatePickerField("Date du dépôt", required=False)
+    #: The page posts it too. Another initial value would pass for somebody else's edit.
+    deposited_on = DatePickerField("Date du dépôt", initial=today, required=False)
 
 
 class DepositForm(forms.Form):
@@ -197,11 +198,8 @@ class CorrectReferencesView(InvoiceTransition):
 
     def get_initial(self):
         """Propose the organisation's references where the invoice has none."""
-        invoice = self.object
-        return {
-            name: getattr(invoice, name) or getattr(invoice.organisation, name, None)
-            for name in ReferencesForm.base_fields
-        }
+        initial = {name: getattr(self.object, name) for name in ReferencesForm.base_fields}
+        return initial | chorus_pro.get_known_references(self.object)
 
     @transaction.atomic
     def perform(self, data):

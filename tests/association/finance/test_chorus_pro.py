@@ -9,6 +9,7 @@ from importlib import import_module
 import pytest
 from django.apps import apps
 from django.urls import reverse
+from lxml import html
 from pypdf import PdfReader
 
 from association.finance.backoffice.chorus_pro import DepositForm
@@ -167,10 +168,13 @@ def test_accountant_answers_for_an_unknown_sector_completes_and_downloads_togeth
     set_finance_settings(siret="73282932000074")
     assert "Compléter les documents" in client.get(url).text
     assert "ompléter" not in client.post(url, {"complete": ""}, follow=True).text
+    [snapshot] = html.fromstring(client.get(url).content).xpath("//input[@name='form_snapshot']/@value")
+    batch |= {"form_snapshot": snapshot, "deposited_on": today()}
     stored = list(map(get_invoice_pdf, invoices))
     archive = zipfile.ZipFile(io.BytesIO(client.post(url, batch).content))
     assert archive.namelist() == [f"{invoice.number}.pdf" for invoice in invoices]
-    assert b">A1<" in PdfReader(archive.open(archive.namelist()[0])).attachments["factur-x.xml"][0]
+    first = io.BytesIO(archive.read(archive.namelist()[0]))
+    assert b">A1<" in PdfReader(first).attachments["factur-x.xml"][0]
     plain = client.get(reverse("invoice:pdf", args=[invoices[0].pk]), {"variant": "plain"}).content
     assert not PdfReader(io.BytesIO(plain)).attachments
     assert list(map(get_invoice_pdf, invoices)) == stored and Invoice.objects.to_deposit().count() == 2
