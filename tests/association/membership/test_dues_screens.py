@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
+from django.contrib.auth.models import Permission
 from django.urls import reverse
 
 from association.finance.models import Invoice
@@ -271,3 +272,10 @@ def test_bounced_call_is_shown_on_the_due_until_it_is_paid(backoffice_client):
     assert all("Non distribué" in backoffice_client.get(url).text for url in pages)
     pay(due.invoice)
     assert not any("Non distribué" in backoffice_client.get(url).text for url in pages)
+
+
+def test_rates_are_refused_to_a_user_who_may_only_call(backoffice_client):
+    Permission.objects.get(codename="change_duesrate").group_set.clear()
+    data = {f"amount_{factories.CollegeFactory().pk}": "100", "decision": AG, "save_only": "1"}
+    assert "ne permet pas de fixer les tarifs" in backoffice_client.post(year("rates"), data).text
+    assert not DuesRate.objects.exists()

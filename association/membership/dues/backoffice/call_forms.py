@@ -92,7 +92,8 @@ class RatesForm(SellerDetailsForm):
                 "« 400 : 1200 » signifie 1200 € à partir de 400.",
             )
         if rate := self.rates.get(college.pk) or self.previous_rates.get(college.pk):
-            self.initial |= {f"{name}_{college.pk}": rate.serializable_value(name) for name in RATE_FIELDS}
+            for name in RATE_FIELDS:
+                self.initial[f"{name}_{college.pk}"] = rate.serializable_value(name)
 
     @property
     def rows(self) -> list[RateRow]:

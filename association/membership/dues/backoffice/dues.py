@@ -189,7 +189,7 @@ class DueIndexView(RecordIndexView):
             buttons.append(HeaderButton("Relancer les retards", url=url, icon_name="mail", priority=20))
         return [*buttons, *super().header_buttons]
 
-    def get_bar_dues(self) -> QuerySet[Due]:
+    def get_bar_dues(self) -> QuerySet:
         dues = Due.objects.with_balance()
         for name in BAR_FILTERS:
             dues = self.filters.filters[name].filter(dues, self.filters.form.cleaned_data[name])

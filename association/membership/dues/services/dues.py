@@ -28,6 +28,7 @@ from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.french import ZERO_EUROS, euros
 
 if TYPE_CHECKING:
+    from association.membership.querysets import MembershipQuerySet
     from association.organisations.models import Organisation
     from association.people.models import User
 
@@ -121,7 +122,7 @@ def get_reference_day(year: int) -> date:
     return min(max(timezone.localdate(), date(year, 1, 1)), date(year, 12, 31))
 
 
-def get_members_without_due(year: int) -> QuerySet[Membership]:
+def get_members_without_due(year: int) -> MembershipQuerySet:
     """Return the members that have no due for a year, on the day of that year that is closest to today."""
     members = Membership.objects.active(get_reference_day(year)).exclude(dues__year=year)
     return members.select_related("organisation").order_by("organisation__search_text", "pk")
