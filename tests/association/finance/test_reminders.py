@@ -57,6 +57,7 @@ def test_public_call_is_set_apart_until_deposited_and_after_a_rejection(hospital
     [
         ("VIR TRESORERIE {number}", "900,00", True),
         ("VIR TRESORERIE {number}", "400,00", True),
+        ("VIR TRESORERIE {bare_number}", "400,00", True),
         ("VIR CLINIQUE DES TILLEULS", "400,00", True),
         ("VIR SCI TILLEULS", "900,00", True),
         ("VIR LOYER", "900,00", False),
@@ -65,7 +66,7 @@ def test_public_call_is_set_apart_until_deposited_and_after_a_rejection(hospital
 def test_invoice_is_set_apart_while_its_transfer_waits(clinic, label, amount, is_set_apart):
     invoice = make_late_invoice(900, organisation=clinic)
     other = make_late_invoice(900)
-    line = make_bank_line(label.format(number=invoice.number), amount)
+    line = make_bank_line(label.format(number=invoice.number, bare_number=invoice.number[1:]), amount)
     assert ("rapprochement bancaire" in get_doubt(invoice)) == is_set_apart
     assert get_doubt(other) == ""
     ignore_line(line=line)
