@@ -1,6 +1,7 @@
 """The forms of the membership actions."""
 
 from collections.abc import Iterable, Sequence
+from typing import Any, cast
 
 from django import forms
 from django.db import transaction
@@ -84,7 +85,7 @@ class EndMembershipForm(OptionalReasonForm):
         EventKind.DISSOLUTION: (),
         EventKind.EXCLUSION: ("decision",),
     }
-    REQUIRED_BY_CAUSE = {
+    REQUIRED_BY_CAUSE: dict[str, tuple[str, ...]] = {
         EventKind.RESIGNATION: ("received_on",),
         EventKind.MERGER: ("into",),
         EventKind.EXCLUSION: ("decision", "reason"),
@@ -118,13 +119,14 @@ class EndMembershipForm(OptionalReasonForm):
 
     def __init__(self, *args, organisation: Organisation, causes: Sequence[EventKind], **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["cause"].choices = [(cause.value, cause.label) for cause in causes]
-        into = self.fields["into"]
+        cause_field = cast(forms.ChoiceField, self.fields["cause"])
+        cause_field.choices = [(cause.value, cause.label) for cause in causes]
+        into: Any = self.fields["into"]
         into.queryset = Organisation.objects.open().filter(parent=None).exclude(pk=organisation.pk)
         into.label_from_instance = format_with_town
         # The activity of a legal entity goes on in its sites. Without sites, closing it would hide its care.
         self.fields["close"].initial = organisation.sites.exists()
-        for name in self.REQUIRED_BY_CAUSE.get(self.data.get("cause"), ()):
+        for name in self.REQUIRED_BY_CAUSE.get(self.data.get("cause", ""), ()):
             self.fields[name].required = True
 
     def clean(self):
@@ -304,10 +306,11 @@ class AddMemberForm(PersonInPlaceForm, AdmissionForm):
         super().__init__(*args, **kwargs)
         self.has_organisations = Organisation.objects.exists()
         self.has_people = Person.objects.in_address_book().exists()
-        self.has_colleges = self.fields["college"].queryset.exists()
+        self.has_colleges = College.objects.filter(in_use=True).exists()
         if not can_admit:
-            self.fields["status"].choices = self.fields["status"].choices[1:]
-            self.fields["status"].initial = Status.CANDIDATE.value
+            status = cast(forms.ChoiceField, self.fields["status"])
+            status.choices = [(Status.CANDIDATE.value, "Candidature à examiner")]
+            status.initial = Status.CANDIDATE.value
 
     def clean(self):
         data = super().clean()

@@ -68,7 +68,7 @@ class WelcomeView(TransitionView):
         return self.dues is not None and not self.dues.refusal
 
     @property
-    def label(self) -> str:
+    def label(self) -> str:  # type: ignore[override]
         return "Accueillir l’adhérent" if self.email else "Appeler la cotisation"
 
     def get(self, request, *args, **kwargs):

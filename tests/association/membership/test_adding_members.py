@@ -52,6 +52,7 @@ def test_first_member_of_an_empty_site_takes_one_form_and_is_mailed_only_on_requ
     for _ in range(2):
         record = backoffice_client.post(page.request["PATH_INFO"], {"send_email": "on"}, follow=True)
     assert Message.objects.filter(kind="membership.welcome", address="anne@apt.invalid").count() == 1
+    assert Message.objects.get(kind="membership.copy").address == "lea@apt.invalid"
     assert not [text for text in ("une signature", "texte signé", "Il manque") if text in record.text]
     assert backoffice_client.post(reverse("membership:add"), data).status_code == 200
     assert Organisation.objects.count() == 1

@@ -12,6 +12,7 @@ from association.groups.forms import MeetingForm
 from association.membership.backoffice import membership_forms
 from association.membership.dues.backoffice import dues_actions
 from association.membership.representatives.backoffice.representative_actions import EndRepresentativeForm
+from association.membership.rules.lifecycle import EventKind
 from association.people.interest_link_forms import InterestLinkForm
 from cms.backoffice.fields import (
     IMPLAUSIBLE_DATE_MESSAGE,
@@ -22,6 +23,7 @@ from cms.backoffice.fields import (
 )
 from cms.site.pages.models import AlertBanner
 from tests import factories
+from tests.factories import OrganisationFactory
 
 BAD = [
     "9999-12-31",
@@ -100,6 +102,13 @@ def test_out_of_range_date_shows_error(superuser, address):
     assert IMPLAUSIBLE_DATE_MESSAGE in superuser.get(str(address), {"le": "9999-12-31"}).text
 
 
+def build_resignation_form(data):
+    data = data | {"cause": "resignation"}
+    return membership_forms.EndMembershipForm(
+        data, organisation=OrganisationFactory(), causes=[EventKind.RESIGNATION]
+    )
+
+
 @pytest.mark.parametrize("bad", ["9999-12-31", "0001-01-01", "2201-01-01", "1900-12-31"])
 @pytest.mark.parametrize(
     ("form", "field"),
@@ -108,7 +117,7 @@ def test_out_of_range_date_shows_error(superuser, address):
         (EndRepresentativeForm, "on"),
         (InterestLinkForm, "start_on"),
         (membership_forms.EffectiveDateForm, "on"),
-        (membership_forms.ResignationForm, "letter_date"),
+        (build_resignation_form, "letter_date"),
         (dues_actions.CallDueForm, "due_on"),
     ],
 )

@@ -18,6 +18,7 @@ from association.membership.joining.services.applications import ApplicationLink
 from association.membership.models import Due, Membership, MembershipEvent
 from association.membership.rules.lifecycle import EventKind, Status
 from association.membership.services import memberships
+from association.people.organisation_links import send_copies
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.mail.models import Message
@@ -159,16 +160,26 @@ def _get_welcome_key(arrival: MembershipEvent) -> str:
 def _send_welcome(membership: Membership) -> None:
     arrival = _get_last_arrival(membership)
     recipient = signing.get_signing_recipient(membership)
-    if arrival and recipient:
-        is_reinstated = arrival.kind == EventKind.REINSTATEMENT
-        queue_email(
-            kind="membership.welcome",
-            to=recipient.address,
-            template="association/membership/joining/emails/welcome.html",
-            context={"membership": membership, "name": recipient.name, "is_reinstated": is_reinstated},
-            recipient=recipient.person or membership.organisation,
-            key=_get_welcome_key(arrival),
-        )
+    if arrival is None or recipient is None:
+        return
+    is_reinstated = arrival.kind == EventKind.REINSTATEMENT
+    template = "association/membership/joining/emails/welcome.html"
+    context = {"membership": membership, "name": recipient.name, "is_reinstated": is_reinstated}
+    message = queue_email(
+        kind="membership.welcome",
+        to=recipient.address,
+        template=template,
+        context=context,
+        recipient=recipient.person or membership.organisation,
+        key=_get_welcome_key(arrival),
+    )
+    send_copies(
+        message,
+        organisation=membership.organisation,
+        template=template,
+        context=context,
+        addressee=recipient.name,
+    )
 
 
 @transaction.atomic
