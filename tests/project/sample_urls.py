@@ -30,6 +30,7 @@ from association.membership.models import Signature
 from association.merging.models import Merge, PossibleDuplicate
 from association.organisations.models import Organisation
 from association.people.models import Invitation, Person, PublicProfile, RoleAssignment, User
+from association.people.organisation_links import OrganisationLink
 from association.people.personal_calendar.services import CalendarFeedLink, CalendarPageLink
 from association.people.services.declaration_requests import DeclarationLink
 from care.models import BoardsPage, FacilitiesPage, HelpPage
@@ -181,6 +182,7 @@ VALUES = (
         ),
         ("/admin/organisation/note/", "note"): lambda: get_first_pk("organisations.OrganisationNote"),
         ("/admin/membership/scan/", "pk"): lambda: Signature.objects.exclude(scan="").get().pk,
+        ("/admin/membership/lien/", "pk"): lambda: OrganisationLink.get_queryset().earliest("pk").pk,
         ("/admin/membership/preuve/", "pk"): lambda: get_first_pk("membership.OnlineSignature"),
         ("/espace/organisation/signatures/", "pk"): lambda: get_first_pk("membership.OnlineSignature"),
         ("/admin/membership/lettre/", "pk"): lambda: get_first_pk("membership.Resignation"),
