@@ -152,8 +152,8 @@ def open_member(administrator, name: str) -> None:
 
 
 def start_action(administrator, label: str) -> None:
-    """Open an action of a record, whether it has a button or is in the menu."""
-    administrator.open(administrator.page.locator("main a", has_text=label).first.get_attribute("href"))
+    administrator.click("Autres actions")
+    administrator.click(label, "body")
 
 
 def import_members(administrator, path: Path) -> None:
@@ -266,7 +266,7 @@ def change_director(administrator, director, assert_accessible) -> None:
     open_menu(administrator, "Mises à jour des fiches")
     administrator.click(HOSPITAL)
     administrator.sees("Paul Durand dirige l’hôpital.")
-    start_action(administrator, "Accepter")
+    administrator.click("Accepter")
     administrator.submit("Marquer comme traité")
     open_member(administrator, HOSPITAL)
     start_action(administrator, "Changer de direction")

@@ -104,7 +104,8 @@ def get_participation(organisation: Organisation, training_only: bool = False) -
     parts = [part for part in _participation_parts if is_available(part.lines)]
     if training_only:
         parts = [part for part in parts if part.is_training]
-    return [(part.heading, part.lines(organisation, since)) for part in parts]
+    sections = [(part.heading, part.lines(organisation, since)) for part in parts]
+    return [(heading, lines) for heading, lines in sections if lines]
 
 
 @register_confirmed_part("Représentant titulaire")

@@ -30,15 +30,15 @@ MAX_SETTLED_INVOICES_SHOWN = 30
 
 class OrderNumberForm(forms.Form):
     year = forms.TypedChoiceField(
-        label="Année de la cotisation",
         coerce=int,
+        widget=forms.HiddenInput,
         error_messages={"invalid_choice": "Cette cotisation n’attend plus de n° d’engagement."},
     )
     order_number = forms.CharField(
         label="N° d’engagement ou de commande",
         max_length=50,
         required=False,
-        help_text="Il figurera sur l’appel de cotisation de cette année seulement.",
+        help_text="Il ne sera repris sur aucune autre facture.",
     )
     service_code = forms.CharField(
         label="Code service Chorus Pro",
@@ -52,6 +52,9 @@ class OrderNumberForm(forms.Form):
         years = services.get_order_years(organisation)
         self.fields["year"].choices = [(year, str(year)) for year in years]  # type: ignore[attr-defined]
         year = next((year for year in years if str(year) == asked_year), years[0])
+        self.year_shown = year
+        #: Each year has its own form, so that a number is never carried to another by changing a field.
+        self.other_years = [other for other in years if other != year]
         call = services.get_call(organisation, year)
         self.initial = {
             "year": year,
@@ -81,7 +84,7 @@ class OverviewMixin(ViewBase):
         return self.shows_invoices and self.organisation.memberships.open().exists()
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        context: dict[str, Any] = {"access": self.access, "account": None, "participation": []}
+        context: dict[str, Any] = {"access": self.access, "account": None, "participation": None}
         if self.shows_invoices:
             context["account"] = self.get_account()
         if self.access.sees_training:
@@ -107,10 +110,11 @@ class OverviewMixin(ViewBase):
         """Return whether the form of the order number is shown unfolded."""
         organisation = self.organisation
         is_public = organisation.sector == Organisation.Sector.PUBLIC
-        return is_public or organisation.requires_order_number or "order" in self.request.POST
+        is_asked = "order" in self.request.POST or "cotisation" in self.request.GET
+        return is_public or organisation.requires_order_number or is_asked
 
     def get_order_form(self, data: Any = None) -> OrderNumberForm:
-        asked_year = self.request.GET.get("cotisation", "")
+        asked_year = (data or {}).get("year") or self.request.GET.get("cotisation", "")
         return OrderNumberForm(data, organisation=self.organisation, asked_year=asked_year)
 
     def save_order_number(self) -> HttpResponse:

@@ -112,8 +112,10 @@ class OrganisationPageView(PersonalLinkMixin, OverviewMixin, EditLockMixin, Temp
     def get_record_context(self) -> dict[str, Any]:
         values = self.get_initial_values()
         has_representative_proposal = bool(self.waiting and self.waiting.proposed_by_id)
+        holder, *others = get_people_parts(self.organisation)
         return {
-            "parts": get_people_parts(self.organisation),
+            # That nobody has a role is only worth saying when the member is asked to confirm it.
+            "parts": [holder, *(part for part in others if part[1] or self.awaited_confirmation)],
             "other_parts": get_other_parts(self.organisation),
             "waiting": self.waiting,
             "form": ProposalForm(present=values),

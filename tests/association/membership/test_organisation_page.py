@@ -14,6 +14,8 @@ from association.finance.services.sending import resend_invoice
 from association.governance.meetings.services import convocation
 from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import COPIED_KINDS, get_meeting_recipients
+from association.governance.models import Meeting
+from association.groups.models import GroupMeeting
 from association.membership.confirmations.confirmed_parts import get_participation
 from association.membership.confirmations.rules import hash_proposed_changes
 from association.membership.confirmations.services import confirmations, proposals
@@ -86,9 +88,24 @@ def test_each_role_sees_its_own_part(hospital):
     assert get_access(hospital, director) == get_access(hospital, ASSISTANT) == Access(True, True, True)
     assert get_access(hospital, ACCOUNTS) == Access(False, True, False)
     assert get_access(hospital, TRAINING) == Access(False, False, True)
-    assert [heading for heading, _ in get_participation(hospital, training_only=True)] == [
-        "Formations et événements"
-    ]
+
+
+def test_participation_covers_a_year_and_a_training_contact_sees_none_of_the_meetings():
+    meeting = governance.create_assembly(colleges=["Hôpitaux"], per_college=1)
+    hospital = Organisation.objects.get()
+    meeting = governance.move_start_to_now(meeting)
+    governance.mark_present(meeting, "Hôpitaux 1")
+    Meeting.objects.update(state=Meeting.State.CLOSED)
+    person = hospital.representatives.get().person
+    held = factories.create_group_meeting(factories.create_working_group(name="Sein"))
+    GroupMeeting.objects.update(state=GroupMeeting.State.HELD)
+    held.invitees.create(person=person, organisation=hospital, role="member", presence="remote")
+    participation = dict(get_participation(hospital))
+    assert participation["Groupes de travail"] == ["Sein\u00a0: 1 réunion, 1 participant"]
+    assert participation["Instances"][0].endswith("présence")
+    assert get_participation(hospital, training_only=True) == []
+    advance_clock(held.starts_at + timedelta(days=366))
+    assert get_participation(hospital) == []
 
 
 def test_link_ends_with_the_role_and_never_opens_for_a_desk_or_a_candidate(hospital):
@@ -247,8 +264,7 @@ def test_page_shows_and_accepts_only_what_the_role_allows(client, due, hospital)
     for text, readers in (
         ("Léa Roux", {ASSISTANT, ACCOUNTS, TRAINING}),
         (invoice.number, {ASSISTANT, ACCOUNTS}),
-        ("Formations et événements", {ASSISTANT, TRAINING}),
-        ("Groupes de travail</h3>", {ASSISTANT}),
+        ("Participation depuis un an", {ASSISTANT, TRAINING}),
         ("Signaler un changement", {ASSISTANT}),
         ("Transmettre les corrections", set()),
     ):
