@@ -145,6 +145,7 @@ def test_list_is_filtered_then_its_selection_is_admitted(open_page_as_role, reco
     page.goto(reverse("membership:index"))
     page.locator("summary", has_text="Statut").click()
     page.get_by_role("checkbox", name="Candidat", exact=True).check()
+    expect(page.get_by_role("row", name="Clinique des Tilleuls")).to_be_visible()
     expect(page.get_by_text("1 résultat")).to_be_visible()
     page.keyboard.press("Escape")
     page.get_by_label("Sélectionner toute la page").check()
