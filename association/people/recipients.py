@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
 from association.organisations.models import Organisation
@@ -28,9 +28,18 @@ class Recipient:
         return self.record if isinstance(self.record, Person) else self.address
 
 
-#: The functions that find an organisation's recipient. The membership app, which is higher and knows the
-#: representatives, adds its own.
-organisation_recipient_finders: list[Callable[[Organisation], Recipient | None]] = []
+#: The functions that find the recipients of organisations, by primary key. The membership app, which is
+#: higher and knows the representatives, adds its own.
+organisation_recipient_finders: list[Callable[[Iterable[int]], dict[int, Recipient]]] = []
+
+
+def find_organisation_recipients(keys: Iterable[int]) -> dict[int, Recipient]:
+    """Return the usual recipient of each organisation that has one, in a constant number of queries."""
+    keys = set(keys)
+    recipients: dict[int, Recipient] = {}
+    for find in organisation_recipient_finders:
+        recipients = find(keys) | recipients
+    return recipients
 
 
 def get_billing_recipient(
@@ -43,5 +52,5 @@ def get_billing_recipient(
         address = person.preferred_email
         return Recipient(address, person.formal_name, person) if address else None
     if organisation:
-        return next(filter(None, (find(organisation) for find in organisation_recipient_finders)), None)
+        return find_organisation_recipients([organisation.pk]).get(organisation.pk)
     return None

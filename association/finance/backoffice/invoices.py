@@ -100,11 +100,12 @@ class InvoiceInspectView(RecordInspectView):
             return [
                 Notice("Ce client public attend ce document sur Chorus Pro : il reste à déposer.", "info")
             ]
+        is_call = self.object.is_unpaid_call
+        way_out = "choisissez « Refaire l’appel »" if is_call else "créez un avoir, puis une nouvelle facture"
         return [
             Notice(
                 f"Rejet sur Chorus Pro : « {self.object.rejection_reason} ». Corrigez les références du "
-                "client, puis déposez de nouveau. Si le portail exige un nouveau numéro, créez un avoir, "
-                "puis une nouvelle facture."
+                f"client, puis déposez de nouveau. Si le portail exige un nouveau numéro, {way_out}."
             )
         ]
 

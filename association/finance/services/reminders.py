@@ -12,7 +12,7 @@ from django.db import transaction
 from association.finance.bank import rules as bank_rules
 from association.finance.bank.services import match_lines
 from association.finance.models import BankLine, FinanceSettings, Invoice, Payment
-from association.finance.recipients import get_invoice_recipient
+from association.finance.recipients import get_invoice_emails
 from association.finance.rules import InvoiceState
 from association.finance.services.invoices import lock_invoices
 from association.finance.services.sending import NO_ADDRESS, check_payment_instructions, queue_invoice_email
@@ -49,7 +49,7 @@ def prepare_reminders(invoices: Sequence[Invoice]) -> list[Reminder]:
     transfer_days = _get_pending_transfer_days()
     in_credit = {payment.customer_key for payment in Payment.objects.unallocated()}
     reminders = []
-    for invoice, email in zip(invoices, _get_emails(invoices), strict=True):
+    for invoice, email in zip(invoices, get_invoice_emails(invoices), strict=True):
         doubts = []
         if day := transfer_days.get(invoice.pk):
             doubts.append(f"Un paiement du {day:%d/%m/%Y} attend dans le rapprochement bancaire.")
@@ -62,17 +62,6 @@ def prepare_reminders(invoices: Sequence[Invoice]) -> list[Reminder]:
         refusal = get_refusal(_check_delay, invoice, today(), settings) if email else NO_ADDRESS
         reminders.append(Reminder(invoice, email, " ".join(doubts), refusal))
     return reminders
-
-
-def _get_emails(invoices: Sequence[Invoice]) -> list[str]:
-    """Return the address of each invoice, or "". Each customer is looked up once."""
-    emails: dict[tuple, str] = {}
-    keys = [(invoice.organisation_id, invoice.person_id, invoice.email) for invoice in invoices]
-    for invoice, key in zip(invoices, keys, strict=True):
-        if key not in emails:
-            recipient = get_invoice_recipient(invoice)
-            emails[key] = recipient.address if recipient else ""
-    return [emails[key] for key in keys]
 
 
 def _get_pending_transfer_days() -> dict[int, date]:
@@ -119,7 +108,7 @@ def send_reminders(*, invoices: Iterable[Invoice], on: date | None = None, user:
     rows = Invoice.objects.with_balance(on).filter(pk__in=keys).select_related("organisation", "person")
     locked = list(rows.order_by("due_on", "pk"))
     by_debtor: dict[tuple, list[Invoice]] = {}
-    for invoice, email in zip(locked, _get_emails(locked), strict=True):
+    for invoice, email in zip(locked, get_invoice_emails(locked), strict=True):
         check_late(invoice)
         _check_delay(invoice, on, settings)
         if not email:

@@ -12,8 +12,12 @@ from association.organisations.models import Organisation
 from cms.core.french import french_date
 
 
-def get_participations(organisation_id: int | OuterRef) -> QuerySet[Participant]:
-    """Return the entries of an organisation on the rolls of the meetings that were held."""
+def get_participations(organisation_id: Any) -> QuerySet[Participant]:
+    """Return the entries of an organisation on the rolls of the meetings that were held.
+
+    Args:
+        organisation_id: A primary key, or an OuterRef to one.
+    """
     proxies = Proxy.objects.filter(giver=OuterRef("pk"), ended_at=None, holder__presences__isnull=False)
     rows = Participant.objects.filter(organisation=organisation_id, meeting__state__in=Meeting.State.held())
     return rows.filter(meeting__is_recorded_afterwards=False, meeting__is_consultation=False).annotate(

@@ -14,7 +14,6 @@ from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
 from association.membership.confirmations.confirmed_parts import get_participation
 from association.membership.organisation_page import services
-from association.membership.organisation_page.services import Access
 from association.organisations.models import Organisation
 from cms.core.cleaners import normalize_line
 from cms.core.errors import BusinessRuleError
@@ -72,8 +71,9 @@ class OrderNumberForm(forms.Form):
 class OverviewMixin(ViewBase):
     """Give a page about an organisation its invoices and participation, and take its order number."""
 
-    organisation: Organisation
-    access: Access
+    #: The Organisation, and the Access of the reader. A view may give either as a property.
+    organisation: Any
+    access: Any
 
     @cached_property
     def shows_invoices(self) -> bool:

@@ -45,7 +45,7 @@ class Access:
 
 def get_access(organisation: Organisation, reader: Person | str | None) -> Access:
     """Return what a person, or the owner of an e-mail address, sees of an organisation."""
-    if reader in get_record_keepers(organisation):
+    if reader and reader in get_record_keepers(organisation):
         return Access(keeps_record=True, sees_invoices=True, sees_training=True)
     return Access(
         keeps_record=False,

@@ -27,7 +27,7 @@ from association.membership.confirmations.services.proposals import (
     REPRESENTATIVE_PROPOSAL_PENDING,
     propose_by_link,
 )
-from association.membership.models import ChangeProposal, Confirmation, ConfirmationCampaign, Membership
+from association.membership.models import ChangeProposal, Confirmation, Membership
 from association.membership.organisation_page.overview import OverviewMixin
 from association.membership.organisation_page.services import Access, get_access
 from association.people.organisation_links import OrganisationLink
@@ -66,7 +66,7 @@ class OrganisationPageView(PersonalLinkMixin, OverviewMixin, EditLockMixin, Temp
         return cast(PersonalLink, self.personal_link).recipient
 
     @cached_property
-    def access(self) -> Access:  # type: ignore[override]
+    def access(self) -> Access:
         return get_access(self.organisation, self.reader)
 
     @cached_property
@@ -75,7 +75,7 @@ class OrganisationPageView(PersonalLinkMixin, OverviewMixin, EditLockMixin, Temp
         if not self.access.keeps_record:
             return None
         confirmations = self.organisation.confirmations.select_related("campaign")
-        return confirmations.filter(campaign__in=ConfirmationCampaign.objects.running()).first()
+        return next((row for row in confirmations if row.campaign.accepts_answers()), None)
 
     @property
     def awaited_confirmation(self) -> Confirmation | None:
@@ -86,7 +86,7 @@ class OrganisationPageView(PersonalLinkMixin, OverviewMixin, EditLockMixin, Temp
         """The organisation's pending proposal, if it has one."""
         return self.organisation.proposals.waiting().first()
 
-    def get_initial_values(self) -> dict[str, str | list[dict]]:
+    def get_initial_values(self) -> dict[str, Any]:
         """Return the recorded values, overridden by those of a pending proposal made through a link."""
         values = get_current_field_values(self.organisation)
         if self.waiting and not self.waiting.proposed_by_id:
@@ -138,7 +138,7 @@ class OrganisationPageView(PersonalLinkMixin, OverviewMixin, EditLockMixin, Temp
             return self.render_form(
                 form=form, remarks=remarks, contact_forms=add_blank_contact_form(request.POST)
             )
-        contacts = ProposalContactFormSet(request.POST, prefix="contacts")
+        contacts: Any = ProposalContactFormSet(request.POST, prefix="contacts")
         contacts = form.merge(contacts, self.waiting or self.organisation)
         if not (form.is_valid() & contacts.is_valid() & remarks.is_valid()):
             return self.render_form(form=form, remarks=remarks, contact_forms=contacts)
@@ -187,5 +187,5 @@ class ConfirmationView(OrganisationPageView):
     target_name = "confirmation"
 
     @cached_property
-    def organisation(self) -> Organisation:  # type: ignore[override]
+    def organisation(self) -> Organisation:
         return cast(Confirmation, self.confirmation).organisation

@@ -274,7 +274,7 @@ def get_organisation_recipient(organisation: Organisation, on: date | None = Non
     return get_organisation_recipients([organisation.pk], on).get(organisation.pk)
 
 
-organisation_recipient_finders.append(get_organisation_recipient)
+organisation_recipient_finders.append(get_organisation_recipients)
 
 
 def get_billing_addresses(organisations: Iterable[Organisation]) -> dict[int, str]:

@@ -2,6 +2,7 @@
 
 import re
 from datetime import timedelta
+from decimal import Decimal
 
 import pytest
 from django.urls import reverse
@@ -162,6 +163,19 @@ def test_order_number_given_after_the_call_corrects_it_until_it_is_deposited(due
     pay(invoice)
     with pytest.raises(BusinessRuleError, match="n’attend plus"):
         give(hospital, "EJ-4")
+
+
+def test_rejected_call_is_replaced_once_under_a_new_number_for_the_same_amount(due):
+    rejected = call(due)
+    dues.reduce_due(due=reload_due(due), amount=Decimal(100), reason="Bureau")
+    chorus_pro.record_deposit(invoices=[rejected], deposited_on=today())
+    chorus_pro.record_rejection(invoice=rejected, reason="Engagement inconnu")
+    dues.reissue_call(due=due, order_number="EJ-9", service_code="")
+    due = reload_due(due)
+    assert (due.outstanding, due.invoice.total, due.invoice.order_number) == (100, 100, "EJ-9")
+    assert list(Invoice.objects.unpaid()) == list(Invoice.objects.to_deposit()) == [due.invoice]
+    with pytest.raises(BusinessRuleError, match="n’est pas rejeté"):
+        dues.reissue_call(due=due, order_number="EJ-9", service_code="")
 
 
 def test_new_order_number_typed_beside_a_past_year_takes_the_current_one():

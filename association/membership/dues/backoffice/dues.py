@@ -85,11 +85,17 @@ class DueInspectView(RecordInspectView):
 
 @detail_buttons.register
 def due_buttons(record, user) -> list[Button]:
-    """Return the link from a call for dues to its due."""
+    """Return the links from a call for dues to its due and, after a rejection, to its replacement."""
     if not isinstance(record, Invoice) or not user.has_perm("membership.view_due"):
         return []
     due = getattr(record, "due", None)
-    return [Button("Voir la cotisation", url=due.get_backoffice_url(), icon_name="tag")] if due else []
+    if due is None:
+        return []
+    buttons = [Button("Voir la cotisation", url=due.get_backoffice_url(), icon_name="tag")]
+    view = dues_actions.ReissueCallView
+    if record.rejected_on and view.is_available(user, Due.objects.with_balance().get(pk=due.pk)):
+        buttons.append(Button(view.label, url=reverse("due:refaire", args=[due.pk]), icon_name=view.icon))
+    return buttons
 
 
 def get_arrears_notices(organisation: Organisation) -> list[Notice]:

@@ -99,6 +99,31 @@ class CallDueView(DueTransitionView):
         )
 
 
+class ReissueCallForm(DeadlineForm):
+    order_number = forms.CharField(label="N° d’engagement ou de commande", max_length=60, required=False)
+    service_code = forms.CharField(label="Code service", max_length=100, required=False)
+
+
+class ReissueCallView(DueTransitionView):
+    slug = "refaire"
+    label = "Refaire l’appel"
+    icon = "rotate"
+    service = staticmethod(dues.reissue_call)
+    guard = staticmethod(dues.check_rejected)
+    form_class = ReissueCallForm
+    success_message = "le nouvel appel est établi. Il reste à le déposer sur Chorus Pro."
+
+    def get_initial(self) -> dict[str, str]:
+        return {name: getattr(self.object.invoice, name, "") for name in ("order_number", "service_code")}
+
+    def get_consequences(self) -> list[str]:
+        return [
+            "Un avoir annule l’appel rejeté. Il n’est ni envoyé ni à déposer.",
+            f"Un nouvel appel de {euros(self.object.outstanding)} est établi, sous un autre numéro.",
+            self.describe_delivery("le nouvel appel"),
+        ]
+
+
 class ReduceDueView(DueTransitionView):
     slug = "reduire"
     label = "Réduire le montant"
@@ -151,4 +176,4 @@ class LiftExemptionView(DueTransitionView):
         return [f"Les {euros(self.object.amount)} sont de nouveau dus. Il restera à envoyer l’appel."]
 
 
-DUE_ACTION_VIEWS = (CallDueView, ReduceDueView, ExemptFromDueView, LiftExemptionView)
+DUE_ACTION_VIEWS = (CallDueView, ReissueCallView, ReduceDueView, ExemptFromDueView, LiftExemptionView)

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -250,6 +250,51 @@ def call_due(
     return due
 
 
+@transaction.atomic
+def reissue_call(
+    *, due: Due, order_number: str, service_code: str, due_on: date | None = None, user: User | None = None
+) -> Due:
+    """Replace a rejected call by a new one, for the same amount, and e-mail it.
+
+    Chorus Pro never takes again a number that the buyer has rejected. The credit note is not e-mailed:
+    the buyer has not booked the first call.
+
+    Raises:
+        BusinessRuleError: The call is not rejected, or has received a payment.
+    """
+    due = lock_due(due)
+    check_rejected(due)
+    rejected = cast(Invoice, due.invoice)
+    if due.net_amount < due.amount - due.reduction:
+        due.reduction = due.amount - due.net_amount
+        due.reduction_reason = f"Réduction accordée sur l’appel {rejected.number}"
+    issue_credit_note(
+        invoice=rejected, reason="Appel rejeté sur Chorus Pro, et remplacé", send=False, user=user
+    )
+    customer = replace(
+        Customer.from_organisation(due.membership.organisation),
+        order_number=order_number,
+        service_code=service_code,
+    )
+    invoice = issue_call(
+        due, customer=customer, due_on=due_on, notes=f"Remplace l’appel {rejected.number}.", user=user
+    )
+    due.save(update_fields=["invoice", "reduction", "reduction_reason", "updated_at"])
+    audit.record(
+        due, "membership.call_due", user=user, changes={"invoice": [rejected.number, invoice.number]}
+    )
+    return due
+
+
+def check_rejected(due: Due) -> None:
+    """Raise BusinessRuleError unless the call of a due was rejected on Chorus Pro and is wholly unpaid."""
+    call = due.invoice
+    if call is None or not call.rejected_on or call.deposited_on or due.transferred_to:
+        raise BusinessRuleError(f"L’appel de « {due} » n’est pas rejeté sur Chorus Pro.")
+    if due.paid or not due.outstanding:
+        raise BusinessRuleError(f"« {due} » est soldée ou a déjà reçu un paiement.")
+
+
 def _get_amount_and_bracket(
     college: College, organisation: Organisation | None, year: int
 ) -> tuple[Decimal, str]:
@@ -343,7 +388,7 @@ def call_member_dues(
     return lock_due(due)
 
 
-def issue_call(due: Due, **options: Any) -> Invoice:
+def issue_call(due: Due, customer: Customer | None = None, **options: Any) -> Invoice:
     """Issue the invoice of a due and set `due.invoice`, unsaved. The options are those of issue_invoice()."""
     rate = DuesRate.objects.filter(college=due.college_id, year=due.year).first()
     details = []
@@ -359,7 +404,7 @@ def issue_call(due: Due, **options: Any) -> Invoice:
         total=due.amount - due.reduction,
     )
     invoice = issue_invoice(
-        customer=Customer.from_organisation(due.membership.organisation, dues_year=due.year),
+        customer=customer or Customer.from_organisation(due.membership.organisation, dues_year=due.year),
         source=Source.DUES,
         subject=f"Cotisation {due.year}",
         lines=[line],

@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
 #: The `source` of an organisation created from an application.
 APPLICATION_SOURCE = "Candidature en ligne"
-SUBMITTED_FIELDS = (
+SUBMITTED_FIELDS: tuple[str, ...] = (
     "name", "type", "finess", "siret", "street", "address_extra", "postcode", "city", "college", "joining",
     "network", "contact_first_name", "contact_last_name", "contact_function", "contact_email",
     "contact_phone", "holder_first_name", "holder_last_name", "holder_function", "holder_email",
