@@ -1,6 +1,7 @@
 """The contacts of members that « Écrire » can reach."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 
 from association.correspondence import audiences
@@ -49,10 +50,11 @@ def find_representatives_and_correspondents(organisations: Organisations) -> Ite
     """Yield the representatives, then their correspondents, who are in copy of what they receive."""
     representatives = list(find_representatives(organisations))
     yield from representatives
-    reached = {(addressee.organisation, addressee.address) for addressee in representatives}
+    by_organisation = {addressee.organisation: addressee for addressee in representatives}
     for addressee in find_contacts(organisations, Role.CORRESPONDENT):
-        if (addressee.organisation, addressee.address) not in reached:
-            yield addressee
+        original = by_organisation[addressee.organisation]
+        if addressee.address != original.address:
+            yield replace(addressee, topic=f"Copie du message adressé à {original.public_label}.")
 
 
 def find_billing_contacts(organisations: Organisations) -> Iterator[Addressee]:

@@ -50,7 +50,7 @@ def get_contact_emails(organisation: Organisation, roles: Collection[str]) -> li
 
 
 def get_record_keepers(organisation: Organisation) -> Iterator[Person | str]:
-    """Yield those who see the whole page of an organisation and keep its record.
+    """Yield those who keep the record of an organisation.
 
     They are its representatives, its correspondents, and the mailbox that is written to for lack of both.
     """

@@ -195,6 +195,9 @@ def call_dues(administrator, assert_accessible) -> None:
     }
     administrator.submit("Continuer vers l’aperçu", rates)
     administrator.sees(ORDER_NUMBER)
+    silent_hospital = administrator.get_field(OTHER_HOSPITAL)
+    expect(silent_hospital).not_to_be_checked()
+    silent_hospital.check()
     assert_accessible(administrator.page)
     administrator.submit("Envoyer les appels")
     administrator.sees("3 cotisations appelées")

@@ -1,5 +1,6 @@
 """The billing details of organisations, which the accountant edits without access to the address book."""
 
+import re
 from typing import Any
 
 from django import forms
@@ -18,11 +19,14 @@ from cms.backoffice.transitions import ActionView
 from cms.core.errors import get_refusal
 
 
-def link_to_billing_details(organisation: Organisation, label: str, back_url: str) -> str:
+def link_to_billing_details(
+    organisation: Organisation, label: str, back_url: str, dues_year: int | None = None
+) -> str:
     """Return a link to an organisation's billing details, or its label if the user may not edit them."""
-    return link_if_allowed(
-        reverse("invoice:customer", args=[organisation.pk], query={"next": back_url}), label
-    )
+    query = {"next": back_url}
+    if dues_year:
+        query["annee"] = str(dues_year)
+    return link_if_allowed(reverse("invoice:customer", args=[organisation.pk], query=query), label)
 
 
 def describe_missing_details(organisation: Organisation, dues_year: int | None = None) -> str:
@@ -106,7 +110,9 @@ class BillingDetailsView(CustomerActionView):
         return str(self.organisation)
 
     def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"instance": self.organisation}
+        year = self.request.GET.get("annee", "")
+        dues_year = int(year) if re.fullmatch("[0-9]{4}", year) else None
+        return super().get_form_kwargs() | {"instance": self.organisation, "dues_year": dues_year}
 
     def perform(self, data):
         chorus_pro.update_customer(organisation=self.organisation, values=data, user=self.request.user)

@@ -17,6 +17,8 @@ from cms.core.words import STOP_WORDS, tokenize_text
 
 MAX_LABEL_LENGTH = 500
 MAX_SUGGESTIONS = 6
+#: A shorter order number could be a year or a date.
+MIN_ORDER_NUMBER_DIGITS = 5
 MAX_OVERPAYMENT_FACTOR = 5
 #: How many days from the bank's date a payment entered by hand is offered, and is taken to be the same.
 MAX_PAYMENT_GAP_DAYS = 45
@@ -162,6 +164,7 @@ class Candidate:
         returned_on: The day the bank took the payment back, if it did.
         subject: What an invoice is for. It tells the dues of one year from those of the next.
         customer_key: What is equal for the records of one customer, even after a change of name.
+        order_number: The buyer's reference on an invoice, which the public treasury often quotes instead.
     """
 
     pk: int
@@ -176,6 +179,7 @@ class Candidate:
     returned_on: date | None = None
     subject: str = ""
     customer_key: Hashable = None
+    order_number: str = ""
 
     @property
     def customer(self) -> Hashable:
@@ -187,6 +191,11 @@ class Candidate:
         return [words for words in map(get_words, self.names) if words - COMMON_WORDS]
 
     def is_named_in(self, words: frozenset[str]) -> bool:
+        """Return whether the words of a label hold a name of the customer, or its order number."""
+        order_words = get_words(self.order_number)
+        is_distinctive = len(re.findall(r"\d", self.order_number)) >= MIN_ORDER_NUMBER_DIGITS
+        if is_distinctive and order_words <= words:
+            return True
         return any(name <= words for name in self.name_words)
 
     def count_shared_words(self, words: frozenset[str]) -> int:

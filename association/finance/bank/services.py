@@ -47,6 +47,7 @@ def get_candidates(lines: Sequence[BankLine]) -> list[Candidate]:
             names=_get_names(row),
             invoice_numbers=frozenset([row.number]),
             subject=row.subject,
+            order_number=row.order_number,
             customer_key=row.customer_key,
         )
         for row in invoices.select_related("organisation").order_by("customer_name", "due_on", "pk")

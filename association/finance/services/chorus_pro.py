@@ -55,7 +55,8 @@ def get_missing_details(organisation: Organisation, dues_year: int | None = None
         dues_year: The year, if that invoice is a call for dues.
     """
     missing = get_missing_references(Customer.from_organisation(organisation, dues_year))
-    if organisation.sector == Organisation.Sector.UNKNOWN:
+    # The SIRET of a public body would have given its sector.
+    if organisation.sector == Organisation.Sector.UNKNOWN and not organisation.siret:
         return ["secteur", *missing]
     if organisation.sector == Organisation.Sector.PUBLIC:
         return missing
@@ -67,7 +68,7 @@ def get_customers_of_unknown_sector() -> QuerySet[Organisation]:
     debtors = Invoice.objects.unpaid().order_by().values("organisation")
     members = Organisation.objects.members().order_by().values("pk")
     return Organisation.objects.filter(
-        Q(pk__in=debtors) | Q(pk__in=members), sector=Organisation.Sector.UNKNOWN
+        Q(pk__in=debtors) | Q(pk__in=members), sector=Organisation.Sector.UNKNOWN, siret=None
     )
 
 

@@ -62,7 +62,7 @@ def queue_invoice_email(
     context = _get_email_context(invoices) | {"name": recipient.name}
     # An address that was given for this invoice alone is not one of the organisation's contacts.
     organisation = None if first.person_id or first.email else first.organisation
-    page_url = get_page_url(organisation, recipient.reader) if organisation else ""
+    page_url = get_page_url(organisation, recipient.reader) if organisation and first.outstanding else ""
     message = queue_email(
         kind=f"finance.{kind}",
         key=key,

@@ -2,6 +2,7 @@
 
 from django.db import transaction
 from django.forms import BooleanField
+from wagtail.admin import messages
 
 from association.membership.backoffice import membership_forms as forms
 from association.membership.backoffice.requirements import get_missing_requirements
@@ -18,6 +19,7 @@ from association.membership.models import Membership, MembershipRules
 from association.membership.rules import founding_texts
 from association.membership.rules.lifecycle import EventKind, Status
 from association.membership.services import life_events, memberships
+from association.people.models import Person
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import ends_after_q, today
 from cms.core.errors import get_refusal
@@ -303,7 +305,19 @@ class ChangeDirectorView(MembershipTransition):
         values = {name: data[name] for name in names if name in data}
         person = self.form.save_person(user)
         life_events.change_director(membership=self.object, person=person, user=user, **values)
+        if data["inherited_email"]:
+            self.warn_of_other_members(data["predecessor"])
         return self.object
+
+    def warn_of_other_members(self, predecessor: Person) -> None:
+        """Name the members whose representative has just lost an address, as in a joint management."""
+        others = life_events.get_other_represented(predecessor, self.object.organisation)
+        if names := [f"« {organisation} »" for organisation in others]:
+            messages.warning(
+                self.request,
+                f"{predecessor} représente encore {format_list(names)}, mais n’a plus cette adresse e-mail. "
+                "Changez-y aussi la direction, ou ajoutez une adresse à sa fiche.",
+            )
 
 
 class EndMembershipView(MembershipTransition):

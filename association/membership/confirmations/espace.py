@@ -224,11 +224,14 @@ class WithdrawProposalView(OrganisationPage, View):
 
 
 def add_blank_contact_form(data: QueryDict) -> ContactFormSet:
-    """Return the contact formset as it was submitted, with one more blank form."""
+    """Return the contact formset as it was submitted, with one more form for a role that is missing."""
     data = data.copy()
     name = "contacts-TOTAL_FORMS"
     total = int(data[name][:4]) if data.get(name, "").isdecimal() else 0
     data[name] = min(total + 1, MAX_CONTACT_FORMS)
+    taken = {data.get(f"contacts-{position}-role") for position in range(total)}
+    missing = [role for role in OrganisationContact.Role.values if role not in taken]
+    data.setdefault(f"contacts-{total}-role", missing[0] if missing else "")
     contacts = ProposalContactFormSet(data, prefix="contacts")
     for form in contacts.forms:
         form.empty_permitted = True

@@ -42,13 +42,16 @@ def create_billing_contacts(apps, schema_editor):
 
 
 def date_order_numbers(apps, schema_editor):
-    """Give an order number the year of the first call that carried it, or else the current year."""
+    """Give an order number the year of the first call that carried it.
+
+    Nothing shows that another is for this year's dues: it is dated last year, and asked for again.
+    """
     organisations = apps.get_model("organisations", "Organisation").objects
     for organisation in organisations.exclude(order_number=""):
         dues = apps.get_model("membership", "Due").objects.filter(
             invoice__organisation=organisation, invoice__order_number=organisation.order_number
         )
-        year = min(dues.values_list("year", flat=True), default=timezone.localdate().year)
+        year = min(dues.values_list("year", flat=True), default=timezone.localdate().year - 1)
         organisations.filter(pk=organisation.pk).update(order_year=year)
 
 

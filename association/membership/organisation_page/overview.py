@@ -31,7 +31,7 @@ class OrderNumberForm(forms.Form):
     year = forms.TypedChoiceField(
         coerce=int,
         widget=forms.HiddenInput,
-        error_messages={"invalid_choice": "Cette cotisation n’attend plus de n° d’engagement."},
+        error_messages={"invalid_choice": "Cette cotisation n’attend pas de n° d’engagement."},
     )
     order_number = forms.CharField(
         label="N° d’engagement ou de commande",
@@ -52,13 +52,15 @@ class OrderNumberForm(forms.Form):
         self.fields["year"].choices = [(year, str(year)) for year in years]  # type: ignore[attr-defined]
         year = next((year for year in years if str(year) == asked_year), years[0])
         self.year_shown = year
+        self.is_asked_year_over = asked_year.isdecimal() and asked_year < str(year)
         #: Each year has its own form, so that a number is never carried to another by changing a field.
         self.other_years = [other for other in years if other != year]
         call = services.get_call(organisation, year)
+        # Staff may have corrected the call since the organisation gave its references.
         self.initial = {
             "year": year,
-            "order_number": organisation.get_order_number(year) or getattr(call, "order_number", ""),
-            "service_code": organisation.service_code,
+            "order_number": getattr(call, "order_number", "") or organisation.get_order_number(year),
+            "service_code": getattr(call, "service_code", "") or organisation.service_code,
         }
 
     def clean_order_number(self) -> str:
@@ -131,7 +133,9 @@ class OverviewMixin(ViewBase):
         return self.render_to_response(self.get_context_data(order_form=form))
 
     def report_order_number(self, call: Invoice | None, data: dict[str, Any]) -> None:
-        if call is None:
+        if not data["order_number"]:
+            messages.success(self.request, "Merci. Votre réponse est enregistrée.")
+        elif call is None:
             text = f"Merci. Ces références figureront sur l’appel de cotisation {data['year']}."
             messages.success(self.request, text)
         elif (call.order_number, call.service_code) == (data["order_number"], data["service_code"]):
@@ -140,5 +144,5 @@ class OverviewMixin(ViewBase):
             messages.warning(
                 self.request,
                 f"Ces références sont enregistrées, mais l’appel {call.number} est déjà déposé ou "
-                "comptabilisé : il ne change pas. Écrivez au réseau s’il doit être corrigé.",
+                "comptabilisé : il ne change pas. Le réseau en est prévenu.",
             )

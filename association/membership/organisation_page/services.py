@@ -4,13 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
+from datetime import date
 
 from django.db import transaction
 from django.db.models import Q
+from django.utils.timezone import localdate
 
 from association.finance.journal.models import FinancialYear
 from association.finance.models import Invoice
 from association.finance.services import chorus_pro
+from association.membership.confirmations.services.proposals import add_message
 from association.membership.models import Due
 from association.membership.representatives.models import Representative
 from association.membership.representatives.services import get_organisation_recipients
@@ -27,7 +30,11 @@ from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.models import AuditEntry
 from cms.mail.services import queue_email
+
+ASK_ACTION = "membership.ask_order_number"
+ANSWER_ACTION = "membership.give_order_number"
 
 
 @dataclass(frozen=True)
@@ -35,7 +42,7 @@ class Access:
     """The parts of a member's page that one reader sees, besides its representatives and contacts.
 
     Attributes:
-        keeps_record: Whether they confirm and correct the record, and see all of its participation.
+        keeps_record: Whether they confirm and correct the record, and may see more than its training.
     """
 
     keeps_record: bool
@@ -45,11 +52,15 @@ class Access:
 
 def get_access(organisation: Organisation, reader: Person | str | None) -> Access:
     """Return what a person, or the owner of an e-mail address, sees of an organisation."""
-    if reader and reader in get_record_keepers(organisation):
+    keeps_record = reader is not None and reader in get_record_keepers(organisation)
+    is_named = isinstance(reader, Person) or reader in get_contact_emails(organisation, [Role.CORRESPONDENT])
+    if keeps_record and is_named:
         return Access(keeps_record=True, sees_invoices=True, sees_training=True)
+    billing_emails = get_contact_emails(organisation, [Role.BILLING])
+    # A mailbox that stands in for the representative sees the invoices only if they are sent to it.
     return Access(
-        keeps_record=False,
-        sees_invoices=reader in get_contact_emails(organisation, [Role.BILLING]),
+        keeps_record=keeps_record,
+        sees_invoices=reader in billing_emails if billing_emails else keeps_record,
         sees_training=reader in get_contact_emails(organisation, [Role.TRAINING]),
     )
 
@@ -65,11 +76,16 @@ def get_call(organisation: Organisation, year: int) -> Invoice | None:
 
 
 def get_order_years(organisation: Organisation) -> list[int]:
-    """Return the years whose dues can take an order number: this one unless settled, and the next."""
+    """Return the years whose dues can take an order number: this one unless settled, and the next.
+
+    The record holds one number, so the next year waits while this year's number waits for its call.
+    """
     year = today().year
     call = get_call(organisation, year)
     if call and not call.outstanding:
         return [year + 1]
+    if organisation.get_order_number(year) and call is None:
+        return [year]
     return [year, year + 1]
 
 
@@ -79,7 +95,8 @@ def give_order_number(
 ) -> Invoice | None:
     """Record the references that a member wants on the call for its dues of one year.
 
-    A call that is already issued takes them too, unless it is on Chorus Pro or in a closed year.
+    A call that is already issued takes them too, unless it is on Chorus Pro or in a closed year. Staff
+    then get a message among the change proposals.
 
     Returns:
         The call of that year as it now stands, or None if it is not issued yet.
@@ -89,16 +106,20 @@ def give_order_number(
     """
     organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
     if year not in get_order_years(organisation):
-        raise BusinessRuleError(f"La cotisation {year} n’attend plus de n° d’engagement.")
+        raise BusinessRuleError(f"La cotisation {year} n’attend pas de n° d’engagement aujourd’hui.")
     values: dict[str, object] = {"service_code": service_code}
-    # An empty number for one year does not erase that of another.
-    if order_number or organisation.order_year == year:
+    call = get_call(organisation, year)
+    # The number of another year is not erased by an empty one, nor by one that an issued call will hold.
+    holds_later_number = call is not None and (organisation.order_year or 0) > year
+    if organisation.order_year == year or (order_number and not holds_later_number):
         values |= {"order_number": order_number, "order_year": year if order_number else None}
     chorus_pro.update_customer(organisation=organisation, values=values)
-    call = get_call(organisation, year)
     if call and can_take_references(call):
         chorus_pro.correct_references(invoice=call, service_code=service_code, order_number=order_number)
-    audit.record(organisation, "membership.give_order_number", data={"year": year})
+    elif call and order_number and (call.order_number, call.service_code) != (order_number, service_code):
+        text = f"L’appel {call.number} est déjà déposé, sans ces références : n° d’engagement {order_number}"
+        add_message(organisation=organisation, text=f"{text}, code service {service_code or 'vide'}.")
+    audit.record(organisation, ANSWER_ACTION, data={"year": year})
     return get_call(organisation, year)
 
 
@@ -108,7 +129,10 @@ def can_take_references(call: Invoice) -> bool:
 
 
 def get_members_without_order_number(year: int) -> list[Organisation]:
-    """Return the members, public or known to require one, whose dues of a year still lack an order number."""
+    """Return the members, public or known to require one, whose dues of a year still lack an order number.
+
+    One that answered without a number needs none.
+    """
     settled = Due.objects.filter(year=year).with_balance()
     settled = settled.filter(
         Q(outstanding_sum=0) | Q(invoice__order_number__gt="") | Q(invoice__deposited_on__isnull=False)
@@ -117,7 +141,23 @@ def get_members_without_order_number(year: int) -> list[Organisation]:
         Q(sector=Organisation.Sector.PUBLIC) | Q(requires_order_number=True)
     )
     members = members.exclude(pk__in=settled.values("membership__organisation"))
+    members = members.exclude(pk__in=_get_logged_days(ANSWER_ACTION, year))
     return [member for member in members if not member.get_order_number(year)]
+
+
+def _get_logged_days(action: str, year: int) -> dict[int, date]:
+    """Return the last day of an action about the order number of a year, by primary key of organisation."""
+    entries = AuditEntry.objects.filter(action=action, data__year=year).order_by("timestamp")
+    return {int(key): localdate(moment) for key, moment in entries.values_list("object_id", "timestamp")}
+
+
+def get_unanswered_requests(year: int) -> dict[int, date]:
+    """Return the day on which each member that has not answered was last asked for its order number."""
+    asked = _get_logged_days(ASK_ACTION, year)
+    if not asked:
+        return {}
+    silent = {member.pk for member in get_members_without_order_number(year)}
+    return {key: day for key, day in asked.items() if key in silent}
 
 
 def get_order_recipients(organisations: Collection[Organisation]) -> dict[int, list[Recipient]]:
@@ -156,7 +196,7 @@ def ask_order_numbers(*, year: int, organisations: Collection[Organisation], use
         raise BusinessRuleError("Aucun adhérent à interroger n’a d’adresse e-mail.")
     for organisation in reached:
         _send_links(organisation, recipients[organisation.pk], order_year=year)
-    audit.record_all(reached, "membership.ask_order_number", user=user)
+    audit.record_all(reached, ASK_ACTION, data={"year": year}, user=user)
     return len(reached)
 
 

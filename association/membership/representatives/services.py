@@ -35,20 +35,25 @@ Role = OrganisationContact.Role
 
 
 @contextmanager
-def notify_holders_of_changes(organisations: Collection[int]) -> Iterator[None]:
+def notify_holders_of_changes(
+    organisations: Collection[int], membership_ends_on: date | None = None
+) -> Iterator[None]:
     """Run a block in a transaction, then notify the previous holders if it changed current or future terms.
 
     Args:
         organisations: Primary keys.
+        membership_ends_on: The first day without a membership, if that is why the terms end.
     """
     with transaction.atomic():
         before = get_unexpired_terms(organisations)
         yield
-        notify_previous_holders(before)
+        notify_previous_holders(before, membership_ends_on=membership_ends_on)
 
 
 def notify_previous_holders(
-    before: Mapping[int, list[Representative]], merged_into: int | None = None
+    before: Mapping[int, list[Representative]],
+    merged_into: int | None = None,
+    membership_ends_on: date | None = None,
 ) -> None:
     """E-mail the previous holder of each organisation whose current or future terms have changed.
 
@@ -67,6 +72,7 @@ def notify_previous_holders(
                     "person": representative.person,
                     "organisation": representative.organisation,
                     "terms": terms,
+                    "last_day": membership_ends_on - timedelta(days=1) if membership_ends_on else None,
                 }
                 queue_email(
                     kind="membership.representatives_changed",
@@ -379,7 +385,7 @@ class RepresentativeService(TermService[Representative, Organisation]):
         Returns:
             The rows as they were before the change.
         """
-        with self.notify_changes(organisation):
+        with notify_holders_of_changes([organisation.pk], membership_ends_on=on):
             return self.end_all(organisation=organisation, on=on, user=user)
 
     def get_warnings(self, *, organisation: Organisation, person: Person, start_on: date) -> list[str]:

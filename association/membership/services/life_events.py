@@ -211,12 +211,18 @@ def _pass_mailboxes(
             set_preferred_email(email=email, user=user)
 
 
+def get_other_represented(person: Person, organisation: Organisation) -> QuerySet[Organisation]:
+    """Return the other organisations that a person represents today."""
+    terms = Representative.objects.active().for_person(person).exclude(organisation=organisation)
+    return Organisation.objects.filter(pk__in=terms.values("organisation"))
+
+
 def _replace_emails(organisation: Organisation, predecessor: Person, address: str, user: User | None) -> None:
     for former in predecessor.emails.values_list("address", flat=True):
         contacts = organisation.contacts.filter(email__iexact=former)
         if not address:
             contacts.exclude(role="").delete()  # A contact that has a role needs an address.
-        contacts.update(email=address)
+        contacts.update(email=address, name="")
         if organisation.email.lower() == former:
             audit.record(organisation, "wagtail.edit", user=user, changes={"email": [former, address]})
             organisation.email = address

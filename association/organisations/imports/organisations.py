@@ -374,7 +374,9 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
         return {
             effect.object_id: "les contacts de « {} » ont changé depuis."
             for effect in at_stake
-            if effect.undo_data.get("contacts") != digests.get(effect.object_id)
+            # An import of version 1.1 did not note the contacts, which did not yet hold its billing address.
+            if "contacts" in effect.undo_data
+            and effect.undo_data["contacts"] != digests.get(effect.object_id)
         }
 
     def restore_related(self, to_restore, effects, user):
@@ -418,9 +420,8 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
             self._deduce_kind(values, line_result, reader)
             if not values.get("name"):
                 line_result.add_error("Obligatoire pour une nouvelle organisation.", "Raison sociale")
-        if record and values.get("order_number", record.order_number) != record.order_number:
-            # The same number keeps its year: it may have stayed in the spreadsheet since last year.
-            values["order_year"] = today().year if values["order_number"] else None
+        if record:
+            _date_order_number(values, record, line_result)
         self._check_parent(values, record, line_result)
         self._deduce_department(values, record, line_result, reader)
         _spell_town(values, record)
@@ -552,6 +553,22 @@ def _get_contact_changes(row: ImportRow) -> dict[str, list]:
     if row.state == State.CHANGED:
         return {role: row.changes[role] for role in Role.values if role in row.changes}
     return {role: [None, row.values[role]] for role in Role.values if role in row.values}
+
+
+def _date_order_number(values: dict, record: Organisation, line_result: LineResult) -> None:
+    """Give a new order number the current year, unless it may have stayed in the spreadsheet from before."""
+    number = values.get("order_number", record.order_number)
+    if number == record.order_number:
+        return
+    year = today().year
+    if (record.order_year or 0) >= year:
+        warning = f"La fiche garde son n° d’engagement de {record.order_year}, {record.order_number}."
+    elif number and record.invoices.filter(order_number=number, issued_on__year__lt=year).exists():
+        warning = "Ce n° d’engagement a servi une année passée : il n’est pas importé."
+    else:
+        values["order_year"] = year if number else None
+        return
+    line_result.add_warning(warning, "N° d’engagement", values.pop("order_number"))
 
 
 def _spell_town(values: dict, record: Organisation | None) -> None:

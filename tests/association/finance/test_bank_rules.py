@@ -262,3 +262,8 @@ def test_number_without_its_letter_finds_the_payment_entered_by_hand():
 def test_transfer_of_a_customers_balance_is_split_over_its_invoices(line, groups):
     others = [invoice(6, "Clinique Saint-Étienne", 70), invoice(7, "Institut Bergonié", 90)]
     assert get_groups(line, INVOICES + others) == (groups, False)
+
+
+def test_order_number_tells_apart_hospitals_that_owe_the_same_dues():
+    calls = [replace(invoice(rank, f"CH {rank}"), order_number=f"EJ-2025-004{rank}") for rank in (1, 2)]
+    assert get_groups(transfer("VIR SGC EJ 2025 0042"), calls) == ([[2]], False)

@@ -10,7 +10,7 @@ from association.membership.backoffice.membership_forms import DirectorForm
 from association.membership.dues.services.arrears import get_voting_right
 from association.membership.dues.services.dues import exempt_due, lift_exemption
 from association.membership.models import Due
-from association.membership.services import life_events
+from association.membership.services import life_events, memberships
 from association.organisations.models import OrganisationContact
 from association.people.models import Person
 from association.people.services.account_linking import link_by_verified_address
@@ -80,13 +80,17 @@ def test_successor_replaces_a_representative_without_function_and_inherits_the_m
     former = factories.create_person(email=account.email, user=account)
     factories.create_affiliation(former, member.organisation, function="")
     factories.create_representative(former, member.organisation)
+    factories.create_representative(former, factories.OrganisationFactory(display_name="Hôpital voisin"))
     invoice = make_invoice(900, organisation=member.organisation)
 
     successor = submit_director(
         backoffice_client, member, first_name="Luc", last_name="Neveu", email="Direction@ch.invalid"
     )
     assert (successor.last_name, successor.preferred_email) == ("Neveu", "direction@ch.invalid")
-    assert former.affiliations.get().end_on == former.representations.get().end_on == factories.today()
+    assert (
+        former.affiliations.get().end_on == former.representations.earliest("pk").end_on == factories.today()
+    )
+    assert "représente encore « Hôpital voisin" in backoffice_client.get(reverse("membership:index")).text
     former = Person.objects.get(pk=former.pk)
     account.refresh_from_db()
     assert (former.user, former.preferred_email, account.is_active) == (None, None, False)
@@ -95,6 +99,12 @@ def test_successor_replaces_a_representative_without_function_and_inherits_the_m
     own_account = factories.UserFactory(email="direction@ch.invalid", first_name="Luc", last_name="Neveu")
     assert link_by_verified_address(user=own_account) == successor
     assert Invoice.objects.visible_to(own_account).get() == invoice
+
+
+def test_representative_is_told_that_the_membership_ends(member):
+    factories.create_representative(factories.create_person(email="anne@ch.invalid"), member.organisation)
+    memberships.resign(membership=member, on=factories.today())
+    assert Message.objects.get(address="anne@ch.invalid").subject.endswith("fin de son adhésion au réseau")
 
 
 def pass_mailbox(member, director, on=DAY):

@@ -25,6 +25,7 @@ from association.membership.joining.services import admissions, signing
 from association.membership.mail_audiences import get_member_addressees
 from association.membership.models import Due
 from association.membership.organisation_page import services
+from association.membership.organisation_page.overview import OrderNumberForm
 from association.membership.organisation_page.services import Access, get_access
 from association.organisations.forms import OrderYearMixin
 from association.organisations.models import Organisation
@@ -89,6 +90,13 @@ def test_each_role_sees_its_own_part(hospital):
     assert get_access(hospital, director) == get_access(hospital, ASSISTANT) == Access(True, True, True)
     assert get_access(hospital, ACCOUNTS) == Access(False, True, False)
     assert get_access(hospital, TRAINING) == Access(False, False, True)
+
+
+def test_mailbox_that_stands_in_for_a_representative_sees_invoices_only_if_it_receives_them():
+    clinic = factories.create_member(factories.OrganisationFactory(email="accueil@ch.invalid")).organisation
+    assert get_access(clinic, clinic.email) == Access(True, True, False)
+    add_contact(organisation=clinic, role="billing", email=ACCOUNTS)
+    assert get_access(clinic, clinic.email) == Access(True, False, False)
 
 
 def test_participation_covers_a_year_and_a_training_contact_sees_none_of_the_meetings():
@@ -160,9 +168,20 @@ def test_order_number_given_after_the_call_corrects_it_until_it_is_deposited(due
     give(hospital, "EJ-NEXT", due.year + 1)
     Invoice.objects.update(deposited_on=today())
     assert give(hospital, "EJ-3").order_number == "EJ-2"
+    assert Organisation.objects.get().get_order_number(due.year + 1) == "EJ-NEXT"
+    assert "n° d’engagement EJ-3" in hospital.proposals.waiting().get().comment
     pay(invoice)
-    with pytest.raises(BusinessRuleError, match="n’attend plus"):
+    with pytest.raises(BusinessRuleError, match="n’attend pas"):
         give(hospital, "EJ-4")
+
+
+def test_number_of_next_year_waits_for_this_call_and_the_form_shows_what_staff_corrected(due, hospital):
+    give(hospital, "EJ-1")
+    with pytest.raises(BusinessRuleError, match="n’attend"):
+        give(hospital, "EJ-NEXT", due.year + 1)
+    chorus_pro.correct_references(invoice=call(due), order_number="EJ-2", service_code="SVC")
+    form = OrderNumberForm(organisation=Organisation.objects.get())
+    assert form.initial == {"year": due.year, "order_number": "EJ-2", "service_code": "SVC"}
 
 
 def test_rejected_call_is_replaced_once_under_a_new_number_for_the_same_amount(due):
@@ -189,6 +208,9 @@ def test_new_order_number_typed_beside_a_past_year_takes_the_current_one():
         hospital = Organisation(order_number="EJ-OLD", order_year=past)
         form = Form({"order_number": number, "order_year": past}, instance=hospital)
         assert form.is_valid() and form.cleaned_data["order_year"] == year
+    hospital = Organisation(order_number="EJ-OLD", order_year=past)
+    form = Form({"order_number": "EJ-NEW", "order_year": past}, instance=hospital, dues_year=past + 2)
+    assert form.is_valid() and form.cleaned_data["order_year"] == past + 2
 
 
 def test_order_number_is_asked_once_of_the_office_of_those_that_lack_it(due, hospital):
@@ -197,7 +219,9 @@ def test_order_number_is_asked_once_of_the_office_of_those_that_lack_it(due, hos
     for _ in range(2):
         services.ask_order_numbers(year=due.year, organisations=[hospital])
     assert sorted(Message.objects.values_list("address", flat=True)) == [ASSISTANT, ACCOUNTS]
-    give(hospital, "EJ-1")
+    assert services.get_unanswered_requests(due.year) == {hospital.pk: today()}
+    give(hospital, "")
+    assert services.get_unanswered_requests(due.year) == {}
     assert services.get_members_without_order_number(due.year) == []
     assert services.get_members_without_order_number(due.year + 1) == [hospital]
 

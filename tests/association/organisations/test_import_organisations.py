@@ -1,15 +1,18 @@
 """Tests of the organisations spreadsheet: identifiers, links and the export/import round trip."""
 
 import csv
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
 from django.urls import reverse
 
+from association.finance.services.invoices import Customer
 from association.organisations.models import Department, Organisation, TerritorySettings
+from cms.core.dated import today
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
+from tests.association.finance.factories import make_invoice
 from tests.cms.imports.helpers import count_states, get_row_messages, upload
 from tests.factories import OrganisationFactory
 
@@ -185,8 +188,29 @@ def test_buyer_references_are_exported_and_imported(backoffice_client):
     export = (
         backoffice_client.get(reverse("organisation:index"), {"export": "csv"}).getvalue().decode("utf-8-sig")
     )
-    Organisation.objects.update(service_code="", order_number="", requires_order_number=False)
+    Organisation.objects.update(
+        service_code="", order_number="", order_year=None, requires_order_number=False
+    )
     [row] = csv.DictReader(export.splitlines(), delimiter=";")
     headings = ("Référence", "Code service Chorus Pro", "N° d’engagement", "Exige un n° d’engagement")
     imported(**{heading: row[heading] for heading in ("Raison sociale", *headings)})
     assert Organisation.objects.filter(**references).exists()
+
+
+def test_old_spreadsheet_never_gives_this_year_a_former_order_number():
+    hospital = OrganisationFactory(order_number="EJ-NEW")
+    line = {
+        "Référence": hospital.reference,
+        "Raison sociale": hospital.name,
+        "Sigle": "CH",
+        "N° d’engagement": "EJ-OLD",
+    }
+    imported(**line)
+    hospital.refresh_from_db()
+    assert hospital.get_order_number(today().year) == "EJ-NEW"
+    make_invoice(
+        customer=Customer("CH", organisation=hospital, order_number="EJ-OLD"), on=today() - timedelta(366)
+    )
+    Organisation.objects.update(order_number="", order_year=None)
+    imported(**line | {"Sigle": "CHE"})
+    assert Organisation.objects.get().order_number == ""

@@ -210,6 +210,10 @@ class ProposalFilterSet(WagtailFilterSet):
         fields: list[str] = []
 
 
+def format_author(proposal: ChangeProposal) -> str:
+    return str(proposal.proposed_by or "Page de l’adhérent")
+
+
 def format_changed_fields(proposal: ChangeProposal) -> str:
     labels = [get_proposal_field_label(name) for name in sort_field_names(proposal.values)]
     return ", ".join(labels) or "message au réseau"
@@ -231,7 +235,7 @@ class ProposalViewSet(RecordViewSet):
     list_display = [
         "organisation",
         Column("what", label="Modifications proposées", accessor=format_changed_fields, classname="bo-wide"),
-        Column("proposed_by", label="Proposée par", classname="bo-wide"),
+        Column("proposed_by", label="Proposée par", accessor=format_author, classname="bo-wide"),
         AbsoluteDateColumn("proposed_at", label="Date", sort_key="proposed_at"),
         StatusColumn(
             "get_state_display",

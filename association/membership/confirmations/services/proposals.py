@@ -125,6 +125,18 @@ def propose_by_link(
 
 
 @transaction.atomic
+def add_message(*, organisation: Organisation, text: str) -> None:
+    """Leave staff a message about an organisation, in its pending proposal or in a new one without values."""
+    organisation = _lock_organisation(organisation.pk)
+    waiting = organisation.proposals.waiting().first()
+    proposal = waiting or ChangeProposal(organisation=organisation)
+    if text not in proposal.comment:
+        proposal.comment = f"{proposal.comment}\n{text}".strip()
+        proposal.save()
+        _log(proposal, "membership.edit_proposal" if waiting else "membership.propose", None)
+
+
+@transaction.atomic
 def revise(
     *, proposal: ChangeProposal, values: Mapping[str, ProposedValue], comment: str = "", user: User
 ) -> ChangeProposal:

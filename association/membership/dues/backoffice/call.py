@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 
 from django import forms
@@ -13,6 +14,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.generic import View
 from wagtail.admin import messages
+from wagtail.admin.utils import get_valid_next_url_from_request
 
 from association.finance.backoffice.customers import (
     describe_missing_details,
@@ -84,7 +86,7 @@ class RatesView(DuesYearView):
         return "save_only" not in self.request.POST
 
     def get_page_subtitle(self):
-        return f"Étape 1 sur 2 : les tarifs de {self.year}. Rien n’est encore envoyé."
+        return f"Étape 1 sur 2 : les tarifs de {self.year}. Cette étape n’envoie rien."
 
     def get_form_kwargs(self):
         options = {"year": self.year, "user": self.request.user, "will_invoice": self.will_call}
@@ -128,6 +130,7 @@ class CallRow:
     Attributes:
         recipient: The e-mail address, or "" if the call has to be printed.
         missing_details: A link that names what Chorus Pro would miss, or "".
+        asked_on: The day the member was asked for its order number, if it has not answered.
     """
 
     due: Due
@@ -136,6 +139,11 @@ class CallRow:
     order_number: str
     service_code: str
     missing_details: str
+    asked_on: date | None
+
+    @property
+    def is_held(self) -> bool:
+        return self.due.awaits_order_number or self.asked_on is not None
 
 
 class CallAllView(DuesYearView):
@@ -162,7 +170,10 @@ class CallAllView(DuesYearView):
         return super().post(request, *args, **kwargs)
 
     def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"waiting": self.waiting}
+        return super().get_form_kwargs() | {
+            "waiting": self.waiting,
+            "ready": [row.due for row in self.ready_rows],
+        }
 
     @cached_property
     def waiting(self) -> list[Due]:
@@ -173,13 +184,18 @@ class CallAllView(DuesYearView):
     def rows(self) -> list[CallRow]:
         """The calls, starting with those that have something to complete."""
         recipients = get_billing_addresses(due.membership.organisation for due in self.waiting)
+        unanswered = order_numbers.get_unanswered_requests(self.year)
         rows = []
         for due in self.waiting:
             organisation = due.membership.organisation
             missing = describe_missing_details(organisation, self.year)
-            if due.awaits_order_number and not missing:
+            if not missing and (due.awaits_order_number or organisation.pk in unanswered):
                 missing = "n° d’engagement"
-            link = link_to_billing_details(organisation, missing, self.request.path) if missing else ""
+            link = (
+                link_to_billing_details(organisation, missing, self.request.path, self.year)
+                if missing
+                else ""
+            )
             row = CallRow(
                 due=due,
                 amount=euros(due.amount - due.reduction),
@@ -187,13 +203,14 @@ class CallAllView(DuesYearView):
                 order_number=organisation.get_order_number(self.year),
                 service_code=organisation.service_code,
                 missing_details=link,
+                asked_on=unanswered.get(organisation.pk),
             )
             rows.append(row)
         return sorted(rows, key=lambda row: not row.missing_details)
 
     @cached_property
     def ready_rows(self) -> list[CallRow]:
-        return [row for row in self.rows if not row.due.awaits_order_number]
+        return [row for row in self.rows if not row.is_held]
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
@@ -201,7 +218,7 @@ class CallAllView(DuesYearView):
         return context | {
             "rows": self.rows,
             "ready_rows": self.ready_rows,
-            "held_rows": [row for row in self.rows if row.due.awaits_order_number],
+            "held_rows": [row for row in self.rows if row.is_held],
             "ticked": [due for due in self.waiting if str(due.pk) in ticked],
         }
 
@@ -260,8 +277,7 @@ class AskOrderNumbersView(DuesYearView):
 
     def get_back_url(self) -> str:
         """Return to the step of the call that this screen was opened from."""
-        is_prepared = dues.get_dues_to_call(self.year).exists()
-        return reverse("due:call_all" if is_prepared else "due:rates", args=[self.year])
+        return get_valid_next_url_from_request(self.request) or reverse("due:rates", args=[self.year])
 
     def get_consequences(self) -> list[str]:
         if not self.members_to_ask:
@@ -276,10 +292,14 @@ class AskOrderNumbersView(DuesYearView):
     def get_form(self, form_class: Any = None) -> forms.BaseForm:
         form = super().get_form(form_class)
         recipients = order_numbers.get_order_recipients(self.members_to_ask)
+        unanswered = order_numbers.get_unanswered_requests(self.year)
         choices = []
         for member in self.members_to_ask:
             addresses = ", ".join(recipient.address for recipient in recipients[member.pk])
-            choices.append((member.pk, f"{member} : {addresses or 'aucune adresse e-mail'}"))
+            label = f"{member} : {addresses or 'aucune adresse e-mail'}"
+            if asked_on := unanswered.get(member.pk):
+                label += f" (sans réponse depuis le {asked_on:%d/%m/%Y})"
+            choices.append((member.pk, label))
         form.fields["members"] = forms.TypedMultipleChoiceField(
             label="Adhérents à interroger",
             choices=choices,

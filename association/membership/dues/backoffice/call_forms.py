@@ -153,9 +153,9 @@ class CallForm(DeadlineForm):
         help_text="Facultatif. Dans l’e-mail, il suit « Bonjour… ». Il resservira aux prochains appels.",
     )
 
-    def __init__(self, *args: Any, waiting: list[Due], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, waiting: list[Due], ready: list[Due], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["dues"].choices = [(due.pk, str(due.membership)) for due in waiting]  # type: ignore[attr-defined]
         # A callable is not compared with what was displayed: the hash of the preview does that.
-        self.fields["dues"].initial = lambda: [due.pk for due in waiting if not due.awaits_order_number]
+        self.fields["dues"].initial = lambda: [due.pk for due in ready]
         self.initial["opening"] = NetworkSettings.current().dues_call_opening

@@ -11,6 +11,7 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef, QuerySet
 
 from association.finance.journal.closing import get_working_year
+from association.finance.rules import Series
 from association.finance.services.invoices import check_can_invoice
 from association.membership.dues.services import dues
 from association.membership.models import Due, DuesRate, Membership
@@ -86,8 +87,14 @@ def get_year_to_call() -> int:
 
 
 def is_called(year: int) -> bool:
-    """Return whether at least one call was issued for a year."""
-    return Due.objects.filter(year=year).exclude(invoice=None).exists()
+    """Return whether at least one call was issued for a year.
+
+    The imported calls of a past year do not count: they are often only those left unpaid.
+    """
+    called = Due.objects.filter(year=year).exclude(invoice=None)
+    if year < today().year:
+        called = called.exclude(invoice__number__startswith=Series.IMPORTED)
+    return called.exists()
 
 
 def get_members_missed_by_call() -> list[tuple[int, Membership]]:
