@@ -64,6 +64,7 @@ NEEDED = (
 )
 #: Extra values that make a row consistent, keyed by column name or by table and column.
 WANTED = {
+    "finance.Invoice.rejected_on": date(2026, 1, 5),
     "observatory.Alert.cause": "real",
     "observatory.IndicatorValue.numerator": 1,
     "custom_values": {},

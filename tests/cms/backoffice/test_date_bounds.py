@@ -118,7 +118,7 @@ def build_resignation_form(data):
         (InterestLinkForm, "start_on"),
         (membership_forms.EffectiveDateForm, "on"),
         (build_resignation_form, "letter_date"),
-        (dues_actions.CallDueForm, "due_on"),
+        (dues_actions.DeadlineForm, "due_on"),
     ],
 )
 def test_form_rejects_out_of_range_date(db, form, field, bad):

@@ -17,6 +17,8 @@ BASE = "cms/mail/emails/base.html"
 PARTS = {
     BASE,
     "cms/mail/emails/button.html",
+    "cms/mail/emails/personal_button.html",
+    "association/finance/emails/how_to_pay.html",
     "association/people/accounts/emails/not_you.html",
     "association/people/accounts/emails/not_your_factor.html",
     "association/people/accounts/emails/other_sign_in_methods.html",

@@ -154,14 +154,14 @@ def test_event_has_no_agreement_and_does_not_claim_the_exemption_of_training(ses
     assert "formation" not in parse_pdf(render_invoice(invoice)).words.replace(invoice.subject, "")
 
 
-def test_invoice_takes_the_references_of_the_employer_but_not_for_its_fund(session):
+def test_invoice_takes_the_service_code_of_the_employer_but_not_the_order_number_of_its_dues(session):
     hospital, _ = create_employer(service_code="FORM", order_number="EJ-1")
     first, second = register_employees(hospital, session, 2)
     correct_fee(fee=second.fee, payer="fund", fund="OPCO Exemple\n75000 Paris")
     mark_attended(first, second)
     issue_all(session=session, payers=[payer.key for payer in get_session_payers(session)], kind="invoice")
     assert set(Invoice.objects.values_list("organisation", "siret", "service_code", "order_number")) == {
-        (hospital.pk, hospital.siret, "FORM", "EJ-1"),
+        (hospital.pk, hospital.siret, "FORM", ""),
         (None, "", "", ""),
     }
 

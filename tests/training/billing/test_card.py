@@ -203,7 +203,7 @@ def test_only_its_representative_pays_on_the_account_of_a_hospital(helloasso, ev
     invoice = Invoice.objects.with_balance().get()
     assert (invoice.customer_lines, invoice.siret, invoice.outstanding) == (hospital.billing_lines, SIRET, 0)
     assert (invoice.organisation, invoice.order_number, invoice.service_code) == (
-        (hospital, "MARCHE-7", "SVC-9") if is_representative else (None, "", "")
+        (hospital, "", "SVC-9") if is_representative else (None, "", "")
     )
     assert Payment.objects.get().organisation == invoice.organisation
 
