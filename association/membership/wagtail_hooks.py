@@ -22,6 +22,7 @@ from association.membership.joining.backoffice.campaigns import (
 )
 from association.membership.joining.backoffice.founding_texts import founding_text_viewset
 from association.membership.models import Due
+from association.membership.organisation_page.services import get_calls_awaiting_order_number
 from association.membership.representatives.backoffice.representatives import representatives
 from association.organisations.backoffice import network_identity as network_identity
 from association.organisations.backoffice import vocabularies
@@ -58,5 +59,6 @@ def get_uncalled_dues(year: int) -> list[tuple[str, str]]:
     return get_uncalled_work(Due.objects.filter(year__lte=year))
 
 
+hooks.register("get_invoices_awaiting_order_number", get_calls_awaiting_order_number)
 reports.register(TerritoryReport, "adherents-par-college")
 reports.register(NonMemberFacilitiesReport, "autorises-non-adherents")

@@ -204,11 +204,10 @@ def call_dues(administrator, assert_accessible) -> None:
 
 
 def deposit_on_chorus_pro(administrator, assert_accessible) -> None:
-    """Deposit the call of the hospital, and forget the other one."""
+    """Deposit the call of the hospital. That of the other one still awaits its order number."""
     open_finance_tab(administrator, "Chorus Pro")
     assert_accessible(administrator.page)
-    administrator.page.get_by_label(OTHER_HOSPITAL).uncheck()
-    administrator.page.get_by_label(HOSPITAL).check()
+    administrator.sees("N° d’engagement demandé, sans réponse")
     with administrator.page.expect_download() as download:
         administrator.page.get_by_role("button", name="Télécharger le lot").click()
     with zipfile.ZipFile(download.value.path()) as batch:

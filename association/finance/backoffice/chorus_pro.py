@@ -6,6 +6,7 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
+from wagtail import hooks
 from wagtail.admin import messages
 
 from association.finance.backoffice.actions import InvoiceTransition, ReasonForm
@@ -85,6 +86,12 @@ class DepositListView(ActionView):
     def ready_invoices(self) -> list[Invoice]:
         return [invoice for invoice in self.invoices if not chorus_pro.get_missing_references(invoice)]
 
+    @cached_property
+    def awaiting_order_number(self) -> set[Invoice]:
+        """The documents whose buyer was asked for an order number, and has not answered."""
+        finders = hooks.get_hooks("get_invoices_awaiting_order_number")
+        return {invoice for find in finders for invoice in find(self.invoices)}
+
     def get_form_class(self):
         return BatchForm if "download" in self.request.POST else DepositForm
 
@@ -97,10 +104,11 @@ class DepositListView(ActionView):
         return generated_file_response(content, f"lot_chorus_pro_{today():%Y%m%d}.zip", "application/zip")
 
     def get_ticked_keys(self) -> list[str]:
-        """Return the posted ticks, or else those of a first batch, which leaves out what was rejected."""
+        """Return the posted ticks, or else those of a first batch, without what is rejected or awaited."""
         if self.request.method == "POST":
             return self.request.POST.getlist("invoices")
-        keys = [str(invoice.pk) for invoice in self.ready_invoices if not invoice.rejected_on]
+        ready = [invoice for invoice in self.ready_invoices if invoice not in self.awaiting_order_number]
+        keys = [str(invoice.pk) for invoice in ready if not invoice.rejected_on]
         return keys[: chorus_pro.MAX_BATCH_SIZE]
 
     def post(self, request, *args, **kwargs):
@@ -121,6 +129,7 @@ class DepositListView(ActionView):
                     "invoice": invoice,
                     "total": euros(invoice.sign(invoice.total)),
                     "missing": ", ".join(chorus_pro.get_missing_references(invoice)),
+                    "awaits_order_number": invoice in self.awaiting_order_number,
                     "ticked": str(invoice.pk) in ticked,
                 }
                 for invoice in self.invoices

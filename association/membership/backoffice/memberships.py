@@ -254,16 +254,24 @@ def colleges_section(periods: list[CollegePeriod]) -> TableSection:
     return TableSection("Collèges", headings, rows, "Aucun.", tab=MEMBERSHIP_TAB)
 
 
+def describe_due_status(due: Due) -> str:
+    if due.transferred_to:
+        return link_to_record(due.transferred_to, f"Reprise par « {due.transferred_to} »")
+    return status_tag(format_state(due), get_due_tone(due))
+
+
 def dues_section(memberships: list[Membership]) -> TableSection:
     rows = [
         [
             link_to_record(due, str(due.year)),
             euros(due.net_amount),
             euros(due.paid),
-            euros(due.outstanding),
-            status_tag(format_state(due), get_due_tone(due)),
+            "" if due.transferred_to else euros(due.outstanding),
+            describe_due_status(due),
         ]
-        for due in Due.objects.filter(membership__in=memberships).with_balance()
+        for due in Due.objects.filter(membership__in=memberships)
+        .with_balance()
+        .select_related("membership", "invoice__organisation")
     ]
     headings = ["Année", "Montant", "Reçu", "Reste dû", "Statut"]
     return TableSection("Cotisations", headings, rows, "Aucune cotisation.", tab=ACCOUNT_TAB)

@@ -5,6 +5,7 @@ Each part of a line is read and written by the format that knows its rules (see 
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Sequence
 
@@ -83,6 +84,10 @@ FORMATS = (ORGANISATIONS, MEMBERSHIPS, PEOPLE, REPRESENTATIVES, DUES)
 ORGANISATION_REFERENCE = "Organisation : référence"
 #: A dash stands for an empty cell, as under a year for which nothing was due.
 DASHES = frozenset("-–—/")
+#: What people write in the columns of a payment that has not come.
+UNPAID_PATTERN = re.compile(
+    r"(impay|non pay|non r[eé]gl|pas pay)[eé]e?|non|en attente|[aà] payer", re.IGNORECASE
+)
 
 
 NOT_A_MEMBER = (
@@ -278,6 +283,9 @@ class WorkbookRun:
         for line in lines:
             cells = {name: line.cells.get(heading, "") for name, heading in reader.headings.items()}
             cells = {name: "" if cell in DASHES else cell for name, cell in cells.items()}
+            for name, cell in cells.items():
+                if name.lower().endswith(("reçu", "reçu le")) and UNPAID_PATTERN.fullmatch(cell):
+                    cells[name] = ""
             self.lines.append(ChainedLine(line.number, cells))
             reader.check_line(line, self.lines[-1].result)
             resolve_people(self.lines[-1])

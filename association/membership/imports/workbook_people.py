@@ -7,6 +7,8 @@ from association.membership.imports.workbook_columns import (
     ROLE_LABELS,
 )
 from association.membership.representatives.models import Representative
+from association.people.rules.duplicates import NAME_PARTICLES
+from association.people.rules.names import split_full_name
 from association.records.names import is_placeholder_name, normalize_for_search
 from cms.imports.chains import ChainedLine
 from cms.imports.formats import INFO
@@ -27,6 +29,25 @@ def resolve_people(line: ChainedLine) -> None:
     for label in ROLE_LABELS.values():
         if line.cells.get(f"{label} : nom") == "" and not line.cells.get(f"{label} : référence"):
             _drop_person(line, label)
+        _split_two_words(line, label)
+
+
+def _split_two_words(line: ChainedLine, label: str) -> None:
+    """Read « Anne Leroy » as a first name and a last name, and say so, when the case does not tell."""
+    heading = f"{label} : nom"
+    cell = line.cells.get(heading, "")
+    name = split_full_name(cell)
+    words = name.last_name.split()
+    if name.first_name or line.cells.get(f"{label} : prénom") or len(words) != 2:
+        return
+    first_name, last_name = words
+    if name.last_name.isupper() or first_name.lower() in NAME_PARTICLES:
+        return
+    line.cells[f"{label} : prénom"] = first_name
+    line.cells[heading] = last_name
+    if name.title and not line.cells.get(f"{label} : civilité"):
+        line.cells[f"{label} : civilité"] = name.title
+    line.result.add_message(INFO, f"Prénom : {first_name}. Nom : {last_name}.", heading, cell)
 
 
 def _blank_placeholder(line: ChainedLine, heading: str) -> None:

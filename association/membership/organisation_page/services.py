@@ -160,6 +160,14 @@ def get_unanswered_requests(year: int) -> dict[int, date]:
     return {key: day for key, day in asked.items() if key in silent}
 
 
+def get_calls_awaiting_order_number(invoices: Collection[Invoice]) -> list[Invoice]:
+    """Return the calls, among some invoices, whose member was asked for a number and has not answered."""
+    years = dict(Due.objects.filter(invoice__in=invoices).values_list("invoice", "year"))
+    unanswered = {year: get_unanswered_requests(year) for year in set(years.values())}
+    calls = [invoice for invoice in invoices if invoice.pk in years and not invoice.order_number]
+    return [call for call in calls if call.organisation_id in unanswered[years[call.pk]]]
+
+
 def get_order_recipients(organisations: Collection[Organisation]) -> dict[int, list[Recipient]]:
     """Return who is asked for an order number, by organisation, in a constant number of queries.
 

@@ -199,3 +199,11 @@ def test_order_number_is_for_this_year_unless_it_is_last_year_s():
     assert Organisation.objects.get().get_order_number(year) == "EJ-2"
     undo(batch=batch, user=None)
     assert Organisation.objects.get().get_order_number(year - 1) == "EJ-1"
+
+
+def test_name_without_capitals_is_split_and_unpaid_is_not_a_date():
+    create_rate(factories.CollegeFactory(name="Hôpitaux"), year=2024)
+    dues = {"Année de cotisation": "2024", "Montant": "900", "Reçu le": "Impayé"}
+    import_lines(MEMBER | dues | {"Directeur": "Dr Anne Leroy", "Suppléant : nom": "Le Goff"})
+    assert set(Person.objects.values_list("first_name", "last_name")) == {("Anne", "Leroy"), ("", "Le Goff")}
+    assert Due.objects.with_balance().get().outstanding == 900

@@ -263,6 +263,8 @@ def test_merger_invoices_the_balance_to_the_absorbing_organisation(backoffice_cl
     assert leave(backoffice_client, "merger", due, unpaid_dues="transfer", into=into.pk).status_code == 302
     unpaid = Invoice.objects.unpaid().get()
     assert (unpaid.organisation, unpaid.outstanding) == (into, 100)
+    assert str(due.membership) in unpaid.subject
+    assert "Reprise par" in get_html(backoffice_client.get(due.membership.organisation.get_backoffice_url()))
     assert Due.objects.owed().get().net_amount == 100
     assert get_voting_right(organisation=into, on=unpaid.due_on + timedelta(days=1)).overdue
     assert unpaid.number in get_html(backoffice_client.get(due.get_backoffice_url()))

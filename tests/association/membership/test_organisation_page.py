@@ -192,6 +192,7 @@ def test_rejected_call_is_replaced_once_under_a_new_number_for_the_same_amount(d
     dues.reissue_call(due=due, order_number="EJ-9", service_code="")
     due = reload_due(due)
     assert (due.outstanding, due.invoice.total, due.invoice.order_number) == (100, 100, "EJ-9")
+    assert f"remplace l’appel {rejected.number}" in Message.objects.latest("pk").text
     assert list(Invoice.objects.unpaid()) == list(Invoice.objects.to_deposit()) == [due.invoice]
     with pytest.raises(BusinessRuleError, match="n’est pas rejeté"):
         dues.reissue_call(due=due, order_number="EJ-9", service_code="")
@@ -220,8 +221,11 @@ def test_order_number_is_asked_once_of_the_office_of_those_that_lack_it(due, hos
         services.ask_order_numbers(year=due.year, organisations=[hospital])
     assert sorted(Message.objects.values_list("address", flat=True)) == [ASSISTANT, ACCOUNTS]
     assert services.get_unanswered_requests(due.year) == {hospital.pk: today()}
+    invoice = call(due)
+    assert services.get_calls_awaiting_order_number([invoice]) == [invoice]
     give(hospital, "")
     assert services.get_unanswered_requests(due.year) == {}
+    assert services.get_calls_awaiting_order_number([invoice]) == []
     assert services.get_members_without_order_number(due.year) == []
     assert services.get_members_without_order_number(due.year + 1) == [hospital]
 

@@ -277,7 +277,11 @@ def reissue_call(
         service_code=service_code,
     )
     invoice = issue_call(
-        due, customer=customer, due_on=due_on, notes=f"Remplace l’appel {rejected.number}.", user=user
+        due,
+        customer=customer,
+        due_on=due_on,
+        notes=f"Annule et remplace l’appel {rejected.number}.",
+        user=user,
     )
     due.save(update_fields=["invoice", "reduction", "reduction_reason", "updated_at"])
     audit.record(

@@ -87,7 +87,12 @@ def _transfer_due(due: Due, into: Organisation, user: User | None) -> None:
     line = InvoiceLine(label=subject, description=f"Solde dû par « {due.membership} »", total=due.outstanding)
     customer = Customer.from_organisation(into)
     due.invoice = issue_invoice(
-        customer=customer, source=Source.DUES, subject=subject, lines=[line], income_year=due.year, user=user
+        customer=customer,
+        source=Source.DUES,
+        subject=f"{subject} : solde repris de « {due.membership} »",
+        lines=[line],
+        income_year=due.year,
+        user=user,
     )
     due.save(update_fields=["invoice", "reduction", "reduction_reason", "updated_at"])
     audit.record(due, "membership.call_due", user=user, changes={"called_on": [due.called_on, today()]})
