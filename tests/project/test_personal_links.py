@@ -79,6 +79,18 @@ class AnyRow(tuple):
     def dates_display(self):
         return Anything("dates")
 
+    @property
+    def invoice(self):
+        return Anything("invoice")
+
+    @property
+    def outstanding(self):
+        return Anything("outstanding")
+
+    @property
+    def url(self):
+        return Anything("url")
+
 
 def render_with_stubs(template):
     """Render an e-mail template, adding an Anything stub for each missing variable in turn."""

@@ -19,14 +19,15 @@ def create_proposals(accounts, secretary):
     representative = accounts["representant@demo.invalid"]
     doctor = accounts["medecin@demo.invalid"]
     hospital = representative.person.representations.order_by("pk").first().organisation
+    centre = _add_deputy_to_centre(doctor.person)
     add_contact(
-        organisation=hospital,
+        organisation=centre,
         role=OrganisationContact.Role.CORRESPONDENT,
         email="assistante@demo.invalid",
         name="Léa Exemple",
-        label="Assistante de direction (fictive)",
+        label="Assistante de direction",
+        phone="05 36 49 16 16",
     )
-    centre = _add_deputy_to_centre(doctor.person)
     created = ChangeProposal.objects.bulk_create(
         [
             _build_declined_proposal(hospital, representative, secretary),
