@@ -20,6 +20,13 @@ from tests.browser.conftest import (  # noqa: F401
 from tests.journeys.actors import Actor
 from tests.journeys.mail_server import Mailbox, MailServer
 
+#: Wagtail scrolls smoothly. A button that moves between the press and the release is not clicked.
+SCROLL_AT_ONCE = """{
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync("* { scroll-behavior: auto !important }");
+    document.adoptedStyleSheets.push(sheet);
+}"""
+
 
 @pytest.fixture
 def mail_server(settings):
@@ -41,6 +48,7 @@ def make_actor(open_page, mail_server):  # noqa: F811
     def make(first_name, last_name, viewport=WIDE):
         email = f"{slugify(first_name)}@essais.invalid"
         page = open_page(viewport, unfolded=False)
+        page.add_init_script(SCROLL_AT_ONCE)
         return Actor(first_name, last_name, email, page, Mailbox(mail_server, email))
 
     return make
