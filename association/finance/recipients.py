@@ -5,6 +5,8 @@ from typing import Any
 
 from django.db.models import prefetch_related_objects
 
+from association.organisations.models import Organisation
+from association.people.organisation_links import Role, format_with_copies, get_copy_addresses
 from association.people.recipients import Recipient, find_organisation_recipients, get_billing_recipient
 
 
@@ -18,6 +20,29 @@ def get_invoice_recipient(customer: Any) -> Recipient | None:
     if not customer.person and customer.organisation and not email:
         email = customer.organisation.billing_email
     return get_billing_recipient(customer.organisation, customer.person, email)
+
+
+def get_copied_organisation(customer: Any) -> Organisation | None:
+    """Return the organisation whose contacts are in copy of an invoice, unless it has its own address."""
+    return None if customer.person or customer.email else customer.organisation
+
+
+def get_copy_role(organisation: Organisation) -> str:
+    """Return who is in copy of invoices: the billing contacts or, if there is none, the correspondents."""
+    return Role.BILLING if organisation.billing_email else Role.CORRESPONDENT
+
+
+def format_billing_address(address: str, organisation: Organisation | None) -> str:
+    """Return the address of an invoice as a preview shows it, with the organisation's contacts in copy."""
+    if not address or organisation is None:
+        return address
+    return format_with_copies(address, get_copy_addresses(organisation, address, get_copy_role(organisation)))
+
+
+def describe_invoice_recipients(customer: Any) -> str:
+    """Return everybody who would receive an invoice, or "" if no address is known."""
+    recipient = get_invoice_recipient(customer)
+    return format_billing_address(recipient.address, get_copied_organisation(customer)) if recipient else ""
 
 
 def get_invoice_emails(invoices: Sequence[Any]) -> list[str]:

@@ -13,6 +13,7 @@ from association.meetings.models import BaseMeeting
 from association.meetings.services import get_reminder_error
 from cms.backoffice.mail.local_mailbox import get_local_mailbox_buttons
 from cms.backoffice.transitions import ActionView, TransitionView
+from cms.core.french import format_count
 from cms.mail.counts import describe_planned_emails
 
 
@@ -25,6 +26,8 @@ class Addressee:
     email: str
     phone: str
     heading: str = "Destinataires"
+    #: The addresses of the correspondents who get a copy.
+    copies: tuple[str, ...] = ()
 
 
 class EmailReportMixin(ActionView):
@@ -62,7 +65,12 @@ class NotifyInviteesView(TransitionView, EmailReportMixin):
 
     @property
     def email_count_display(self) -> str:
-        return describe_planned_emails(sum(1 for addressee in self.addressees if addressee.email))
+        reachable = [addressee for addressee in self.addressees if addressee.email]
+        emails = describe_planned_emails(len(reachable))
+        correspondents = {address for addressee in reachable for address in addressee.copies}
+        if correspondents:
+            return f"{emails} ({format_count(len(correspondents), 'correspondant')} en copie)"
+        return emails
 
 
 class RecipientListView(NotifyInviteesView):

@@ -71,6 +71,17 @@ def get_page_url(organisation: Organisation, reader: Person | str) -> str:
     return link.url if is_admitted and reader in link.get_allowed_recipients() else ""
 
 
+def get_copy_addresses(organisation: Organisation, address: str, role: str = Role.CORRESPONDENT) -> list[str]:
+    """Return the contacts' addresses that get a copy of an e-mail to `address`. Lists prefetch `contacts`."""
+    emails = [contact.email.lower() for contact in organisation.contacts.all() if contact.role == role]
+    return [email for email in dict.fromkeys(emails) if email != address.lower()]
+
+
+def format_with_copies(address: str, copies: Collection[str]) -> str:
+    """Return an address as a preview shows it, followed by those that are in copy."""
+    return f"{address} (en copie : {', '.join(copies)})" if copies else address
+
+
 @dataclass(frozen=True)
 class Copy:
     """What an e-mail says of itself as a copy: who received the original, and for which organisation."""
@@ -99,9 +110,7 @@ def send_copies(
         key: What identifies an e-mail that has several originals, so that it is copied once.
     """
     copy = Copy(addressee or original.address, organisation)
-    for address in get_contact_emails(organisation, [role]):
-        if address == original.address:
-            continue
+    for address in get_copy_addresses(organisation, original.address, role):
         queue_email(
             kind="membership.copy",
             to=address,

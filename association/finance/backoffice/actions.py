@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 from association.finance.backoffice.reminders import BaseReminderView, BulkReminderView
 from association.finance.journal.models import FinancialYear
 from association.finance.models import Invoice, Payment
-from association.finance.recipients import get_invoice_recipient
+from association.finance.recipients import describe_invoice_recipients
 from association.finance.rules import describe_date_doubt
 from association.finance.services import invoices, payments, reminders, sending
 from cms.backoffice.fields import DatePickerField
@@ -110,9 +110,9 @@ class InvoiceTransition(TransitionView):
         return f"{self.object} · {self.object.customer_name}"
 
     def describe_delivery(self) -> str:
-        recipient = get_invoice_recipient(self.object)
+        recipients = describe_invoice_recipients(self.object)
         sent = "Un e-mail sans pièce jointe" if self.object.is_imported else "Le document"
-        return f"{sent} sera envoyé à {recipient.address}." if recipient else sending.NO_ADDRESS
+        return f"{sent} sera envoyé à {recipients}." if recipients else sending.NO_ADDRESS
 
 
 class RecordPaymentView(InvoiceTransition):

@@ -14,7 +14,7 @@ from association.finance.backoffice.chorus_pro import SiretField
 from association.finance.backoffice.customers import get_billing_warnings, get_seller_warnings
 from association.finance.documents import get_amounts_data
 from association.finance.models import MAX_AMOUNT, FinanceSettings, InvoiceLine
-from association.finance.recipients import get_invoice_recipient
+from association.finance.recipients import describe_invoice_recipients
 from association.finance.rules import Source, VatRegime, add_vat
 from association.finance.services.invoices import Customer, check_can_invoice, issue_invoice
 from association.finance.services.sending import NO_ADDRESS
@@ -168,10 +168,10 @@ class FreeInvoiceView(ActionView):
 
     def build_preview(self, form: FreeInvoiceForm, digest: str) -> dict:
         customer = form.customer
-        recipient = get_invoice_recipient(customer)
+        recipients = describe_invoice_recipients(customer)
         consequences = [
             "La facture sera numérotée. Ensuite, seul un avoir pourra la corriger.",
-            f"Elle sera envoyée à {recipient.address}." if recipient else NO_ADDRESS,
+            f"Elle sera envoyée à {recipients}." if recipients else NO_ADDRESS,
         ]
         if customer.organisation:
             consequences += get_billing_warnings(customer.organisation)

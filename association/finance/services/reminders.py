@@ -12,7 +12,7 @@ from django.db import transaction
 from association.finance.bank import rules as bank_rules
 from association.finance.bank.services import match_lines
 from association.finance.models import BankLine, FinanceSettings, Invoice, Payment
-from association.finance.recipients import get_invoice_emails
+from association.finance.recipients import format_billing_address, get_copied_organisation, get_invoice_emails
 from association.finance.rules import InvoiceState
 from association.finance.services.invoices import lock_invoices
 from association.finance.services.sending import NO_ADDRESS, check_payment_instructions, queue_invoice_email
@@ -31,13 +31,13 @@ class Reminder:
     """An overdue invoice, as the person who sends reminders must see it.
 
     Attributes:
-        email: The address that would be written to, or "".
+        recipients: The address that would be written to and those in copy, or "".
         doubt: Why the customer may be unable to pay, or may have paid. The user decides.
         refusal: Why it cannot be reminded today.
     """
 
     invoice: Invoice
-    email: str
+    recipients: str
     doubt: str
     refusal: str
 
@@ -60,7 +60,8 @@ def prepare_reminders(invoices: Sequence[Invoice]) -> list[Reminder]:
         if invoice.customer_key in in_credit:
             doubts.append("Ce client a un trop-perçu, à affecter ou à rembourser.")
         refusal = get_refusal(_check_delay, invoice, today(), settings) if email else NO_ADDRESS
-        reminders.append(Reminder(invoice, email, " ".join(doubts), refusal))
+        recipients = format_billing_address(email, get_copied_organisation(invoice))
+        reminders.append(Reminder(invoice, recipients, " ".join(doubts), refusal))
     return reminders
 
 

@@ -13,9 +13,9 @@ from django_tasks import task
 from association.finance.card import helloasso
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
-from association.finance.recipients import get_invoice_recipient
+from association.finance.recipients import get_copied_organisation, get_copy_role, get_invoice_recipient
 from association.finance.services.files import store_invoice_pdf
-from association.people.organisation_links import Role, get_page_url, send_copies
+from association.people.organisation_links import get_page_url, send_copies
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros
@@ -60,8 +60,7 @@ def queue_invoice_email(
     has_one_reply_address = all(invoice.reply_to == first.reply_to for invoice in invoices)
     template = f"association/finance/emails/{template}.html"
     context = _get_email_context(invoices) | {"name": recipient.name}
-    # An address that was given for this invoice alone is not one of the organisation's contacts.
-    organisation = None if first.person_id or first.email else first.organisation
+    organisation = get_copied_organisation(first)
     page_url = get_page_url(organisation, recipient.reader) if organisation and first.outstanding else ""
     message = queue_email(
         kind=f"finance.{kind}",
@@ -82,7 +81,7 @@ def queue_invoice_email(
             context=context,
             addressee=recipient.name,
             attachments=attachments,
-            role=Role.BILLING if organisation.billing_email else Role.CORRESPONDENT,
+            role=get_copy_role(organisation),
         )
     return message
 

@@ -20,6 +20,7 @@ from association.membership.rules import founding_texts
 from association.membership.rules.lifecycle import EventKind, Status
 from association.membership.services import life_events, memberships
 from association.people.models import Person
+from association.people.organisation_links import get_copy_addresses
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import ends_after_q, today
 from cms.core.errors import get_refusal
@@ -195,10 +196,13 @@ class SendLinkView(MembershipTransition):
         if refusal := get_refusal(signing.check_can_send_link, self.object):
             return [refusal]
         recipient = signing.get_signing_recipient(self.object)
-        return [
+        sentences = [
             f"Le lien sera envoyé à {recipient.name}, {recipient.address}.",
             "Les liens envoyés auparavant pour cette admission ne seront plus valables.",
         ]
+        if copies := get_copy_addresses(self.object.organisation, recipient.address):
+            sentences.append(f"En copie, sans le lien : {', '.join(copies)}.")
+        return sentences
 
 
 class RefuseMembershipView(MembershipEventView):

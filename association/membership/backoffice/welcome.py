@@ -5,14 +5,15 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from association.finance.recipients import format_billing_address
 from association.membership.dues.services.dues import AdmissionDues
 from association.membership.joining.services import admissions
 from association.membership.joining.services.admissions import DuesCall
 from association.membership.models import Membership
 from association.membership.representatives.services import get_billing_addresses
 from association.membership.rules.lifecycle import Status
-from association.organisations.models import OrganisationContact
 from association.people.models import User
+from association.people.organisation_links import format_with_copies, get_copy_addresses
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import Notice
 from cms.core.french import euros
@@ -84,13 +85,12 @@ class WelcomeView(TransitionView):
         form = super().get_form(form_class)
         if self.email:
             recipient = self.email.recipient
-            contacts = self.object.organisation.contacts.filter(role=OrganisationContact.Role.CORRESPONDENT)
-            copy = " Ses correspondants sont en copie." if contacts.exists() else ""
+            copies = get_copy_addresses(self.object.organisation, recipient.address)
             form.fields["send_email"] = forms.BooleanField(
                 label=f"Envoyer {self.email.label}",
                 required=False,
                 initial=True,
-                help_text=f"À {recipient.name}, {recipient.address}.{copy}",
+                help_text=f"À {recipient.name}, {format_with_copies(recipient.address, copies)}.",
             )
         if self.can_call:
             form.fields["dues_call"] = self.build_dues_field(self.dues)
@@ -104,14 +104,15 @@ class WelcomeView(TransitionView):
             choices.append((DuesCall.PRO_RATA.value, label))
         choices.append((DuesCall.LATER.value, DuesCall.LATER.label))
         organisation = self.object.organisation
-        address = get_billing_addresses([organisation]).get(organisation.pk)
+        address = get_billing_addresses([organisation]).get(organisation.pk, "")
+        recipients = format_billing_address(address, organisation)
         is_late = self.object.status == Status.ACTIVE and admissions.has_call_started()
         return forms.ChoiceField(
             label=f"Cotisation {offer.year}",
             choices=choices,
             initial=DuesCall.FULL.value if is_late else DuesCall.LATER.value,
             widget=forms.RadioSelect,
-            help_text=f"L’appel est envoyé à {address}." if address else NO_ADDRESS_HELP,
+            help_text=f"L’appel est envoyé à {recipients}." if recipients else NO_ADDRESS_HELP,
         )
 
     def get_context_data(self, **kwargs):

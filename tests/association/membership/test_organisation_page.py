@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from association.correspondence.audiences import group_by_mailbox
 from association.finance.models import Invoice
+from association.finance.recipients import describe_invoice_recipients
 from association.finance.services import chorus_pro
 from association.finance.services.invoices import Customer
 from association.finance.services.sending import resend_invoice
@@ -31,6 +32,7 @@ from association.organisations.forms import OrderYearMixin
 from association.organisations.models import Organisation
 from association.organisations.services.contacts import add_contact
 from association.people.organisation_links import OrganisationLink
+from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
@@ -161,6 +163,17 @@ def test_call_goes_to_the_billing_contacts_or_else_to_the_representative_and_cor
     assert all(row.attachments.count() == 1 for row in messages)
 
 
+def test_previews_of_a_call_name_who_is_in_copy(backoffice_client, due, hospital):
+    hospital.contacts.filter(role="billing").delete()
+    recipients = f"{DIRECTOR} (en copie\xa0: {ASSISTANT})"
+    for url in (reverse("due:call_all", args=[due.year]), reverse("due:appeler", args=[due.pk])):
+        assert recipients in backoffice_client.get(url).text
+    invoice = call(due)
+    assert describe_invoice_recipients(invoice) == recipients
+    invoice.email = "tresorerie@ailleurs.invalid"
+    assert describe_invoice_recipients(invoice) == invoice.email
+
+
 def test_order_number_given_after_the_call_corrects_it_until_it_is_deposited(due, hospital):
     invoice = call(due)
     assert give(hospital, "EJ-1").order_number == "EJ-1"
@@ -258,6 +271,16 @@ def test_correspondent_is_in_copy_of_a_meeting_without_the_link_that_votes():
         send_emails(meeting, kind, get_meeting_recipients(meeting), occasion="test", **context)
     copies = Message.objects.filter(kind="membership.copy")
     assert [get_personal_paths(copy) for copy in copies] == [{"mon-organisation"}] * 6
+
+
+def test_preview_of_a_convocation_names_who_is_in_copy(staff_client):
+    meeting = governance.create_assembly(colleges=["Hôpitaux"], per_college=1, convened=False)
+    add_contacts(Organisation.objects.get())
+    secretary = staff_client(Role.GOVERNANCE_SECRETARY)
+    page = secretary.get(reverse("meeting:convoquer", args=[meeting.pk])).text
+    assert "(1 correspondant en copie)" in page.replace("\xa0", " ")
+    assert ASSISTANT in page
+    assert ACCOUNTS not in page
 
 
 def test_applicant_becomes_correspondent_at_admission_and_is_told_without_the_link_that_signs(client):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.db.models import Model
+from django.db.models import Model, prefetch_related_objects
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.widgets.button import Button
@@ -17,6 +17,7 @@ from association.governance.meetings.services.meeting_state import check_action_
 from association.governance.models import EX_OFFICIO, GUESTS, Body, Meeting
 from association.meetings.backoffice import Addressee, BaseCancelView, NotifyInviteesView
 from association.membership.models import College
+from association.people.organisation_links import get_copy_addresses
 from cms.backoffice import detail_buttons
 from cms.backoffice.transitions import ActionView, TransitionView
 
@@ -53,6 +54,8 @@ class NotifyParticipantsView(NotifyInviteesView, MeetingActionView):
     @cached_property
     def addressees(self) -> list[Addressee]:
         colleges = dict(College.objects.values_list("pk", "name"))
+        members = [recipient.represented_member for recipient in self.recipients]
+        prefetch_related_objects([member for member in members if member], "contacts")
         return [_make_addressee(recipient, colleges) for recipient in self.recipients]
 
 
@@ -64,7 +67,9 @@ def _make_addressee(recipient: Recipient, colleges: dict[int, str]) -> Addressee
     if person is None:
         return Addressee(str(participant), "personne ne représente ce membre", "", "", heading)
     member = "" if str(participant) == str(person) else str(participant)
-    return Addressee(str(person), member, recipient.email, person.phone, heading)
+    organisation = recipient.represented_member
+    copies = get_copy_addresses(organisation, recipient.email) if organisation and recipient.email else []
+    return Addressee(str(person), member, recipient.email, person.phone, heading, tuple(copies))
 
 
 class PlanMeetingView(ActionView):

@@ -45,8 +45,8 @@ if TYPE_CHECKING:
 
 State = ChangeProposal.State
 REPRESENTATIVE_PROPOSAL_PENDING = (
-    "Un représentant a déjà proposé une modification, qui attend la réponse du réseau : "
-    "complétez-la dans Mon espace, ou écrivez au réseau."
+    "Un représentant a déjà proposé une modification. Vous pourrez corriger la fiche dès que le réseau aura "
+    "répondu. Si c’est urgent, répondez à l’e-mail qui contenait votre lien."
 )
 
 

@@ -22,6 +22,7 @@ from association.finance.backoffice.customers import (
     link_to_billing_details,
 )
 from association.finance.models import FinanceSettings
+from association.finance.recipients import format_billing_address
 from association.finance.services.seller import complete_seller
 from association.membership.dues.backoffice import notices
 from association.membership.dues.backoffice.call_forms import CallForm, RatesForm
@@ -128,7 +129,7 @@ class CallRow:
     """What the preview says about one call.
 
     Attributes:
-        recipient: The e-mail address, or "" if the call has to be printed.
+        recipient: The e-mail address and those in copy, or "" if the call has to be printed.
         missing_details: A link that names what Chorus Pro would miss, or "".
         asked_on: The day the member was asked for its order number, if it has not answered.
     """
@@ -178,6 +179,7 @@ class CallAllView(DuesYearView):
     @cached_property
     def waiting(self) -> list[Due]:
         uncalled = dues.get_dues_to_call(self.year).select_related("membership__organisation")
+        uncalled = uncalled.prefetch_related("membership__organisation__contacts")
         return list(uncalled.order_by("membership__organisation__search_text", "pk"))
 
     @cached_property
@@ -199,7 +201,7 @@ class CallAllView(DuesYearView):
             row = CallRow(
                 due=due,
                 amount=euros(due.amount - due.reduction),
-                recipient=recipients.get(organisation.pk, ""),
+                recipient=format_billing_address(recipients.get(organisation.pk, ""), organisation),
                 order_number=organisation.get_order_number(self.year),
                 service_code=organisation.service_code,
                 missing_details=link,

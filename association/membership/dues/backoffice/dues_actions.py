@@ -11,6 +11,7 @@ from association.finance.backoffice.actions import ReasonForm, amount_field
 from association.finance.backoffice.customers import get_billing_warnings
 from association.finance.backoffice.seller import SellerDetailsForm
 from association.finance.models import FinanceSettings
+from association.finance.recipients import format_billing_address
 from association.finance.services.seller import complete_seller
 from association.membership.dues.services import dues
 from association.membership.representatives.services import get_billing_addresses
@@ -54,7 +55,8 @@ class DueTransitionView(TransitionView):
         due = self.object
         organisation = due.transferred_to or due.membership.organisation
         if address := get_billing_addresses([organisation]).get(organisation.pk):
-            return f"Un e-mail sera envoyé à {address}, avec {document} en PDF."
+            recipients = format_billing_address(address, organisation)
+            return f"Un e-mail sera envoyé à {recipients}, avec {document} en PDF."
         return f"Aucune adresse e-mail n’est connue : imprimez {document} pour l’envoyer par courrier."
 
     def describe_reduction(self) -> str:

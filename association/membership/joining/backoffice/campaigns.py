@@ -82,6 +82,7 @@ class OpenCampaignView(CampaignMailingView):
                 f"{describe_planned_emails(sent)}, avec un lien de signature personnel. La liste des "
                 "destinataires est sur la fiche."
             ),
+            "Leurs correspondants reçoivent une copie, sans le lien.",
             "Tous restent membres : leur signature précédente reste valable.",
             "La campagne ne se modifie plus ensuite.",
         ]
