@@ -2,6 +2,7 @@
 
 from wagtail import hooks
 
+from association.finance.bank.rules import UninvoicedDebt
 from association.membership.backoffice import dashboard as dashboard
 from association.membership.backoffice import membership_rules as membership_rules
 from association.membership.backoffice.colleges import colleges
@@ -57,6 +58,15 @@ def register_viewsets():
 @hooks.register("get_work_before_closing")
 def get_uncalled_dues(year: int) -> list[tuple[str, str]]:
     return get_uncalled_work(Due.objects.filter(year__lte=year))
+
+
+@hooks.register("get_uninvoiced_debts")
+def get_uninvoiced_dues() -> list[UninvoicedDebt]:
+    waiting = Due.objects.to_call().select_related("membership__organisation")
+    return [
+        UninvoicedDebt(str(due.membership.organisation), f"cotisation {due.year}", due.get_backoffice_url())
+        for due in waiting
+    ]
 
 
 hooks.register("get_invoices_awaiting_order_number", get_calls_awaiting_order_number)

@@ -10,11 +10,20 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.utils.text import Truncator
+from wagtail import hooks
 from wagtail.admin import messages
 
 from association.finance.bank import returns, services
 from association.finance.bank.models import BankLine, BankLineState
-from association.finance.bank.rules import Candidate, Kind, Match, Suggestion, get_total
+from association.finance.bank.rules import (
+    Candidate,
+    Kind,
+    Match,
+    Suggestion,
+    UninvoicedDebt,
+    get_total,
+    get_words,
+)
 from association.finance.bank.upload import StatementUploadView
 from association.finance.journal.posting import get_booking_date
 from association.finance.models import Payment
@@ -23,6 +32,7 @@ from cms.backoffice import dashboard
 from cms.backoffice.action_viewsets import ActionViewSet
 from cms.backoffice.display import display_value
 from cms.backoffice.fields import SearchableCheckboxSelect
+from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection
 from cms.core.errors import BusinessRuleError, apply_to_each
@@ -71,12 +81,20 @@ class Row:
     Attributes:
         deposits: For a return, the pending deposits that may include its cheque.
         holds_return: Whether the line is such a deposit.
+        uninvoiced: For a credit, what the customers that its label names owe without an invoice.
     """
 
     line: BankLine
     match: Match
     deposits: list[BankLine]
     holds_return: bool
+    uninvoiced: list[UninvoicedDebt]
+
+    @property
+    def uninvoiced_links(self) -> list[str]:
+        return [
+            link_if_allowed(debt.url, f"{debt.customer_name}, {debt.subject}") for debt in self.uninvoiced
+        ]
 
     @property
     def field_name(self) -> str:
@@ -130,6 +148,14 @@ def find_deposits(debit: BankLine, lines: list[BankLine]) -> list[BankLine]:
     return [line for line in lines if returns.may_include(line.as_transaction(line.remainder), returned)]
 
 
+def find_uninvoiced(line: BankLine, match: Match, debts: list[UninvoicedDebt]) -> list[UninvoicedDebt]:
+    """Return the debts that a credit may pay in advance, unless it surely pays an invoice."""
+    if line.amount < 0 or match.is_sure:
+        return []
+    words = get_words(line.label)
+    return [debt for debt in debts if debt.is_named_in(words)]
+
+
 class ReconciliationView(StatementUploadView):
     """The upload of a statement and, in a second form, the decisions on the pending lines."""
 
@@ -142,10 +168,12 @@ class ReconciliationView(StatementUploadView):
     def rows(self) -> list[Row]:
         lines = list(BankLine.objects.pending().order_by("booked_on", "pk"))
         deposits = {debit: find_deposits(debit, lines) for debit in lines if debit.kind == Kind.RETURN}
+        debts = [debt for find in hooks.get_hooks("get_uninvoiced_debts") for debt in find()]
         rows = []
         for line, match in zip(lines, services.match_lines(lines), strict=True):
             holds_return = any(line in candidates for candidates in deposits.values())
-            rows.append(Row(line, match, deposits.get(line, []), holds_return))
+            uninvoiced = find_uninvoiced(line, match, debts)
+            rows.append(Row(line, match, deposits.get(line, []), holds_return, uninvoiced))
         return rows
 
     def post(self, request, *args, **kwargs):

@@ -208,6 +208,25 @@ class Candidate:
         return best_count
 
 
+@dataclass(frozen=True)
+class UninvoicedDebt:
+    """What a customer owes without having been invoiced, so that no credit can settle it yet.
+
+    Attributes:
+        subject: What it is for, in French, such as « cotisation 2027 ».
+        url: The back-office page from which it is invoiced.
+    """
+
+    customer_name: str
+    subject: str
+    url: str
+
+    def is_named_in(self, words: frozenset[str]) -> bool:
+        """Return whether the words of a label hold the customer's name, unless it is only common words."""
+        name = get_words(self.customer_name)
+        return bool(name - COMMON_WORDS) and name <= words
+
+
 #: The invoices that one transaction pays together, or the payment that already records it.
 Suggestion = tuple[Candidate, ...]
 
