@@ -8,7 +8,7 @@ from django.core.paginator import Page, Paginator
 from django.db.models import Count, Q, QuerySet
 from django.utils.functional import cached_property
 
-from cms.imports.formats import INFO, QUESTION, FileWarning, get_format
+from cms.imports.formats import ERROR, INFO, QUESTION, FileWarning, get_format
 from cms.imports.models import ImportBatch, ImportRow
 from cms.imports.summaries import describe_import_result, format_line_count, get_confirm_button_label
 
@@ -126,6 +126,17 @@ class Preview:
                     key = subject or (row.line, index), str(message["choices"])
                     questions.setdefault(key, Question(message)).targets.append((row, index))
         return sorted(questions.values(), key=lambda question: -len(question.targets))
+
+    @cached_property
+    def missing_columns(self) -> list[str]:
+        """The columns that the file lacks and that were left without a value, if that rejects some rows."""
+        empty = [name for name, value in self.batch.options.get("filled", {}).items() if not value]
+        if not empty:
+            return []
+        rows = self.batch.rows.filter(state__in=ImportRow.BLOCKED_STATES)[:MAX_ASKED_ROWS]
+        messages = [message for row in rows for message in row.messages]
+        rejecting = {message["column"] for message in messages if message["level"] == ERROR}
+        return [name for name in empty if name in rejecting]
 
     @cached_property
     def has_applied_answers(self) -> bool:

@@ -118,7 +118,7 @@ class DueResource(resources.Resource):
         ask_if_missing=True,
         suggest_value=suggest_year,
         exact_heading_only=True,  # « Année d’adhésion » is not the year of the dues.
-        help="Année de la cotisation.",
+        help="Nécessaire seulement si le fichier contient des cotisations.",
         example="2024",
         aliases=("année", "exercice"),
     )

@@ -88,7 +88,7 @@ class MembershipResource(resources.Resource):
         widget=StartDateCellWidget(),
         ask_if_missing=True,
         help=f"{DATE_FORMAT_HELP} L’organisation est membre dès ce jour, même sans signature. Une année "
-        "suffit.",
+        "suffit : si vous l’ignorez, prenez la première qui est certaine.",
         example="15/03/2024",
         aliases=(
             *("adhérent depuis", "membre depuis", "date d’adhésion", "adhésion le", "année d’adhésion"),

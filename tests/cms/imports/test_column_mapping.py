@@ -40,8 +40,11 @@ def test_column_mapping_is_suggested_submitted_and_reused(secretary_client):
     form_data = {field.name: field.initial for field in form.mapping_fields} | {"column_2": "Admission le"}
     (college_field,) = [field.name for field in form.needed_constant_fields if field.label == "Collège"]
     url = reverse("imports:columns", args=[batch.pk])
+    preview = get_html(secretary_client.post(url, form_data, follow=True))
+    assert "il manque au fichier&nbsp;: Collège." in preview, "the empty year of the dues is not needed"
     preview = get_html(secretary_client.post(url, form_data | {college_field: "Établissements"}, follow=True))
     assert "Créer 1 adhésion" in preview
+    assert "il manque au fichier" not in preview
     assert "« Entré le » est associée à « Admission le »" in preview
 
     second_batch = stage_rows("memberships", LINE | {"Collège": "Établissements"})
