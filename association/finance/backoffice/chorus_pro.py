@@ -176,7 +176,11 @@ class RecordRejectionView(InvoiceTransition):
     allows_bulk = True
     bulk_view_class = BulkRejectionView
     success_message = "le rejet est enregistré."
-    consequences = ["Le document revient dans la liste à déposer sur Chorus Pro, avec le motif du rejet."]
+    consequences = [
+        "Le document revient dans la liste à déposer sur Chorus Pro, avec le motif du rejet.",
+        "Aucun e-mail n’est envoyé. Un adhérent voit le rejet et son motif sur sa page, où il peut corriger "
+        "les références de sa cotisation : sous ses contacts, choisissez « Envoyer le lien de sa page ».",
+    ]
 
 
 class ReferencesForm(forms.Form):

@@ -102,9 +102,18 @@ def _get_email_context(invoices: Sequence[Invoice]) -> dict[str, object]:
         "takes_cards": helloasso.is_configured(),
         "total": euros(sum((invoice.total for invoice in invoices), ZERO_EUROS)),
         "outstanding": euros(sum((invoice.outstanding for invoice in invoices), ZERO_EUROS)),
+        "left_after_credit": _get_balance_after_credit(invoices[0]),
         "how_to_pay": how_to_pay,
         "has_new_instructions": bool(how_to_pay) and printed != {how_to_pay},
     }
+
+
+def _get_balance_after_credit(invoice: Invoice) -> str:
+    """Return the euros left to pay on the invoice that a credit note corrects, or "" if there are none."""
+    if invoice.corrected_invoice_id is None:
+        return ""
+    outstanding = Invoice.objects.with_balance().get(pk=invoice.corrected_invoice_id).outstanding
+    return euros(outstanding) if outstanding > 0 else ""
 
 
 def send_invoice_later(invoice: Invoice) -> None:

@@ -339,6 +339,7 @@ class EndMembershipView(MembershipTransition):
     consequences = [
         "L’organisation reste membre jusqu’au jour choisi inclus.",
         REPRESENTATION_ENDS_NOTICE,
+        "Son représentant en est prévenu par e-mail, avec ses correspondants en copie.",
         "Son historique est conservé, et elle pourra adhérer de nouveau.",
     ]
     services_by_cause = {

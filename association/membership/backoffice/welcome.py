@@ -6,6 +6,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from association.finance.recipients import format_billing_address
+from association.membership.dues.backoffice.notices import describe_missing_order_number
 from association.membership.dues.services.dues import AdmissionDues
 from association.membership.joining.services import admissions
 from association.membership.joining.services.admissions import DuesCall
@@ -76,6 +77,11 @@ class WelcomeView(TransitionView):
         if not self.email and not self.can_call:
             return redirect(self.get_back_url())
         return super().get(request, *args, **kwargs)
+
+    def get_consequences(self) -> list[str]:
+        if self.dues is None or not self.can_call:
+            return []
+        return describe_missing_order_number(self.object.organisation, self.dues.year, self.request.path)
 
     def get_email_opening_url(self):
         self.email_opening = "welcome_opening" if self.email else "dues_call_opening"

@@ -118,7 +118,9 @@ def give_order_number(
         chorus_pro.correct_references(invoice=call, service_code=service_code, order_number=order_number)
     elif call and order_number and (call.order_number, call.service_code) != (order_number, service_code):
         text = f"L’appel {call.number} est déjà déposé, sans ces références : n° d’engagement {order_number}"
-        add_message(organisation=organisation, text=f"{text}, code service {service_code or 'vide'}.")
+        text += f", code service {service_code or 'vide'}."
+        text += " Si Chorus Pro le rejette, elles pourront y être portées avant un nouveau dépôt."
+        add_message(organisation=organisation, text=text)
     audit.record(organisation, ANSWER_ACTION, data={"year": year})
     return get_call(organisation, year)
 

@@ -25,6 +25,7 @@ from association.membership.confirmations.services import confirmations
 from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.membership.confirmations.services.proposals import (
     REPRESENTATIVE_PROPOSAL_PENDING,
+    format_field_labels,
     propose_by_link,
 )
 from association.membership.models import ChangeProposal, Confirmation, Membership
@@ -118,6 +119,7 @@ class OrganisationPageView(PersonalLinkMixin, OverviewMixin, EditLockMixin, Temp
             "parts": [holder, *(part for part in others if part[1] or self.awaited_confirmation)],
             "other_parts": get_other_parts(self.organisation),
             "waiting": self.waiting,
+            "waiting_fields": format_field_labels(self.waiting.values) if self.waiting else "",
             "form": ProposalForm(present=values),
             "contact_forms": ProposalContactFormSet(initial=values[CONTACTS_FIELD_NAME], prefix="contacts"),
             "remarks": RemarksForm(),

@@ -57,15 +57,18 @@ def notify_previous_holders(
 ) -> None:
     """E-mail the previous holder of each organisation whose current or future terms have changed.
 
+    Its correspondents are in copy when the membership ends.
+
     Args:
         before: The result of get_unexpired_terms() before the change.
         merged_into: The primary key of the organisation into which they were all merged. A member's holder is
             then notified even if no term changed, because the merge may have changed its membership.
     """
+    template = "association/membership/representatives/emails/representatives_changed.html"
     after = get_unexpired_terms([*before, merged_into])
     for organisation_id, rows in before.items():
         terms = after[merged_into or organisation_id]
-        for representative in _select_representatives_to_notify(rows):
+        for rank, representative in enumerate(_select_representatives_to_notify(rows)):
             has_changed = get_remaining_terms(rows) != get_remaining_terms(terms)
             if has_changed or (merged_into and representative.was_member):
                 context = {
@@ -73,14 +76,23 @@ def notify_previous_holders(
                     "organisation": representative.organisation,
                     "terms": terms,
                     "last_day": membership_ends_on - timedelta(days=1) if membership_ends_on else None,
+                    "merged": bool(merged_into),
                 }
-                queue_email(
+                message = queue_email(
                     kind="membership.representatives_changed",
                     to=representative.person.preferred_email,
-                    template="association/membership/representatives/emails/representatives_changed.html",
-                    context=context | {"merged": bool(merged_into)},
+                    template=template,
+                    context=context,
                     recipient=representative.person,
                 )
+                if membership_ends_on and rank == 0:
+                    send_copies(
+                        message,
+                        organisation=representative.organisation,
+                        template=template,
+                        context=context,
+                        addressee=representative.person.formal_name,
+                    )
 
 
 def notify_of_suspension(organisation: Organisation, day: date) -> None:

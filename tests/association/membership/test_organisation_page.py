@@ -11,7 +11,7 @@ from association.correspondence.audiences import group_by_mailbox
 from association.finance.models import Invoice
 from association.finance.recipients import describe_invoice_recipients
 from association.finance.services import chorus_pro
-from association.finance.services.invoices import Customer
+from association.finance.services.invoices import Customer, issue_credit_note
 from association.finance.services.sending import resend_invoice
 from association.governance.meetings.services import convocation
 from association.governance.meetings.services.email_batches import send_emails
@@ -28,6 +28,7 @@ from association.membership.models import Due
 from association.membership.organisation_page import services
 from association.membership.organisation_page.overview import OrderNumberForm
 from association.membership.organisation_page.services import Access, get_access
+from association.membership.services import memberships
 from association.organisations.forms import OrderYearMixin
 from association.organisations.models import Organisation
 from association.organisations.services.contacts import add_contact
@@ -35,9 +36,10 @@ from association.people.organisation_links import OrganisationLink
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import euros
 from cms.mail.models import Message
 from tests import factories
-from tests.association.finance.factories import make_invoice, pay
+from tests.association.finance.factories import make_bank_line, make_invoice, pay
 from tests.association.governance import factories as governance
 from tests.association.membership.application_helpers import create_confirmed_application, review_and_accept
 from tests.association.membership.dues_factories import create_prepared_due, reload_due
@@ -186,6 +188,53 @@ def test_order_number_given_after_the_call_corrects_it_until_it_is_deposited(due
     pay(invoice)
     with pytest.raises(BusinessRuleError, match="n’attend pas"):
         give(hospital, "EJ-4")
+
+
+def test_previews_lead_to_the_order_number_that_is_missing(backoffice_client, due, hospital):
+    ask_url = reverse("due:order_numbers", args=[due.year])
+    call_url = reverse("due:appeler", args=[due.pk])
+    assert ask_url in backoffice_client.get(call_url).text
+    assert "précisez les secteurs" not in backoffice_client.get(ask_url).text
+    give(hospital, "EJ-1")
+    assert ask_url not in backoffice_client.get(call_url).text
+    Organisation.objects.update(sector=Organisation.Sector.UNKNOWN, siret=None)
+    assert "précisez les secteurs" in backoffice_client.get(ask_url).text
+
+
+def test_page_shows_why_a_call_was_rejected(client, due, hospital):
+    invoice = call(due)
+    chorus_pro.record_deposit(invoices=[invoice], deposited_on=today())
+    chorus_pro.record_rejection(invoice=invoice, reason="Engagement inconnu")
+    assert "Engagement inconnu" in client.get(OrganisationLink(hospital, ACCOUNTS).path).text
+
+
+def test_transfer_of_a_member_that_is_not_called_leads_to_its_dues(backoffice_client, due, hospital):
+    Organisation.objects.update(name="Centre hospitalier de Fontenay", display_name="CH de Fontenay")
+    url = reverse("bankline:reconciliation")
+    make_bank_line("VIR CLINIQUE DE FONTENAY", 900)
+    assert due.get_backoffice_url() not in backoffice_client.get(url).text
+    make_bank_line("VIR CENTRE HOSPITALIER FONTENAY COTISATION", 900)
+    assert due.get_backoffice_url() in backoffice_client.get(url).text
+    call(due)
+    assert due.get_backoffice_url() not in backoffice_client.get(url).text
+
+
+def test_credit_note_says_what_is_left_to_pay(due):
+    invoice = call(due)
+    issue_credit_note(invoice=invoice, amount=invoice.total - 25, reason="Départ")
+    assert f"il reste {euros(Decimal(25))} à régler" in Message.objects.latest("pk").text
+
+
+def test_correspondent_is_in_copy_of_the_end_of_the_membership(due):
+    memberships.dissolve(membership=due.membership, on=today() + timedelta(days=30))
+    assert sorted(Message.objects.values_list("address", flat=True)) == [ASSISTANT, DIRECTOR]
+
+
+def test_replacing_a_representative_leads_to_the_change_of_director(backoffice_client, due, hospital):
+    page = backoffice_client.get(
+        reverse("representative:remplacer", args=[hospital.representatives.get().pk])
+    )
+    assert reverse("membership:direction", args=[due.membership.pk]) in page.text
 
 
 def test_number_of_next_year_waits_for_this_call_and_the_form_shows_what_staff_corrected(due, hospital):

@@ -187,17 +187,16 @@ class ProposalInspectView(RecordInspectView):
 
     def get_sections(self):
         waiting = self.object.is_waiting
-        return [
+        sections = [
             self.build_fields_section(
                 "Proposition", ["organisation", "proposed_by", "proposed_at", "comment"]
             ),
             self.build_fields_section("Réponse", ["state", "answer", "decided_by", "decided_at"]),
-            ProposalChangesSection(
-                "Modifications proposées" if waiting else "Modifications examinées",
-                waiting,
-                get_change_rows(self.object),
-            ),
         ]
+        if rows := get_change_rows(self.object):
+            heading = "Modifications proposées" if waiting else "Modifications examinées"
+            sections.append(ProposalChangesSection(heading, waiting, rows))
+        return sections
 
 
 class ProposalFilterSet(WagtailFilterSet):

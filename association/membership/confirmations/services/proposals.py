@@ -338,7 +338,8 @@ def _notify_author(proposal: ChangeProposal) -> None:
         _send_decision_email(proposal, recipient)
 
 
-def _format_field_labels(names: Iterable[str]) -> str:
+def format_field_labels(names: Iterable[str]) -> str:
+    """Return the French names of some fields of a proposal as an enumeration, or ""."""
     labels = [get_proposal_field_label(name) for name in names]
     return format_list(labels) if labels else ""
 
@@ -350,8 +351,8 @@ def _send_decision_email(proposal: ChangeProposal, recipient: Recipient) -> None
     context = {
         "proposal": proposal,
         "name": recipient.name,
-        "accepted": _format_field_labels(proposal.accepted),
-        "declined": _format_field_labels(declined),
+        "accepted": format_field_labels(proposal.accepted),
+        "declined": format_field_labels(declined),
     }
     page_url = "" if proposal.proposed_by else get_page_url(organisation, recipient.reader)
     message = queue_email(

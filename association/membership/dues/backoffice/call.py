@@ -282,13 +282,15 @@ class AskOrderNumbersView(DuesYearView):
         return get_valid_next_url_from_request(self.request) or reverse("due:rates", args=[self.year])
 
     def get_consequences(self) -> list[str]:
+        unknown = notices.describe_unknown_sectors()
         if not self.members_to_ask:
-            return ["Aucun adhérent n’est à interroger."]
+            return ["Aucun adhérent n’est à interroger.", *unknown]
         return [
             "Sont proposés les établissements publics et ceux qui exigent un n° d’engagement, s’ils ne l’ont "
             "pas encore donné.",
             "Chacun reçoit un lien, sans compte, pour donner son n° d’engagement et son code service.",
             "Un appel déjà émis reçoit ces références tant qu’il n’est pas déposé sur Chorus Pro.",
+            *unknown,
         ]
 
     def get_form(self, form_class: Any = None) -> forms.BaseForm:

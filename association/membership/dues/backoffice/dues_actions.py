@@ -13,6 +13,7 @@ from association.finance.backoffice.seller import SellerDetailsForm
 from association.finance.models import FinanceSettings
 from association.finance.recipients import format_billing_address
 from association.finance.services.seller import complete_seller
+from association.membership.dues.backoffice.notices import describe_missing_order_number
 from association.membership.dues.services import dues
 from association.membership.representatives.services import get_billing_addresses
 from cms.backoffice.fields import DatePickerField
@@ -78,10 +79,12 @@ class CallDueView(DueTransitionView):
     success_message = "l’appel de cotisation est enregistré."
 
     def get_consequences(self):
+        organisation = self.object.membership.organisation
         return [
             f"Montant demandé : {euros(self.object.outstanding)}.",
             self.describe_delivery("l’appel"),
-            *get_billing_warnings(self.object.membership.organisation, self.object.year),
+            *get_billing_warnings(organisation, self.object.year),
+            *describe_missing_order_number(organisation, self.object.year, self.request.path),
             *dues.describe_advance_call(self.object.year),
         ]
 

@@ -6,11 +6,15 @@ from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.finance.services.chorus_pro import get_customers_of_unknown_sector
 from association.membership.dues.rules import DueState
 from association.membership.dues.services import years
 from association.membership.dues.services.dues import DuesPreparationPlan, get_dues_to_call
 from association.membership.models import Due, Membership
+from association.membership.organisation_page.services import get_members_without_order_number
+from association.organisations.models import Organisation
 from cms.backoffice.display import display_value, link_to_record
+from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import euros, format_count
 
 MAX_NAMED_MEMBERS = 5
@@ -47,6 +51,32 @@ def describe_progress(year: int) -> str:
     if len(members) > MAX_NAMED_MEMBERS:
         return f"{sentence}."
     return format_html("{} : {}.", sentence, link_to_members(members))
+
+
+def describe_unknown_sectors() -> list[str]:
+    """Return a sentence about the members that are not asked for an order number, but may be public."""
+    unknown = get_customers_of_unknown_sector().filter(requires_order_number=False)
+    count = Organisation.objects.members().filter(pk__in=unknown.values("pk")).count()
+    if not count:
+        return []
+    sentence = format_html(
+        "Le secteur de {} est inconnu, faute de n° SIRET. Pour interroger aussi ceux qui sont publics, {}.",
+        format_count(count, "adhérent"),
+        link_if_allowed(reverse("invoice:sectors"), "précisez les secteurs"),
+    )
+    return [sentence]
+
+
+def describe_missing_order_number(organisation: Organisation, year: int, back_url: str) -> list[str]:
+    """Return a sentence for the preview of one call, if the member has yet to give its order number."""
+    if organisation not in get_members_without_order_number(year):
+        return []
+    sentence = format_html(
+        "Cet établissement n’a pas donné son n° d’engagement pour {}, que Chorus Pro peut exiger : {}.",
+        str(year),
+        link_if_allowed(reverse("due:order_numbers", args=[year], query={"next": back_url}), "demandez-le"),
+    )
+    return [sentence]
 
 
 def describe_former_reductions(year: int) -> list[str]:

@@ -1,6 +1,8 @@
 """Forms and views of the actions on representatives: designate, replace, end and correct."""
 
 from django import forms
+from django.urls import reverse
+from django.utils.html import format_html
 
 from association.membership.representatives.models import Representative
 from association.membership.representatives.services import representatives
@@ -8,6 +10,7 @@ from association.people.backoffice import term_actions
 from association.people.backoffice.fields import OrganisationField, PersonField
 from association.people.backoffice.term_actions import ConfirmWarningsForm, make_confirmation_field
 from cms.backoffice.fields import DatePickerField, LastDayField
+from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.dated import today
 
 Kind = Representative.Kind
@@ -80,6 +83,20 @@ class ReplaceRepresentativeView(term_actions.BaseReplaceTermView):
     label = "Remplacer le représentant"
     form_class = ReplaceRepresentativeForm
     success_message = "le nouveau représentant est enregistré."
+
+    def get_context_data(self, **kwargs):
+        return super().get_context_data(**kwargs) | {"missing_prerequisite": self.describe_director_change()}
+
+    def describe_director_change(self) -> str:
+        """Return a sentence that leads to the action that also hands over the post and the mailbox, or ""."""
+        membership = self.object.organisation.memberships.open().first()
+        if membership is None:
+            return ""
+        return format_html(
+            "Si la direction change, choisissez plutôt « {} » : le poste, le mandat et la boîte e-mail "
+            "passent alors au successeur.",
+            link_if_allowed(reverse("membership:direction", args=[membership.pk]), "Changer de direction"),
+        )
 
     def get_consequences(self):
         return [
