@@ -88,7 +88,13 @@ DASHES = frozenset("-–—/")
 UNPAID_PATTERN = re.compile(
     r"(impay|non pay|non r[eé]gl|pas pay)[eé]e?|non|en attente|[aà] payer", re.IGNORECASE
 )
-
+#: A whole address in one cell. The number of a post box is not a postcode.
+WHOLE_ADDRESS_PATTERN = re.compile(
+    r"(?P<street>.*[^\s,–-])(?<!\bBP)(?<!B\.P\.)(?<!\bCS)(?<!TSA)"
+    r"[\s,–-]{1,5}(?P<postcode>\d{5}) (?P<town>\D.*)",
+    re.IGNORECASE,
+)
+MAX_WHOLE_ADDRESS_LENGTH = 300
 
 NOT_A_MEMBER = (
     "Cet adhérent n’est pas enregistré : corrigez son nom ou son numéro. Pour le créer, ajoutez au fichier "
@@ -289,6 +295,7 @@ class WorkbookRun:
             self.lines.append(ChainedLine(line.number, cells))
             reader.check_line(line, self.lines[-1].result)
             resolve_people(self.lines[-1])
+            _split_address(self.lines[-1])
         self.organisation_ids = {}
         self.membership_ids = {}
         self.entries = []
@@ -479,6 +486,17 @@ class WorkbookRun:
             result.state = State.NEW
         else:
             result.state = State.CHANGED if rows else State.UNCHANGED
+
+
+def _split_address(line: ChainedLine) -> None:
+    """Take the postcode and the town from the end of the address, if the line does not give them apart."""
+    cell = line.cells.get("Adresse", "")
+    if line.cells.get("Code postal") or line.cells.get(TOWN) or len(cell) > MAX_WHOLE_ADDRESS_LENGTH:
+        return
+    if match := WHOLE_ADDRESS_PATTERN.fullmatch(" ".join(cell.split())):
+        line.cells |= {"Adresse": match["street"], "Code postal": match["postcode"], TOWN: match["town"]}
+        text = f"Code postal : {match['postcode']}. Commune : {match['town']}."
+        line.result.add_message(INFO, text, "Adresse", cell)
 
 
 def _skip_unreadable_due(result: LineResult) -> None:

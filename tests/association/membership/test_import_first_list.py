@@ -207,3 +207,23 @@ def test_name_without_capitals_is_split_and_unpaid_is_not_a_date():
     import_lines(MEMBER | dues | {"Directeur": "Dr Anne Leroy", "Suppléant : nom": "Le Goff"})
     assert set(Person.objects.values_list("first_name", "last_name")) == {("Anne", "Leroy"), ("", "Le Goff")}
     assert Due.objects.with_balance().get().outstanding == 900
+
+
+@pytest.mark.parametrize(
+    ("address", "parts"),
+    [
+        ("6 rue Pasteur, 49300 Cholet", ("6 rue Pasteur", "49300", "Cholet")),
+        ("6 rue Pasteur - BP 40123 - 49300 CHOLET", ("6 rue Pasteur - BP 40123", "49300", "Cholet")),
+        ("6 rue Pasteur CS 40123 Bâtiment A", ("6 rue Pasteur CS 40123 Bâtiment A", "", "")),
+    ],
+)
+def test_address_in_one_cell_gives_the_postcode_and_the_town(address, parts):
+    line = {
+        "Organisation": "CH des Essais",
+        "Collège": "Hôpitaux",
+        "Admission le": "2019",
+        "Adresse": address,
+    }
+    import_lines(line)
+    assert Organisation.objects.values_list("street", "postcode", "city").get() == parts
+    assert count_states(stage_rows("memberships", line)) == {"unchanged": 1}
