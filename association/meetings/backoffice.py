@@ -13,7 +13,6 @@ from association.meetings.models import BaseMeeting
 from association.meetings.services import get_reminder_error
 from cms.backoffice.mail.local_mailbox import get_local_mailbox_buttons
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.core.french import format_count
 from cms.mail.counts import describe_planned_emails
 
 
@@ -66,11 +65,7 @@ class NotifyInviteesView(TransitionView, EmailReportMixin):
     @property
     def email_count_display(self) -> str:
         reachable = [addressee for addressee in self.addressees if addressee.email]
-        emails = describe_planned_emails(len(reachable))
-        correspondents = {address for addressee in reachable for address in addressee.copies}
-        if correspondents:
-            return f"{emails} ({format_count(len(correspondents), 'correspondant')} en copie)"
-        return emails
+        return describe_planned_emails(len(reachable))
 
 
 class RecipientListView(NotifyInviteesView):

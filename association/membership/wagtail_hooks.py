@@ -15,7 +15,7 @@ from association.membership.confirmations.backoffice.confirmations import (
 )
 from association.membership.confirmations.backoffice.proposals import proposal_viewset
 from association.membership.dues.backoffice.dues import due_viewset, dues_rate_viewset
-from association.membership.dues.backoffice.notices import get_uncalled_work
+from association.membership.dues.backoffice.notices import as_uninvoiced_debt, get_uncalled_work
 from association.membership.joining.backoffice import detail_sections as detail_sections
 from association.membership.joining.backoffice.applications import application_viewset
 from association.membership.joining.backoffice.campaigns import (
@@ -23,6 +23,7 @@ from association.membership.joining.backoffice.campaigns import (
 )
 from association.membership.joining.backoffice.founding_texts import founding_text_viewset
 from association.membership.models import Due
+from association.membership.organisation_page.backoffice import get_references_request_urls
 from association.membership.organisation_page.services import get_calls_awaiting_order_number
 from association.membership.representatives.backoffice.representatives import representatives
 from association.organisations.backoffice import network_identity as network_identity
@@ -63,12 +64,10 @@ def get_uncalled_dues(year: int) -> list[tuple[str, str]]:
 @hooks.register("get_uninvoiced_debts")
 def get_uninvoiced_dues() -> list[UninvoicedDebt]:
     waiting = Due.objects.to_call().select_related("membership__organisation")
-    return [
-        UninvoicedDebt(str(due.membership.organisation), f"cotisation {due.year}", due.get_backoffice_url())
-        for due in waiting
-    ]
+    return [as_uninvoiced_debt(due) for due in waiting]
 
 
+hooks.register("get_references_request_urls", get_references_request_urls)
 hooks.register("get_invoices_awaiting_order_number", get_calls_awaiting_order_number)
 reports.register(TerritoryReport, "adherents-par-college")
 reports.register(NonMemberFacilitiesReport, "autorises-non-adherents")

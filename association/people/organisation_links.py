@@ -100,6 +100,7 @@ def send_copies(
     attachments: Collection[AttachmentFile] = (),
     role: str = Role.CORRESPONDENT,
     key: str = "",
+    links_to_page: bool = True,
 ) -> None:
     """Send an organisation's contacts of one role a copy of an e-mail, with the link to their own page.
 
@@ -108,14 +109,16 @@ def send_copies(
             gets `copy`, and leaves out its button and what it says of the link.
         addressee: The name of whoever received the original. It defaults to their address.
         key: What identifies an e-mail that has several originals, so that it is copied once.
+        links_to_page: False when the page is about to close.
     """
     copy = Copy(addressee or original.address, organisation)
     for address in get_copy_addresses(organisation, original.address, role):
+        page_url = get_page_url(organisation, address) if links_to_page else ""
         queue_email(
             kind="membership.copy",
             to=address,
             template=template,
-            context={**context, "copy": copy, "organisation_page_url": get_page_url(organisation, address)},
+            context={**context, "copy": copy, "organisation_page_url": page_url},
             recipient=organisation,
             attachments=attachments,
             reply_to=original.reply_to,

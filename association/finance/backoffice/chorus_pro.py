@@ -14,7 +14,7 @@ from association.finance.models import FinanceSettings, Invoice
 from association.finance.services import chorus_pro
 from association.organisations.identifiers import clean_siret
 from cms.backoffice.fields import DatePickerField
-from cms.backoffice.link_permissions import link_if_allowed
+from cms.backoffice.link_permissions import can_open_url, link_if_allowed
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.bulk import BulkTransitionView
@@ -118,10 +118,22 @@ class DepositListView(ActionView):
         messages.success(request, "Les documents sont complétés : téléchargez-les de nouveau.")
         return redirect(self.get_back_url())
 
+    def get_complete_url(self, invoice: Invoice) -> str:
+        """Return where to complete a document: on its customer if that lacks the SIRET, to type it once."""
+        if invoice.organisation and not invoice.organisation.siret and not invoice.siret:
+            url = reverse("invoice:customer", args=[invoice.organisation.pk])
+            if can_open_url(url):
+                return url
+        return f"{reverse('invoice:references', args=[invoice.pk])}?liste"
+
     def get_context_data(self, **kwargs):
         has_siret = bool(FinanceSettings.current().siret)
         ticked = self.get_ticked_keys()
         deposited = Invoice.objects.for_staff(self.request.user).deposited().order_by("-deposited_on", "pk")
+        corrected = chorus_pro.get_corrected_since_rejection(self.invoices)
+        request_urls = {}
+        for find in hooks.get_hooks("get_references_request_urls"):
+            request_urls |= find(self.invoices)
         settings_url = reverse("wagtailsettings:edit", args=["finance", "financesettings"])
         return super().get_context_data(**kwargs) | {
             "rows": [
@@ -130,6 +142,9 @@ class DepositListView(ActionView):
                     "total": euros(invoice.sign(invoice.total)),
                     "missing": ", ".join(chorus_pro.get_missing_references(invoice)),
                     "awaits_order_number": invoice in self.awaiting_order_number,
+                    "is_corrected": invoice in corrected,
+                    "complete_url": self.get_complete_url(invoice),
+                    "request_url": request_urls.get(invoice.pk, ""),
                     "ticked": str(invoice.pk) in ticked,
                 }
                 for invoice in self.invoices
@@ -178,8 +193,8 @@ class RecordRejectionView(InvoiceTransition):
     success_message = "le rejet est enregistré."
     consequences = [
         "Le document revient dans la liste à déposer sur Chorus Pro, avec le motif du rejet.",
-        "Aucun e-mail n’est envoyé. Un adhérent voit le rejet et son motif sur sa page, où il peut corriger "
-        "les références de sa cotisation : sous ses contacts, choisissez « Envoyer le lien de sa page ».",
+        "Aucun e-mail n’est envoyé. Un adhérent voit le rejet et son motif sur sa page. Pour une cotisation, "
+        "la liste propose ensuite de lui demander les bonnes références.",
     ]
 
 

@@ -92,9 +92,7 @@ class Row:
 
     @property
     def uninvoiced_links(self) -> list[str]:
-        return [
-            link_if_allowed(debt.url, f"{debt.customer_name}, {debt.subject}") for debt in self.uninvoiced
-        ]
+        return [link_if_allowed(debt.url, f"{debt.names[0]}, {debt.subject}") for debt in self.uninvoiced]
 
     @property
     def field_name(self) -> str:
@@ -149,8 +147,8 @@ def find_deposits(debit: BankLine, lines: list[BankLine]) -> list[BankLine]:
 
 
 def find_uninvoiced(line: BankLine, match: Match, debts: list[UninvoicedDebt]) -> list[UninvoicedDebt]:
-    """Return the debts that a credit may pay in advance, unless it surely pays an invoice."""
-    if line.amount < 0 or match.is_sure:
+    """Return the debts that a credit may pay in advance, unless it matches an invoice exactly."""
+    if line.amount < 0 or match.is_exact:
         return []
     words = get_words(line.label)
     return [debt for debt in debts if debt.is_named_in(words)]

@@ -213,18 +213,18 @@ class UninvoicedDebt:
     """What a customer owes without having been invoiced, so that no credit can settle it yet.
 
     Attributes:
+        names: The names of the customer, the usual one first.
         subject: What it is for, in French, such as « cotisation 2027 ».
         url: The back-office page from which it is invoiced.
     """
 
-    customer_name: str
+    names: tuple[str, ...]
     subject: str
     url: str
 
     def is_named_in(self, words: frozenset[str]) -> bool:
-        """Return whether the words of a label hold the customer's name, unless it is only common words."""
-        name = get_words(self.customer_name)
-        return bool(name - COMMON_WORDS) and name <= words
+        """Return whether the words of a label hold a name of the customer that is not only common words."""
+        return any(name - COMMON_WORDS and name <= words for name in map(get_words, self.names))
 
 
 #: The invoices that one transaction pays together, or the payment that already records it.
@@ -311,8 +311,10 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
         # Beside a suggestion that adds up, only another reading that adds up is worth showing.
         others = [group for group in others if _is_rival(line, words, group, customers)]
     suggestions = best.suggestions + [(payment,) for payment in returned + customer_payments] + others
-    distinct = list(dict.fromkeys(suggestions))
-    return Match(distinct[:MAX_SUGGESTIONS], is_exact=is_exact, has_number=bool(numbers))
+    distinct: dict[frozenset[Candidate], Suggestion] = {}
+    for suggestion in suggestions:
+        distinct.setdefault(frozenset(suggestion), suggestion)
+    return Match(list(distinct.values())[:MAX_SUGGESTIONS], is_exact=is_exact, has_number=bool(numbers))
 
 
 def _guess_numbers(

@@ -22,6 +22,7 @@ from association.organisations.services.contacts import set_billing_email
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -185,6 +186,16 @@ def record_rejection(*, invoice: Invoice, reason: str, user: User | None = None)
     values = {"deposited_on": None, "rejected_on": today(), "rejection_reason": reason}
     Invoice.objects.filter(pk=invoice.pk).update(**values)
     audit.record(invoice, "finance.reject", user=user, changes=_get_changes(invoice, values))
+
+
+def get_corrected_since_rejection(invoices: Iterable[Invoice]) -> list[Invoice]:
+    """Return the rejected documents, among some, whose references have changed since their rejection."""
+    rejected = {str(invoice.pk): invoice for invoice in invoices if invoice.rejected_on}
+    entries = AuditEntry.objects.get_for_model(Invoice).filter(
+        object_id__in=rejected, action__in=["finance.reject", "finance.chorus_pro"]
+    )
+    last_actions = dict(entries.order_by("pk").values_list("object_id", "action"))
+    return [rejected[key] for key, action in last_actions.items() if action != "finance.reject"]
 
 
 @transaction.atomic

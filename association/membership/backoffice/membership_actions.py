@@ -296,7 +296,8 @@ class ChangeDirectorView(MembershipTransition):
         "une instance pour cette organisation, son siège est signalé « À revoir ».",
         "Si son adresse e-mail passe à son successeur, elle n’ouvre plus ni son compte ni ses liens "
         "personnels. Le successeur crée son propre compte avec cette adresse.",
-        "Le représentant remplacé est prévenu par e-mail, s’il garde une adresse.",
+        "Le représentant remplacé est prévenu par e-mail, s’il garde une adresse. Son successeur ne reçoit "
+        "aucun e-mail.",
     ]
 
     def get_form_kwargs(self):
@@ -339,7 +340,7 @@ class EndMembershipView(MembershipTransition):
     consequences = [
         "L’organisation reste membre jusqu’au jour choisi inclus.",
         REPRESENTATION_ENDS_NOTICE,
-        "Son représentant en est prévenu par e-mail, avec ses correspondants en copie.",
+        "Si son représentant a une adresse e-mail, il en est prévenu, avec les correspondants en copie.",
         "Son historique est conservé, et elle pourra adhérer de nouveau.",
     ]
     services_by_cause = {

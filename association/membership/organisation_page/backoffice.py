@@ -2,17 +2,23 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 
 from django import forms
 from django.shortcuts import get_object_or_404
+from django.urls import reverse
 from django.utils.functional import cached_property
+from wagtail.admin.utils import get_valid_next_url_from_request
 
-from association.membership.models import Membership
+from association.finance.models import Invoice
+from association.membership.models import Due, Membership
 from association.membership.organisation_page import services
 from association.organisations.models import Organisation
 from association.people.organisation_links import OrganisationLink
+from cms.backoffice.link_permissions import can_open_url
 from cms.backoffice.transitions import ActionView
+from cms.core.dated import today
 
 
 class SendPageLinkView(ActionView):
@@ -38,7 +44,16 @@ class SendPageLinkView(ActionView):
         return str(self.organisation)
 
     def get_back_url(self) -> str:
-        return self.organisation.get_backoffice_url()
+        return get_valid_next_url_from_request(self.request) or self.organisation.get_backoffice_url()
+
+    def get_consequences(self) -> list[str]:
+        sentences = super().get_consequences()
+        if call := services.get_rejected_call(self.organisation):
+            sentences.append(
+                f"À ceux qui voient les factures, l’e-mail annonce le rejet de l’appel {call.number} "
+                f"(« {call.rejection_reason} ») et demande les bonnes références."
+            )
+        return sentences
 
     def get_form(self, form_class: Any = None) -> forms.BaseForm:
         form = super().get_form(form_class)
@@ -62,3 +77,18 @@ class SendPageLinkView(ActionView):
         services.send_page_links(
             organisation=self.organisation, addresses=data["addresses"], user=self.request.user
         )
+
+
+def get_references_request_urls(invoices: Iterable[Invoice]) -> dict[int, str]:
+    """Return, by primary key of this year's rejected calls, the screen that asks the member to correct it."""
+    dues = Due.objects.filter(
+        invoice__in=[invoice for invoice in invoices if invoice.rejected_on],
+        year=today().year,
+        membership__organisation__in=OrganisationLink.get_queryset(),
+    )
+    query = {"next": reverse("invoice:chorus")}
+    urls = {
+        invoice: reverse("membership:page_link", args=[organisation], query=query)
+        for invoice, organisation in dues.values_list("invoice", "membership__organisation")
+    }
+    return {invoice: url for invoice, url in urls.items() if can_open_url(url)}

@@ -12,6 +12,7 @@ from django.utils.functional import cached_property
 
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
+from association.finance.services.chorus_pro import get_corrected_since_rejection
 from association.membership.confirmations.confirmed_parts import get_participation
 from association.membership.organisation_page import services
 from association.organisations.models import Organisation
@@ -104,6 +105,7 @@ class OverviewMixin(ViewBase):
         return {
             "owed": Invoice.objects.get_amount_owed(self.organisation),
             "unpaid": [(invoice, InvoiceLink(invoice).path) for invoice in unpaid],
+            "corrected": get_corrected_since_rejection(unpaid),
             "others": [(invoice, InvoiceLink(invoice).path) for invoice in others],
             "how_to_pay": FinanceSettings.current().payment_instructions,
         }

@@ -130,10 +130,13 @@ def can_take_references(call: Invoice) -> bool:
     return is_in_open_year and not call.is_imported and call.deposited_on is None
 
 
-def get_members_without_order_number(year: int) -> list[Organisation]:
+def get_members_without_order_number(year: int, only: Organisation | None = None) -> list[Organisation]:
     """Return the members, public or known to require one, whose dues of a year still lack an order number.
 
     One that answered without a number needs none.
+
+    Args:
+        only: The one member to consider, instead of all.
     """
     settled = Due.objects.filter(year=year).with_balance()
     settled = settled.filter(
@@ -142,6 +145,8 @@ def get_members_without_order_number(year: int) -> list[Organisation]:
     members = Organisation.objects.members().filter(
         Q(sector=Organisation.Sector.PUBLIC) | Q(requires_order_number=True)
     )
+    if only:
+        members = members.filter(pk=only.pk)
     members = members.exclude(pk__in=settled.values("membership__organisation"))
     members = members.exclude(pk__in=_get_logged_days(ANSWER_ACTION, year))
     return [member for member in members if not member.get_order_number(year)]
@@ -153,9 +158,14 @@ def _get_logged_days(action: str, year: int) -> dict[int, date]:
     return {int(key): localdate(moment) for key, moment in entries.values_list("object_id", "timestamp")}
 
 
+def get_request_days(year: int) -> dict[int, date]:
+    """Return the day on which each member was last asked for the order number of a year, by primary key."""
+    return _get_logged_days(ASK_ACTION, year)
+
+
 def get_unanswered_requests(year: int) -> dict[int, date]:
     """Return the day on which each member that has not answered was last asked for its order number."""
-    asked = _get_logged_days(ASK_ACTION, year)
+    asked = get_request_days(year)
     if not asked:
         return {}
     silent = {member.pk for member in get_members_without_order_number(year)}
@@ -168,6 +178,14 @@ def get_calls_awaiting_order_number(invoices: Collection[Invoice]) -> list[Invoi
     unanswered = {year: get_unanswered_requests(year) for year in set(years.values())}
     calls = [invoice for invoice in invoices if invoice.pk in years and not invoice.order_number]
     return [call for call in calls if call.organisation_id in unanswered[years[call.pk]]]
+
+
+def get_rejected_call(organisation: Organisation) -> Invoice | None:
+    """Return this year's call for dues if it was rejected on Chorus Pro and is not corrected yet."""
+    call = get_call(organisation, today().year)
+    if call is None or not (call.rejected_on and call.outstanding):
+        return None
+    return None if chorus_pro.get_corrected_since_rejection([call]) else call
 
 
 def get_order_recipients(organisations: Collection[Organisation]) -> dict[int, list[Recipient]]:
@@ -240,21 +258,29 @@ def send_page_links(
 ) -> None:
     """E-mail some of an organisation's representatives and contacts the link to its page, once a day at most.
 
+    The e-mail asks those who see its invoices to correct a call that Chorus Pro has rejected.
+
     Raises:
         BusinessRuleError: The organisation is not admitted.
     """
     check_has_page(organisation)
     readers = get_readers(organisation)
-    _send_links(
-        organisation, [recipient for address, (recipient, _) in readers.items() if address in addresses]
-    )
+    recipients = [recipient for address, (recipient, _) in readers.items() if address in addresses]
+    _send_links(organisation, recipients, rejected_call=get_rejected_call(organisation))
     audit.record(organisation, "membership.send_page_link", user=user)
 
 
 def _send_links(
-    organisation: Organisation, recipients: Iterable[Recipient], order_year: int | None = None
+    organisation: Organisation,
+    recipients: Iterable[Recipient],
+    order_year: int | None = None,
+    rejected_call: Invoice | None = None,
 ) -> None:
     for recipient in recipients:
+        call = None
+        if rejected_call and get_access(organisation, recipient.reader).sees_invoices:
+            call = rejected_call
+        occasion = call.number if call else order_year
         url = OrganisationLink(organisation, recipient.reader).url
         queue_email(
             kind="membership.page_link",
@@ -264,8 +290,9 @@ def _send_links(
                 "organisation": organisation,
                 "name": recipient.name,
                 "order_year": order_year,
+                "rejected_call": call,
                 "url": f"{url}?cotisation={order_year}" if order_year else url,
             },
             recipient=recipient.record,
-            key=f"membership.page_link:{organisation.pk}:{order_year}:{today()}:{recipient.address}",
+            key=f"membership.page_link:{organisation.pk}:{occasion}:{today()}:{recipient.address}",
         )

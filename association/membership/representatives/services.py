@@ -92,6 +92,7 @@ def notify_previous_holders(
                         template=template,
                         context=context,
                         addressee=representative.person.formal_name,
+                        links_to_page=False,
                     )
 
 

@@ -253,6 +253,7 @@ def test_number_without_its_letter_finds_the_payment_entered_by_hand():
     [
         (transfer("TRESORERIE ETIENNE F2025-0003 ET COTIS 2024", 750), [[3, 4, 6]]),
         (transfer("2025-0003 ET COTIS 2024", 680), [[3, 4]]),
+        (transfer("F2025-0006 ET COTIS 2024", 750), [[6, 3, 4]]),
         (transfer("VIR", 750), [[3, 4, 6]]),
         (transfer("F2025-0003", 700), [[3]]),
         (transfer("F2025-0005", 90), [[7], [5]]),

@@ -94,6 +94,13 @@ def test_invoice_is_completed_deposited_and_listed_again_after_a_rejection(hospi
     assert invoice in Invoice.objects.to_deposit()
 
 
+def test_missing_siret_is_asked_on_the_customer_so_that_it_is_typed_once(staff_client):
+    customer = OrganisationFactory(sector="public", siret=None)
+    make_invoice(organisation=customer)
+    page = staff_client(Role.ACCOUNTANT).get(reverse("invoice:chorus")).text
+    assert reverse("invoice:customer", args=[customer.pk]) in page
+
+
 def test_rejection_lasts_until_the_next_deposit_or_a_credit_note(hospital):
     again, cancelled, accepted, paid = invoices = [make_invoice(organisation=hospital) for _ in range(4)]
     with pytest.raises(BusinessRuleError, match="pas noté comme déposé"):

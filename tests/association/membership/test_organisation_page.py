@@ -39,7 +39,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import euros
 from cms.mail.models import Message
 from tests import factories
-from tests.association.finance.factories import make_bank_line, make_invoice, pay
+from tests.association.finance.factories import make_bank_line, make_invoice, pay, set_finance_settings
 from tests.association.governance import factories as governance
 from tests.association.membership.application_helpers import create_confirmed_application, review_and_accept
 from tests.association.membership.dues_factories import create_prepared_due, reload_due
@@ -172,8 +172,10 @@ def test_previews_of_a_call_name_who_is_in_copy(backoffice_client, due, hospital
         assert recipients in backoffice_client.get(url).text
     invoice = call(due)
     assert describe_invoice_recipients(invoice) == recipients
-    invoice.email = "tresorerie@ailleurs.invalid"
-    assert describe_invoice_recipients(invoice) == invoice.email
+    resend_invoice(invoice=invoice, email="tresorerie@ailleurs.invalid")
+    page = backoffice_client.get(reverse("due:reduire", args=[due.pk])).text
+    assert "tresorerie@ailleurs.invalid" in page
+    assert ASSISTANT not in page
 
 
 def test_order_number_given_after_the_call_corrects_it_until_it_is_deposited(due, hospital):
@@ -201,20 +203,42 @@ def test_previews_lead_to_the_order_number_that_is_missing(backoffice_client, du
     assert "précisez les secteurs" in backoffice_client.get(ask_url).text
 
 
-def test_page_shows_why_a_call_was_rejected(client, due, hospital):
+def test_asking_one_member_ticks_no_other(backoffice_client, due, hospital):
+    url = reverse("due:order_numbers", args=[due.year])
+    for query, ticked in [({}, [hospital.pk]), ({"member": hospital.pk}, [hospital.pk]), ({"member": 0}, [])]:
+        assert backoffice_client.get(url, query).context["form"]["members"].initial == ticked
+
+
+def test_member_is_asked_to_correct_a_rejected_call_and_the_list_shows_that_it_did(
+    backoffice_client, due, hospital
+):
+    set_finance_settings(siret="35600000000048")
     invoice = call(due)
     chorus_pro.record_deposit(invoices=[invoice], deposited_on=today())
     chorus_pro.record_rejection(invoice=invoice, reason="Engagement inconnu")
-    assert "Engagement inconnu" in client.get(OrganisationLink(hospital, ACCOUNTS).path).text
+    page_url = OrganisationLink(hospital, ACCOUNTS).path
+    ask_url = reverse("membership:page_link", args=[hospital.pk])
+    assert "Engagement inconnu" in backoffice_client.get(page_url).text
+    assert ask_url in backoffice_client.get(reverse("invoice:chorus")).text
+    backoffice_client.post(ask_url, {"addresses": [ACCOUNTS, TRAINING]})
+    requests = Message.objects.filter(kind="membership.page_link")
+    assert {row.address: "Engagement inconnu" in row.text for row in requests} == {
+        ACCOUNTS: True,
+        TRAINING: False,
+    }
+    give(hospital, "EJ-2")
+    assert "Engagement inconnu" not in backoffice_client.get(page_url).text
+    assert "corrigées depuis le rejet" in backoffice_client.get(reverse("invoice:chorus")).text
 
 
 def test_transfer_of_a_member_that_is_not_called_leads_to_its_dues(backoffice_client, due, hospital):
-    Organisation.objects.update(name="Centre hospitalier de Fontenay", display_name="CH de Fontenay")
+    Organisation.objects.update(name="Centre hospitalier de Fontenay", display_name="Hôpital Sud-Vendée")
     url = reverse("bankline:reconciliation")
     make_bank_line("VIR CLINIQUE DE FONTENAY", 900)
     assert due.get_backoffice_url() not in backoffice_client.get(url).text
     make_bank_line("VIR CENTRE HOSPITALIER FONTENAY COTISATION", 900)
     assert due.get_backoffice_url() in backoffice_client.get(url).text
+    assert "Un paiement à leur nom" in backoffice_client.get(reverse("due:call_all", args=[due.year])).text
     call(due)
     assert due.get_backoffice_url() not in backoffice_client.get(url).text
 
@@ -228,6 +252,7 @@ def test_credit_note_says_what_is_left_to_pay(due):
 def test_correspondent_is_in_copy_of_the_end_of_the_membership(due):
     memberships.dissolve(membership=due.membership, on=today() + timedelta(days=30))
     assert sorted(Message.objects.values_list("address", flat=True)) == [ASSISTANT, DIRECTOR]
+    assert not get_personal_paths(Message.objects.get(address=ASSISTANT)), "the page closes with it"
 
 
 def test_replacing_a_representative_leads_to_the_change_of_director(backoffice_client, due, hospital):
@@ -327,7 +352,7 @@ def test_preview_of_a_convocation_names_who_is_in_copy(staff_client):
     add_contacts(Organisation.objects.get())
     secretary = staff_client(Role.GOVERNANCE_SECRETARY)
     page = secretary.get(reverse("meeting:convoquer", args=[meeting.pk])).text
-    assert "(1 correspondant en copie)" in page.replace("\xa0", " ")
+    assert "ou de voter : 1 correspondant." in page.replace("\xa0", " ")
     assert ASSISTANT in page
     assert ACCOUNTS not in page
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import Model, prefetch_related_objects
 from django.urls import reverse
@@ -20,6 +20,7 @@ from association.membership.models import College
 from association.people.organisation_links import get_copy_addresses
 from cms.backoffice import detail_buttons
 from cms.backoffice.transitions import ActionView, TransitionView
+from cms.core.french import format_count
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -47,6 +48,9 @@ class MeetingActionView(TransitionView):
 class NotifyParticipantsView(NotifyInviteesView, MeetingActionView):
     """An action that e-mails `recipients`, by default all the participants and the announced deputies."""
 
+    #: Whether the correspondents of the members get a copy.
+    sends_copies = True
+
     @cached_property
     def recipients(self) -> list[Recipient]:
         return get_expected_recipients(self.object)
@@ -57,6 +61,16 @@ class NotifyParticipantsView(NotifyInviteesView, MeetingActionView):
         members = [recipient.represented_member for recipient in self.recipients]
         prefetch_related_objects([member for member in members if member], "contacts")
         return [_make_addressee(recipient, colleges) for recipient in self.recipients]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        context = super().get_context_data(**kwargs)
+        if not self.sends_copies:
+            return context
+        if correspondents := {address for addressee in self.addressees for address in addressee.copies}:
+            count = format_count(len(correspondents), "correspondant")
+            sentence = f"En copie, sans le lien qui permet de répondre ou de voter : {count}."
+            context["consequences"] = [*context["consequences"], sentence]
+        return context
 
 
 def _make_addressee(recipient: Recipient, colleges: dict[int, str]) -> Addressee:
@@ -159,6 +173,7 @@ class InviteGuestView(NotifyParticipantsView):
     form_class = forms.InviteGuestForm
     service = staticmethod(convocation.invite_guest)
     success_message = "l’invité est ajouté."
+    sends_copies = False
 
     def get_consequences(self):
         sentences = ["Un invité assiste à la séance sans droit de vote et ne compte pas dans le quorum."]

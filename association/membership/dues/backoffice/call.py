@@ -233,6 +233,7 @@ class CallAllView(DuesYearView):
             f"{format_count(len(self.ready_rows), 'appel prêt')}, {euros(total)} en tout. Chaque adhérent "
             "coché reçoit le sien par e-mail, en PDF. Les autres restent à appeler.",
             *skipped,
+            *notices.describe_advance_payers(self.waiting),
             *notices.describe_former_reductions(self.year),
             *self.get_delivery_warnings(),
             *dues.describe_advance_call(self.year),
@@ -282,7 +283,7 @@ class AskOrderNumbersView(DuesYearView):
         return get_valid_next_url_from_request(self.request) or reverse("due:rates", args=[self.year])
 
     def get_consequences(self) -> list[str]:
-        unknown = notices.describe_unknown_sectors()
+        unknown = notices.describe_unknown_sectors(self.request.get_full_path())
         if not self.members_to_ask:
             return ["Aucun adhérent n’est à interroger.", *unknown]
         return [
@@ -304,11 +305,13 @@ class AskOrderNumbersView(DuesYearView):
             if asked_on := unanswered.get(member.pk):
                 label += f" (sans réponse depuis le {asked_on:%d/%m/%Y})"
             choices.append((member.pk, label))
+        reachable = [key for key, rows in recipients.items() if rows]
+        requested = self.request.GET.get("member")
         form.fields["members"] = forms.TypedMultipleChoiceField(
             label="Adhérents à interroger",
             choices=choices,
             coerce=int,
-            initial=[key for key, rows in recipients.items() if rows],
+            initial=[key for key in reachable if requested in (None, str(key))],
             widget=forms.CheckboxSelectMultiple,
             error_messages={
                 "required": "Cochez au moins un adhérent.",

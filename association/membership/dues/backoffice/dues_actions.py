@@ -10,8 +10,8 @@ from wagtail.admin.utils import get_valid_next_url_from_request
 from association.finance.backoffice.actions import ReasonForm, amount_field
 from association.finance.backoffice.customers import get_billing_warnings
 from association.finance.backoffice.seller import SellerDetailsForm
-from association.finance.models import FinanceSettings
-from association.finance.recipients import format_billing_address
+from association.finance.models import FinanceSettings, Invoice
+from association.finance.recipients import describe_invoice_recipients, format_billing_address
 from association.finance.services.seller import complete_seller
 from association.membership.dues.backoffice.notices import describe_missing_order_number
 from association.membership.dues.services import dues
@@ -51,19 +51,28 @@ class DueTransitionView(TransitionView):
         """Return to the preview of the call, if the user came from there."""
         return get_valid_next_url_from_request(self.request) or super().get_detail_url(record)
 
-    def describe_delivery(self, document: str) -> str:
-        """Return a sentence that says where a document will be e-mailed, or that it must be printed."""
+    def describe_delivery(self, document: str, corrected: Invoice | None = None) -> str:
+        """Return a sentence that says where a document will be e-mailed, or that it must be printed.
+
+        Args:
+            corrected: For a credit note, the call that it corrects, whose address it takes.
+        """
         due = self.object
         organisation = due.transferred_to or due.membership.organisation
-        if address := get_billing_addresses([organisation]).get(organisation.pk):
+        if corrected:
+            recipients = describe_invoice_recipients(corrected)
+        else:
+            address = get_billing_addresses([organisation]).get(organisation.pk, "")
             recipients = format_billing_address(address, organisation)
+        if recipients:
             return f"Un e-mail sera envoyé à {recipients}, avec {document} en PDF."
         return f"Aucune adresse e-mail n’est connue : imprimez {document} pour l’envoyer par courrier."
 
     def describe_reduction(self) -> str:
         """Return a sentence that says how the member learns of a reduction."""
         if self.object.invoice_id:
-            return f"Un avoir est établi, avec le motif. {self.describe_delivery('l’avoir')}"
+            delivery = self.describe_delivery("l’avoir", self.object.invoice)
+            return f"Un avoir est établi, avec le motif. {delivery}"
         return "La cotisation n’est pas encore appelée : aucun e-mail n’est envoyé. L’appel portera le motif."
 
 
@@ -84,7 +93,7 @@ class CallDueView(DueTransitionView):
             f"Montant demandé : {euros(self.object.outstanding)}.",
             self.describe_delivery("l’appel"),
             *get_billing_warnings(organisation, self.object.year),
-            *describe_missing_order_number(organisation, self.object.year, self.request.path),
+            *describe_missing_order_number(organisation, self.object.year, self.request.get_full_path()),
             *dues.describe_advance_call(self.object.year),
         ]
 

@@ -6,12 +6,17 @@ from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.finance.bank.models import BankLine
+from association.finance.bank.rules import UninvoicedDebt, get_words
 from association.finance.services.chorus_pro import get_customers_of_unknown_sector
 from association.membership.dues.rules import DueState
 from association.membership.dues.services import years
 from association.membership.dues.services.dues import DuesPreparationPlan, get_dues_to_call
 from association.membership.models import Due, Membership
-from association.membership.organisation_page.services import get_members_without_order_number
+from association.membership.organisation_page.services import (
+    get_members_without_order_number,
+    get_request_days,
+)
 from association.organisations.models import Organisation
 from cms.backoffice.display import display_value, link_to_record
 from cms.backoffice.link_permissions import link_if_allowed
@@ -53,7 +58,7 @@ def describe_progress(year: int) -> str:
     return format_html("{} : {}.", sentence, link_to_members(members))
 
 
-def describe_unknown_sectors() -> list[str]:
+def describe_unknown_sectors(back_url: str) -> list[str]:
     """Return a sentence about the members that are not asked for an order number, but may be public."""
     unknown = get_customers_of_unknown_sector().filter(requires_order_number=False)
     count = Organisation.objects.members().filter(pk__in=unknown.values("pk")).count()
@@ -62,21 +67,47 @@ def describe_unknown_sectors() -> list[str]:
     sentence = format_html(
         "Le secteur de {} est inconnu, faute de n° SIRET. Pour interroger aussi ceux qui sont publics, {}.",
         format_count(count, "adhérent"),
-        link_if_allowed(reverse("invoice:sectors"), "précisez les secteurs"),
+        link_if_allowed(reverse("invoice:sectors", query={"next": back_url}), "précisez les secteurs"),
     )
     return [sentence]
 
 
 def describe_missing_order_number(organisation: Organisation, year: int, back_url: str) -> list[str]:
     """Return a sentence for the preview of one call, if the member has yet to give its order number."""
-    if organisation not in get_members_without_order_number(year):
+    if organisation.sector != Organisation.Sector.PUBLIC and not organisation.requires_order_number:
         return []
+    if not get_members_without_order_number(year, only=organisation):
+        return []
+    if asked_on := get_request_days(year).get(organisation.pk):
+        return [f"Son n° d’engagement pour {year} a été demandé le {asked_on:%d/%m/%Y}, sans réponse."]
+    query = {"member": str(organisation.pk), "next": back_url}
     sentence = format_html(
         "Cet établissement n’a pas donné son n° d’engagement pour {}, que Chorus Pro peut exiger : {}.",
         str(year),
-        link_if_allowed(reverse("due:order_numbers", args=[year], query={"next": back_url}), "demandez-le"),
+        link_if_allowed(reverse("due:order_numbers", args=[year], query=query), "demandez-le"),
     )
     return [sentence]
+
+
+def describe_advance_payers(waiting: Iterable[Due]) -> list[str]:
+    """Return a sentence about the members to call whose name is on a credit that is not reconciled."""
+    labels = [get_words(line.label) for line in BankLine.objects.credits().pending()]
+    payers = [due for due in waiting if any(map(as_uninvoiced_debt(due).is_named_in, labels))]
+    if not payers:
+        return []
+    sentence = (
+        "Un paiement à leur nom attend dans le rapprochement bancaire : {}. Pour ne pas leur demander de "
+        "payer, décochez-les, puis émettez leur appel sans e-mail depuis leur cotisation."
+    )
+    links = [link_to_record(due, f"« {due.membership} »") for due in payers]
+    return [format_html(sentence, display_value(links))]
+
+
+def as_uninvoiced_debt(due: Due) -> UninvoicedDebt:
+    """Return dues that wait for their call, as the bank reconciliation knows them."""
+    organisation = due.membership.organisation
+    names = (str(organisation), organisation.name)
+    return UninvoicedDebt(names, f"cotisation {due.year}", due.get_backoffice_url())
 
 
 def describe_former_reductions(year: int) -> list[str]:
