@@ -6,6 +6,7 @@ import inspect
 import json
 import os
 import sys
+import sysconfig
 from pathlib import Path
 
 import pytest
@@ -24,6 +25,9 @@ TEMPLATE_DIGESTS = Path(__file__).with_name("overridden_templates.json")
 
 
 def is_ours(path):
+    # `.ci/run release` installs another Python inside the checkout.
+    if Path(path).is_relative_to(sysconfig.get_path("stdlib")):
+        return False
     return Path(path).is_relative_to(ROOT) and "site-packages" not in Path(path).parts
 
 
