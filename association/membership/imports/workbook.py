@@ -526,11 +526,16 @@ def _get_organisation_key(cells: dict[str, str]) -> str:
 
 
 def _keep_recorded_name(result: LineResult) -> None:
-    """Drop the changes to the name and the town of an organisation, which the line only uses to find it."""
+    """Drop the changes to the name and the town of an organisation, which the line only uses to find it.
+
+    An organisation that has no town takes that of the line.
+    """
     if result.state == State.CHANGED:
-        result.changes = {
-            name: change for name, change in result.changes.items() if name not in ("name", "city")
-        }
+        result.changes.pop("name", None)
+        if "city" in result.changes:
+            recorded_town, _ = result.changes["city"]
+            if recorded_town:
+                del result.changes["city"]
         result.state = State.CHANGED if result.changes else State.UNCHANGED
 
 

@@ -227,3 +227,11 @@ def test_address_in_one_cell_gives_the_postcode_and_the_town(address, parts):
     import_lines(line)
     assert Organisation.objects.values_list("street", "postcode", "city").get() == parts
     assert count_states(stage_rows("memberships", line)) == {"unchanged": 1}
+
+
+def test_later_import_gives_a_missing_town_and_keeps_a_recorded_one():
+    line = MEMBER | {"N° SIRET": "26810001300013", "Commune": ""}
+    import_lines(line)
+    import_lines(line | {"Adresse": "6 rue Pasteur, 49300 Cholet"})
+    assert Organisation.objects.get().city == "Cholet"
+    assert count_states(stage_rows("memberships", line | {"Commune": "Angers"})) == {"unchanged": 1}
