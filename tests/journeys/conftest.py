@@ -63,6 +63,12 @@ def administrator(settings, live_server, disable_modules, make_actor):
     call_command("create_first_administrator", stdout=output)
     actor = make_actor("Florence", "Delmas")
     actor.open(output.getvalue().splitlines()[-1])
-    account = {"Votre adresse e-mail": actor.email, "Mot de passe": PASSWORD, "Confirmation": PASSWORD}
+    account = {
+        "Prénom": actor.first_name,
+        "Nom": actor.last_name,
+        "Votre adresse e-mail": actor.email,
+        "Mot de passe": PASSWORD,
+        "Confirmation": PASSWORD,
+    }
     actor.submit("Créer mon compte", account)
     return actor

@@ -99,9 +99,18 @@ class InvitationForm(forms.Form):
 
 
 class FirstAdministratorForm(InvitationForm):
-    """The password form with an e-mail field, because the first administrator has no invitation."""
+    """The password form with a name and an address, because the first administrator has no invitation."""
 
+    first_name = forms.CharField(
+        label="Prénom", max_length=150, widget=forms.TextInput(attrs={"autocomplete": "given-name"})
+    )
+    last_name = forms.CharField(
+        label="Nom",
+        max_length=150,
+        widget=forms.TextInput(attrs={"autocomplete": "family-name"}),
+        help_text="Il figure sur les documents que vous établissez, comme les procès-verbaux.",
+    )
     email = forms.EmailField(
         label="Votre adresse e-mail", widget=forms.EmailInput(attrs={"autocomplete": "email"})
     )
-    field_order = ("email",)
+    field_order = ("first_name", "last_name", "email")

@@ -165,7 +165,11 @@ class FirstAdministratorView(FormView):
     def form_valid(self, form: BaseForm) -> HttpResponse:
         data = form.cleaned_data
         user = first_administrator.create_first_administrator(
-            key=self.kwargs["key"], email=data["email"], password=data["password1"]
+            key=self.kwargs["key"],
+            first_name=data["first_name"],
+            last_name=data["last_name"],
+            email=data["email"],
+            password=data["password1"],
         )
         return sign_in_to_back_office(self.request, user)
 

@@ -35,7 +35,9 @@ def is_setup_key_valid(key: str) -> bool:
 
 
 @transaction.atomic
-def create_first_administrator(*, key: str, email: str, password: str) -> User:
+def create_first_administrator(
+    *, key: str, first_name: str, last_name: str, email: str, password: str
+) -> User:
     """Create the first superuser.
 
     Raises:
@@ -49,8 +51,8 @@ def create_first_administrator(*, key: str, email: str, password: str) -> User:
     email = User.objects.normalize_email(email)
     if User.objects.filter(email=email).exists():
         raise BusinessRuleError("Un compte utilise déjà cette adresse.")
-    check_staff_password(password, User(email=email))
-    user = User.objects.create_superuser(email, password)
+    check_staff_password(password, User(email=email, first_name=first_name, last_name=last_name))
+    user = User.objects.create_superuser(email, password, first_name=first_name, last_name=last_name)
     # The first administrator owns the initial pages until somebody else takes them over.
     Page.objects.filter(owner=None, depth__gt=1).update(owner=user)
     return user

@@ -27,7 +27,8 @@ def path():
 
 
 def setup_form_data(email="Direction@Reseau.invalid", password=GOOD, again=None):
-    return {"email": email, "password1": password, "password2": again or password}
+    names = {"first_name": "Florence", "last_name": "Delmas"}
+    return names | {"email": email, "password1": password, "password2": again or password}
 
 
 def test_setup_link_creates_first_account_once(client, path):
@@ -36,6 +37,7 @@ def test_setup_link_creates_first_account_once(client, path):
     user = User.objects.get(email="direction@reseau.invalid")
     assert client.session["_auth_user_id"] == str(user.pk)
     assert user.is_superuser
+    assert str(user) == "Florence Delmas"
     assert user.check_password(GOOD)
     assert not Page.objects.filter(depth__gt=1).exclude(owner=user).exists()
 
