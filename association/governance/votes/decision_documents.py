@@ -1,13 +1,15 @@
 """PDF files of a decision: its extract, and the detailed result of a vote."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import replace
+from itertools import groupby
 
 from association.governance.meetings.minutes_wording import (
     describe_opening,
     format_minutes_subject,
     get_signature_blocks,
 )
+from association.governance.meetings.models.meetings import Meeting
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
 from association.governance.votes.models import Resolution
 from association.governance.votes.resolution_text import get_resolution_blocks
@@ -32,19 +34,42 @@ def extract_pdf(resolution: Resolution, hidden: Collection[str] = ()) -> bytes:
         hidden: Candidate names to redact.
     """
     meeting = resolution.item.meeting
+    blocks = get_extract_blocks([resolution], hidden)
+    return render_pdf(BlockDocument(format_extract_title(meeting), meeting.title, blocks))
+
+
+def format_extract_title(meeting: Meeting) -> str:
+    return f"Extrait du procès-verbal {format_minutes_subject(meeting)}"
+
+
+def get_extract_blocks(resolutions: Sequence[Resolution], hidden: Collection[str] = ()) -> list[Block]:
+    """Return the extract of the minutes that covers some decisions of one meeting, down to its signatures."""
+    meeting = resolutions[0].item.meeting
+    blocks = [Block("text", describe_opening(meeting))]
+    for item, decisions in groupby(resolutions, key=lambda resolution: resolution.item):
+        blocks.append(Block("heading", item.title))
+        for resolution in decisions:
+            blocks.extend(_redact_block(block, hidden) for block in _get_decision_blocks(resolution))
+    blocks.append(Block("text", _describe_certification(meeting)))
+    return blocks + get_signature_blocks(meeting)
+
+
+def _describe_certification(meeting: Meeting) -> str:
     approval = "Le procès-verbal est signé, mais pas encore approuvé."
     if meeting.minutes_approved_on:
         entry = getattr(meeting, "register_entry", None)
         number = f" et inscrit au registre des délibérations sous le numéro {entry}" if entry else ""
         approval = f"Le procès-verbal a été approuvé le {french_date(meeting.minutes_approved_on)}{number}."
     if meeting.signed_hash or meeting.minutes_approved_on:
-        status = f"{approval}\nPour extrait certifié conforme à sa version {meeting.minutes_version}."
-    else:
-        status = (
-            f"Le procès-verbal n’est qu’un projet (version {meeting.minutes_version}) : cet extrait ne sera "
-            "certifié conforme qu’après sa signature."
-        )
-    decision = get_resolution_blocks(
+        return f"{approval}\nPour extrait certifié conforme à sa version {meeting.minutes_version}."
+    return (
+        f"Le procès-verbal n’est qu’un projet (version {meeting.minutes_version}) : cet extrait ne sera "
+        "certifié conforme qu’après sa signature."
+    )
+
+
+def _get_decision_blocks(resolution: Resolution) -> list[Block]:
+    return get_resolution_blocks(
         resolution,
         resolution.get_kind_display(),
         lambda ballot: (
@@ -52,15 +77,6 @@ def extract_pdf(resolution: Resolution, hidden: Collection[str] = ()) -> bytes:
         ),
         public=True,
     )
-    blocks = [
-        Block("text", describe_opening(meeting)),
-        Block("heading", resolution.item.title),
-        *(_redact_block(block, hidden) for block in decision),
-        Block("text", status),
-        *get_signature_blocks(meeting),
-    ]
-    title = f"Extrait du procès-verbal {format_minutes_subject(meeting)}"
-    return render_pdf(BlockDocument(title, meeting.title, blocks))
 
 
 def _redact_block(block: Block, names: Collection[str]) -> Block:
