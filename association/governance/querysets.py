@@ -54,11 +54,24 @@ class SeatQuerySet(DatedQuerySet):
         """Prefetch into `history` all the mandates, latest first, with their validity on that day."""
         mandates = self.model._meta.get_field("mandates").related_model
         rows = mandates.objects.select_related("person", "organisation")
-        rows = rows.with_organisation_link(on).with_membership(on).order_by("-start_on", "-pk")
+        rows = rows.with_organisation_link(on).with_membership(on).with_board_departure(on)
+        rows = rows.order_by("-start_on", "-pk")
         return self.prefetch_related(Prefetch("mandates", rows, to_attr="history"))
 
 
 class MandateQuerySet(DatedQuerySet):
+    def due(self, on: date) -> Self:
+        """Keep the mandates that last until an election whose year has come."""
+        return self.filter(end_on=None, start_on__lte=on, renewal_year__lte=on.year)
+
+    def with_board_departure(self, on: date | None = None) -> Self:
+        """Annotate `has_left_board`: whether a member of the executive board has since left the board."""
+        on_board = self.model.objects.filter(person=OuterRef("person"), seat__body__kind="board")
+        ended = on_board.filter(end_on__gt=OuterRef("start_on"))
+        return self.annotate(
+            has_left_board=Q(Exists(ended), ~Exists(on_board.active(on)), seat__body__kind="executive")
+        )
+
     def with_organisation_link(self, on: date | None = None) -> Self:
         """Annotate `is_affiliated`: whether the person is linked that day to the organisation they sit for.
 

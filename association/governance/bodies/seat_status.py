@@ -75,10 +75,13 @@ def get_seat_state(seat: Seat, on: date | None = None) -> SeatState:
     active_mandates = {row.kind: row for row in seat.history if row.is_active(on)}
     holder = active_mandates.get(Mandate.Kind.HOLDER)
     deputy = active_mandates.get(Mandate.Kind.DEPUTY)
-    invalid_mandate = next(
-        (row for row in (holder, deputy) if row and not (row.is_affiliated and row.is_still_member)), None
+    invalid_mandate = next((row for row in (holder, deputy) if row and _explain_invalid_mandate(row)), None)
+    status = get_seat_status(
+        [row.term for row in seat.history],
+        on,
+        is_affiliated=invalid_mandate is None,
+        is_due=holder is not None and holder.is_due(on),
     )
-    status = get_seat_status([row.term for row in seat.history], on, is_affiliated=invalid_mandate is None)
     if status == SeatStatus.ORPHANED:
         explanation = _explain_invalid_mandate(invalid_mandate)
     else:
@@ -89,7 +92,8 @@ def get_seat_state(seat: Seat, on: date | None = None) -> SeatState:
 def is_seat_free(seat: Seat, kind: str) -> bool:
     """Return whether a seat, loaded with `with_history()`, has or will soon have nobody of this kind."""
     soon = today() + EXPIRING_WITHIN
-    return not has_ended(seat) and all(has_ended(row, soon) for row in seat.history if row.kind == kind)
+    rows = [row for row in seat.history if row.kind == kind]
+    return not has_ended(seat) and all(has_ended(row, soon) or row.is_due(today()) for row in rows)
 
 
 def group_seats_by_college(items: Iterable[SeatState | PublicSeat]) -> list[CollegeSeats]:
@@ -114,14 +118,21 @@ def get_seats_needing_attention(on: date | None = None) -> list[SeatState]:
 
 
 def _explain_invalid_mandate(row: Mandate) -> str:
+    """Return why a mandate is no longer valid, or "" if it is."""
     if not row.is_still_member:
         return f"{row.organisation} n’est plus membre de ce collège"
-    return f"{row.person} n’a plus de lien avec {row.organisation}"
+    if not row.is_affiliated:
+        return f"{row.person} n’a plus de lien avec {row.organisation}"
+    if row.has_left_board:
+        return f"{row.person} ne siège plus au conseil d’administration"
+    return ""
 
 
 def _explain_status(seat: Seat, holder: Mandate | None, on: date) -> str:
+    if holder and holder.is_due(on) and holder.renewal_year != on.year:
+        return f"le renouvellement était prévu en {holder.renewal_year}, le mandat se poursuit en attendant"
     if holder:
-        return f"jusqu’au {french_date(holder.last_day)}" if holder.end_on else "sans limite de durée"
+        return holder.end_display
     holders = [row for row in seat.history if row.kind == Mandate.Kind.HOLDER]
     coming = [row for row in holders if row.start_on > on]
     if coming:

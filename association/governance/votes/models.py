@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.text import Truncator
 
 from association.governance.bodies.models.bodies import Seat
+from association.governance.bodies.rules.seats import TermEnd
 from association.governance.meetings.models.meetings import AgendaItem
 from association.governance.meetings.models.participants import Participant
 from association.governance.querysets import BallotQuerySet, ResolutionQuerySet, WrittenVoteQuerySet
@@ -147,6 +148,9 @@ class Candidate(models.Model):
     #: The seat and the end of the term (excluded) as proclaimed, even if the mandate later ends early.
     elected_to = models.TextField("siège obtenu", blank=True, editable=False)
     term_end_on = models.DateField("fin du mandat", null=True, blank=True, editable=False)
+    term_renewal_year = models.PositiveSmallIntegerField(
+        "année du renouvellement", null=True, blank=True, editable=False
+    )
 
     class Meta:
         verbose_name = "candidature"
@@ -162,6 +166,14 @@ class Candidate(models.Model):
 
     def __str__(self) -> str:
         return self.entered_name or str(self.person)
+
+    @property
+    def term_end(self) -> TermEnd:
+        """The end of the term as proclaimed. It prints as « jusqu’à l’assemblée générale de 2030 »."""
+        is_executive = any(
+            seat.body.is_executive for seat in self.resolution.seats.select_related("body")[:1]
+        )
+        return TermEnd(self.term_end_on, self.term_renewal_year, is_executive)
 
     @property
     def organisation_name(self) -> str:

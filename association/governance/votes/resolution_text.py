@@ -206,6 +206,8 @@ def _get_proclamation_blocks(resolution: Resolution) -> Iterator[Block]:
     for candidate in resolution.candidates.all():
         if candidate.elected_to:
             term = f"À partir du {start}, sans date de fin"
+            if candidate.term_renewal_year:
+                term = f"Du {start} {candidate.term_end}"
             if candidate.term_end_on:
                 term = f"Du {start} au {french_date(candidate.term_end_on - timedelta(days=1))} inclus"
             rows.append([str(candidate), candidate.elected_to, term])

@@ -1,5 +1,8 @@
 """The seats that a meeting may put to an election, grouped by college, those to fill first."""
 
+from datetime import date
+
+from association.governance.bodies.rules.seats import EXPIRING_WITHIN
 from association.governance.bodies.seat_status import SeatState, get_seat_states
 from association.governance.models import Body, Mandate, Meeting, Resolution, Seat
 
@@ -27,6 +30,36 @@ def get_seats_to_elect(meeting: Meeting, *, everything: bool = False) -> list[tu
         if everything or _is_usually_elected_by(meeting.body, status.seat):
             groups.setdefault(_get_heading(status), []).append(status)
     return list(groups.items())
+
+
+def get_seats_due(meeting: Meeting) -> list[SeatState]:
+    """Return the seats that a meeting should fill: those that are vacant, or whose term ends at it.
+
+    They are in the order of bodies, colleges and seats, whether or not their election is already prepared.
+    The `holder` of each is the outgoing member, if any. The executive board waits for the renewal of the board.
+    """
+    day = meeting.day
+    seats = Seat.objects.filter(
+        body__in_use=True, body__kind__in=BODIES_ELECTED_BY.get(meeting.body.kind, ())
+    )
+    states = get_seat_states(seats.order_by("body__order", "college__order", "order", "pk"), on=day)
+    due = [
+        state for state in states if _is_usually_elected_by(meeting.body, state.seat) and _is_due(state, day)
+    ]
+    board = Mandate.objects.due(day).filter(seat__body=meeting.body, origin=Mandate.Origin.ELECTION)
+    if due and board.filter(kind=Mandate.Kind.HOLDER).exists():
+        return [state for state in due if state.holder is None or state.holder.has_left_board]
+    return due
+
+
+def _is_due(state: SeatState, day: date) -> bool:
+    holders = [row for row in state.seat.history if row.kind == Mandate.Kind.HOLDER]
+    if any(row.start_on > day for row in holders):
+        return False
+    holder = state.holder
+    if holder is None or holder.has_left_board or holder.is_due(day):
+        return True
+    return holder.end_on is not None and holder.end_on <= day + EXPIRING_WITHIN
 
 
 def _is_usually_elected_by(body: Body, seat: Seat) -> bool:

@@ -1,8 +1,8 @@
 """The elections of past assemblies, consistent with the mandates created by board_of_directors.py."""
 
+from dateutil.relativedelta import relativedelta
 from django.db.models import Q
 
-from association.governance.bodies.rules.seats import get_term_end
 from association.governance.models import Body, Mandate, Seat
 from association.governance.votes.models import Candidate, Resolution
 from association.membership.models import College
@@ -82,7 +82,7 @@ def _build_winners(resolution, seats, day):
             organisation_id=row.organisation_id,
             deputy_id=deputies.get(row.seat_id),
             elected_to=row.seat.full_name,
-            term_end_on=get_term_end(day, row.seat.body.term_years),
+            term_end_on=day + relativedelta(years=row.seat.body.term_years),
         )
         for row in rows
         if row.kind == Kind.HOLDER

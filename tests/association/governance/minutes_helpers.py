@@ -1,13 +1,11 @@
 """Helpers that read the Word and PDF minutes line by line, whatever the date and time."""
 
 import re
-from datetime import timedelta
 from io import BytesIO
 from itertools import count
 
 from docx import Document
 
-from association.governance.bodies.rules.seats import get_term_end
 from association.governance.meetings.minutes_document import build_minutes
 from association.meetings.schedule import format_long_date
 from cms.core.dated import today
@@ -54,8 +52,7 @@ def assert_pdf_lines(content, lines):
 def normalise_dates(text):
     """Replace today's date and all times with 12 March 2026 at 19:00."""
     text = text.replace("\u00a0", " ")
-    last_day = get_term_end(today(), 3) - timedelta(days=1)
-    text = text.replace(french_date(last_day), "11 mars 2029")
+    text = text.replace(f"assemblée générale de {today().year + 3}", "assemblée générale de 2029")
     text = text.replace(format_long_date(today()), "jeudi 12 mars 2026")
     text = text.replace(french_date(today()), "12 mars 2026")
     return re.sub(r"\b\d+ h\b( \d+)?", "19 h", text)

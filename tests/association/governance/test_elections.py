@@ -6,7 +6,6 @@ from functools import partial
 import pytest
 from django.test import Client
 
-from association.governance.bodies.rules.seats import get_term_end
 from association.governance.meetings.services import agendas, opening_and_closing
 from association.governance.models import Body, ItemKind, Mandate
 from association.governance.votes.result_wording import describe_ballot_result
@@ -105,7 +104,7 @@ def test_college_election_gives_mandates_to_winners(meeting):
     assert former_mandate.end_on == today()
     subjects = [get_emails_to(row.person.preferred_email)[-1].subject for row in mandates]
     assert "votre réélection" in subjects[0] and "votre élection" in subjects[1]
-    assert mandates[0].end_on == get_term_end(today(), 3)
+    assert mandates[0].end_display == f"jusqu’à l’assemblée générale de {today().year + 3}"
     assert mandates[0].origin == Mandate.Origin.ELECTION
     assert "Assemblée générale" in mandates[0].decision
 

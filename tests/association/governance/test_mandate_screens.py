@@ -82,7 +82,7 @@ def test_seat_given_to_member_is_held_by_its_representative(secretary_client, bo
     assert response["Location"].endswith(f"#siege-{vacant_seat.pk}"), "back to the chart, at the seat"
     holder = Mandate.objects.get()
     assert holder.person == clinic.representatives.get(kind="holder").person
-    assert holder.end_on == date(2027, 4, 1), "three years, the term of the body"
+    assert (holder.end_on, holder.renewal_year) == (None, 2027), "three years, the term of the body"
     secretary_client.post(
         action_url(secretary_client, vacant_seat, "Nommer un suppléant"), on_line(vacant_seat, data)
     )
@@ -294,7 +294,7 @@ def test_successor_can_be_named_before_mandate_ends(secretary_client, board):
             "no_term": "on", "origin": "ex_officio"}  # fmt: skip
     secretary_client.post(url, on_line(board_seat, data))
     assert board_seat.mandates.get(start_on=ends).end_on is None
-    assert "bientôt échu" not in read_detail_page(secretary_client, board)
+    assert "à renouveler" not in read_detail_page(secretary_client, board)
 
 
 def test_manually_created_body_gets_slug_and_keeps_its_kind(secretary_client):

@@ -5,7 +5,6 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from association.governance.bodies.rules.seats import get_term_end
 from association.governance.bodies.services.mandates import mandates
 from association.governance.meetings.minutes_document import render_minutes_pdf
 from association.governance.meetings.services import agendas, attendance, convocation, opening_and_closing
@@ -204,8 +203,7 @@ def test_extract_and_minutes_name_the_office_and_the_term_as_voted(meeting):
     hold_round(election, [[stand(election, "Dumas")]] * 5)
     (new_mandate,) = elections.proclaim(resolution=election)
     mandates.end(row=new_mandate, on=today() + timedelta(days=10), reason="resignation")
-    last_day = french_date(get_term_end(today(), 3) - timedelta(days=1))
-    term = f"Noé Dumas Bureau, Trésorerie Du {french_date(today())} au {last_day} inclus"
+    term = f"Noé Dumas Bureau, Trésorerie Du {french_date(today())} jusqu’à l’élection du prochain bureau"
     term = " ".join(term.split())
     text = parse_pdf(extract_pdf(Resolution.objects.get())).words
     assert term in text and "Le quorum est atteint" in text

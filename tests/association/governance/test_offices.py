@@ -8,7 +8,6 @@ from django.apps import apps
 from django.urls import reverse
 
 from association.governance.bodies.public_directory import build_public_bodies
-from association.governance.bodies.rules.seats import get_term_end
 from association.governance.bodies.services.mandates import mandates
 from association.governance.bodies.signatories import check_office_is_free, get_offices, get_signatories
 from association.governance.meetings.services import (
@@ -247,7 +246,7 @@ def test_only_who_replaces_a_holder_mid_term_finishes_that_term(board, winner, d
     held.update(end_on=end_on)
     elect(prepare_election(start_full_meeting(board), winner, "Bureau 0"))
     new = held.active().get()
-    assert new.end_on == (end_on if finishes_term else get_term_end(today(), new.seat.body.term_years))
+    assert (new.end_on, new.renewal_year) == ((end_on, None) if finishes_term else (None, today().year + 3))
 
 
 def test_term_is_shown_and_can_be_changed_at_the_proclamation(board, secretary_client):

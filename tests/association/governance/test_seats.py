@@ -6,7 +6,7 @@ import pytest
 from django.utils import timezone
 
 from association.governance.bodies import seat_status
-from association.governance.bodies.rules.seats import SeatStatus, get_seat_status, get_term_end
+from association.governance.bodies.rules.seats import SeatStatus, get_seat_status
 from association.governance.bodies.services.mandates import mandates
 from association.governance.bodies.services.seats import create_seats
 from association.governance.meetings.services.participants import (
@@ -84,12 +84,6 @@ def test_meeting_representative_is_holder_on_meeting_day(board):
         assert [
             individual for individual in (before, after, deputy) if can_represent(participant, individual)
         ] == expected
-
-
-def test_a_mandate_of_three_years_ends_the_same_day_three_years_later():
-    assert get_term_end(date(2026, 3, 12), 3) == date(2029, 3, 12)
-    assert get_term_end(date(2024, 2, 29), 3) == date(2027, 3, 1)
-    assert get_term_end(DAY, 0) is None
 
 
 def test_seats_needing_attention_have_reason_and_are_sorted_by_urgency(board):

@@ -199,9 +199,21 @@ class AppointView(TransitionView):
         return super().get_form_kwargs() | {"body": self.object, "seats": self.seats, "kind": self.kind}
 
     def get_initial(self):
-        """For one seat, start when its last mandate ends, or today. For a whole body, the date is asked."""
-        ends = [row.end_on for seat in self.seats for row in seat.history if row.kind == self.kind]
-        return {"start_on": max([today(), *ends])} if "siege" in self.request.GET else {}
+        """For one seat, start when its last mandate ends, or today. For a whole body, the date is asked.
+
+        A successor finishes the term of the last holder, and a deputy's term ends with the holder's.
+        """
+        if "siege" not in self.request.GET:
+            return {}
+        history = [row for seat in self.seats for row in seat.history]
+        ends = [row.end_on for row in history if row.kind == self.kind and row.end_on]
+        initial = {"start_on": max([today(), *ends])}
+        last = next((row for row in history if row.kind == Mandate.Kind.HOLDER), None)
+        if last and last.renewal_year:
+            is_deputy_of_last = self.kind == Mandate.Kind.DEPUTY and last.is_active()
+            if is_deputy_of_last or last.renewal_year > today().year:
+                initial["renewal_year"] = last.renewal_year
+        return initial
 
     def perform(self, data):
         appoint_people(body=self.object, kind=self.kind, user=self.request.user, **data)

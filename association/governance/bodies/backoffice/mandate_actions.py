@@ -42,7 +42,8 @@ class ReplaceMandateView(term_actions.UnfinishedTermActionView):
         return super().get_initial() | {
             "start_on": max(today(), row.start_on),
             "end_on": row.end_on,
-            "no_term": row.end_on is None,
+            "renewal_year": row.renewal_year and max(row.renewal_year, today().year),
+            "no_term": row.end_on is None and row.renewal_year is None,
             "origin": Mandate.Origin.CO_OPTION if is_co_opted else row.origin,
         }
 
@@ -54,7 +55,7 @@ class ReplaceMandateView(term_actions.UnfinishedTermActionView):
         sentences = [
             f"{self.object.person} cesse de siéger à la date choisie, qui est le premier jour du nouveau "
             "mandat.",
-            "Par défaut, le nouveau mandat se termine à la date prévue pour le mandat en cours.",
+            "Par défaut, la personne nommée achève le mandat en cours.",
         ]
         if self.object.seat.office and self.object.kind == Mandate.Kind.HOLDER:
             sentences.append(office_warning)

@@ -8,7 +8,6 @@ from django import forms
 from django.db.models import F
 from django.urls import reverse
 
-from association.governance.bodies.rules.seats import get_term_end
 from association.governance.bodies.services.mandates import mandates
 from association.governance.bodies.services.seat_notifications import notify_on_mandate_change
 from association.governance.models import Body, Mandate, Seat
@@ -20,6 +19,7 @@ from association.people.backoffice.fields import PersonField
 from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.backoffice.transitions import TransitionView
 from cms.core.dated import has_ended, today
+from cms.core.french import format_count
 
 # Forms of the actions on seats.
 
@@ -99,20 +99,37 @@ class SeatHolderForm(forms.Form):
         )
 
 
-class AppointmentForm(forms.Form):
+class TermEndForm(forms.Form):
+    """The base of the forms that ask when a term ends: at the election of some year, or on a fixed date."""
+
+    renewal_year = forms.IntegerField(
+        label="Jusqu’à l’assemblée générale de", min_value=1901, max_value=2200, required=False
+    )
+    end_on = LastDayField("Ou jusqu’à une date fixe", required=False, help_text=LAST_DAY_HELP)
+
+    def __init__(self, *args, body, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.body = body
+        if body.is_executive:
+            self.fields["renewal_year"].label = "Jusqu’à l’élection du bureau, prévue en"
+
+
+class AppointmentForm(TermEndForm):
     """The form that appoints people for one period, with a line for each seat, loaded with its history."""
 
     start_on = DatePickerField("À partir du")
-    end_on = LastDayField(
-        "Jusqu’au", required=False, help_text="Inclus. Par défaut, la durée habituelle d’un mandat."
-    )
     no_term = forms.BooleanField(label="Sans limite de durée", required=False)
     origin = forms.ChoiceField(label="Origine", choices=Origin)
     decision = forms.CharField(label="Décision", max_length=200, required=False, help_text=DECISION_HELP)
 
-    def __init__(self, *args, body, seats, kind, **kwargs):
+    field_order = ["start_on"]
+
+    def __init__(self, *args, seats, kind, **kwargs):
         super().__init__(*args, **kwargs)
-        self.body = body
+        if years := self.body.term_years:
+            self.fields[
+                "renewal_year"
+            ].help_text = f"Une année. Par défaut, {format_count(years, 'an')} après le début."
         # The members are read once, whatever the number of seats and colleges.
         members = Organisation.objects.annotate(college_id=F("memberships__college_periods__college"))
         options = {
@@ -131,8 +148,10 @@ class AppointmentForm(forms.Form):
         data = super().clean()
         if any(line.errors for line in self.lines.values()):
             raise forms.ValidationError("Rien n’a été enregistré : corrigez les sièges signalés ci-dessous.")
-        if not data.pop("no_term") and data.get("start_on") and not data.get("end_on"):
-            data["end_on"] = get_term_end(data["start_on"], self.body.term_years)
+        if data.pop("no_term") or data.get("end_on"):
+            data["renewal_year"] = None
+        elif data.get("start_on") and not data.get("renewal_year"):
+            data["renewal_year"] = self.body.get_renewal_year(data["start_on"])
         return data | {
             "people": {seat: line.cleaned_data for seat, line in self.lines.items() if line.has_changed()}
         }
@@ -155,13 +174,10 @@ class EndMandateForm(forms.Form):
     )
 
 
-class CorrectMandateForm(forms.Form):
+class CorrectMandateForm(TermEndForm):
     kind = forms.ChoiceField(label="Qualité", choices=Mandate.Kind)
     organisation = forms.ModelChoiceField(label="Organisation", queryset=Organisation.objects.all())
     start_on = DatePickerField("À partir du")
-    end_on = LastDayField(
-        "Jusqu’au", required=False, help_text=f"{LAST_DAY_HELP} Laissez vide si la durée est illimitée."
-    )
     end_reason = forms.ChoiceField(
         label="Motif de fin",
         choices=[("", "Aucun"), *EndReason.choices],
@@ -172,8 +188,11 @@ class CorrectMandateForm(forms.Form):
     origin = forms.ChoiceField(label="Origine", choices=Origin)
     decision = forms.CharField(label="Décision", max_length=200, required=False, help_text=DECISION_HELP)
 
+    field_order = ["kind", "organisation", "start_on"]
+
     def __init__(self, *args, seat, **kwargs):
-        super().__init__(*args, **kwargs)
+        super().__init__(*args, body=seat.body, **kwargs)
+        self.fields["renewal_year"].help_text = "Une année. Sans année ni date fixe, la durée est illimitée."
         configure_organisation_field(self.fields["organisation"], seat)
 
     def clean(self):

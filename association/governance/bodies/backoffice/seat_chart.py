@@ -16,7 +16,7 @@ STATUSES_TO_FILL = frozenset({SeatStatus.VACANT, SeatStatus.EXPIRED, SeatStatus.
 #: The singular and plural French label of each status, in the order of the totals.
 STATUS_LABELS = {
     SeatStatus.FILLED: ("pourvu", "pourvus"),
-    SeatStatus.EXPIRING: ("bientôt échu", "bientôt échus"),
+    SeatStatus.EXPIRING: ("à renouveler", "à renouveler"),
     SeatStatus.EXPIRED: ("mandat échu", "mandats échus"),
     SeatStatus.ORPHANED: ("à revoir", "à revoir"),
     SeatStatus.VACANT: ("vacant", "vacants"),

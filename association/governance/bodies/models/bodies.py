@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
+from association.governance.bodies.rules.seats import TermEnd
 from association.governance.querysets import BodyQuerySet, MandateQuerySet, SeatQuerySet
 from association.meetings.models import DatePollOwner
 from association.membership.models import College
@@ -16,6 +17,7 @@ from association.organisations.models import Organisation
 from association.people.models import Person
 from association.records.terms import Term
 from cms.core.dated import Dated, end_after_start_constraint
+from cms.core.french import french_date
 
 
 class Body(DatePollOwner):
@@ -75,6 +77,14 @@ class Body(DatePollOwner):
     def is_assembly(self) -> bool:
         """Return whether this is an assembly, which has no seats: every member organisation attends."""
         return self.kind == self.Kind.ASSEMBLY
+
+    @property
+    def is_executive(self) -> bool:
+        return self.kind == self.Kind.EXECUTIVE_BOARD
+
+    def get_renewal_year(self, start_on: date) -> int | None:
+        """Return the year in which a full term is renewed, or None if the body's terms have no limit."""
+        return start_on.year + self.term_years if self.term_years else None
 
     def get_backoffice_url(self) -> str:
         return reverse("body:inspect", args=[self.pk])
@@ -157,6 +167,9 @@ class Seat(Dated):
 class Mandate(Dated):
     """A person's term on a seat, on behalf of an organisation, from start_on to end_on (exclusive).
 
+    By default a term has no end date: it lasts until the election of its `renewal_year` is proclaimed,
+    however late that is.
+
     On any day, a seat has at most one holder and one deputy, who are different people. services/mandates.py
     checks this under a lock, and PostgreSQL constraints enforce it (migration 0002).
     """
@@ -199,6 +212,8 @@ class Mandate(Dated):
         blank=True,
         help_text="Instance, date et numéro, ou référence du courrier.",
     )
+    #: It is kept when the mandate ends early, so that a successor finishes the term.
+    renewal_year = models.PositiveSmallIntegerField("année du renouvellement", null=True, blank=True)
     end_reason = models.CharField("motif de fin", max_length=12, choices=EndReason, blank=True)
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
@@ -226,6 +241,17 @@ class Mandate(Dated):
     def last_day(self) -> date | None:
         """The last day in office. A mandate ended by an election lasts until it is proclaimed."""
         return self.end_on if self.end_reason == self.EndReason.ELECTION else super().last_day
+
+    @property
+    def end_display(self) -> str:
+        """Say when it ends: « jusqu’à l’assemblée générale de 2030 » or « jusqu’au 20 janvier 2030 »."""
+        if self.end_on:
+            return f"jusqu’au {french_date(self.last_day)}"
+        return str(TermEnd(None, self.renewal_year, self.seat.body.is_executive))
+
+    def is_due(self, on: date) -> bool:
+        """Return whether it lasts until an election, and the year of that election has come."""
+        return self.end_on is None and self.renewal_year is not None and self.renewal_year <= on.year
 
     @property
     def term(self) -> Term:

@@ -98,6 +98,8 @@ class MandateService(TermService[Mandate, Seat]):
 
     def _validate(self, row: Mandate, changed: Collection[str]) -> None:
         validate_seat_dates(row.seat, row.start_on, row.end_on)
+        if row.renewal_year and row.renewal_year < row.start_on.year and not row.end_on:
+            raise BusinessRuleError("L’année du renouvellement ne peut pas précéder le début du mandat.")
         if row.pk is None or "organisation" in changed:
             validate_seat_college(row.seat, row.organisation, row.start_on)
         if row.pk is None or "person" in changed:

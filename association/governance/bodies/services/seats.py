@@ -104,9 +104,18 @@ def _appoint(seat: Seat, user: User | None, office: str | None = None, **values:
             since = today() if values.get("kind") == Mandate.Kind.DEPUTY else min(today(), values["start_on"])
             Seat.objects.filter(pk=seat.pk).update(office=office, office_changed_on=since)
             audit.record(seat, "wagtail.edit", user=user, changes={"office": [seat.office, office]})
+        if not values.get("replace"):
+            _end_due_terms(seat, values.get("kind", Mandate.Kind.HOLDER), values["start_on"], user)
         return mandates.designate(seat=seat, user=user, **values)
     except BusinessRuleError as error:
         raise BusinessRuleError(f"{seat.label} : {error}") from error
+
+
+def _end_due_terms(seat: Seat, kind: str, on: date, user: User | None) -> None:
+    """End the term that waits for its renewal on a seat. A deputy's ends with the holder's."""
+    kinds = {kind, Mandate.Kind.DEPUTY}
+    for mandate in seat.mandates.due(on).filter(kind__in=kinds, start_on__lt=on):
+        mandates.end(row=mandate, on=on, reason=Mandate.EndReason.TERM, user=user)
 
 
 def _get_last_seat_number(body: Body) -> int:

@@ -88,6 +88,16 @@ class Meeting(BaseMeeting):
         related_name="second_calls",
         verbose_name="première convocation",
     )
+    #: For a board that met without a convocation to elect its officers, the assembly that elected it.
+    after_assembly = models.ForeignKey(
+        "self",
+        models.PROTECT,
+        null=True,
+        blank=True,
+        editable=False,
+        related_name="board_meetings",
+        verbose_name="tenue à l’issue de",
+    )
     #: Set when the meeting moves to another day after the convocation. Earlier answers no longer count.
     answers_reset_at = models.DateTimeField("réponses redemandées le", null=True, blank=True, editable=False)
     opened_at = models.DateTimeField("ouverte à", null=True, blank=True, editable=False)

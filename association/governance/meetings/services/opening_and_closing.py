@@ -26,6 +26,7 @@ from association.governance.meetings.services.roll_updates import (
 )
 from association.governance.models import AgendaItem, Ballot, ItemKind, Meeting, Presence, Proxy, Resolution
 from association.governance.votes.rules.decisions import BallotOutcome
+from association.governance.votes.services.elections import end_unrenewed_terms
 from association.meetings.schedule import make_datetime_range
 from association.people.models import User
 from cms.core.errors import BusinessRuleError
@@ -274,6 +275,7 @@ def _close(meeting: Meeting, action: str, user: User | None, at: datetime, **val
     close_presences(meeting, at)
     Proxy.objects.filter(giver__meeting=meeting).exclude(instruction="").update(instruction="")
     approve_voted_minutes(meeting, user)
+    end_unrenewed_terms(meeting, user)
     return change_state(
         meeting, MeetingAction.CLOSE, action, user=user, closed_at=at, current_item=None, **values
     )

@@ -8,13 +8,13 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from association.governance.bodies.rules.seats import EXPIRING_WITHIN, get_term_end
+from association.governance.bodies.rules.seats import EXPIRING_WITHIN, TermEnd
 from association.governance.bodies.services.mandates import mandates
 from association.governance.bodies.services.seat_notifications import notify_on_mandate_change
 from association.governance.bodies.signatories import SIGNING_BODY_KINDS
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
-from association.governance.models import Candidate, Mandate, Resolution, Seat
+from association.governance.models import Ballot, Body, Candidate, Mandate, Meeting, Resolution, Seat
 from association.governance.votes.posts import group_by_post
 from association.governance.votes.rules.seat_allocation import ElectionMethod
 from association.meetings.schedule import format_long_date
@@ -32,13 +32,13 @@ def proclaim(
 
     A re-elected holder keeps their seat, and the other winners take the remaining seats in order. When one
     list wins all the seats, its order decides: its first candidate gets the first seat. Outgoing holders are
-    notified by e-mail, and their deputies leave with them: their terms end with the proclamation. Seats for
-    which nobody was elected are unchanged, unless their holder moves to another seat. Somebody elected to an
+    notified by e-mail, and their deputies leave with them: their terms end with the proclamation. So do the
+    terms that this election was to renew, on the seats for which nobody was elected. Somebody elected to an
     office leaves the seat of the one that they held, on the board or on the executive board.
 
     Args:
-        term_ends: By candidate ID, the exclusive end of the term, or None for no limit. It defaults to
-            `get_default_term_ends()`.
+        term_ends: By candidate ID, the exclusive end of a term that ends on a fixed date. The other terms are
+            those of `get_default_terms()`.
 
     Raises:
         BusinessRuleError: A ballot is in progress, the election is over, nobody is elected, a term ends
@@ -52,12 +52,14 @@ def proclaim(
     if not elected:
         raise BusinessRuleError("Personne n’est élu : il n’y a rien à proclamer.")
     day = meeting.day
-    ends = {**get_default_term_ends(election), **(term_ends or {})}
-    if any(end_on and end_on <= day for end_on in ends.values()):
+    fixed_ends = {pk: TermEnd(end_on) for pk, end_on in (term_ends or {}).items() if end_on}
+    ends = get_default_terms(election) | fixed_ends
+    if any(end.end_on and end.end_on <= day for end in ends.values()):
         raise BusinessRuleError("Un mandat ne peut pas se terminer avant le jour de l’élection.")
     decision = f"{meeting.body}, {format_long_date(meeting.starts_at)}"[:200]
     with notify_on_mandate_change(*election.seats.all()):
         new_mandates = _create_mandates(election, day, ends, decision, user)
+        _end_outgoing_terms(election, day, user)
     election.state = Resolution.State.PROCLAIMED
     election.decided_at = timezone.now()
     election.save(update_fields=["state", "decided_at", "updated_at"])
@@ -67,23 +69,73 @@ def proclaim(
     return new_mandates
 
 
-def get_default_term_ends(resolution: Resolution) -> dict[int, date | None]:
-    """Return, by candidate ID, the exclusive end of each winner's term, or None if it has no limit.
+def get_default_terms(resolution: Resolution) -> dict[int, TermEnd]:
+    """Return the end of each winner's term, by candidate ID.
 
-    Whoever replaces a holder who was not yet due for renewal finishes that term. The others get a full one.
+    A term ends at the election that renews it. Whoever succeeds a holder who was not yet due for renewal
+    finishes that term, unless the whole body is elected anew.
     """
-    day = resolution.item.meeting.day
-    ends = {}
-    unfinished = Mandate.objects.active(day).filter(kind=Kind.HOLDER, end_on__gt=day + EXPIRING_WITHIN)
-    for candidate, seat in _assign_seats(resolution, day):
-        replaced = unfinished.filter(seat=seat).exclude(person=candidate.person_id).first()
-        end_on = replaced.end_on if replaced else get_term_end(day, seat.body.term_years)
-        ends[candidate.pk] = min(filter(None, (end_on, seat.end_on)), default=None)
-    return ends
+    meeting = resolution.item.meeting
+    return {
+        candidate.pk: _get_term_end(candidate, seat, meeting)
+        for candidate, seat in _assign_seats(resolution, meeting.day)
+    }
+
+
+def get_default_term_ends(resolution: Resolution) -> dict[int, date | None]:
+    """Return, by candidate ID, the exclusive end of each winner's term, or None if it is not a date."""
+    return {pk: end.end_on for pk, end in get_default_terms(resolution).items()}
+
+
+def _get_term_end(candidate: Candidate, seat: Seat, meeting: Meeting) -> TermEnd:
+    day = meeting.day
+    body = seat.body
+    last = seat.mandates.filter(kind=Kind.HOLDER, start_on__lte=day).order_by("start_on").last()
+    renewal_year = body.get_renewal_year(day)
+    end_on = seat.end_on
+    if last and (last.person_id != candidate.person_id or last.origin == Mandate.Origin.CO_OPTION):
+        if last.end_on and last.end_on > day + EXPIRING_WITHIN:
+            end_on = min(last.end_on, end_on or date.max)
+        elif (last.renewal_year or 0) > day.year and not _renews_whole_body(meeting, seat):
+            renewal_year = last.renewal_year
+    return TermEnd(end_on) if end_on else TermEnd(None, renewal_year, body.is_executive)
+
+
+def _renews_whole_body(meeting: Meeting, seat: Seat) -> bool:
+    """Return whether a meeting elects all the seats of a body, apart from those that are not elective."""
+    elections = Resolution.objects.filter(item__meeting=meeting).exclude(state=Resolution.State.WITHDRAWN)
+    staying = Mandate.objects.active(meeting.day).filter(
+        seat__body=seat.body_id, origin__in=(Mandate.Origin.ELECTION, Mandate.Origin.CO_OPTION)
+    )
+    return not staying.exclude(seat__elections__in=elections).exists()
+
+
+def _end_outgoing_terms(election: Resolution, day: date, user: User | None) -> None:
+    """End the terms that an election was to renew. Any election of the executive board renews its seats."""
+    running = Mandate.objects.filter(seat__elections=election, end_on=None, start_on__lt=day)
+    is_officer = Q(seat__body__kind=Body.Kind.EXECUTIVE_BOARD, renewal_year__isnull=False)
+    for mandate in running.filter(Q(renewal_year__lte=day.year) | is_officer):
+        mandates.end(row=mandate, on=day, reason=Mandate.EndReason.ELECTION, user=user)
+
+
+def end_unrenewed_terms(meeting: Meeting, user: User | None) -> None:
+    """End the outgoing terms of the elections that elected nobody, in a locked meeting that is closing.
+
+    They go on if no election of their body was proclaimed, or if their candidates were never put to the vote.
+    """
+    elections = Resolution.objects.filter(item__meeting=meeting, kind=Resolution.Kind.ELECTION)
+    renewed_bodies = elections.filter(state=Resolution.State.PROCLAIMED).values("seats__body")
+    for election in elections.filter(
+        state=Resolution.State.PREPARED, seats__body__in=renewed_bodies
+    ).distinct():
+        was_voted = election.ballots.filter(state=Ballot.State.CLOSED).exists()
+        if was_voted or not election.candidates.filter(withdrawn=False).exists():
+            with notify_on_mandate_change(*election.seats.all()):
+                _end_outgoing_terms(election, meeting.day, user)
 
 
 def _create_mandates(
-    resolution: Resolution, day: date, ends: Mapping[int, date | None], decision: str, user: User | None
+    resolution: Resolution, day: date, ends: Mapping[int, TermEnd], decision: str, user: User | None
 ) -> list[Mandate]:
     new_mandates = []
     for candidate, seat in _assign_seats(resolution, day):
@@ -93,8 +145,9 @@ def _create_mandates(
         # What remains began earlier in the same day, and leaves no term to keep.
         mandates.end_all(on=day, pk__in=leaving.values("pk"), user=user)
         candidate.elected_to = seat.full_name
-        candidate.term_end_on = ends[candidate.pk]
-        candidate.save(update_fields=["elected_to", "term_end_on"])
+        candidate.term_end_on = ends[candidate.pk].end_on
+        candidate.term_renewal_year = ends[candidate.pk].renewal_year
+        candidate.save(update_fields=["elected_to", "term_end_on", "term_renewal_year"])
         appointees = [(Kind.HOLDER, candidate.person), (Kind.DEPUTY, candidate.deputy)]
         new_mandates += [
             mandates.designate(
@@ -103,6 +156,7 @@ def _create_mandates(
                 kind=kind,
                 start_on=day,
                 end_on=candidate.term_end_on,
+                renewal_year=candidate.term_renewal_year,
                 organisation=candidate.organisation,
                 origin=Mandate.Origin.ELECTION,
                 decision=decision,
@@ -133,6 +187,7 @@ class AppointmentPreview:
         outgoing: The current holder of the seat, if that is somebody else.
         ended_mandates: The mandates that the winner leaves.
         kept_mandates: Those that the winner keeps in the same body.
+        term_end: The end of the new term, which prints as « jusqu’à l’assemblée générale de 2030 ».
     """
 
     candidate: Candidate
@@ -140,6 +195,7 @@ class AppointmentPreview:
     outgoing: Person | None
     ended_mandates: list[Mandate]
     kept_mandates: list[Mandate]
+    term_end: TermEnd
 
 
 def preview_proclamation(resolution: Resolution) -> list[AppointmentPreview]:
@@ -153,7 +209,8 @@ def preview_proclamation(resolution: Resolution) -> list[AppointmentPreview]:
         left = _get_former_mandates(resolution, candidate, seat, day)
         kept = holders.filter(person=candidate.person_id, seat__body=seat.body_id).exclude(seat=seat)
         kept = kept.exclude(pk__in=left)
-        preview.append(AppointmentPreview(candidate, seat, outgoing, list(left), list(kept)))
+        term_end = _get_term_end(candidate, seat, resolution.item.meeting)
+        preview.append(AppointmentPreview(candidate, seat, outgoing, list(left), list(kept), term_end))
     return preview
 
 
