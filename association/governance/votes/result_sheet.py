@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Prefetch, Sum, prefetch_related_objects
 
+from association.governance.bodies.rules.articles import format_article
 from association.governance.meetings.convocation_document import format_participant
 from association.governance.meetings.models.participants import Participant
 from association.governance.votes.choices import get_remaining_options
@@ -116,11 +117,11 @@ def _serialize_rule(rule_set: RuleSet, resolution: Resolution) -> dict:
     """Return the majority rule for a text. For an election, the majority is added with the outcome."""
     data = {"version": rule_set.version}
     if resolution.is_election:
-        return data | {"article": rule_set.election_article}
+        return data | {"article": format_article(rule_set.election_article)}
     rule = rule_set.decision_rules.get(regime=resolution.item.regime)
     majority = rule.majority_rule
     return data | {
-        "article": rule.majority_article,
+        "article": format_article(rule.majority_article),
         "words": str(majority),
         "numerator": majority.share.numerator,
         "denominator": majority.share.denominator,

@@ -25,10 +25,11 @@ from association.membership.models import Membership
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.people.models import Affiliation
+from cms.backoffice.bars import BarPart, SummaryBar
 from cms.backoffice.display import EuroColumn
 from cms.backoffice.filters import AS_OF_DATE_PARAM, get_as_of_date
 from cms.backoffice.views.bulk import SELECTION_PARAM
-from cms.backoffice.views.listing import BarPart, RecordIndexView, SummaryBar
+from cms.backoffice.views.listing import RecordIndexView
 from cms.core.french import format_count, round_to_cents
 
 if TYPE_CHECKING:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
@@ -23,6 +22,7 @@ from wagtail.admin.widgets.button import Button, HeaderButton
 from wagtail.coreutils import multigetattr
 
 from cms.backoffice.alphabetical_order import order_alphabetically
+from cms.backoffice.bars import SummaryBar
 from cms.backoffice.filters import (
     AS_OF_DATE_PARAM,
     get_filter_errors,
@@ -42,45 +42,6 @@ MAX_FILTER_BUTTONS = 6
 PK_PLACEHOLDER = "999999999"
 #: The parameters of a list that are not filters, besides the page number.
 DISPLAY_PARAMS = ("ordering", "columns", "export", "shown", SELECTION_PARAM, "_w_filter_fragment")
-
-
-@dataclass(frozen=True)
-class BarPart:
-    """A part of the bar above a list. It links to its own records.
-
-    Attributes:
-        figure: The count or the amount, as it is shown.
-        weight: Its width, relative to the other parts.
-        tone: A `Tone`, if the part is a status. Other parts take the shades of the network's colour.
-        is_current: Whether the list is filtered on this part.
-    """
-
-    label: str
-    figure: str
-    weight: int
-    url: str
-    tone: str = ""
-    is_current: bool = False
-
-
-@dataclass(frozen=True)
-class SummaryBar:
-    """A whole and its parts, shown above a list."""
-
-    title: str
-    parts: list[BarPart]
-
-    @property
-    def segments(self) -> list[tuple[BarPart, str, str]]:
-        """Each part with its start and its width, as SVG percentages. The CSP forbids inline styles."""
-        total = sum(part.weight for part in self.parts) or 1
-        segments = []
-        start = 0.0
-        for part in self.parts:
-            width = part.weight / total
-            segments.append((part, f"{start:.2%}", f"{width:.2%}"))
-            start += width
-        return segments
 
 
 class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]

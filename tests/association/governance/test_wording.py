@@ -3,6 +3,7 @@
 import pytest
 
 from association.governance.bodies.rules.shares import RequiredFraction
+from association.governance.bodies.rules.wording import format_article_reference
 from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember
 from association.governance.meetings.rules.quorum import QuorumRule, compute_quorum, explain_quorum
 from association.governance.votes.rules.amendments import describe_changes
@@ -28,3 +29,17 @@ def test_quorum_tells_votes_by_correspondence_from_proxies():
 )
 def test_amendment_lists_changed_passages_unless_text_is_rewritten(after, expected):
     assert describe_changes("Un budget de 2 100 000 € est voté.", after) == expected
+
+
+@pytest.mark.parametrize(
+    ("typed", "cited"),
+    [
+        ("23", " (article 23 des statuts)"),
+        ("12 et 13", " (articles 12 et 13 des statuts)"),
+        ("4 du règlement intérieur", " (article 4 du règlement intérieur)"),
+        ("art. 12", " (art. 12)"),
+        ("", ""),
+    ],
+)
+def test_article_number_is_cited_as_an_article(typed, cited):
+    assert format_article_reference(typed) == cited

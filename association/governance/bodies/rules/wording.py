@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, cast
 
+from association.governance.bodies.rules.articles import format_article
 from association.governance.bodies.rules.statutes import Statutes, VoteWeight
 from association.governance.votes.rules.seat_allocation import ElectionMethod
 from cms.core.french import format_count
@@ -158,7 +159,7 @@ def _describe_notice(rules: RuleSet) -> Clause:
         )
     else:
         text = "La convocation peut être envoyée jusqu’au jour de la séance."
-    return Clause("notice", text, rules.notice_article)
+    return Clause("notice", text, format_article(rules.notice_article))
 
 
 def _describe_callers(rules: RuleSet) -> Clause:
@@ -173,7 +174,7 @@ def _describe_callers(rules: RuleSet) -> Clause:
         text = f"La séance est convoquée par {_join_alternatives(callers)}."
     else:
         text = "Indiquez qui peut convoquer la séance."
-    return Clause("callers", text, rules.callers_article)
+    return Clause("callers", text, format_article(rules.callers_article))
 
 
 def _describe_patient_slot(statutes: Statutes) -> Clause:
@@ -184,15 +185,17 @@ def _describe_patient_slot(statutes: Statutes) -> Clause:
         )
     else:
         text = "Le temps de parole des associations de patients est facultatif."
-    return Clause("speaking", text, statutes.rules.speaking_article)
+    return Clause("speaking", text, format_article(statutes.rules.speaking_article))
 
 
 def _build_decision_chapter(rule: DecisionRule) -> StatutesChapter:
     first = rule.quorum_rule()
     majority = rule.majority_rule
-    clauses = [Clause("quorum", _describe_quorum(first), rule.quorum_article, rule.regime)]
+    clauses = [Clause("quorum", _describe_quorum(first), format_article(rule.quorum_article), rule.regime)]
     if first.share:
-        clauses.append(Clause("second", _describe_second_call(rule), rule.quorum_article, rule.regime))
+        clauses.append(
+            Clause("second", _describe_second_call(rule), format_article(rule.quorum_article), rule.regime)
+        )
     base_note = {
         "cast": " : les blancs et les abstentions ne comptent pas",
         "ballots": "",
@@ -200,7 +203,7 @@ def _build_decision_chapter(rule: DecisionRule) -> StatutesChapter:
         "members": " : une absence équivaut à un vote contre",
     }[majority.base]
     text = f"Une décision est adoptée avec {majority}{base_note}."
-    clauses.append(Clause("majority", text, rule.majority_article, rule.regime))
+    clauses.append(Clause("majority", text, format_article(rule.majority_article), rule.regime))
     return StatutesChapter(rule.regime, rule.get_regime_display(), tuple(clauses))
 
 
@@ -233,7 +236,7 @@ def _describe_quorum_base(rule: QuorumRule) -> str:
 
 
 def _describe_proxies(rules: RuleSet) -> tuple[Clause, ...]:
-    article = rules.proxies_article
+    article = format_article(rules.proxies_article)
     if not rules.proxy_cap:
         return (Clause("proxies", "Le vote par procuration n’est pas autorisé.", article),)
     holder = "un autre membre de son collège" if rules.proxies_same_college else "un autre membre"
@@ -265,7 +268,7 @@ def _describe_vote_weights(statutes: Statutes) -> Clause:
         text += (
             f" Exceptions par type d’organisation, {_format_weight_groups(statutes.type_weights, voter_noun)}"
         )
-    return Clause("voices", text, statutes.rules.weights_article)
+    return Clause("voices", text, format_article(statutes.rules.weights_article))
 
 
 def _format_weight_groups(weights: Sequence[VoteWeight], voter_noun: str) -> str:
@@ -290,7 +293,7 @@ def _describe_casting_vote(rules: RuleSet) -> Clause:
         text = "En cas d’égalité des voix, celle de la présidence est prépondérante."
     else:
         text = "En cas d’égalité des voix, la décision n’est pas adoptée."
-    return Clause("casting", text, rules.casting_article)
+    return Clause("casting", text, format_article(rules.casting_article))
 
 
 def _describe_secret_ballot(rules: RuleSet) -> Clause:
@@ -304,7 +307,7 @@ def _describe_secret_ballot(rules: RuleSet) -> Clause:
         text = f"Les élections ont lieu au scrutin secret. Les autres votes ont lieu {method}."
     else:
         text = f"Les votes ont lieu {method}."
-    return Clause("secret", text, rules.secret_article)
+    return Clause("secret", text, format_article(rules.secret_article))
 
 
 def _describe_election(rules: RuleSet) -> Clause:
@@ -322,7 +325,7 @@ def _describe_election(rules: RuleSet) -> Clause:
             text = f"L’instance élit {ElectionMethod.WINNER.label}. {text}"
     voters = "le collège de leur siège" if rules.college_elects_officers else "toute l’instance"
     text += f" Les membres du bureau sont élus par {voters}."
-    return Clause("election", text, rules.election_article)
+    return Clause("election", text, format_article(rules.election_article))
 
 
 def _describe_withdrawal(rules: RuleSet) -> Clause:
@@ -331,7 +334,7 @@ def _describe_withdrawal(rules: RuleSet) -> Clause:
         f"Un membre ayant un lien d’intérêts avec un point se retire et ne vote pas ; il {counts} dans le "
         "quorum de ce point."
     )
-    return Clause("withdrawal", text, rules.withdrawal_article)
+    return Clause("withdrawal", text, format_article(rules.withdrawal_article))
 
 
 def _describe_remote_attendance(rules: RuleSet) -> Clause:
@@ -347,7 +350,7 @@ def _describe_remote_attendance(rules: RuleSet) -> Clause:
         (False, True): ("La participation a lieu sur place. Le vote électronique à distance est autorisé."),
         (False, False): "La participation et le vote ont lieu sur place uniquement.",
     }[rules.remote_attendance, rules.remote_voting]
-    return Clause("remote", text, rules.remote_article)
+    return Clause("remote", text, format_article(rules.remote_article))
 
 
 def _describe_advance_voting(rules: RuleSet) -> Clause:
@@ -355,12 +358,12 @@ def _describe_advance_voting(rules: RuleSet) -> Clause:
         text = "Le vote par correspondance avant la séance est autorisé, sauf pour les élections."
     else:
         text = "Le vote par correspondance avant la séance n’est pas autorisé."
-    return Clause("advance", text, rules.advance_article)
+    return Clause("advance", text, format_article(rules.advance_article))
 
 
 def format_article_reference(article: str) -> str:
-    """Return « (art. 12) » with a leading space, or an empty string if there is no article."""
-    return f" ({article})" if article else ""
+    """Return « (article 12 des statuts) » with a leading space, or "" if there is no article."""
+    return f" ({format_article(article)})" if article else ""
 
 
 def _format_days(number: int) -> str:

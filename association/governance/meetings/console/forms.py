@@ -13,6 +13,7 @@ from django.template.response import TemplateResponse
 from django.utils.dateparse import parse_time
 from django.utils.functional import cached_property
 
+from association.governance.bodies.rules.articles import format_article
 from association.governance.meetings.console.actions import ConsoleActionView
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.console.pages import BaseConsolePageView
@@ -108,7 +109,7 @@ class RecordProxyView(ConsoleFormView):
             "away": [line for line in holders if not line.presence],
             "blank": rules.takes_blank_proxies,
             "can_give_proxy": bool(holders) or rules.takes_blank_proxies,
-            "article": rules.proxies_article,
+            "article": format_article(rules.proxies_article),
         }
 
     def perform(self) -> str:

@@ -70,6 +70,9 @@ class Meeting(BaseMeeting):
     convocation_note = models.TextField(
         "message d’accompagnement", max_length=1000, blank=True, editable=False
     )
+    #: The name and the office under the letter of convocation, as it was sent.
+    signer_name = models.CharField("signataire de la convocation", max_length=150, blank=True, editable=False)
+    signer_office = models.CharField("qualité du signataire", max_length=100, blank=True, editable=False)
     #: Why the convocation was sent with less notice than the statutes ask for. The minutes print it.
     short_notice_reason = models.CharField("motif de l’urgence", max_length=300, blank=True, editable=False)
     #: How the members were convened, if Maillage sent nothing. It follows « envoyée le… » in the minutes.

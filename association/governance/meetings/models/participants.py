@@ -47,6 +47,7 @@ class Participant(models.Model):
     #: Why a voting member has lost its vote (unpaid dues, for example), as displayed to that member.
     no_vote_reason = models.CharField("ne vote pas", max_length=300, blank=True)
     invited_at = models.DateTimeField("convoqué le", null=True, blank=True, editable=False)
+    reminded_on = models.DateField("relancé le", null=True, blank=True, editable=False)
     #: When it was taken off the roll. It then has no vote, and its written votes are kept but not counted.
     removed_at = models.DateTimeField("retiré de la liste le", null=True, blank=True, editable=False)
 

@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass, field
 
+from association.governance.bodies.rules.articles import format_article
 from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.meetings.rules.proxies import (
     GivenProxy,
@@ -233,5 +234,5 @@ def _describe_requirement(result: Quorum, rule: QuorumRule) -> str:
     per_college = f", et {rule} de chaque collège" if rule.per_college else ""
     missing = "" if count.reached else f", il en manque {count.missing}"
     share = f"au moins {rule} de {count.entitled}{per_college}"
-    article = f", {rule.article}" if rule.article else ""
+    article = f", {format_article(rule.article)}" if rule.article else ""
     return f"{call}il en faut {count.required} ({share}{article}){missing}"

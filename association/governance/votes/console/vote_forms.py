@@ -4,6 +4,7 @@ from django import forms
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from association.governance.bodies.rules.articles import format_article
 from association.governance.meetings.console.forms import ConsoleFormView
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
@@ -179,7 +180,7 @@ class OpenBallotView(ConsoleFormView):
             "candidate_chair": get_chair_if_candidate(self.subject),
             "must_be_secret": must_be_secret,
             "assessors": get_other_eligible_assessors(self.meeting, besides=self.request.user),
-            "article": rules.secret_article,
+            "article": format_article(rules.secret_article),
             "remote_voting": rules.remote_voting,
             "can_vote_by_name": rules.remote_voting or not is_remote_election,
             "chosen": self.request.POST.get("comment") or (secret_way if must_be_secret else "mains"),

@@ -22,12 +22,13 @@ from association.membership.models import College, Due, DuesRate
 from association.organisations.backoffice.filters import get_used_departments
 from association.organisations.models import Organisation
 from cms.backoffice import detail_buttons
+from cms.backoffice.bars import BarPart, SummaryBar
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, Tone, link_to_record, tone_by
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import Notice, RecordInspectView, build_action_button
-from cms.backoffice.views.listing import BarPart, RecordIndexView, SummaryBar
+from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import ZERO_EUROS, euros, format_list, round_to_cents
