@@ -44,8 +44,11 @@ def remove_from_upcoming_meetings(rows: QuerySet[Participant], subject: Subject)
     upcoming.update(person=None)
 
 
+DELEGATE_TEXTS = ("delegate_name", "delegate_function", "delegate_email")
+
+
 def get_subject_answers(subject: Subject) -> QuerySet[Answer]:
-    """Return the answers for a member the person represents, naming them as deputy, or sent by them."""
+    """Return the answers for a member the person represents, sent by them, or announcing them."""
     person = subject.person_id or 0
     from_own_account = Q(answered_by=subject.user_id or 0, via=Answer.Via.SPACE)
     named = Q(participant__person=person)
@@ -53,7 +56,10 @@ def get_subject_answers(subject: Subject) -> QuerySet[Answer]:
         subject.is_self_service
     ):  # Until the meeting is closed, a participant row may still name a replaced representative.
         named &= Q(participant__meeting__closed_at__isnull=False)
-    return Answer.objects.filter(named | Q(deputy=person) | from_own_account)
+    as_delegate = Mentions(subject).rows(Answer.objects.all(), *DELEGATE_TEXTS)
+    return Answer.objects.filter(
+        named | Q(deputy=person) | from_own_account | Q(pk__in=as_delegate.values("pk"))
+    )
 
 
 def get_represented_name(participant: Participant) -> str:
@@ -125,16 +131,20 @@ declare_table(
 )
 declare_table(
     "governance.Answer",
-    "Réponses à une convocation, par la personne ou qui la désignent comme suppléante",
+    "Réponses à une convocation, par la personne ou qui la désignent comme suppléante ou déléguée",
     purpose=PROCESSING_PURPOSE,
     retention="Cinq ans après la séance : délai de contestation d’une délibération",
     erasure=Erasure.ANONYMISE,
     person=("participant__person", "deputy"),
+    texts=DELEGATE_TEXTS,
     rows=get_subject_answers,
     export_columns={
         "Séance": "participant__meeting",
         "Au nom de": lambda row: get_represented_name(row.participant),
         "Réponse": "kind",
+        "Délégué": "delegate_name",
+        "Fonction du délégué": "delegate_function",
+        "Adresse e-mail du délégué": "delegate_email",
         "Date": "answered_at",
         "Par": "via",
     },
@@ -163,8 +173,11 @@ declare_table(
     "Présences aux séances, avec les heures",
     **ARCHIVE_RETENTION_POLICY,
     person=("person",),
+    texts=("delegate_name", "delegate_function"),
     export_columns={
         "Séance": "participant__meeting",
+        "Délégué": "delegate_name",
+        "Fonction du délégué": "delegate_function",
         "Au nom de": lambda row: get_represented_name(row.participant),
         "Arrivée": "arrived_at",
         "Départ": "left_at",

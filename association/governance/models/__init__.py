@@ -24,6 +24,7 @@ from association.governance.meetings.models.participants import (
     EX_OFFICIO,
     GUESTS,
     Answer,
+    Delegate,
     Participant,
     Presence,
     Proxy,

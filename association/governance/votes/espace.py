@@ -81,7 +81,7 @@ def get_participants_represented_now(user: User) -> QuerySet[Participant]:
     represents = Representative.objects.filter(user_term, organisation=OuterRef("organisation"))
     holds = Mandate.objects.filter(user_term, seat=OuterRef("seat"))
     by_name = Q(presences__person__user=user)
-    by_right = Q(presences__person=None, person__user=user)
+    by_right = Q(presences__person=None, presences__delegate_name="", person__user=user)
     arrived = {"presences__arrived_at__isnull": False, "presences__left_at": None}
     present = Participant.objects.filter(by_name | by_right, meeting__state="open", **arrived)
     return present.filter(Q(is_guest=True) | Exists(represents) | Exists(holds)).distinct()

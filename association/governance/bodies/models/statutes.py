@@ -67,6 +67,11 @@ class RuleSet(models.Model):
     blank_proxies = models.CharField(
         "pouvoirs en blanc", max_length=10, choices=BlankProxies, default=BlankProxies.FEWEST
     )
+    allows_delegates = models.BooleanField(
+        "un membre peut envoyer un délégué",
+        default=True,
+        help_text="Une personne de son choix, nommée pour une seule séance, qui vote en son nom.",
+    )
     proxies_article = make_article_field(" des pouvoirs")
 
     casting_vote = models.BooleanField("voix prépondérante de la présidence", default=True)
@@ -163,6 +168,11 @@ class RuleSet(models.Model):
     @property
     def takes_blank_proxies(self) -> bool:
         return self.blank_proxies != self.BlankProxies.REFUSED
+
+    @property
+    def takes_delegates(self) -> bool:
+        """Whether a member may send a delegate. A seat is personal, so only an assembly takes them."""
+        return self.allows_delegates and self.body.is_assembly
 
     @property
     def callers(self) -> RequiredFraction | None:

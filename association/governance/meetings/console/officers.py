@@ -38,5 +38,7 @@ class MeetingOfficersView(ConsoleFormView):
     def presence(self, presence_id: str | None) -> Presence:
         rows = Presence.objects.filter(participant__meeting=self.meeting).select_related("person")
         return get_submitted_record(
-            rows.exclude(person=None), presence_id, "Choisissez parmi les personnes présentes."
+            rows.exclude(person=None, delegate_name=""),
+            presence_id,
+            "Choisissez parmi les personnes présentes.",
         )

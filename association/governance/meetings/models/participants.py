@@ -1,5 +1,7 @@
 """Participants of a meeting: who is convened, their answers, proxies and attendance."""
 
+from dataclasses import dataclass
+
 from django.db import models
 from django.db.models import F, Q
 
@@ -10,11 +12,28 @@ from association.governance.querysets import AnswerQuerySet, ParticipantQuerySet
 from association.membership.models import College
 from association.organisations.models import Organisation
 from association.people.models import Person
+from association.records.names import normalize_for_search
 from cms.core.account_field import account_field
 
 #: Headings for the participants who belong to no college, in lists grouped by college.
 EX_OFFICIO = "Sièges de droit"
 GUESTS = "Invités, sans droit de vote"
+
+
+@dataclass(frozen=True)
+class Delegate:
+    """Somebody who attends one meeting for a member, and who has no record in the address book."""
+
+    name: str
+    function: str = ""
+    email: str = ""
+
+    def __str__(self) -> str:
+        return f"{self.name} ({self.function})" if self.function else self.name
+
+    def is_named(self, name: str) -> bool:
+        """Return whether this is the delegate's name, whatever its case and accents."""
+        return normalize_for_search(name) == normalize_for_search(self.name)
 
 
 class Participant(models.Model):
@@ -107,6 +126,7 @@ class Answer(models.Model):
         PRESENT = "present", "Je viens"
         REMOTE = "remote", "Je participe à distance"
         DEPUTY = "deputy", "Mon suppléant vient"
+        DELEGATE = "delegate", "Quelqu’un d’autre vient"
         PROXY = "proxy", "Je donne pouvoir"
         ABSENT = "absent", "Je ne viens pas"
         VOTED = "voted", "J’ai voté"
@@ -129,6 +149,9 @@ class Answer(models.Model):
         related_name="answers_as_deputy",
         verbose_name="suppléant",
     )
+    delegate_name = models.CharField("nom du délégué", max_length=100, blank=True)
+    delegate_function = models.CharField("fonction du délégué", max_length=100, blank=True)
+    delegate_email = models.EmailField("adresse e-mail du délégué", blank=True)
     via = models.CharField("origine", max_length=6, choices=Via)
     answered_by = account_field(verbose_name=None)
     answered_at = models.DateTimeField("répondu le", auto_now_add=True)
@@ -142,6 +165,12 @@ class Answer(models.Model):
 
     def __str__(self) -> str:
         return f"{self.participant} : {self.get_kind_display()}"
+
+    @property
+    def delegate(self) -> Delegate | None:
+        if self.kind != self.Kind.DELEGATE:
+            return None
+        return Delegate(self.delegate_name, self.delegate_function, self.delegate_email)
 
 
 class Proxy(models.Model):
@@ -203,7 +232,15 @@ class Proxy(models.Model):
 
 
 class Presence(models.Model):
-    """A period during which a person attends a meeting for a participant."""
+    """A period during which a person attends a meeting for a participant.
+
+    A delegate has a `delegate_name` and no `person`.
+    """
+
+    class Capacity(models.TextChoices):
+        HOLDER = "holder", "titulaire"
+        DEPUTY = "deputy", "suppléant"
+        DELEGATE = "delegate", "délégué"
 
     participant = models.ForeignKey(
         Participant, models.CASCADE, related_name="presences", verbose_name="membre convoqué"
@@ -216,6 +253,8 @@ class Presence(models.Model):
         related_name="meeting_presences",
         verbose_name="représentant",
     )
+    delegate_name = models.CharField("nom du délégué", max_length=100, blank=True)
+    delegate_function = models.CharField("fonction du délégué", max_length=100, blank=True)
     remote = models.BooleanField("à distance", default=False)
     arrived_at = models.DateTimeField("arrivée")
     left_at = models.DateTimeField("départ", null=True, blank=True)
@@ -243,6 +282,37 @@ class Presence(models.Model):
 
     def __str__(self) -> str:
         return str(self.participant)
+
+    @property
+    def delegate(self) -> Delegate | None:
+        return Delegate(self.delegate_name, self.delegate_function) if self.delegate_name else None
+
+    @property
+    def attendee_name(self) -> str:
+        """The name of who sits, on file or not. It is empty if the presence names nobody."""
+        return self.person.formal_name if self.person else self.delegate_name
+
+    @property
+    def capacity(self) -> Capacity:
+        """Whether the attendee is the person convened, a standing deputy, or a delegate for this meeting."""
+        if self.delegate_name:
+            return self.Capacity.DELEGATE
+        if self.person_id in (None, self.participant.person_id):
+            return self.Capacity.HOLDER
+        return self.Capacity.DEPUTY
+
+    @property
+    def attendee_key(self) -> tuple[int | str, ...]:
+        """A value that the presences of one attendee share.
+
+        Two delegates of one name are the same only if the same representative sends them, so that a member
+        cannot take another's vote by naming a namesake.
+        """
+        if self.person_id:
+            return ("person", self.person_id)
+        if self.delegate_name and self.participant.person_id:
+            return ("delegate", normalize_for_search(self.delegate_name), self.participant.person_id)
+        return ("participant", self.participant_id)
 
 
 class QuorumRecord(models.Model):

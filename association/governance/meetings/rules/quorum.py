@@ -21,7 +21,7 @@ from association.governance.meetings.rules.proxies import (
 from cms.core.french import format_count, format_list
 
 #: The kinds of answer which mean that somebody will attend.
-ATTENDING_ANSWERS = frozenset({"present", "remote", "deputy"})
+ATTENDING_ANSWERS = frozenset({"present", "remote", "deputy", "delegate"})
 
 
 @dataclass(frozen=True)

@@ -125,7 +125,7 @@ def withdraw_deputy(
 
 def get_allowed_answers(meeting: Meeting) -> list[Answer.Kind]:
     """Return the kinds of answer that the mode (on site, remote) and the rules of a meeting allow."""
-    excluded = {Kind.VOTED}
+    excluded = {Kind.VOTED, Kind.DELEGATE}
     if meeting.mode == Meeting.Mode.ON_SITE or not meeting.rule_set.remote_attendance:
         excluded.add(Kind.REMOTE)
     if meeting.mode == Meeting.Mode.REMOTE:

@@ -33,31 +33,31 @@ def get_officer_candidates(meeting: Meeting, presences: Iterable[Presence] | Non
     for the one that votes.
 
     Args:
-        presences: Defaults to the current presences of named people.
+        presences: Defaults to the current presences of named people and of delegates.
     """
     if presences is None:
         presences = Presence.objects.filter(participant__meeting=meeting, left_at=None)
-        presences = presences.exclude(person=None).select_related("person", "participant")
+        presences = presences.exclude(person=None, delegate_name="").select_related("person", "participant")
     offices = get_offices(meeting.body, meeting.day)
     people = {
-        _get_attendee(presence): presence
+        presence.attendee_key: presence
         for presence in sorted(presences, key=lambda presence: presence.participant.has_vote)
     }
-    for person, presence in people.items():
-        presence.office = offices.get(person, "")
+    for presence in people.values():
+        presence.office = offices.get(presence.person, "") if presence.person else ""
     ranks = {person: rank for rank, person in enumerate(offices)}
-    return sorted(
-        people.values(),
-        key=lambda presence: (
-            ranks.get(_get_attendee(presence), len(ranks)),
-            _get_attendee(presence).last_name,
-            _get_attendee(presence).first_name,
-        ),
-    )
+
+    def get_order(presence: Presence) -> tuple[int, str, str]:
+        person = presence.person
+        if person is None:
+            return len(ranks) + 1, presence.delegate_name, ""
+        return ranks.get(person, len(ranks)), person.last_name, person.first_name
+
+    return sorted(people.values(), key=get_order)
 
 
 def _get_attendee(presence: Presence) -> Person:
-    """Return the person of a presence that can be an officer's: such a presence always names one."""
+    """Return the person of a presence that can be a chair's: such a presence always names one."""
     return cast(Person, presence.person)
 
 
@@ -152,7 +152,7 @@ def appoint_officers(
         secretary: None appoints the user, who is not on the roll.
 
     Raises:
-        BusinessRuleError: One of the chosen people has left.
+        BusinessRuleError: One of the chosen people has left, or a delegate would chair or take the minutes.
     """
     meeting = lock_meeting(meeting, MeetingAction.RUN)
     requested = [(Role.CHAIR, chair), *((Role.ASSESSOR, attendee) for attendee in assessors)]
@@ -162,10 +162,15 @@ def appoint_officers(
     present = {row.pk: row for row in presences}
     if departed := [attendee for _, attendee in requested if attendee.pk not in present]:
         raise BusinessRuleError(
-            f"{departed[0].person} n’est plus dans la salle : choisissez une personne présente."
+            f"{departed[0].attendee_name} n’est plus dans la salle : choisissez une personne présente."
+        )
+    if chair.delegate_name or (secretary and secretary.delegate_name):
+        raise BusinessRuleError(
+            "Un délégué peut être assesseur. Pour la présidence et le secrétariat de séance, choisissez une "
+            "autre personne."
         )
     wanted: set[tuple[str, int | None, str]] = {
-        (role, attendee.pk, _get_attendee(present[attendee.pk]).formal_name) for role, attendee in requested
+        (role, attendee.pk, present[attendee.pk].attendee_name) for role, attendee in requested
     }
     if secretary is None and user is not None:
         wanted.add((Role.SECRETARY, None, str(user)))
