@@ -6,7 +6,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('governance', '0016_answer_from_calendar'),
+        ('governance', '0018_convocation_signer_and_reminders'),
     ]
 
     operations = [
