@@ -107,7 +107,7 @@ def set_up_election(page, meeting):
     page.goto(meeting_action_url(meeting, "election"))
     page.get_by_label("Siège 1").check()
     page.get_by_label("Siège 2").check()
-    page.get_by_role("button", name="Préparer une élection").click()
+    page.get_by_role("button", name="Préparer l’élection").click()
     expect(page.get_by_text("Aucune candidature pour le moment")).to_be_visible()
     detail_url = page.url
     page.get_by_role("link", name="Ajouter un candidat").click()

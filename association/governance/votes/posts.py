@@ -70,18 +70,41 @@ def get_voting_college(seats: Sequence[Seat], voters: str, rule_set: RuleSet) ->
     return colleges.pop()
 
 
+def get_post_title(seat: Seat) -> str:
+    """Return the name of an officer's post, without any seat number, or "" for an ordinary seat."""
+    if not seat.is_officer_seat:
+        return ""
+    label = seat.label.rstrip("0123456789 ")
+    if label in ("", "Siège"):
+        return seat.get_office_display() or "Membre du bureau"
+    return seat.add_office(label)
+
+
+def get_post_key(seat: Seat) -> tuple[str, str, int | None]:
+    """Return what the seats of one post have in common."""
+    return get_post_title(seat), seat.office, seat.college_id
+
+
+def name_college_post(college: College | None) -> str:
+    return f"Collège « {college} »" if college else "Sièges sans collège"
+
+
 def group_seats(seats: Iterable[Seat]) -> list[ElectedPost]:
     """Group seats by who may hold them and, for officers, by office and unnumbered label."""
-    seats = sorted(seats, key=lambda seat: (seat.order, seat.pk))
-    groups = {}
-    for seat in seats:
-        title = seat.add_office(seat.label.rstrip("0123456789 ")) if seat.is_officer_seat else ""
-        groups.setdefault((title, seat.office, seat.college), []).append(seat)
+    groups: dict[tuple[str, str, int | None], list[Seat]] = {}
+    for seat in sorted(seats, key=lambda seat: (seat.order, seat.pk)):
+        groups.setdefault(get_post_key(seat), []).append(seat)
     titles = Counter(title for title, _, _ in groups)
     posts = []
-    for (title, _, college), group in groups.items():
-        suffix = f" du collège « {college} »" if college and titles[title] > 1 else ""
-        posts.append(ElectedPost(f"{title or 'Siège'}{suffix}", tuple(group)))
+    for (title, _, _), group in groups.items():
+        college = group[0].college
+        if not title:
+            name = name_college_post(college)
+        elif college and titles[title] > 1:
+            name = f"{title} du collège « {college} »"
+        else:
+            name = title
+        posts.append(ElectedPost(name, tuple(group)))
     return posts
 
 

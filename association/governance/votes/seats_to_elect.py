@@ -1,10 +1,10 @@
-"""The seats that a meeting may put to an election, grouped by college, those to fill first."""
+"""The seats that are due for an election at a meeting."""
 
 from datetime import date
 
 from association.governance.bodies.rules.seats import EXPIRING_WITHIN
 from association.governance.bodies.seat_status import SeatState, get_seat_states
-from association.governance.models import Body, Mandate, Meeting, Resolution, Seat
+from association.governance.models import Body, Mandate, Meeting, Seat
 
 #: For each kind of body, the other bodies whose seats it usually elects, besides its own.
 BODIES_ELECTED_BY = {
@@ -13,23 +13,6 @@ BODIES_ELECTED_BY = {
 }
 #: Mandates with these origins do not come from an election.
 UNELECTED_ORIGINS = (Mandate.Origin.DESIGNATION, Mandate.Origin.EX_OFFICIO)
-
-
-def get_seats_to_elect(meeting: Meeting, *, everything: bool = False) -> list[tuple[str, list[SeatState]]]:
-    """Return the seats not yet put to an election in this meeting, with their status that day, by heading.
-
-    Args:
-        everything: Also include the seats that the meeting's body does not usually elect.
-    """
-    voted_on = Resolution.objects.filter(item__meeting=meeting).exclude(state=Resolution.State.WITHDRAWN)
-    seats = Seat.objects.exclude(elections__in=voted_on).filter(body__in_use=True)
-    seats = seats.order_by("body__order", "college__order", "order", "pk")
-    statuses = get_seat_states(seats, on=meeting.day)
-    groups = {}
-    for status in sorted(statuses, key=lambda status: not status.needs_attention):
-        if everything or _is_usually_elected_by(meeting.body, status.seat):
-            groups.setdefault(_get_heading(status), []).append(status)
-    return list(groups.items())
 
 
 def get_seats_due(meeting: Meeting) -> list[SeatState]:
@@ -44,7 +27,9 @@ def get_seats_due(meeting: Meeting) -> list[SeatState]:
     )
     states = get_seat_states(seats.order_by("body__order", "college__order", "order", "pk"), on=day)
     due = [
-        state for state in states if _is_usually_elected_by(meeting.body, state.seat) and _is_due(state, day)
+        state
+        for state in states
+        if _is_usually_elected_by(meeting.body, state.seat) and is_seat_due(state, day)
     ]
     board = Mandate.objects.due(day).filter(seat__body=meeting.body, origin=Mandate.Origin.ELECTION)
     if due and board.filter(kind=Mandate.Kind.HOLDER).exists():
@@ -52,7 +37,8 @@ def get_seats_due(meeting: Meeting) -> list[SeatState]:
     return due
 
 
-def _is_due(state: SeatState, day: date) -> bool:
+def is_seat_due(state: SeatState, day: date) -> bool:
+    """Return whether a seat is vacant on a day, or its term ends at an election held then."""
     holders = [row for row in state.seat.history if row.kind == Mandate.Kind.HOLDER]
     if any(row.start_on > day for row in holders):
         return False
@@ -67,9 +53,3 @@ def _is_usually_elected_by(body: Body, seat: Seat) -> bool:
     if seat.body_id != body.pk and seat.body.kind not in BODIES_ELECTED_BY.get(body.kind, ()):
         return False
     return not (seat.history and seat.history[0].origin in UNELECTED_ORIGINS)
-
-
-def _get_heading(place: SeatState) -> str:
-    """Return a group heading such as « CA, Hôpitaux publics : à pourvoir »."""
-    label = ", ".join(str(part) for part in (place.seat.body.short_name, place.seat.college) if part)
-    return f"{label} : {'à pourvoir' if place.needs_attention else 'pourvus'}"

@@ -6,22 +6,19 @@ from functools import partial
 import pytest
 from django.test import Client
 
-from association.governance.meetings.services import agendas, opening_and_closing
+from association.governance.meetings.services import opening_and_closing
 from association.governance.models import Body, ItemKind, Mandate
+from association.governance.votes.election_plan import ElectionPlan
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.rules.tallies import Tally
-from association.governance.votes.seats_to_elect import get_seats_to_elect
 from association.governance.votes.services import ballots, corrections, counting, elections, resolutions
 from association.membership.models import College
-from association.organisations.models import Organisation
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.governance.backoffice_helpers import meeting_action_url
 from tests.association.governance.console_helpers import console_url, get_page_text
 from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.factories import (
-    create_assembly,
     create_mandate,
     create_seat,
     end_meeting,
@@ -30,7 +27,6 @@ from tests.association.governance.factories import (
 )
 from tests.association.governance.recount import recount
 from tests.association.governance.vote_helpers import cast_member_vote, create_open_assembly
-from tests.cms.backoffice.helpers import get_html
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
@@ -250,10 +246,9 @@ def test_meeting_cannot_close_while_candidates_are_tied(resolution, meeting):
 
 def test_seats_of_withdrawn_election_are_offered_again(resolution, meeting):
     [election_seat] = resolution.seats.all()
-    assert not get_seats_to_elect(meeting)
     resolutions.withdraw(resolution=resolution)
-    [(_, [offered])] = get_seats_to_elect(meeting)
-    assert offered.seat == election_seat
+    [post] = ElectionPlan(resolution.item, election_seat.body).posts
+    assert (post.selected, post.election) == ([election_seat], None)
 
 
 def add_candidate_lists(held, **names):
@@ -341,18 +336,10 @@ def test_list_election_refuses_individual_candidates(meeting):
         ballots.open_ballot(resolution=resolution, secret=True)
 
 
-def test_lists_can_be_entered_and_are_shown_to_voters(secretary_client, meeting):
+def test_lists_are_shown_to_voters(secretary_client, meeting):
     resolution = create_election(set_list_election_rules(meeting, "winner"), seats=2)
-    add_candidate_lists(resolution, Ensemble=[1])
-    page = secretary_client.get(f"/admin/resolution/candidat/{resolution.pk}/")
-    assert 'value="Ensemble"' in page.text, "the next one is likely on the same list"
+    add_candidate_lists(resolution, Ensemble=[1, 2])
     participant = get_participant(meeting, "Hôpitaux 2")
-    data = {
-        "person": participant.person_id,
-        "organisation": participant.organisation_id,
-        "list_name": "Ensemble",
-    }
-    secretary_client.post(f"/admin/resolution/candidat/{resolution.pk}/", data)
     assert "liste « Ensemble » (Alix de Hôpitaux 1, Alix de Hôpitaux 2)" in get_page_text(
         secretary_client.get(console_url(meeting))
     )
@@ -364,35 +351,6 @@ def test_lists_can_be_entered_and_are_shown_to_voters(secretary_client, meeting)
     assert "Liste « Ensemble » Alix de Hôpitaux 1, Alix de Hôpitaux 2" in get_page_text(
         phone.get("/espace/instances/voter/")
     )
-
-
-def test_election_form_lists_vacant_seats_first_and_hides_unelected_seats(secretary_client):
-    meeting = create_assembly(per_college=1, convened=False)
-    page = get_html(secretary_client.get(meeting_action_url(meeting, "election")))
-    assert "Aucun point de l’ordre du jour n’est de nature « Élection »" in page
-    agendas.add_item(meeting=meeting, title="Renouvellement", kind="election")
-    board = Body.objects.get(kind="board")
-    college = College.objects.get(name="Hôpitaux")
-    member = Organisation.objects.get(display_name="Hôpitaux 1")
-    holder = member.representatives.get().person
-    filled, vacant, designated = (
-        create_seat(board, label, college) for label in ("Occupé", "Libre", "Désigné")
-    )
-    for held_seat in (filled, designated):
-        create_mandate(held_seat, holder, organisation=member, start_on=today())
-    Mandate.objects.filter(seat=designated).update(origin=Mandate.Origin.DESIGNATION)
-    create_seat(Body.objects.get(kind="executive"), "Trésorerie")
-    page = get_html(secretary_client.get(meeting_action_url(meeting, "election")))
-    assert page.index("CA, Hôpitaux : à pourvoir") < page.index("Libre (vacant, jamais pourvu)")
-    assert page.index("Libre (") < page.index("CA, Hôpitaux : pourvus") < page.index("Occupé (")
-    assert "Désigné (" not in page and "Trésorerie (" not in page
-    page = get_html(secretary_client.get(f"{meeting_action_url(meeting, 'election')}?tous"))
-    assert "Désigné (" in page and "Trésorerie (" in page
-    item = meeting.items.get(kind="election")
-    secretary_client.post(
-        meeting_action_url(meeting, "election"), {"item": item.pk, "seats": [vacant.pk], "voters": "statutes"}
-    )
-    assert item.resolutions.get().seats.get() == vacant
 
 
 def test_candidate_cannot_change_deputy_after_a_vote(resolution, meeting):

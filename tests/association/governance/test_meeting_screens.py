@@ -104,7 +104,7 @@ def test_each_state_offers_its_own_actions(secretary_client):
     assert get_action_labels(secretary_client, meeting) == [
         "Convoquer",
         "Ordre du jour",
-        "Préparer une élection",
+        "Préparer l’élection",
         "Faire valider l’ordre du jour",
         "Modifier la séance",
         "Tenir sans envoyer de convocation",
@@ -115,7 +115,7 @@ def test_each_state_offers_its_own_actions(secretary_client):
     assert get_action_labels(secretary_client, meeting) == [
         "Ordre du jour",
         "Relancer",
-        "Préparer une élection",
+        "Préparer l’élection",
         "Changer la date ou le lieu",
         "Ajouter un invité",
         "Remplacer un lien personnel",

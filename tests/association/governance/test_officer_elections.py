@@ -17,7 +17,6 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from tests import factories
-from tests.association.governance.backoffice_helpers import meeting_action_url
 from tests.association.governance.console_helpers import console_url, get_page_text
 from tests.association.governance.factories import (
     create_bodies,
@@ -31,7 +30,6 @@ from tests.association.governance.factories import (
     start_meeting,
 )
 from tests.association.governance.recount import recount
-from tests.cms.backoffice.helpers import get_html
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
@@ -158,8 +156,8 @@ def test_posts_with_numbered_labels_are_named_after_their_office(meeting):
     for number, office in enumerate(("secretary", "treasurer"), 1):
         Seat.objects.filter(office=office).update(label=f"Siège {number}")
     election = prepare(meeting, "Siège 1", "Siège 2")
-    assert [post.name for post in get_posts(election)] == ["Siège (secrétariat)", "Siège (trésorerie)"]
-    assert "Siège 2 (trésorerie)" in election.text
+    assert [post.name for post in get_posts(election)] == ["Secrétariat", "Trésorerie"]
+    assert election.text == "Élection : secrétariat et trésorerie (Bureau)"
 
 
 def test_office_and_ordinary_seat_of_one_college_ask_who_votes(meeting):
@@ -210,16 +208,10 @@ def test_extract_and_minutes_name_the_office_and_the_term_as_voted(meeting):
     assert term in parse_pdf(render_minutes_pdf(reload_meeting(meeting))).words
 
 
-def test_screens_ask_who_votes_and_for_which_post_and_warn_of_a_second_seat(secretary_client, meeting):
-    assert "Qui vote ?" in get_html(secretary_client.get(meeting_action_url(meeting, "election")))
-    offices = {row.label: row.pk for row in Seat.objects.exclude(office="")}
-    data = {"item": meeting.current_item_id, "seats": list(offices.values()), "voters": "statutes"}
-    page = get_html(secretary_client.post(meeting_action_url(meeting, "election"), data, follow=True))
-    assert "Tous les membres de l’instance" in page
-    election = Resolution.objects.get()
+def test_proclamation_warns_of_a_second_seat(secretary_client, meeting):
+    election = prepare(meeting, "Secrétariat", "Trésorerie")
     dumas = meeting.participants.get(person__last_name="Dumas")
-    data = {"person": dumas.person_id, "organisation": dumas.organisation_id, "seat": offices["Trésorerie"]}
-    secretary_client.post(f"/admin/resolution/candidat/{election.pk}/", data)
+    stand(election, "Dumas", "Trésorerie")
     hold_round(election, [[election.candidates.get(post_name="Trésorerie")]] * 5)
     page = get_page_text(secretary_client.get(f"{console_url(meeting, 'proclaim')}?texte={election.pk}"))
     assert f"Noé Dumas garde aussi le siège « {dumas.seat.label} »" in page

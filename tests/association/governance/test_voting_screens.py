@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from association.governance.meetings.services import attendance
-from association.governance.models import Ballot, ItemKind, Proxy, Resolution
+from association.governance.models import Ballot, Proxy, Resolution
 from association.governance.votes.decision_documents import extract_pdf
 from association.governance.votes.resolution_text import describe_ballot_incidents
 from association.governance.votes.rules.tallies import FOR
@@ -353,17 +353,6 @@ def test_resolution_is_editable_until_put_to_the_vote(secretary_client):
     secretary_client.post(edit_url, {"text": "Le budget est rejeté."})
     motion.refresh_from_db()
     assert motion.text == "Le budget est revu."
-
-
-def test_meeting_detail_page_offers_election_form(meeting, secretary_client):
-    item = meeting.items.filter(kind=ItemKind.DECISION).last()
-    type(item).objects.filter(pk=item.pk).update(kind=ItemKind.ELECTION)
-    assert "Préparer une élection" in get_page_text(
-        secretary_client.get(reload_meeting(meeting).get_backoffice_url())
-    )
-    assert "Sièges à pourvoir" in get_page_text(
-        secretary_client.get(f"/admin/meeting/election/{meeting.pk}/")
-    )
 
 
 def test_proxy_instructions_are_shown_to_holder_then_erased(secretary_client):

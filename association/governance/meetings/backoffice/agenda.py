@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from django import forms
@@ -197,11 +196,7 @@ class EditAgendaView(MeetingActionView):
         text = form.cleaned_data.pop("text").replace("\r\n", "\n")
         user = self.request.user
         if after is None:
-            items = self.object.items.filter(regime=form.instance.regime)
-            pairs = pairwise(items)
-            after = next(
-                (item for item, following in pairs if following.kind == ItemKind.OTHER_BUSINESS), None
-            )
+            after = agendas.get_item_before_other_business(self.object, form.instance.regime)
         item = agendas.add_item(meeting=self.object, after=after, user=user, **form.cleaned_data)
         if text:
             resolutions.prepare_resolution(item=item, text=text, user=user)

@@ -26,7 +26,7 @@ from association.governance.status_tones import (
     get_meeting_tone,
 )
 from association.governance.votes.backoffice import consultations
-from association.governance.votes.backoffice.actions import PrepareElectionView
+from association.governance.votes.backoffice.election import PrepareElectionView
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn
 from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter
 from cms.backoffice.viewsets import RecordViewSet

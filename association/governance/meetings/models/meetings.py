@@ -325,6 +325,10 @@ class AgendaItem(AgendaLine, SoftDeletable):
     def is_confidential(self) -> bool:
         return self.audience == self.Audience.CONFIDENTIAL
 
+    def get_election_url(self) -> str:
+        """Return the URL of the screen that prepares and changes the election of this item."""
+        return reverse("meeting:election", args=[self.meeting_id], query={"point": self.pk})
+
 
 class AgendaDocument(SoftDeletable):
     """A document attached to an agenda item, available through the convocation link and in Mon espace."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -16,6 +17,7 @@ from association.governance.models import (
     AgendaDocument,
     AgendaItem,
     Body,
+    DecisionRule,
     ItemKind,
     Meeting,
     Resolution,
@@ -183,6 +185,14 @@ def move_item(*, item: AgendaItem, up: bool, user: User | None = None) -> None:
     items[index], items[other_index] = items[other_index], items[index]
     _renumber_items(items)
     log_meeting_action(meeting, "governance.change_agenda", user, data={"item": item.pk})
+
+
+def get_item_before_other_business(
+    meeting: Meeting, regime: str = DecisionRule.Regime.ORDINARY
+) -> AgendaItem | None:
+    """Return the item that precedes « Questions diverses » in a part of the agenda, if there is one."""
+    pairs = pairwise(meeting.items.filter(regime=regime))
+    return next((item for item, following in pairs if following.kind == ItemKind.OTHER_BUSINESS), None)
 
 
 def get_rule_set_in_force(body: Body, moment: datetime) -> RuleSet:

@@ -16,6 +16,7 @@ from association.governance.status_tones import (
 )
 from association.governance.votes.backoffice import documents
 from association.governance.votes.backoffice.actions import RESOLUTION_ACTION_VIEWS
+from association.governance.votes.backoffice.election import PrepareElectionView
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.result_wording import (
     describe_ballot_result,
@@ -104,6 +105,10 @@ class ResolutionInspectView(RecordInspectView):
 
     @property
     def header_buttons(self):
+        item = self.object.item
+        is_prepared_election = self.object.is_election and self.object.state == State.PREPARED
+        if is_prepared_election and PrepareElectionView.is_available(self.request.user, item.meeting):
+            return [HeaderButton("Sièges et candidats", url=item.get_election_url(), icon_name="group")]
         if self.object.state not in (State.ADOPTED, State.REJECTED, State.PROCLAIMED):
             return []
         url = reverse("resolution:extract", args=[self.object.pk])

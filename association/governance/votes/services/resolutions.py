@@ -23,8 +23,10 @@ from association.governance.models import AgendaItem, Ballot, Candidate, ItemKin
 from association.governance.votes.posts import (
     ElectorateChoice,
     are_offices,
+    get_post_key,
     get_posts,
     get_voting_college,
+    group_by_post,
     group_seats,
 )
 from association.governance.votes.rules.seat_allocation import ElectionMethod
@@ -188,6 +190,45 @@ def prepare_election(
 
 
 @transaction.atomic
+def change_election(
+    *, resolution: Resolution, seats: Iterable[Seat], voters: str = "", user: User | None = None
+) -> Resolution:
+    """Change the seats of an election. The candidates for a post that it no longer fills are withdrawn.
+
+    Args:
+        seats: At least one, chosen as for `prepare_election()`.
+        voters: An ElectorateChoice, or "" to keep the same voters.
+
+    Raises:
+        BusinessRuleError: The election has been put to the vote, or these voters cannot elect these seats.
+    """
+    election = _lock(resolution, check_unvoted)
+    meeting = election.item.meeting
+    seats = list(seats)
+    former_seats = list(election.seats.all())
+    former_posts = group_by_post(election, list(election.candidates.filter(withdrawn=False)))
+    posts = {get_post_key(post.seats[0]): post for post in group_seats(seats)}
+    for former_post, candidates in former_posts.items():
+        post = posts.get(get_post_key(former_post.seats[0]))
+        rows = election.candidates.filter(pk__in=[candidate.pk for candidate in candidates])
+        if post is None:
+            rows.update(withdrawn=True)
+        elif len(posts) > 1:
+            rows.update(seat=post.seats[0], post_name=post.name)
+        else:
+            rows.update(seat=None, post_name="")
+    if voters:
+        election.college = get_voting_college(seats, voters, meeting.rule_set)
+    former_text = election.text
+    if set(seats) != set(former_seats):
+        election.text = _describe_election(seats)
+    election.save(update_fields=["college", "text", "updated_at"])
+    election.seats.set(seats)
+    _log(election, "governance.prepare_election", user, meeting, text=[former_text, election.text])
+    return election
+
+
+@transaction.atomic
 def reword(*, resolution: Resolution, text: str, user: User | None = None) -> Resolution:
     """Change the text of a resolution.
 
@@ -271,6 +312,11 @@ def add_candidate(
     if deputy is not None and deputy == person:
         raise BusinessRuleError("Le suppléant doit être une autre personne que le candidat.")
     former = election.candidates.filter(person=person).first()
+    if former and not former.withdrawn and former.seat_id and former.seat not in post.seats:
+        raise BusinessRuleError(
+            f"{person} se présente déjà pour « {former.post_name} » : une personne ne se présente qu’à une "
+            "fonction par scrutin. Retirez l’une des deux candidatures."
+        )
     if former and not former.withdrawn:
         raise BusinessRuleError(f"La candidature {elide('de', person)} est déjà enregistrée.")
     if former and not election.ballots.exists():
@@ -304,10 +350,10 @@ def _find_organisation(person: Person, seat: Seat, day: date) -> Organisation | 
 
 
 @transaction.atomic
-def withdraw_candidate(*, candidate: Candidate, user: User | None = None) -> Resolution:
+def withdraw_candidate(*, candidate: Candidate, notify: bool = True, user: User | None = None) -> Resolution:
     """Withdraw a candidate, or a winner who declines the seat, and return the election.
 
-    The candidate is notified by e-mail if the notice of the meeting has been sent.
+    The candidate is notified by e-mail if the notice of the meeting has been sent, unless `notify` is false.
 
     Raises:
         BusinessRuleError: The election is proclaimed, or a ballot is in progress.
@@ -319,7 +365,8 @@ def withdraw_candidate(*, candidate: Candidate, user: User | None = None) -> Res
     current.save(update_fields=["withdrawn", "elected"])
     _log(election, "governance.stand_down", user, election.item.meeting, candidate=[str(current), None])
     if (
-        current.person.preferred_email
+        notify
+        and current.person.preferred_email
         and election.item.meeting.participants.exclude(invited_at=None).exists()
     ):
         queue_email(
@@ -416,7 +463,8 @@ def _describe_election(seats: list[Seat]) -> str:
     """Write the default text of an election: it names the offices, or else counts the seats."""
     body = seats[0].body
     if are_offices(seats):
-        return f"Élection : {format_list([seat.add_office(seat.label) for seat in seats])} ({body})"
+        names = [post.name[0].lower() + post.name[1:] for post in group_seats(seats)]
+        return f"Élection : {format_list(names)} ({body})"
     number = "un siège" if len(seats) == 1 else f"{len(seats)} sièges"
     college, *others = {seat.college for seat in seats}
     suffix = f", collège « {college} »" if college and not others else ""

@@ -1,0 +1,155 @@
+"""The whole election of an agenda item, prepared at once."""
+
+import pytest
+from django.urls import reverse
+
+from association.governance.models import Body, Mandate, RuleSet
+from association.governance.votes.backoffice.election_forms import PostForm
+from association.governance.votes.election_plan import ElectionPlan
+from association.governance.votes.services import resolutions
+from association.governance.votes.services.election_preparation import (
+    add_election_item,
+    prepare_usual_election,
+    save_election,
+)
+from association.membership.models import College
+from association.organisations.models import Organisation
+from association.people.models import Person
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from tests.association.governance.factories import (
+    create_assembly,
+    create_draft_meeting,
+    create_mandate,
+    create_seat,
+)
+from tests.cms.backoffice.helpers import get_html
+from tests.shared_fixtures import shared_fixture
+
+pytestmark = pytest.mark.django_db
+
+
+@shared_fixture
+def meeting():
+    return create_assembly(per_college=3, convened=False)
+
+
+def get_person(member):
+    return Person.objects.get(last_name=f"de {member}")
+
+
+def fill_board(meeting):
+    """Seat three people, of whom « Hôpitaux 2 » is not due, leave a seat vacant, and return the board."""
+    board = Body.objects.get(kind="board")
+    for number, (name, years) in enumerate((("Hôpitaux 1", 0), ("Hôpitaux 2", 2), ("Libéraux 1", 0)), 1):
+        seat = create_seat(board, f"Siège {number}", College.objects.get(name=name[:-2]))
+        member = Organisation.objects.get(display_name=name)
+        mandate = create_mandate(seat, get_person(name), organisation=member, start_on=today())
+        Mandate.objects.filter(pk=mandate.pk).update(renewal_year=meeting.day.year + years)
+    create_seat(board, "Siège 4", College.objects.get(name="Libéraux"))
+    return board
+
+
+@pytest.fixture
+def item(meeting):
+    """The election of the board, prepared with its outgoing members."""
+    item = add_election_item(meeting=meeting, body=fill_board(meeting))
+    prepare_usual_election(item=item)
+    return item
+
+
+def summarize(item):
+    return [
+        (
+            election.seats.count(),
+            [row.person.last_name for row in election.candidates.filter(withdrawn=False)],
+        )
+        for election in item.resolutions.filter(state="prepared")
+    ]
+
+
+def open_post(item, index):
+    """Show the form of a post, and return a function that submits it with some changes."""
+
+    def build(data=None):
+        plan = ElectionPlan(item, item.resolutions.first().seats.first().body)
+        return PostForm(data, plan=plan, post=plan.posts[index], with_deputies=True, can_add_people=True)
+
+    shown = build()
+    initial = {field.html_name: field.value() for field in shown if field.value()}
+
+    def submit(**values):
+        form = build(initial | {shown.add_prefix(name): value for name, value in values.items()})
+        assert form.is_valid(), form.errors
+        save_election(item=item, body=form.plan.body, changes={form.post.key: form.get_changes()})
+
+    return submit
+
+
+def test_due_seats_are_prepared_once_by_college_with_their_outgoing_members(item):
+    prepare_usual_election(item=item)
+    assert summarize(item) == [(1, ["de Hôpitaux 1"]), (2, ["de Libéraux 1"])]
+    assert [row.college.name for row in item.resolutions.all()] == ["Hôpitaux", "Libéraux"]
+
+
+def test_saving_adds_and_withdraws_once_and_keeps_who_stood_meanwhile(item):
+    submit = open_post(item, 1)
+    resolutions.add_candidate(resolution=item.resolutions.last(), person=get_person("Libéraux 2"))
+    ticks = {f"stands_{get_person(f'Libéraux {n}').pk}": value for n, value in ((1, ""), (3, "on"))}
+    member = Organisation.objects.get(display_name="Libéraux 1")
+    for _ in range(2):
+        submit(**ticks, first_name="Inès", last_name="Roux", organisation=member.pk)
+    assert summarize(item)[1] == (2, ["de Libéraux 2", "de Libéraux 3", "Roux"])
+    assert Person.objects.get(last_name="Roux").affiliations.get().organisation == member
+
+
+def test_seats_can_be_added_and_all_taken_out(item):
+    seats = list(College.objects.get(name="Hôpitaux").seats.values_list("pk", flat=True))
+    open_post(item, 0)(seats=seats)
+    assert "2 sièges" in " ".join(item.resolutions.first().text.split())
+    open_post(item, 0)(seats=[])
+    assert summarize(item) == [(2, ["de Libéraux 1"])]
+
+
+def test_list_is_entered_in_the_order_of_its_ranks_with_deputies(item):
+    RuleSet.objects.update(election_method="winner")
+    item.meeting.rule_set.refresh_from_db()
+    first, second, deputy = (get_person(f"Libéraux {number}").pk for number in (2, 1, 3))
+    lists = {f"list_{first}": "A", f"list_{second}": "A", f"rank_{first}": 1, f"rank_{second}": 2}
+    open_post(item, 1)(**lists, **{f"stands_{first}": "on", f"deputy_{second}": deputy})
+    rows = item.resolutions.last().candidates.values_list("person", "list_name", "deputy")
+    assert list(rows) == [(first, "A", None), (second, "A", deputy)]
+
+
+def test_executive_board_gets_its_offices_and_its_candidates_from_the_board(meeting):
+    bureau = Body.objects.get(kind="executive")
+    item = add_election_item(meeting=create_draft_meeting(fill_board(meeting)), body=bureau)
+    [election] = prepare_usual_election(item=item)
+    plan = ElectionPlan(item, bureau)
+    assert [post.name for post in plan.posts] == [
+        "Présidence",
+        "Vice-présidence",
+        "Secrétariat",
+        "Trésorerie",
+    ]
+    assert len(plan.get_eligible(plan.posts[0])) == 3
+    stands = {f"stands_{get_person('Hôpitaux 1').pk}": "on"}
+    open_post(item, 0)(**stands)
+    with pytest.raises(BusinessRuleError, match="se présente déjà pour"):
+        open_post(item, 3)(**stands)
+    open_post(item, 1)(seats=[])
+    assert (election.seats.count(), election.candidates.get().post_name) == (3, "Présidence")
+
+
+def test_one_screen_creates_the_item_the_seats_and_the_elections(meeting, secretary_client):
+    url = reverse("meeting:election", args=[meeting.pk])
+    assert "Nombre de sièges" in get_html(secretary_client.get(url))
+    data = {"voters": "statutes"}
+    for college in College.objects.filter(name__in=["Hôpitaux", "Libéraux"]):
+        values = {"shown": "True", "new_seat_count": 2, f"stands_{get_person(f'{college} 1').pk}": "on"}
+        data |= {f"college{college.pk}-{name}": value for name, value in values.items()}
+    for _ in range(2):
+        assert secretary_client.post(url, data).status_code == 302
+    item = meeting.items.get(kind="election")
+    assert item.title == "Élection du conseil d’administration"
+    assert summarize(item) == [(2, ["de Hôpitaux 1"]), (2, ["de Libéraux 1"])]
