@@ -7,7 +7,6 @@ from association.governance.votes import espace
 
 urlpatterns = [
     path("voter/", espace.VotingView.as_view(), name="espace_governance_vote"),
-    path("compter/", espace.CountPaperBallotsView.as_view(), name="espace_governance_count"),
     path("", my_bodies.MyBodiesView.as_view(), name="espace_governance"),
     path("<int:participant>/", convocation.ConvocationView.as_view(), name="espace_governance_convocation"),
     path(

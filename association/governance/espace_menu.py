@@ -12,7 +12,7 @@ from association.governance.meetings.espace.my_meetings import (
 )
 from association.governance.meetings.services.approvals import ApprovalLink, get_pending_approvals
 from association.governance.models import Mandate, Participant
-from association.governance.votes.espace import get_ballots_to_count, has_pending_vote
+from association.governance.votes.espace import has_pending_vote
 from association.meetings.schedule import format_meeting_time
 from association.membership.representatives.models import Representative
 from association.people.espace.pages import get_linked_person
@@ -40,7 +40,7 @@ def has_governance_role(request: HttpRequest) -> bool:
 
 @register_espace_panel(order=10)
 def get_meeting_panels(request: HttpRequest) -> list[EspacePanel] | None:
-    """Return the panels for ballots to count, open votes, and meetings that need the user."""
+    """Return the panels for open votes and meetings that need the user."""
     if not has_governance_role(request):
         return None
     person = get_linked_person(request.user)
@@ -56,12 +56,6 @@ def get_meeting_panels(request: HttpRequest) -> list[EspacePanel] | None:
         url = reverse("espace_governance_vote")
         text = "Votre vote est attendu."
         panels.insert(0, EspacePanel("Vote en cours", text, url, action="Voter", is_urgent=True))
-    if get_ballots_to_count(request.user).exists():
-        url = reverse("espace_governance_count")
-        text = "Vous êtes assesseur de la séance."
-        panels.insert(
-            0, EspacePanel("Bulletins à dépouiller", text, url, action="Dépouiller", is_urgent=True)
-        )
     return panels
 
 

@@ -373,6 +373,10 @@ class BallotQuerySet(models.QuerySet):
     def running(self) -> Self:
         return self.filter(state__in=self.model.State.running())
 
+    def awaiting_teller(self) -> Self:
+        """Keep the ballots whose paper count is entered, and neither confirmed nor contested yet."""
+        return self.filter(state="counting", is_count_contested=False).exclude(unconfirmed_count=[])
+
     def valid(self) -> Self:
         """Exclude the ballots that were voided or held again."""
         return self.exclude(state__in=["void", "redone"])

@@ -61,10 +61,7 @@ def enter_count(page, assert_accessible=None, **boxes):
 
 
 def enter_show_of_hands(page, against, assert_accessible=None):
-    """Enter a show-of-hands count, then confirm it on the review step."""
     enter_count(page, assert_accessible, votants=("", against))
-    expect(page.get_by_text("Relisez, puis enregistrez de nouveau")).to_be_visible()
-    page.get_by_role("button", name="Enregistrer les résultats").click()
 
 
 def cast_phone_vote(phone, *names):

@@ -134,7 +134,7 @@ def _describe_officers(meeting: Meeting) -> str:
         sentences.append(f"Le secrétariat de séance est assuré par {add_article(secretary)}.")
     if assessors := describe_assessors(meeting):
         sentences.append(
-            f"Les fonctions d’assesseur sont assurées par {format_list(map(add_article, assessors))}."
+            f"Les fonctions de scrutateur sont assurées par {format_list(map(add_article, assessors))}."
         )
     return " ".join(sentences)
 

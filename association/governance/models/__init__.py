@@ -39,7 +39,6 @@ from association.governance.votes.models import (
     Interest,
     Resolution,
     SecretVote,
-    TellerCount,
     VotingCode,
     WrittenVote,
 )

@@ -17,6 +17,7 @@ from association.governance.votes.result_sheet import are_figures_withheld
 from association.governance.votes.result_wording import (
     describe_count_steps,
     describe_majority_rule,
+    describe_paper_count,
     describe_vote_totals,
     rank_options,
     redact_candidate_names,
@@ -111,6 +112,7 @@ def render_result_sheet_pdf(result_sheet: dict) -> bytes:
         "outcome": BallotOutcome(result_sheet["outcome"]).label,
         "votes": "" if is_election or is_withheld else describe_vote_totals(result_sheet),
         "ranking": ranking,
+        "paper_count": describe_paper_count(result_sheet),
         "steps": describe_count_steps(result_sheet),
         "by_code": ", ".join(result_sheet.get("by_code", [])),
         "receipts": [format_code_in_groups(receipt) for receipt in result_sheet.get("receipts", [])],

@@ -1,73 +1,19 @@
-"""The « Mon espace » pages for voting and for counting paper ballots."""
+"""The « Mon espace » page for voting."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.contrib import messages
 from django.db.models import Exists, OuterRef, Q, QuerySet
-from django.shortcuts import redirect
 from django.utils.functional import cached_property
-from django.views.generic import TemplateView
 
-from association.governance.meetings.services.officers import get_eligible_assessors
-from association.governance.models import Ballot, Elector, Mandate, Participant
-from association.governance.votes.count_entry import CountEntry
-from association.governance.votes.services import counting
+from association.governance.models import Elector, Mandate, Participant
 from association.governance.votes.voting_pages import VotingPage, cached_until_write
 from association.membership.models import Representative
 from association.people.espace.pages import PersonalAreaMixin
-from cms.core.errors import BusinessRuleError
-from cms.core.primary_keys import get_submitted_record
 
 if TYPE_CHECKING:
     from association.people.models import User
-
-
-def get_ballots_to_count(user: User) -> QuerySet[Ballot]:
-    """Return the secret ballots being counted in open meetings that the user attends as an assessor."""
-    assessor_roles = get_eligible_assessors().filter(presence__person__user=user, meeting__state="open")
-    rows = Ballot.objects.filter(secret=True, state=Ballot.State.COUNTING)
-    return rows.filter(resolution__item__meeting__in=assessor_roles.values("meeting"))
-
-
-class CountPaperBallotsView(PersonalAreaMixin, TemplateView):
-    """The page « Compter les bulletins », where an assessor enters a count from their own phone.
-
-    It shows one ballot at a time, those that the user has not counted first. Nobody sees another person's
-    count.
-    """
-
-    title = "Dépouillement"
-    template_name = "association/governance/votes/espace/counting.html"
-    refused = ""
-
-    @cached_property
-    def ballots(self):
-        return get_ballots_to_count(self.request.user).select_related("resolution__item__meeting")
-
-    def post(self, request):
-        try:
-            ballot = get_submitted_record(
-                self.ballots, request.POST.get("scrutin"), "Le dépouillement de ce vote est terminé."
-            )
-            typed = CountEntry(ballot, request.POST)
-            ballot = counting.enter_count(ballot=ballot, tallies=typed.tallies(), user=request.user)
-            messages.success(request, typed.get_success_message(ballot))
-        except BusinessRuleError as error:
-            self.refused = str(error)
-            return self.get(request)
-        return redirect(request.path)
-
-    def get_context_data(self, **kwargs):
-        counted = self.ballots.filter(counts__entered_by=self.request.user)
-        ballot = self.ballots.exclude(pk__in=counted).first() or counted.first()
-        return super().get_context_data(**kwargs) | {
-            "refused": self.refused,
-            "ballot": ballot,
-            "counted": ballot in counted,
-            "boxes": CountEntry(ballot, self.request.POST).boxes if ballot else [],
-        }
 
 
 def get_participants_represented_now(user: User) -> QuerySet[Participant]:

@@ -2,7 +2,6 @@
 
 import uuid
 
-from django.conf import settings
 from django.db import models
 from django.db.models import Q
 from django.urls import reverse
@@ -14,7 +13,7 @@ from association.governance.meetings.models.meetings import AgendaItem
 from association.governance.meetings.models.participants import Participant
 from association.governance.querysets import BallotQuerySet, ResolutionQuerySet, WrittenVoteQuerySet
 from association.governance.votes.rules.decisions import BallotOutcome
-from association.governance.votes.rules.tallies import BallotBox
+from association.governance.votes.rules.tallies import BallotBox, Tally
 from association.membership.models import College
 from association.organisations.models import Organisation
 from association.people.models import Person
@@ -233,6 +232,12 @@ class Ballot(models.Model):
     result_sheet = models.JSONField("feuille de résultat", default=dict)
     #: A list of [previous result as text, reason for the recount], one per corrected count.
     corrections = models.JSONField("résultats corrigés", default=list)
+    #: The paper count that awaits a teller's confirmation: one `Tally`, as a dictionary, per ballot box.
+    unconfirmed_count = models.JSONField("dépouillement à confirmer", default=list)
+    is_count_contested = models.BooleanField("dépouillement contesté", default=False)
+    #: The "tallies" and "receipts" of the secret votes by phone, with which a paper count can be corrected.
+    #: They are kept only if the result and the tally sheet give them by subtraction, until the meeting ends.
+    phone_count = models.JSONField("total des votes par téléphone", default=dict)
     #: Why the ballot was cancelled or held again.
     void_reason = models.CharField("motif d’annulation", max_length=300, blank=True)
     opened_by = account_field(verbose_name=None)
@@ -279,13 +284,17 @@ class Ballot(models.Model):
     @property
     def can_reopen(self) -> bool:
         """Return whether voting by phone can resume, which requires that no count has been entered."""
-        counted = self.corrections or self.counts.exists()
+        counted = self.corrections or self.unconfirmed_count
         return self.by_phone and self.state == self.State.COUNTING and not counted
 
     @property
+    def unconfirmed_tallies(self) -> list[Tally]:
+        return [Tally(**figures) for figures in self.unconfirmed_count]
+
+    @property
     def has_paper_ballots(self) -> bool:
-        """Return whether a count that awaits a second person's confirmation includes paper ballots."""
-        return any(box[0] for count in self.counts.all() for box in count.figures)
+        """Return whether a count that awaits a teller's confirmation includes paper ballots."""
+        return any(tally.ballots for tally in self.unconfirmed_tallies)
 
     @property
     def boxes(self) -> list[BallotBox]:
@@ -392,28 +401,6 @@ class SecretVote(models.Model):
 
     def __str__(self) -> str:
         return str(self.key)
-
-
-class TellerCount(models.Model):
-    """The figures that one person counted, per ballot box. Paper ballots need two identical counts."""
-
-    ballot = models.ForeignKey(Ballot, models.CASCADE, related_name="counts", verbose_name="scrutin")
-    #: One [ballots, blank, void, {option: ballots}] per ballot box, in the order of the ballot boxes.
-    figures = models.JSONField("compte")
-    entered_by = models.ForeignKey(
-        settings.AUTH_USER_MODEL, models.CASCADE, related_name="+", verbose_name="saisi par"
-    )
-
-    class Meta:
-        verbose_name = "dépouillement"
-        verbose_name_plural = "dépouillements"
-        ordering = ["ballot", "id"]
-        constraints = [
-            models.UniqueConstraint(fields=["ballot", "entered_by"], name="count_once_an_assessor")
-        ]
-
-    def __str__(self) -> str:
-        return f"{self.ballot}, {self.entered_by}"
 
 
 class VotingCode(models.Model):

@@ -159,15 +159,6 @@ declare_table(
     hidden=("digest", "device_hash"),
     is_confidential=True,
 )
-declare_table(
-    "governance.TellerCount",
-    "Dépouillements saisis par la personne",
-    purpose=PROCESSING_PURPOSE,
-    retention="Jusqu’au résultat du vote",
-    erasure=Erasure.DELETE,
-    account=("entered_by",),
-    is_confidential=True,
-)
 declare_no_personal_data("governance", SecretVote="nobody’s name leads to a secret vote")
 declare_retention(
     "governance.voting_codes",

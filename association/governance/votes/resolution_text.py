@@ -172,7 +172,7 @@ def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
     result_sheet = ballot.result_sheet
     sentences = []
     if not public and (paper_count := describe_paper_ballots(ballot)):
-        sentences.append(f"Dépouillement : {paper_count}")
+        sentences.append(paper_count)
     if not public and (chair := result_sheet.get("chair")):
         side = "pour" if ballot.outcome == BallotOutcome.ADOPTED else "contre"
         if ballot.resolution.is_election:

@@ -21,21 +21,20 @@ if TYPE_CHECKING:
 
 
 #: The version of the sheet's format. Increase it when the content changes.
-RESULT_FORMAT_VERSION = 4
+RESULT_FORMAT_VERSION = 5
 FOR_AGAINST_LABELS = {FOR: "Pour", AGAINST: "Contre"}
 
 
-def build_result_sheet(
-    ballot: Ballot, tallies: Sequence[Tally], others: Sequence[Tally], assessors: list[str]
-) -> dict:
+def build_result_sheet(ballot: Ballot, tallies: Sequence[Tally], others: Sequence[Tally]) -> dict:
     """Build the JSON-serialisable result sheet of a ballot, to which the caller adds the outcome.
+
+    The caller also says who counted the paper ballots: see describe_paper_ballots().
 
     For a secret ballot it contains neither individual votes nor any ballot box that would reveal one.
 
     Args:
         tallies: One per ballot box, including the votes by phone.
         others: One per ballot box, for the votes not cast by phone.
-        assessors: The names of those who counted the paper ballots.
     """
     resolution = ballot.resolution
     meeting = ballot.resolution.item.meeting
@@ -67,7 +66,7 @@ def build_result_sheet(
         "present": get_total_votes(ballot),
         "electors": _serialize_electors(ballot),
         "voter_count": voter_count,
-        "assessors": assessors,
+        "assessors": [],
         "papers": paper_count,
         "by_code": ballot.voters_by_code,
         "receipts": get_ballot_receipts(ballot),

@@ -38,14 +38,32 @@ def describe_voting_method(ballot: Ballot) -> str:
 
 
 def describe_paper_ballots(ballot: Ballot) -> str:
-    """Say how many paper ballots the result includes and who counted them, or return "" if there are none.
+    """Say who counted the paper ballots and how they vouched for the count, or return "" if there are none.
 
-    This is shown to the attendees, because a staff member could enter both counts with a second account.
+    This is shown to the attendees too, so that a teller can deny what the console's user stated.
     """
-    if not (number := ballot.result_sheet.get("papers")):
+    return describe_paper_count(ballot.result_sheet)
+
+
+def describe_paper_count(result_sheet: dict) -> str:
+    """Describe a paper count from its result sheet, with the number of ballots if others voted by phone."""
+    number = result_sheet.get("papers")
+    if not number:
         return ""
-    label = "1 bulletin papier, compté" if number == 1 else f"{number} bulletins papier, comptés"
-    return f"{label} par {format_list(map(add_article, ballot.result_sheet['assessors']))}."
+    subject = "Le dépouillement"
+    if number != result_sheet.get("voter_count"):
+        subject += " du bulletin papier" if number == 1 else f" des {number} bulletins papier"
+    tellers = [add_article(name) for name in result_sheet["assessors"]]
+    if not tellers:
+        return f"{subject} a été effectué par le secrétariat de séance, sans scrutateur."
+    clause = f"{subject} a été effectué par {format_list(tellers)}"
+    if confirmed_by := result_sheet.get("confirmed_by"):
+        teller = ", qui" if len(tellers) == 1 else f" ; {add_article(confirmed_by)}"
+        return f"{clause}{teller} en a confirmé les chiffres par voie électronique."
+    if result_sheet.get("is_sheet_signed"):
+        verb = "a" if len(tellers) == 1 else "ont"
+        return f"{clause}, qui {verb} signé la feuille de dépouillement."
+    return f"{clause}."
 
 
 def describe_recorded_votes(ballot: Ballot) -> list[str]:

@@ -18,13 +18,14 @@ from django.views.generic import TemplateView
 
 from association.governance.meetings.convocation_document import format_participant
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
-from association.governance.models import AgendaItem, Ballot, Elector, Proxy
+from association.governance.models import AgendaItem, Ballot, Elector, Officer, Proxy
 from association.governance.votes.choices import get_remaining_options
+from association.governance.votes.count_entry import CountEntry
 from association.governance.votes.receipts import ReceiptsLink, read_receipts_cookie, set_receipts_cookie
 from association.governance.votes.result_wording import describe_ballot_result, describe_paper_ballots
 from association.governance.votes.rules.secrecy import get_secrecy_warning
 from association.governance.votes.rules.tallies import AGAINST, FOR
-from association.governance.votes.services import voting
+from association.governance.votes.services import paper_counts, voting
 from cms.core import shared_cache
 from cms.core.errors import BusinessRuleError
 from cms.core.primary_keys import parse_pk
@@ -58,6 +59,10 @@ def get_latest_outcomes(meeting_ids: set[int], as_member_ids: set[int]) -> dict[
         | Q(resolution__item__audience=AgendaItem.Audience.EVERYONE)
     )
     return dict(rows.order_by("-closed_at").values_list("pk", "outcome")[:MAX_RESULTS_SHOWN])
+
+
+def has_count_to_confirm(meeting_ids: set[int]) -> bool:
+    return Ballot.objects.awaiting_teller().filter(resolution__item__meeting__in=meeting_ids).exists()
 
 
 @dataclass(frozen=True)
@@ -124,7 +129,10 @@ class VotingPage(TemplateView):
     def post(self, request, *args, **kwargs):
         response = HttpResponseRedirect(request.path)
         try:
-            self.cast(request.POST, response)
+            if "depouillement" in request.POST:
+                self.answer_counts(request.POST)
+            else:
+                self.cast(request.POST, response)
         except BusinessRuleError as error:
             self.refused = str(error)
             return super().get(request, *args, **kwargs)
@@ -154,6 +162,34 @@ class VotingPage(TemplateView):
         )
         if receipts:
             set_receipts_cookie(self.request, response, ballot, receipts)
+
+    def answer_counts(self, data: QueryDict) -> None:
+        """Confirm or contest the paper counts that the user has read as a teller."""
+        if self.teller is None:
+            raise BusinessRuleError("Aucun dépouillement n’attend votre confirmation.")
+        agrees = data.get("reponse") == "confirmer"
+        paper_counts.answer_counts(teller=self.teller, counts_hash=data["depouillement"], agrees=agrees)
+
+    @cached_property
+    def teller(self) -> Officer | None:
+        """Return the user's role as a teller while a count awaits one.
+
+        A voting code does not give this role, because whoever enters the count also issues the codes.
+        """
+        meetings = {caster.meeting_id for caster in self.casters}
+        if self.by_code or not meetings:
+            return None
+        if not cached_until_write(f"counts {meetings}", partial(has_count_to_confirm, meetings)):
+            return None
+        return paper_counts.get_teller(self.casters)
+
+    @cached_property
+    def ballots_to_confirm(self) -> list[Ballot]:
+        return paper_counts.get_ballots_to_confirm(self.teller) if self.teller else []
+
+    @cached_property
+    def counts_hash(self) -> str:
+        return paper_counts.hash_counts(self.ballots_to_confirm)
 
     @cached_property
     def votes(self) -> list[tuple[int, bool, list[str] | None]]:
@@ -222,7 +258,7 @@ class VotingPage(TemplateView):
     @cached_property
     def state(self) -> str:
         """Return a hash of what the page shows, which polling uses to detect a change."""
-        shown = repr((bool(self.casters), self.votes, self.decided))
+        shown = repr((bool(self.casters), self.votes, self.decided, self.counts_hash))
         return salted_hmac("governance.voting_page", shown, algorithm="sha256").hexdigest()[:12]
 
     def own_receipts(self, ballot: Ballot) -> list[str]:
@@ -240,6 +276,8 @@ class VotingPage(TemplateView):
         return super().get_context_data(**kwargs) | {
             "refused": self.refused,
             "due": due,
+            "counts_to_confirm": [CountEntry.from_unconfirmed(ballot) for ballot in self.ballots_to_confirm],
+            "counts_hash": self.counts_hash,
             "waits": not any(entry.waiting for entry in self.open_ballots),
             "results": [self.result(entry) for entry in decided.order_by("-closed_at")],
             "state": self.state,

@@ -136,7 +136,9 @@ def hold_ballot(
         for number in range(len(boxes))
     ]
     others = [Tally() for _ in boxes] if by_phone else tallies
-    result_sheet = build_result_sheet(ballot, tallies, others, _get_assessors() if secret else [])
+    result_sheet = build_result_sheet(ballot, tallies, others)
+    if secret:
+        result_sheet |= {"assessors": _get_assessors(), "is_sheet_signed": True}
     ballot.result_sheet = result_sheet | compute_ballot_result(ballot, sum_tallies(boxes, tallies).weighted)
     ballot.outcome = ballot.result_sheet["outcome"]
     ballot.save(update_fields=["result_sheet", "outcome"])

@@ -20,10 +20,8 @@ def get_page_text(response):
 
 
 def submit_show_of_hands(client, address, typed):
-    """Submit a show-of-hands count, confirm its result, and return the text of the response."""
-    page = client.post(address, typed, headers=HTMX).text
-    result = unescape(re.search(r'name="relu" value="([^"]+)"', page)[1])
-    return get_page_text(client.post(address, typed | {"relu": result}, headers=HTMX))
+    """Submit a show-of-hands count and return the text of the response."""
+    return get_page_text(client.post(address, typed, headers=HTMX))
 
 
 def post_check_in(client, meeting, typed, **data):

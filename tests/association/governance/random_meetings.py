@@ -319,5 +319,4 @@ class RandomMeeting:
         if ballot.by_phone:
             ballots.close_phone_voting(ballot=ballot)
         tallies = [build_hand_count(*map(answers.count, CHOICES)) for answers in by_hand]
-        for teller in self.tellers if ballot.secret else self.tellers[:1]:
-            counting.enter_count(ballot=ballot, tallies=tallies, user=teller)
+        counting.enter_count(ballot=ballot, tallies=tallies, user=self.tellers[0])

@@ -11,10 +11,8 @@ from association.governance.meetings.services.approvals import (
     get_decisions_to_carry_out,
     get_pending_approvals,
 )
-from association.governance.meetings.services.officers import get_eligible_assessors
 from association.governance.models import AgendaItem, Participant
 from association.governance.votes.espace import (
-    get_ballots_to_count,
     get_participants_represented_now,
     has_pending_vote,
 )
@@ -216,43 +214,6 @@ def test_approval_is_pending_while_its_agenda_or_minutes_are_a_draft():
 def attend(participant, person, **fields):
     participant.presences.create(person=person, arrived_at=noon_in_days(-1), **fields)
     return participant
-
-
-def appoint(person, meeting, role="assessor", until=None, left_at=None, **fields):
-    presence = attend(
-        row_factories.create_participant(meeting, **fields), person, left_at=left_at
-    ).presences.get()
-    return meeting.officers.create(
-        role=role, presence=presence, name=str(person), since=noon_in_days(-1), until=until
-    )
-
-
-def test_assessor_must_be_present_for_a_voting_member_with_a_verified_active_account():
-    meeting = row_factories.create_meeting(in_days=0, state="open")
-    eligible = appoint(create_person_with_account(), meeting)
-    appoint(create_person_with_account(), meeting, "secretary")
-    appoint(create_person_with_account(), meeting, until=noon_in_days(0))
-    appoint(create_person_with_account(), meeting, left_at=noon_in_days(0))
-    appoint(create_person_with_account(), meeting, vote_weight=0)
-    appoint(create_person_with_account(to_confirm="identity"), meeting)
-    appoint(factories.create_person(user=factories.UserFactory(is_active=False)), meeting)
-    assert set(get_eligible_assessors()) == {eligible}
-
-
-def test_assessor_sees_only_the_secret_ballots_being_counted_in_own_open_meeting():
-    anne = create_person_with_account()
-    own, closed, other = (
-        row_factories.create_meeting(in_days=0, state=state) for state in ("open", "closed", "open")
-    )
-    for person, meeting in ((anne, own), (anne, closed), (create_person_with_account(), other)):
-        appoint(person, meeting)
-    to_count, *_ = (
-        row_factories.create_ballot(meeting, secret=True, state="counting")
-        for meeting in (own, closed, other)
-    )
-    row_factories.create_ballot(own, secret=False, state="counting")
-    row_factories.create_ballot(own, secret=True, state="open")
-    assert set(get_ballots_to_count(anne.user)) == {to_count}
 
 
 def test_user_votes_for_the_participants_they_attend_for_with_a_term_on_the_day():

@@ -9,8 +9,15 @@ from association.governance.votes.decision_documents import render_result_sheet_
 from association.governance.votes.personal_data import get_subject_interests
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.rules.secrecy import get_secrecy_warning
-from association.governance.votes.rules.tallies import AGAINST, FOR, BallotBox, Tally
-from association.governance.votes.services import ballots, corrections, counting, interests, voting
+from association.governance.votes.rules.tallies import AGAINST, FOR, BallotBox
+from association.governance.votes.services import (
+    ballots,
+    corrections,
+    counting,
+    interests,
+    paper_counts,
+    voting,
+)
 from cms.core.errors import BusinessRuleError
 from cms.privacy.subjects import Subject
 from tests import factories
@@ -18,6 +25,7 @@ from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.factories import appoint_chair, get_participant, reload_meeting
 from tests.association.governance.recount import recount
 from tests.association.governance.vote_helpers import (
+    appoint_teller,
     build_hand_count,
     cast_member_vote,
     create_open_assembly,
@@ -62,8 +70,7 @@ def test_phone_voters_are_excluded_from_paper_ballot_count(meeting):
     ballots.close_phone_voting(ballot=ballot)
     with pytest.raises(BusinessRuleError, match="7 votes pour 6 votants"):
         counting.enter_count(ballot=ballot, tallies=[build_hand_count(7)], user=UserFactory())
-    for _ in range(2):
-        ballot = counting.enter_count(ballot=ballot, tallies=[build_hand_count(4, 2)], user=UserFactory())
+    ballot = counting.enter_count(ballot=ballot, tallies=[build_hand_count(4, 2)], user=UserFactory())
     assert describe_ballot_result(ballot).startswith("Adoptée : 5 voix pour, 3 contre")
     assert recount(ballot.result_sheet)[1] == []
 
@@ -145,7 +152,8 @@ def test_phone_voting_can_resume_until_the_count(meeting):
     ballots.close_phone_voting(ballot=ballot)
     assert ballots.reopen_phone_voting(ballot=ballot).state == "open"
     ballot = ballots.close_phone_voting(ballot=ballot)
-    counting.enter_count(ballot=ballot, tallies=[Tally() for _ in ballot.box_data], user=UserFactory())
+    appoint_teller(meeting, "Libéraux 1")
+    paper_counts.request_confirmation(ballot=ballot, tallies=[build_hand_count(5, 3)], user=None)
     with pytest.raises(BusinessRuleError, match="le dépouillement a commencé"):
         ballots.reopen_phone_voting(ballot=ballot)
 

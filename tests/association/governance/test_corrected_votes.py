@@ -93,16 +93,13 @@ def test_mistyped_count_can_be_corrected_until_minutes_are_approved(meeting, sec
 
 def test_secret_paper_ballot_can_be_recounted_but_not_secret_phone_votes(meeting):
     ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
-    first_teller = UserFactory()
-    second_teller = UserFactory()
-    for user in (first_teller, second_teller):
-        counting.enter_count(ballot=ballot, tallies=[build_hand_count(3, 5)], user=user)
+    user = UserFactory()
+    counting.enter_count(ballot=ballot, tallies=[build_hand_count(3, 5)], user=user)
     ballot = corrections.reopen_count(ballot=ballot, because="Une liasse oubliée")
     assert (ballot.state, state_of_the_text()) == ("counting", "prepared")
     with pytest.raises(BusinessRuleError, match="a déjà un résultat"):
         ballots.cancel_ballot(ballot=ballot, because="Je préfère l’autre")
-    for user in (first_teller, second_teller):
-        ballot = counting.enter_count(ballot=ballot, tallies=[build_hand_count(5, 3)], user=user)
+    ballot = counting.enter_count(ballot=ballot, tallies=[build_hand_count(5, 3)], user=user)
     assert describe_ballot_result(ballot).startswith("Adoptée") and recount(ballot.result_sheet)[1] == []
 
     by_phone = ballots.open_ballot(resolution=create_resolution(meeting, "Autre"), secret=True, by_phone=True)

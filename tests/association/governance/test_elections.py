@@ -11,7 +11,14 @@ from association.governance.models import Body, ItemKind, Mandate
 from association.governance.votes.election_plan import ElectionPlan
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.rules.tallies import Tally
-from association.governance.votes.services import ballots, corrections, counting, elections, resolutions
+from association.governance.votes.services import (
+    ballots,
+    corrections,
+    counting,
+    elections,
+    paper_counts,
+    resolutions,
+)
 from association.membership.models import College
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -26,7 +33,7 @@ from tests.association.governance.factories import (
     reload_meeting,
 )
 from tests.association.governance.recount import recount
-from tests.association.governance.vote_helpers import cast_member_vote, create_open_assembly
+from tests.association.governance.vote_helpers import appoint_teller, cast_member_vote, create_open_assembly
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
@@ -380,13 +387,18 @@ def test_candidate_who_left_list_cannot_rejoin_after_vote(meeting):
 
 
 def test_two_candidates_cannot_be_sole_tellers_of_their_election(resolution):
-    first, second = (add_candidate(resolution, f"Hôpitaux {number}") for number in (1, 2))
+    first, _ = (add_candidate(resolution, f"Hôpitaux {number}") for number in (1, 2))
     ballot = ballots.open_ballot(resolution=resolution, secret=True)
     count = partial(counting.enter_count, ballot=ballot, tallies=[Tally(5, 0, 0, {str(first.pk): 5})])
-    count(user=create_account_for(first.person))
-    with pytest.raises(BusinessRuleError, match="Un candidat a déjà compté"):
-        count(user=create_account_for(second.person))
-    assert count(user=factories.UserFactory()).state == "closed"
+    meeting = resolution.item.meeting
+    appoint_teller(meeting, "Hôpitaux 1", "Hôpitaux 2")
+    with pytest.raises(BusinessRuleError, match="un scrutateur qui n’est pas candidat"):
+        count(user=None)
+    candidate, other = appoint_teller(meeting, "Hôpitaux 1", "Hôpitaux 3")
+    paper_counts.request_confirmation(**count.keywords, user=None)
+    assert paper_counts.get_ballots_to_confirm(candidate) == []
+    assert paper_counts.get_ballots_to_confirm(other) == [ballot]
+    assert count(user=None).state == "closed"
 
 
 def test_candidate_stands_by_default_for_the_member_of_the_college_that_they_represent(meeting):

@@ -22,7 +22,6 @@ from tests.association.governance.vote_helpers import (
     create_resolution,
 )
 from tests.examples import few_examples
-from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
 MEMBERS = 6
@@ -42,9 +41,8 @@ class MeetingSimulation:
         there: The members whose votes the current ballot must count.
     """
 
-    def __init__(self, meeting, assessors):
+    def __init__(self, meeting):
         self.meeting = meeting
-        self.assessors = assessors
         self.lines = list(meeting.participants.order_by("pk"))
         self.here = set()
         self.given = {}
@@ -130,13 +128,12 @@ class MeetingSimulation:
             self.ballot = None
 
     def count(self, index, other):
-        """Count the remaining electors (by roll call, or on paper with two tellers) and check the totals."""
+        """Count the remaining electors (by roll call, or on paper) and check the totals."""
         if not self.ballot:
             return
         if self.ballot.secret:
             tallies = [build_hand_count(number) for number in counting.count_remaining_electors(self.ballot)]
-            for assessor in self.assessors:
-                closed_ballot = counting.enter_count(ballot=self.ballot, tallies=tallies, user=assessor)
+            closed_ballot = counting.enter_count(ballot=self.ballot, tallies=tallies, user=None)
         else:
             for elector in self.ballot.electors.filter(voted=False):
                 roll_call.record_roll_call_answer(ballot=self.ballot, answer="pour", elector=elector.pk)
@@ -159,13 +156,12 @@ BEFORE = [("arrive", 0, 0), ("arrive", 1, 0), ("arrive", 3, 0), ("give", 2, 0), 
 @pytest.mark.slow
 def test_simulated_meeting_counts_each_voter_exactly_once():
     meeting = create_open_assembly(per_college=MEMBERS // 2, present=[])
-    assessors = [UserFactory(), UserFactory()]
 
     @few_examples
     @given(st.lists(st.tuples(st.sampled_from(ACTIONS), members, members), min_size=15, max_size=50))
     def play(actions):
         with transaction.atomic():
-            simulation = MeetingSimulation(meeting, assessors)
+            simulation = MeetingSimulation(meeting)
             for action, first, second in [*BEFORE, *actions, ("close", 0, 0), ("count", 0, 0)]:
                 try:
                     with transaction.atomic():

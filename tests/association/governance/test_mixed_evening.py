@@ -143,7 +143,7 @@ def open_with_vice_president(secretary, meeting):
             meeting.participants.get(is_guest=True),
         )
     )
-    page = post(secretary, meeting, "officers", preside=chair, secretaire=guest, assesseur=[assessor, ""])
+    page = post(secretary, meeting, "officers", preside=chair, secretaire=guest, scrutateur=[assessor, ""])
     assert "Alix de Libéraux 1 préside la séance" in page
 
 

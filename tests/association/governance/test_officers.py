@@ -82,7 +82,7 @@ def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secr
     data = {
         "preside": number(meeting, "Petit"),
         "secretaire": number(meeting, "Roux"),
-        "assesseur": [number(meeting, "Adam"), ""],
+        "scrutateur": [number(meeting, "Adam"), ""],
     }
     assert "Paul Petit préside la séance" in get_page_text(
         secretary_client.post(console_url(meeting, "officers"), data, headers=HTMX)
@@ -102,7 +102,7 @@ def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secr
     minutes.draft_minutes(meeting=reload_meeting(meeting))
     text = parse_pdf(secretary_client.get(meeting_action_url(meeting, "minutes")).getvalue()).words
     chair = "Dr Paul Petit (vice-présidence), en l’absence de la présidence (Dr Anne Martin)"
-    assert f"présidée par le {chair}" in text and "assesseur sont assurées par le Dr Zoé Adam" in text
+    assert f"présidée par le {chair}" in text and "scrutateur sont assurées par le Dr Zoé Adam" in text
     assert "La présidence de séance Dr Paul Petit" in text and "séance Dr Jean Roux" in text
     extract = secretary_client.get(f"/admin/resolution/extrait/{Resolution.objects.get().pk}/")
     assert "Dr Paul Petit" in parse_pdf(extract.content).words

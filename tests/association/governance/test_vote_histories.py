@@ -22,7 +22,6 @@ from tests.association.governance.vote_helpers import (
     create_resolution,
 )
 from tests.examples import few_examples
-from tests.factories import UserFactory
 
 NAMES = [f"Hôpitaux {number}" for number in range(1, 6)]
 members = st.sampled_from(NAMES)
@@ -33,7 +32,7 @@ choices = st.sampled_from([[FOR], [AGAINST], []])
 
 
 class History(RuleBasedStateMachine):
-    """A state machine with one resolution, five members and two assessors. Refusals change nothing."""
+    """A state machine with one resolution and five members. Refusals change nothing."""
 
     @initialize()
     def begin(self):
@@ -91,9 +90,8 @@ class History(RuleBasedStateMachine):
     def is_counted(self, against, abstained):
         if ballot := self.last():
             in_favour = max(sum(counting.count_remaining_electors(ballot)) - against - abstained, 0)
-            for user in self.assessors:
-                tallies = [build_hand_count(in_favour, against, abstained)]
-                self.tries(counting.enter_count, ballot=ballot, tallies=tallies, user=user)
+            tallies = [build_hand_count(in_favour, against, abstained)]
+            self.tries(counting.enter_count, ballot=ballot, tallies=tallies, user=None)
 
     @rule(against=st.integers(0, 5))
     def is_corrected(self, against):
@@ -141,5 +139,4 @@ class History(RuleBasedStateMachine):
 @pytest.mark.django_db
 def test_any_sequence_counts_each_member_once_and_keeps_last_result():
     History.meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=5)
-    History.assessors = [UserFactory(), UserFactory()]
     run_state_machine_as_test(History, settings=settings(few_examples, stateful_step_count=25))

@@ -7,12 +7,7 @@ from django.test import Client
 
 from association.governance.meetings.services import attendance
 from association.governance.models import Ballot, Proxy, Resolution
-from association.governance.votes.decision_documents import extract_pdf
-from association.governance.votes.resolution_text import describe_ballot_incidents
-from association.governance.votes.rules.tallies import FOR
-from association.governance.votes.services import ballots, corrections, counting
-from association.people.models import Person
-from cms.backoffice.roles import Role
+from association.governance.votes.services import ballots, counting
 from cms.core.errors import BusinessRuleError
 from tests.association.governance.console_helpers import (
     HTMX,
@@ -22,14 +17,11 @@ from tests.association.governance.console_helpers import (
 )
 from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.factories import appoint_chair, end_meeting, get_participant, reload_meeting
-from tests.association.governance.recount import recount
 from tests.association.governance.vote_helpers import (
     build_hand_count,
-    cast_member_vote,
     create_open_assembly,
     create_resolution,
 )
-from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -73,14 +65,6 @@ def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(meetin
         ({}, "Si personne n’est contre, saisissez 0"),
     ):
         assert error in get_page_text(secretary_client.post(count_url, typed, headers=HTMX))
-    confirmation_text = get_page_text(secretary_client.post(count_url, {"0-against": "7"}, headers=HTMX))
-    assert (
-        "Relisez, puis enregistrez de nouveau" in confirmation_text
-        and "Rejetée : 1 voix pour, 7 contre" in confirmation_text
-    )
-    assert "Rejetée" not in get_page_text(secretary_client.get(console_url(meeting, "projector"))), (
-        "the room reads nothing yet"
-    )
     page_text = submit_show_of_hands(secretary_client, count_url, {"0-against": "1", "0-blancs": "1"})
     assert "Adoptée : 6 voix pour, 1 contre, 1 abstention ; il en fallait 4" in page_text
     assert "Adoptée : 6 voix pour" in get_page_text(secretary_client.get(console_url(meeting, "projector")))
@@ -170,7 +154,7 @@ def test_check_in_code_enables_voting_on_one_phone(meeting, secretary_client):
     attendance.record_departure(participant=member)
     attendance.record_arrival(participant=member)
     assert "Valider" in get_page_text(phone.get("/vote/")), (
-        "assessor_kind left votes no more, even if somebody else sits now"
+        "who left votes no more, even if somebody else sits now"
     )
 
 
@@ -205,94 +189,6 @@ def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(meeti
     assert "se retire de ce point" in get_page_text(response)
 
 
-def test_paper_ballots_need_two_matching_counts(meeting, secretary_client, create_staff_user):
-    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
-    assert [box.elector_count for box in ballot.boxes] == [8], "colleges of four would tell too much"
-    other_secretary = Client()
-    count_url = f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
-    other_secretary.force_login(create_staff_user(Role.GOVERNANCE_SECRETARY))
-    for _ in ("once", "again: one person is not two"):
-        text = get_page_text(secretary_client.post(count_url, {"0-for": "5", "0-against": "3"}, headers=HTMX))
-        assert "Une seconde personne" in text
-    reply = get_page_text(other_secretary.post(count_url, {"0-for": "4", "0-against": "3"}, headers=HTMX))
-    assert "Les deux comptages diffèrent : Pour. Recomptez" in reply
-    result_text = get_page_text(
-        other_secretary.post(count_url, {"0-for": "5", "0-against": "3"}, headers=HTMX)
-    )
-    assert "Adoptée : 5 voix pour, 3 contre" in result_text
-    ballot.refresh_from_db()
-    assert len(ballot.result_sheet["assessors"]) == 2 and recount(ballot.result_sheet)[1] == []
-
-
-def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(
-    meeting, secretary_client, create_staff_user
-):
-    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True, by_phone=True)
-    for name in ("Hôpitaux 1", "Hôpitaux 2"):
-        cast_member_vote(ballot, meeting, name, FOR)
-    ballots.close_phone_voting(ballot=ballot)
-    assert "Terminer : 6 n’ont pas voté" in get_page_text(secretary_client.get(console_url(meeting)))
-    count_url = f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
-    paper_count = {"0-for": "1", "0-against": "5"}
-    secretary_client.post(count_url, paper_count, headers=HTMX)
-    assert "Terminer" not in get_page_text(secretary_client.get(console_url(meeting)))
-    ending = secretary_client.post(console_url(meeting, "votes"), {"terminer": ballot.pk}, headers=HTMX)
-    assert "Des bulletins papier ont déjà été comptés" in get_page_text(ending)
-    dissenting = Client()
-    agreeing = Client()
-    for client in (dissenting, agreeing):
-        client.force_login(create_staff_user(Role.GOVERNANCE_SECRETARY))
-    dissenting.post(count_url, {"0-for": "6"}, headers=HTMX)
-    assert "Rejetée : 3 voix pour, 5 contre" in get_page_text(
-        agreeing.post(count_url, paper_count, headers=HTMX)
-    )
-    ballot.refresh_from_db()
-    assert len(ballot.result_sheet["assessors"]) == 2, (
-        "assessor_kind found something else counted none of these papers"
-    )
-    (dissenter,) = ballot.result_sheet["dissenters"]
-    assert "équipe du réseau, compte n°" in dissenter
-    assert "(équipe du réseau) en différait" in describe_ballot_incidents(ballot)
-    assert "Un autre comptage différait" in describe_ballot_incidents(ballot, public=True)
-    assert "équipe du réseau" not in parse_pdf(extract_pdf(ballot.resolution)).words, "the public reads it"
-
-    corrections.repeat_vote(ballot=ballot, because="Une urne oubliée", secret=True)
-    content = secretary_client.get(f"/admin/resolution/resultat/{ballot.pk}/feuille/").content
-    assert "Ce vote a été refait et n’est plus valable : Une urne oubliée." in parse_pdf(content).words
-    assert "en différait" in parse_pdf(content).words
-
-
-def test_assessor_enters_second_count_from_their_phone(meeting, secretary_client):
-    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
-    count_url = f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
-    paper_count = {"0-for": "5", "0-against": "3"}
-    assert "Pour le second comptage, nommez un assesseur" in get_page_text(secretary_client.get(count_url))
-    assessor = get_participant(meeting, "Libéraux 1")
-    assessor.presences.update(person=assessor.person)
-    appoint_chair(meeting, "Hôpitaux 1", assessors=[assessor.presences.get()])
-    phone = signed_in(meeting, "Libéraux 1")
-    other_phone = signed_in(meeting, "Libéraux 2")
-    assert "saisit depuis un téléphone" in get_page_text(secretary_client.get(count_url))
-    secretary_client.post(count_url, paper_count, headers=HTMX)
-    assert "Bulletins à dépouiller" in get_page_text(phone.get("/espace/"))
-    assessor_url = "/espace/instances/compter/"
-    assert "Aucun bulletin n’est à compter" in get_page_text(other_phone.get(assessor_url))
-    assert "est terminé" in get_page_text(
-        other_phone.post(assessor_url, paper_count | {"scrutin": ballot.pk})
-    )
-    mismatch_response = phone.post(assessor_url, {"0-for": "4", "0-against": "3", "scrutin": ballot.pk})
-    assert "Les deux comptages diffèrent : Pour. Recomptez" in get_page_text(mismatch_response)
-    result_text = get_page_text(phone.post(assessor_url, paper_count | {"scrutin": ballot.pk}, follow=True))
-    assert "Adoptée : 5 voix pour, 3 contre" in result_text
-    ballot.refresh_from_db()
-    screens = (
-        other_phone.get("/espace/instances/voter/"),
-        secretary_client.get(console_url(meeting, "projector")),
-    )
-    for text in (*map(get_page_text, screens), describe_ballot_incidents(ballot)):
-        assert "(Libéraux 1)" in text.partition("8 bulletins papier, comptés par")[2]
-
-
 def test_arrival_of_former_assessor_cannot_be_undone():
     meeting = create_open_assembly(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
     ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
@@ -302,26 +198,8 @@ def test_arrival_of_former_assessor_cannot_be_undone():
     appoint_chair(meeting, "Hôpitaux 1", assessors=[presence])
     appoint_chair(meeting, "Hôpitaux 1")  # Removes the assessor, as if named by mistake.
     assert latecomer.pk not in attendance.get_undoable_arrivals(meeting)
-    with pytest.raises(BusinessRuleError, match="assesseur"):
+    with pytest.raises(BusinessRuleError, match="scrutateur"):
         attendance.undo_arrival(participant=latecomer)
-
-
-@pytest.mark.parametrize("assessor_kind", ["unknown", "guest", "without a vote"])
-def test_only_identified_voting_member_can_enter_second_count(meeting, secretary_client, assessor_kind):
-    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
-    assessor = get_participant(meeting, "Libéraux 1")
-    phone = signed_in(meeting, "Libéraux 1")
-    if assessor_kind == "guest":
-        assessor = meeting.participants.create(person=assessor.person, is_guest=True, vote_weight=0)
-    elif assessor_kind == "without a vote":
-        assessor.presences.update(person=assessor.person)
-        meeting.participants.filter(pk=assessor.pk).update(vote_weight=0)
-    else:
-        assessor.presences.update(person=assessor.person)
-        Person.objects.filter(pk=assessor.person_id).update(to_confirm="identity")
-    appoint_chair(meeting, "Hôpitaux 1", assessors=[attendance.record_arrival(participant=assessor)])
-    response = phone.post("/espace/instances/compter/", {"0-for": "8", "scrutin": ballot.pk})
-    assert "est terminé" in get_page_text(response)
 
 
 def test_decision_has_detail_page_extract_and_follow_up(meeting, secretary_client):

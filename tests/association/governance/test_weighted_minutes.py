@@ -92,8 +92,7 @@ def test_minutes_tell_weights_movements_amendment_and_unvoted_texts():
     )
     ballot = put_to_vote(election, secret=True)
     tallies = [Tally(5, 0, 0, {first: 3, second: 2}), Tally(5, 1, 0, {first: 3, second: 1})]
-    for teller in (staff, factories.UserFactory(first_name="Karim", last_name="Bousquet")):
-        counting.enter_count(ballot=ballot, tallies=tallies, user=teller)
+    counting.enter_count(ballot=ballot, tallies=tallies, user=staff)
     elections.proclaim(resolution=election)
     meeting = governance_factories.reload_meeting(governance_factories.end_meeting(meeting))
 

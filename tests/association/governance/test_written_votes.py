@@ -326,8 +326,7 @@ def test_secret_ballot_with_votes_cast_ahead_is_repeated_not_recounted(resolutio
     vote_ahead(resolution.item.meeting, "Hôpitaux 1", "Hôpitaux 2")
     governance_factories.mark_present(resolution.item.meeting, "Libéraux 1")
     ballot = open_ballot(resolution, secret=True)
-    for teller in factories.UserFactory.create_batch(2):
-        counting.enter_count(ballot=ballot, tallies=[vote_helpers.build_hand_count(for_=1)], user=teller)
+    counting.enter_count(ballot=ballot, tallies=[vote_helpers.build_hand_count()], user=None)
     with pytest.raises(BusinessRuleError, match="refaire ce vote"):
         corrections.reopen_count(ballot=ballot, because="Erreur")
     assert corrections.repeat_vote(ballot=ballot, because="Erreur", secret=True).secret_votes.count() == 2

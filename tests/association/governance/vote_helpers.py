@@ -1,6 +1,6 @@
 """Helpers that set up meetings and cast votes in tests."""
 
-from association.governance.meetings.services import opening_and_closing
+from association.governance.meetings.services import officers, opening_and_closing
 from association.governance.models import ItemKind
 from association.governance.votes.rules.tallies import AGAINST, FOR, Tally
 from association.governance.votes.services import ballots, counting, resolutions, voting
@@ -40,6 +40,15 @@ def cast_member_vote(ballot, meeting, name, *choice, for_=None):
     return voting.cast_phone_vote(
         ballot=ballot, casters=[caster], electors=list(electors.values_list("pk", flat=True)), choice=choice
     )
+
+
+def appoint_teller(meeting, *names):
+    """Make the representatives of some members, who are present, the tellers, and return their roles."""
+    members = [get_participant(meeting, name) for name in names]
+    for member in members:
+        member.presences.update(person=member.person)
+    officers.appoint_assessors(meeting=meeting, assessors=[member.presences.get() for member in members])
+    return officers.get_current_assessors(meeting)
 
 
 def build_hand_count(for_=0, against=0, abstained=0):

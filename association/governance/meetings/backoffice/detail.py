@@ -195,7 +195,7 @@ class MeetingInspectView(RecordInspectView):
                     ("Levée le", "closed_at"),
                     ("Présidence de séance", describe_chairs),
                     ("Secrétariat de séance", lambda meeting: meeting.get_signers().secretary),
-                    ("Assesseurs", lambda meeting: ", ".join(describe_assessors(meeting))),
+                    ("Scrutateurs", lambda meeting: ", ".join(describe_assessors(meeting))),
                     "minutes_drafted_at",
                     ("Versions remplacées", _render_replaced_minutes),
                     "minutes_sent_at",

@@ -1,4 +1,4 @@
-"""The PDF downloads of the attendance sheet and the badges."""
+"""The PDF downloads of the attendance sheet, the badges and the paper ballots."""
 
 from django.utils.text import slugify
 from django.views.generic import View
@@ -6,7 +6,9 @@ from django.views.generic import View
 from association.governance.meetings import attendance_sheet
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.console.pages import ConsoleMixin
+from association.governance.votes import ballot_papers
 from cms.backoffice.private_files import generated_file_response
+from cms.core.primary_keys import parse_pk
 
 
 class ConsolePdfView(ConsoleMixin, View):
@@ -35,3 +37,14 @@ class BadgesPdfView(ConsolePdfView):
     def render_pdf(self, live_meeting: LiveMeeting) -> bytes:
         lines = [line for college in live_meeting.colleges for line in college.lines]
         return attendance_sheet.render_badges(self.meeting, lines)
+
+
+class BallotPapersView(ConsolePdfView):
+    """The ballots and tally sheets of the resolution whose ID is in `?texte=`, or else of the meeting."""
+
+    name = "bulletins"
+
+    def render_pdf(self, live_meeting: LiveMeeting) -> bytes:
+        resolution_id = parse_pk(self.request.GET.get("texte"))
+        resolutions = ballot_papers.get_resolutions_to_print(self.meeting, resolution_id)
+        return ballot_papers.render_ballot_papers(self.meeting, resolutions)

@@ -27,7 +27,7 @@ class MeetingOfficersView(ConsoleFormView):
             "chair": chair,
             "secretary": None if secretary == CURRENT_USER_VALUE else self.presence(secretary),
             "assessors": [
-                self.presence(presence_id) for presence_id in data.getlist("assesseur") if presence_id
+                self.presence(presence_id) for presence_id in data.getlist("scrutateur") if presence_id
             ],
         }
         if self.meeting.state == Meeting.State.CONVENED:

@@ -50,6 +50,7 @@ CONSOLE_ROUTES = {
     "projector_refresh": ("ecran/direct/", projector.ProjectorLiveView),
     "attendance_sheet": ("emargement/", documents.AttendanceSheetView),
     "badges": ("badges/", documents.BadgesPdfView),
+    "ballot_papers": ("bulletins/", documents.BallotPapersView),
 }
 
 

@@ -17,7 +17,7 @@ class Officer(models.Model):
     class Role(models.TextChoices):
         CHAIR = "chair", "Présidence de séance"
         SECRETARY = "secretary", "Secrétariat de séance"
-        ASSESSOR = "assessor", "Assesseur"
+        ASSESSOR = "assessor", "Scrutateur"
 
     meeting = models.ForeignKey(Meeting, models.CASCADE, related_name="officers", verbose_name="séance")
     role = models.CharField("rôle", max_length=9, choices=Role)

@@ -117,7 +117,7 @@ def undo_arrival(*, participant: Participant, user: User | None = None) -> bool:
         raise BusinessRuleError(f"{participant} a pris part à un vote : enregistrez plutôt son départ.")
     if presence.has_assessed_secret_ballot:
         raise BusinessRuleError(
-            f"{participant} est assesseur d’un vote secret : enregistrez plutôt son départ."
+            f"{participant} est scrutateur d’un vote secret : enregistrez plutôt son départ."
         )
     proxies.reinstate_proxy(meeting, participant, ended_since=presence.arrived_at)
     participant.voting_codes.all().delete()

@@ -12,7 +12,7 @@ from association.governance.meetings.rules.meetings import (
     MeetingAction,
     get_action_error,
 )
-from association.governance.models import Meeting, WrittenVote
+from association.governance.models import Ballot, Meeting, WrittenVote
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 
@@ -74,7 +74,8 @@ def change_state(
 ) -> Meeting:
     """Check, save and log a transition. The caller must have locked the meeting.
 
-    When the meeting ends, its written votes keep who voted but not how: a ballot may have been secret.
+    When the meeting ends, its written votes keep who voted but not how: a ballot may have been secret. The
+    totals of the secret votes by phone, which served to correct a paper count, are erased.
 
     Args:
         log_action: The name of the audit log action.
@@ -88,6 +89,7 @@ def change_state(
     meeting.save(update_fields=["state", "updated_at", *values])
     if before not in Meeting.State.ended() and meeting.state in Meeting.State.ended():
         WrittenVote.objects.filter(participant__meeting=meeting).update(choice=[])
+        Ballot.objects.filter(resolution__item__meeting=meeting).update(phone_count={})
     log_meeting_action(meeting, log_action, user, changes={"state": [before, meeting.state]})
     return meeting
 

@@ -20,6 +20,8 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import add_article, french_time
 
 Role = Officer.Role
+#: What identifies an officer: the role, the presence ID and the name.
+OfficerKey = tuple[str, int | None, str]
 NO_CHAIR_MESSAGE = "Indiquez d’abord qui préside la séance."
 #: An officer replaced within this time, with nothing having happened, was appointed by mistake and is left
 #: out of the minutes.
@@ -101,40 +103,9 @@ def needs_chair(meeting: Meeting) -> bool:
     return get_current_chair(meeting) is None and get_possible_chairs(meeting).filter(left_at=None).exists()
 
 
-def get_eligible_assessors() -> QuerySet[Officer]:
-    """Return the assessors, of any meeting, who may enter a count of paper ballots.
-
-    They must be present for a voting member, with an active account and a confirmed identity. Otherwise the
-    console operator could invite a second account of their own, or give it a non-voting seat.
-    """
-    rows = Officer.objects.filter(
-        role=Role.ASSESSOR,
-        until=None,
-        presence__left_at=None,
-        presence__participant__is_guest=False,
-        presence__participant__vote_weight__gt=0,
-        presence__person__user__is_active=True,
-    )
-    return rows.exclude(presence__person__to_confirm=Person.ToConfirm.IDENTITY)
-
-
-def get_vote_counter_name(meeting: Meeting, user: User) -> str:
-    """Return how a result names the user who counted the votes.
-
-    Staff choose their own account name, so it is always followed by the account number.
-    """
-    rows = meeting.officers.filter(
-        role=Role.ASSESSOR, presence__person__user=user, presence__participant__is_guest=False
-    )
-    if assessor := rows.select_related("presence__participant").last():
-        participant = cast(Presence, assessor.presence).participant
-        return f"{assessor.name} ({participant.organisation or participant.seat})"
-    return f"{user} (équipe du réseau, compte n° {user.pk})"
-
-
-def get_other_eligible_assessors(meeting: Meeting, *, besides: User) -> list[Officer]:
-    """Return the assessors, except one user, who can enter a count of paper ballots from their own phone."""
-    return list(get_eligible_assessors().filter(meeting=meeting).exclude(presence__person__user=besides))
+def get_current_assessors(meeting: Meeting) -> list[Officer]:
+    """Return the tellers in office, with their presence, in the order of their appointment."""
+    return list(meeting.officers.filter(role=Role.ASSESSOR, until=None).select_related("presence"))
 
 
 @transaction.atomic
@@ -158,28 +129,52 @@ def appoint_officers(
     requested = [(Role.CHAIR, chair), *((Role.ASSESSOR, attendee) for attendee in assessors)]
     if secretary:
         requested.append((Role.SECRETARY, secretary))
+    wanted = _identify_officers(meeting, requested)
+    if chair.delegate_name or (secretary and secretary.delegate_name):
+        raise BusinessRuleError(
+            "Un délégué peut être scrutateur. Pour la présidence et le secrétariat de séance, choisissez une "
+            "autre personne."
+        )
+    if secretary is None and user is not None:
+        wanted.append((Role.SECRETARY, None, str(user)))
+    return _replace_officers(meeting, meeting.officers.filter(until=None), wanted, user)
+
+
+@transaction.atomic
+def appoint_assessors(*, meeting: Meeting, assessors: Iterable[Presence], user: User | None = None) -> None:
+    """Set the tellers of an open meeting, and leave its chair and secretary as they are.
+
+    Raises:
+        BusinessRuleError: One of the chosen people has left.
+    """
+    meeting = lock_meeting(meeting, MeetingAction.RUN)
+    wanted = _identify_officers(meeting, [(Role.ASSESSOR, attendee) for attendee in assessors])
+    current = get_current_assessors(meeting)
+    if {row.presence_id for row in current} != {presence_id for _, presence_id, _ in wanted}:
+        _replace_officers(meeting, current, wanted, user)
+
+
+def _identify_officers(meeting: Meeting, requested: list[tuple[Role, Presence]]) -> list[OfficerKey]:
+    """Return the key of each requested officer, or raise BusinessRuleError if one of them has left."""
     presences = Presence.objects.filter(participant__meeting=meeting, left_at=None).select_related("person")
     present = {row.pk: row for row in presences}
     if departed := [attendee for _, attendee in requested if attendee.pk not in present]:
         raise BusinessRuleError(
             f"{departed[0].attendee_name} n’est plus dans la salle : choisissez une personne présente."
         )
-    if chair.delegate_name or (secretary and secretary.delegate_name):
-        raise BusinessRuleError(
-            "Un délégué peut être assesseur. Pour la présidence et le secrétariat de séance, choisissez une "
-            "autre personne."
-        )
-    wanted: set[tuple[str, int | None, str]] = {
-        (role, attendee.pk, present[attendee.pk].attendee_name) for role, attendee in requested
-    }
-    if secretary is None and user is not None:
-        wanted.add((Role.SECRETARY, None, str(user)))
-    current = {(row.role, row.presence_id, row.name): row for row in meeting.officers.filter(until=None)}
+    return [(role, attendee.pk, present[attendee.pk].attendee_name) for role, attendee in requested]
+
+
+def _replace_officers(
+    meeting: Meeting, in_office: Iterable[Officer], wanted: list[OfficerKey], user: User | None
+) -> list[Officer]:
+    """End the roles that are no longer wanted, then create and return the missing ones."""
+    current: dict[OfficerKey, Officer] = {(row.role, row.presence_id, row.name): row for row in in_office}
     now = timezone.now()
     end_officer_roles([row for key, row in current.items() if key not in wanted], meeting, now)
     created = [
         Officer(meeting=meeting, role=role, presence_id=presence, name=name[:150], since=now)
-        for role, presence, name in sorted(wanted - current.keys(), key=str)
+        for role, presence, name in sorted(set(wanted) - current.keys(), key=str)
     ]
     Officer.objects.bulk_create(created)
     log_meeting_action(

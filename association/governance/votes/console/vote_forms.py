@@ -9,10 +9,7 @@ from association.governance.meetings.console.forms import ConsoleFormView
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
 from association.governance.meetings.services.minutes_approval import get_proposed_text
-from association.governance.meetings.services.officers import (
-    get_chair_if_candidate,
-    get_other_eligible_assessors,
-)
+from association.governance.meetings.services.officers import get_chair_if_candidate
 from association.governance.models import AgendaItem, Ballot, ItemKind, Participant, Resolution
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.services import ballots, corrections, interests, resolutions, voting_codes
@@ -179,7 +176,6 @@ class OpenBallotView(ConsoleFormView):
             "resolution": self.subject,
             "candidate_chair": get_chair_if_candidate(self.subject),
             "must_be_secret": must_be_secret,
-            "assessors": get_other_eligible_assessors(self.meeting, besides=self.request.user),
             "article": format_article(rules.secret_article),
             "remote_voting": rules.remote_voting,
             "can_vote_by_name": rules.remote_voting or not is_remote_election,

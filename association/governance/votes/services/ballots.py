@@ -332,12 +332,12 @@ def cancel_ballot(*, ballot: Ballot, because: str, user: User | None = None) -> 
     if not because.strip():
         raise BusinessRuleError("Indiquez le motif de l’annulation : il figurera au procès-verbal.")
     locked_ballot.secret_votes.all().delete()
-    locked_ballot.counts.all().delete()
     locked_ballot.electors.update(choice=None)
     locked_ballot.state = State.VOID
     locked_ballot.void_reason = check_length(because, 300)
     locked_ballot.closed_at = timezone.now()
-    locked_ballot.save(update_fields=["state", "void_reason", "closed_at"])
+    locked_ballot.unconfirmed_count = []
+    locked_ballot.save(update_fields=["state", "void_reason", "closed_at", "unconfirmed_count"])
     repeated = locked_ballot.resolution.ballots.filter(state=State.REDONE, round=locked_ballot.round)
     if former := repeated.order_by("pk").last():
         former.state = State.CLOSED

@@ -51,11 +51,11 @@ def get_recount_error(ballot: Ballot) -> str | None:
     meeting = ballot.resolution.item.meeting
     if error := get_revote_error(ballot) or get_action_error(MeetingAction.COUNT, meeting.state):
         return error
-    if ballot.secret and ballot.by_phone:
+    if ballot.secret and ballot.by_phone and not ballot.phone_count:
         return (
             "Les votes secrets par téléphone sont effacés après le dépouillement : il faut refaire ce vote."
         )
-    if ballot.secret and ballot.written_vote_count:
+    if ballot.secret and ballot.written_vote_count and not ballot.phone_count:
         return "Ce scrutin secret comprend des votes par correspondance : il faut refaire ce vote."
     if meeting.state != Meeting.State.OPEN and (ballot.resolution.is_election or not ballot.by_hand):
         return "La séance est levée : seul le résultat d’un vote à main levée peut encore être corrigé."

@@ -1,22 +1,22 @@
 """Services that count a ballot: phone votes first, then the show of hands or the paper ballots.
 
-A paper count requires two tellers who enter the same figures.
+A paper count is entered once. The tellers sign the tally sheet, or one confirms it (paper_counts.py).
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import asdict
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Count
+from django.db.models import Count, Q
 from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import log_meeting_action
-from association.governance.meetings.services.officers import get_current_chair, get_vote_counter_name
-from association.governance.models import Ballot, Candidate, Officer, Participant, Resolution, TellerCount
+from association.governance.meetings.services.officers import get_current_assessors, get_current_chair
+from association.governance.models import Ballot, Candidate, Officer, Participant, Resolution
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.posts import count_open_seats, fit_open_seats, group_by_post
 from association.governance.votes.result_sheet import (
@@ -30,7 +30,6 @@ from association.governance.votes.rules.seat_allocation import ElectionMethod, a
 from association.governance.votes.rules.secrecy import MIN_VOTERS_FOR_SECRECY
 from association.governance.votes.rules.tallies import (
     FOR,
-    BallotBox,
     Tally,
     get_tally_error,
     sum_tallies,
@@ -55,47 +54,63 @@ MIN_NON_VOTERS_IF_CUT_SHORT = 10
 
 
 @transaction.atomic
-def enter_count(*, ballot: Ballot, tallies: Sequence[Tally], user: User | None) -> Ballot:
-    """Record the manual count of the votes that were not cast by phone.
-
-    A show of hands closes at once. A paper ballot closes when a second teller has entered the same figures
-    without seeing the first ones; get_count_discrepancies() shows where they differ.
+def enter_count(
+    *, ballot: Ballot, tallies: Sequence[Tally], user: User | None, confirmed_by: Officer | None = None
+) -> Ballot:
+    """Record the manual count of the votes that were not cast by phone, and close the ballot.
 
     Args:
         tallies: One per ballot box, in ballots (not weighted).
+        confirmed_by: The teller who confirmed a paper count from their own phone. Without one, the user
+            states that the tellers in office, if any, signed the tally sheet.
 
     Raises:
-        BusinessRuleError: Phone voting is still open, the ballot is closed or is a roll-call vote, the
-            figures are impossible, or both tellers are candidates.
+        BusinessRuleError: lock_for_counting() or check_count() refuses.
     """
-    locked_ballot = _lock_for_counting(ballot)
-    if locked_ballot.by_name:
+    locked_ballot = lock_for_counting(ballot)
+    check_count(locked_ballot, tallies)
+    if not (locked_ballot.secret and any(tally.ballots for tally in tallies)):
+        return _close_ballot(locked_ballot, tallies, user)
+    meeting = locked_ballot.resolution.item.meeting
+    tellers = get_current_assessors(meeting)
+    attestation: dict[str, object] = {"assessors": [teller.name for teller in tellers]}
+    if confirmed_by:
+        attestation["confirmed_by"] = confirmed_by.name
+        action = "governance.confirm_count"
+    else:
+        attestation["is_sheet_signed"] = bool(tellers)
+        action = "governance.enter_count"
+    log_meeting_action(meeting, action, user, data={"ballot": locked_ballot.pk})
+    return _close_ballot(locked_ballot, tallies, user, attestation)
+
+
+def check_count(ballot: Ballot, tallies: Sequence[Tally]) -> None:
+    """Check a manual count. The caller must have locked the ballot.
+
+    Raises:
+        BusinessRuleError: The ballot is a roll-call vote, the figures are impossible, all the tellers are
+            candidates, or so few people voted that the result would reveal the votes by phone.
+    """
+    if ballot.by_name:
         raise BusinessRuleError("Ce vote est nominatif : appelez les membres qui n’ont pas voté, un par un.")
-    remaining = count_remaining_electors(locked_ballot)
-    for box, box_tally, number in zip(locked_ballot.boxes, tallies, remaining, strict=True):
-        error = get_tally_error(box_tally, remaining_electors=number, max_choices=locked_ballot.max_choices)
+    remaining = count_remaining_electors(ballot)
+    for box, box_tally, number in zip(ballot.boxes, tallies, remaining, strict=True):
+        error = get_tally_error(box_tally, remaining_electors=number, max_choices=ballot.max_choices)
         if not error:
-            error = _describe_excess_votes(locked_ballot, box_tally)
+            error = _describe_excess_votes(ballot, box_tally)
         if error:
             raise BusinessRuleError(f"{box.name} : {error}" if len(remaining) > 1 else error)
-    if not locked_ballot.secret:
-        return _close_ballot(locked_ballot, tallies, user)
-    _refuse_second_candidate(locked_ballot, user)
-    figures = [[count.ballots, count.blank, count.void, dict(count.votes)] for count in tallies]
-    TellerCount.objects.update_or_create(ballot=locked_ballot, entered_by=user, defaults={"figures": figures})
-    meeting = locked_ballot.resolution.item.meeting
-    agree: list[str] = []
-    differ: list[str] = []
-    for count in locked_ballot.counts.select_related("entered_by"):
-        teller = get_vote_counter_name(meeting, count.entered_by)
-        if count.figures == figures:
-            agree.append(teller)
-        else:
-            differ.append(teller)
-    log_meeting_action(meeting, "governance.enter_count", user, data={"ballot": locked_ballot.pk})
-    if len(agree) < 2:
-        return locked_ballot
-    return _close_ballot(locked_ballot, tallies, user, assessors=agree, dissenters=differ)
+    if not ballot.secret:
+        return
+    paper_ballots = sum(tally.ballots for tally in tallies)
+    if ballot.by_phone and ballot.electors.filter(voted=True).exists():
+        _refuse_if_cut_short(ballot, paper_ballots)
+    tellers = get_current_assessors(ballot.resolution.item.meeting)
+    if paper_ballots and tellers and all(is_candidate(teller, ballot.resolution) for teller in tellers):
+        raise BusinessRuleError(
+            "Des candidats ne peuvent pas dépouiller seuls leur élection : choisissez aussi un scrutateur "
+            "qui n’est pas candidat."
+        )
 
 
 def _describe_excess_votes(ballot: Ballot, count: Tally) -> str | None:
@@ -115,29 +130,13 @@ def _describe_excess_votes(ballot: Ballot, count: Tally) -> str | None:
     return None
 
 
-def _refuse_second_candidate(ballot: Ballot, user: User | None) -> None:
-    """Raise BusinessRuleError if both tellers of an election would be candidates or their deputies."""
-    candidates = ballot.resolution.candidates.filter(withdrawn=False)
-    candidate_user_ids = {
-        key for pair in candidates.values_list("person__user", "deputy__user") for key in pair if key
-    }
-    if (
-        user
-        and user.pk in candidate_user_ids
-        and ballot.counts.filter(entered_by__in=candidate_user_ids - {user.pk}).exists()
-    ):
-        raise BusinessRuleError(
-            "Un candidat a déjà compté : le second comptage doit être fait par une personne qui n’est pas "
-            "candidate."
-        )
-
-
-def dry_run_count(enter: Callable[[], Ballot]) -> Ballot:
-    """Call `enter` in a rolled-back transaction, and return the ballot as the count would leave it."""
-    with transaction.atomic():
-        ballot = enter()
-        transaction.set_rollback(True)
-    return ballot
+def is_candidate(teller: Officer, resolution: Resolution) -> bool:
+    """Return whether a teller stands in an election, as a candidate or as a deputy."""
+    person_id = teller.presence.person_id if teller.presence else None
+    if person_id is None:
+        return False
+    candidates = resolution.candidates.filter(withdrawn=False)
+    return candidates.filter(Q(person=person_id) | Q(deputy=person_id)).exists()
 
 
 def adopt_unanimously(*, ballot: Ballot, user: User | None = None) -> Ballot:
@@ -159,58 +158,40 @@ def close_without_manual_count(*, ballot: Ballot, user: User | None = None) -> B
     A tie is broken by the vote that the chair cast. Without one, the text is rejected.
 
     Raises:
-        BusinessRuleError: Nobody voted; a teller has counted paper ballots, which would be discarded; or a
+        BusinessRuleError: Nobody voted; paper ballots were counted, and would be discarded; or a
             secret ballot is cut short after its first voters, whose votes the result would reveal.
     """
-    locked_ballot = _lock_for_counting(ballot)
+    locked_ballot = lock_for_counting(ballot)
     if not locked_ballot.by_phone or not locked_ballot.electors.filter(voted=True).exists():
         raise BusinessRuleError("Personne n’a voté : comptez les voix, ou annulez ce vote.")
     if locked_ballot.has_paper_ballots:
         raise BusinessRuleError(
-            "Des bulletins papier ont déjà été comptés : une seconde personne doit les compter pour "
-            "terminer le vote. S’il n’y en a pas, saisissez 0 partout."
+            "Des bulletins papier ont déjà été comptés : terminez le vote avec « Saisir les résultats »."
         )
-    if locked_ballot.secret and _is_cut_short(locked_ballot):
-        raise BusinessRuleError(
-            "Trop peu de personnes ont voté : le résultat révélerait leur vote. Rouvrez le vote par "
-            "téléphone, comptez les bulletins papier ou annulez ce vote."
-        )
+    if locked_ballot.secret:
+        _refuse_if_cut_short(locked_ballot)
     chair = locked_ballot.resolution.item.meeting.officers.filter(role=Officer.Role.CHAIR).last()
     participant = chair.presence.participant if chair and chair.presence else None
     return _close_on_cast_votes(locked_ballot, participant, str(chair or ""), user)
 
 
-def _is_cut_short(ballot: Ballot) -> bool:
+def _refuse_if_cut_short(ballot: Ballot, paper_ballots: int = 0) -> None:
+    if _is_cut_short(ballot, paper_ballots):
+        raise BusinessRuleError(
+            "Trop peu de personnes ont voté : le résultat révélerait leur vote. Rouvrez le vote par "
+            "téléphone, comptez les bulletins papier ou annulez ce vote."
+        )
+
+
+def _is_cut_short(ballot: Ballot, paper_ballots: int = 0) -> bool:
     """Return whether too few people voted to keep their votes secret, while many others have not voted."""
     casters = get_live_electors(ballot).order_by().values("caster").distinct()
     voters = casters.filter(voted=True)
     voted = voters.count()
     seats = dict(get_attendees_since_opening(ballot, voters))
     people = voted - len(seats) + len(set(seats.values()))  # One person may represent several members.
-    return people < MIN_VOTERS_FOR_SECRECY and casters.count() - voted >= MIN_NON_VOTERS_IF_CUT_SHORT
-
-
-@dataclass(frozen=True)
-class CountDiscrepancy:
-    """The different tallies that two tellers entered for one ballot box."""
-
-    box: BallotBox
-    first: Tally
-    second: Tally
-
-
-def get_count_discrepancies(ballot: Ballot) -> list[CountDiscrepancy]:
-    """Return the ballot boxes on which the last two tellers disagree."""
-    counts = list(ballot.counts.order_by("pk"))[-2:]
-    if len(counts) < 2:
-        return []
-    first_tallies = [Tally(*figures) for figures in counts[0].figures]
-    second_tallies = [Tally(*figures) for figures in counts[1].figures]
-    return [
-        CountDiscrepancy(box, first, second)
-        for box, first, second in zip(ballot.boxes, first_tallies, second_tallies, strict=True)
-        if first != second
-    ]
+    non_voters = casters.count() - voted - paper_ballots
+    return people + paper_ballots < MIN_VOTERS_FOR_SECRECY and non_voters >= MIN_NON_VOTERS_IF_CUT_SHORT
 
 
 @transaction.atomic
@@ -281,7 +262,8 @@ def get_chair_with_casting_vote(ballot: Ballot) -> Officer | None:
     return None
 
 
-def _lock_for_counting(ballot: Ballot) -> Ballot:
+def lock_for_counting(ballot: Ballot) -> Ballot:
+    """Lock and reload a ballot, or raise BusinessRuleError if it does not await its count."""
     locked_ballot = lock_ballot(ballot, MeetingAction.COUNT)
     if locked_ballot.state == Ballot.State.OPEN:
         raise BusinessRuleError("Le vote par téléphone est en cours : clôturez-le d’abord.")
@@ -301,34 +283,34 @@ def _close_ballot(
     ballot: Ballot,
     manual_tallies: Sequence[Tally],
     user: User | None,
-    assessors: Sequence[str] = (),
-    dissenters: Sequence[str] = (),
+    attestation: dict[str, object] | None = None,
 ) -> Ballot:
     """Add up the phone and manual votes, then store and apply the result. The caller must lock the ballot.
 
     Args:
-        assessors: The names of the tellers who agreed on the paper count.
-        dissenters: The names of the tellers who entered other figures.
+        attestation: The entries of the result sheet that say who vouches for the paper count, and how.
     """
-    tallies = [
-        by_phone + manual for by_phone, manual in zip(_tally_phone_votes(ballot), manual_tallies, strict=True)
-    ]
+    phone_tallies = _tally_phone_votes(ballot)
+    tallies = [by_phone + manual for by_phone, manual in zip(phone_tallies, manual_tallies, strict=True)]
     totals = sum_tallies(ballot.boxes, tallies)
     ballot.state = Ballot.State.CLOSED
     ballot.closed_at = timezone.now()
-    result_sheet = build_result_sheet(ballot, tallies, manual_tallies, list(assessors))
+    result_sheet = build_result_sheet(ballot, tallies, manual_tallies) | (attestation or {})
     ballot.result_sheet = result_sheet | compute_ballot_result(ballot, totals.weighted)
-    if dissenters:
-        ballot.result_sheet["dissenters"] = list(dissenters)
+    if ballot.phone_count:
+        ballot.result_sheet["receipts"] = ballot.phone_count["receipts"]
     if are_figures_withheld(ballot.result_sheet):
         ballot.result_sheet["needed"] = None  # The majority required would reveal the number of votes cast.
     ballot.outcome = ballot.result_sheet["outcome"]
-    ballot.save(update_fields=["outcome", "state", "closed_at", "result_sheet"])
+    ballot.unconfirmed_count = []
+    ballot.phone_count = _get_phone_count_to_keep(ballot.result_sheet, phone_tallies)
+    ballot.save(
+        update_fields=["outcome", "state", "closed_at", "result_sheet", "unconfirmed_count", "phone_count"]
+    )
     if ballot.secret:
-        # The result is now in `Ballot.result_sheet`. A vote that is the only one of its weight, or a teller's
-        # own count, could reveal how somebody voted.
+        # The result is now in `Ballot.result_sheet`. A vote that is the only one of its weight could reveal
+        # how somebody voted.
         ballot.secret_votes.all().delete()
-        ballot.counts.all().delete()
     if ballot.by_name:
         notify_proxy_givers.enqueue(ballot.pk)
     apply_result(ballot)
@@ -338,7 +320,18 @@ def _close_ballot(
     return ballot
 
 
+def _get_phone_count_to_keep(result_sheet: dict, phone_tallies: list[Tally]) -> dict:
+    """Return the value of `Ballot.phone_count`: nothing that the tellers could not work out themselves."""
+    is_mixed = result_sheet["papers"] and any(tally.ballots for tally in phone_tallies)
+    is_each_box_published = len(result_sheet["urns"]) == len(phone_tallies)
+    if not (is_mixed and is_each_box_published):
+        return {}
+    return {"tallies": [asdict(tally) for tally in phone_tallies], "receipts": result_sheet["receipts"]}
+
+
 def _tally_phone_votes(ballot: Ballot) -> list[Tally]:
+    if ballot.phone_count:
+        return [Tally(**figures) for figures in ballot.phone_count["tallies"]]
     cast = ballot.secret_votes if ballot.secret else ballot.electors.filter(voted=True)
     choices: list[list] = [[] for _ in ballot.box_data]
     for box, choice in cast.values_list("box_index", "choice"):

@@ -42,7 +42,7 @@ Quorum~: #data.quorum.
     urn.name, number(urn.electors), number(urn.voices), number(urn.ballots), number(urn.blank), number(urn.void),
   )).flatten(),
 )]
-#if data.assessors.len() > 0 [Bulletins papier comptés par #data.assessors.join(" et ").]
+#data.paper_count
 #if "dissenters" in data [Le comptage de #data.dissenters.join(" et ") en différait.]
 #if data.by_code != "" [Ont voté avec un code remis à l’accueil~: #data.by_code.]
 #if data.secret [#small[Le détail par collège n’est affiché que s’il préserve le secret du vote.]]
