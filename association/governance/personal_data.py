@@ -79,6 +79,7 @@ declare_table(
         "Organisation": "organisation",
         "À partir du": "start_on",
         "Jusqu’au": lambda row: row.last_day,
+        "Année du renouvellement": "renewal_year",
         "Origine": "origin",
         "Décision": "decision",
         "Motif de fin": "end_reason",

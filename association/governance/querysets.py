@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import Case, Count, Exists, F, OuterRef, Prefetch, Q, QuerySet, Subquery, Value, When
 from django.db.models.functions import Coalesce, Greatest
 
+from association.governance.bodies.rules.seats import REVIVABLE_WITHIN
 from association.governance.bodies.rules.statutes import VersionStatus
 from association.governance.meetings.rules.meetings import ItemKind, MeetingState
 from association.people.models import Affiliation, Person, User
@@ -63,6 +64,24 @@ class MandateQuerySet(DatedQuerySet):
     def due(self, on: date) -> Self:
         """Keep the mandates that last until an election whose year has come."""
         return self.filter(end_on=None, start_on__lte=on, renewal_year__lte=on.year)
+
+    def convertible(self) -> Self:
+        """Keep the mandates with a fixed end that could last until their renewal instead.
+
+        They are running or have just lapsed, were not cut short, and nothing follows them: no successor on
+        the seat, nor another mandate of the same person in the body.
+        """
+        later = self.model.objects.filter(start_on__gte=OuterRef("end_on"))
+        successors = later.filter(Q(kind=OuterRef("kind")) | Q(kind="holder"), seat=OuterRef("seat"))
+        moves = later.filter(person=OuterRef("person"), seat__body=OuterRef("seat__body"))
+        return self.exclude(origin="ex_officio").filter(
+            ~Exists(successors),
+            ~Exists(moves),
+            end_on__gt=today() - REVIVABLE_WITHIN,
+            end_reason__in=("", "term"),
+            seat__end_on=None,
+            person__departed_on=None,
+        )
 
     def with_board_departure(self, on: date | None = None) -> Self:
         """Annotate `has_left_board`: whether a member of the executive board has since left the board."""

@@ -1,10 +1,9 @@
 """The colour of each status of governance in the back office."""
 
-from association.governance.bodies.rules.seats import SeatStatus
 from association.governance.bodies.rules.statutes import VersionStatus
 from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.models import Resolution
-from cms.backoffice.display import Tone, tone_by
+from cms.backoffice.display import tone_by
 
 get_meeting_tone = tone_by(
     "state",
@@ -19,10 +18,3 @@ get_resolution_tone = tone_by(
     success=[Resolution.State.ADOPTED, Resolution.State.PROCLAIMED],
     danger=[Resolution.State.REJECTED],
 )
-SEAT_TONES = {
-    SeatStatus.FILLED: Tone.SUCCESS,
-    SeatStatus.EXPIRING: Tone.WARNING,
-    SeatStatus.VACANT: Tone.WARNING,
-    SeatStatus.EXPIRED: Tone.DANGER,
-    SeatStatus.ORPHANED: Tone.DANGER,
-}

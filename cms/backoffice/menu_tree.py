@@ -260,9 +260,8 @@ ASSOCIATION = Section(
             "Instances",
             "body:index",
             "governance.view_body",
-            "gouvernance conseil bureau unité de coordination opérationnelle",
+            "gouvernance conseil bureau sièges unité de coordination opérationnelle",
         ),
-        Screen("Sièges", "seat:index", "governance.view_seat"),
         Screen("Mandats", "mandate:index", "governance.view_mandate", "élus administrateurs président"),
         Screen("Règles", "ruleset:index", "governance.view_ruleset", "statuts quorum majorité pouvoirs"),
         Screen(

@@ -126,9 +126,9 @@ def change_finance_settings(desk, **values):
 
 
 def import_members(desk):
-    for name, slug in (("Hôpitaux", "hopitaux"), ("Cliniques", "cliniques")):
+    for name in ("Hôpitaux", "Cliniques"):
         desk.open("college:add")
-        desk.fill(name=name, short_name=name, slug=slug)
+        desk.fill(name=name, short_name=name)
         desk.press("Enregistrer")
     workbook = Workbook()
     content = BytesIO()

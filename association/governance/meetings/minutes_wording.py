@@ -54,7 +54,11 @@ def describe_opening(meeting: Meeting) -> str:
         f"Le {format_long_date(start)} à {french_time(start)}, les membres "
         f"{format_body_complement(meeting.body)} se sont réunis {place}"
     )
-    if meeting.convened_at:
+    if meeting.after_assembly_id:
+        sentence += (
+            ", sans convocation écrite, à l’issue de l’assemblée générale qui venait de renouveler le conseil"
+        )
+    elif meeting.convened_at:
         sentence += f", {CALLERS[meeting.called_by]} envoyée le {french_date(meeting.convened_at)}"
         sentence += f" {meeting.outside_convocation}".rstrip(" .")
     if meeting.first_call:

@@ -19,7 +19,7 @@ def get_seats_due(meeting: Meeting) -> list[SeatState]:
     """Return the seats that a meeting should fill: those that are vacant, or whose term ends at it.
 
     They are in the order of bodies, colleges and seats, whether or not their election is already prepared.
-    The `holder` of each is the outgoing member, if any. The executive board waits for the renewal of the board.
+    The `holder` of each is the outgoing member, if any. The executive board waits for the board's renewal.
     """
     day = meeting.day
     seats = Seat.objects.filter(

@@ -7,7 +7,6 @@ from wagtail.admin.ui.tables import BooleanColumn, Column, NumberColumn
 from association.membership.models import College
 from association.membership.rules.lifecycle import Status
 from cms.backoffice.display import link
-from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count
 
@@ -26,9 +25,8 @@ class CollegeViewSet(RecordViewSet):
     panels = [
         MultiFieldPanel(
             [
-                NamePanel("name"),
+                FieldPanel("name"),
                 FieldPanel("short_name"),
-                SlugPanel(),
                 FieldPanel("description"),
             ],
             heading="Identité",

@@ -1,6 +1,7 @@
 """Colleges: the classes into which the statutes divide the members for voting."""
 
 from django.db import models
+from django.utils.text import slugify
 
 from association.membership.querysets import CollegeQuerySet
 
@@ -30,3 +31,14 @@ class College(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+    def save(self, *args, **kwargs) -> None:
+        self.slug = self.slug or self._make_slug()
+        super().save(*args, **kwargs)
+
+    def _make_slug(self) -> str:
+        """Return a free slug from the name. It is made once, so that links to the college keep working."""
+        base = slugify(self.name)[:55] or "college"
+        taken = set(College.objects.values_list("slug", flat=True))
+        candidates = [base, *(f"{base}-{number}" for number in range(2, len(taken) + 2))]
+        return next(slug for slug in candidates if slug not in taken)

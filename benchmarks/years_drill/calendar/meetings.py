@@ -16,10 +16,8 @@ from benchmarks.years_drill.pages import Refused
 from cms.backoffice.roles import Role
 
 HOUR = 18
-OFFICES = {
-    Body.Kind.EXECUTIVE_BOARD: ("president", "secretary", "treasurer"),
-    Body.Kind.BOARD: ("", "", "", "", ""),
-}
+BOARD_SEATS = 5
+OFFICERS = ("president", "secretary", "treasurer")
 
 
 def _get_secretary(drill: Drill) -> Browser:
@@ -29,15 +27,13 @@ def _get_secretary(drill: Drill) -> Browser:
 def create_bodies(drill: Drill) -> None:
     """Create the usual bodies, and seat the first representatives on the two boards."""
     secretary = _get_secretary(drill)
-    secretary.submit(url("body:proposer"), {"start_on": drill.today})
-    for kind, offices in OFFICES.items():
+    secretary.submit(url("body:proposer"), {"start_on": drill.today, "without_college": BOARD_SEATS})
+    for kind in (Body.Kind.EXECUTIVE_BOARD, Body.Kind.BOARD):
         body = Body.objects.get(kind=kind)
-        secretary.submit(url("body:creer-sieges", body), {"without_college": len(offices)})
+        seats = body.seats.filter(office__in=("", *OFFICERS)).order_by("pk")
         mandates: dict[str, object] = {"start_on": drill.today, "origin": "election"}
-        for seat, person, office in zip(
-            body.seats.order_by("pk"), get_representatives(), offices, strict=False
-        ):
-            mandates |= {f"{seat.pk}-person": person, f"{seat.pk}-office": office}
+        for seat, person in zip(seats, get_representatives(), strict=False):
+            mandates[f"{seat.pk}-person"] = person
         secretary.submit(url("body:mandats", body), mandates)
 
 

@@ -57,8 +57,8 @@ def keep_for_the_team(drill: Drill) -> None:
 
 
 def create_colleges(drill: Drill) -> None:
-    for slug, name in COLLEGES.items():
-        values = {"name": name, "short_name": name, "slug": slug}
+    for name in COLLEGES.values():
+        values = {"name": name, "short_name": name}
         drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR).submit(url("college:add"), values)
 
 

@@ -147,7 +147,7 @@ def test_update_keeps_the_entry_and_the_chair_of_a_member_who_changes_seat(elect
     meeting = election_meeting
     presence = get_presence("Petit")
     officers.appoint_officers(meeting=meeting, chair=presence)
-    assert "Alix Petit occupe désormais le siège" in describe_pending_changes(meeting)
+    assert "Alix Petit change de siège" in describe_pending_changes(meeting)
     update_roll(meeting=meeting)
     entry = meeting.participants.get(person=presence.person)
     assert (entry.pk, entry.seat.label, get_actors(entry)) == (

@@ -104,7 +104,6 @@ def test_out_of_range_id_is_refused_like_any_unknown_id(secretary_client, meetin
     for params in ({"liste": number}, {"membre": number}, {"q": number}, {"vient": number}):
         for name in ("console", "live", "search"):
             assert secretary_client.get(console_url(meeting, name), params).status_code == 200
-    assert secretary_client.get("/admin/seat/new/", {"body": number}).status_code == 200
     post_and_read("speaking", {"lu": "", "dit": "Deux\x00 ont parlé."}, point=item)
     assert meeting.items.get(pk=item).notes == "Deux ont parlé."
 

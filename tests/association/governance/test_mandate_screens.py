@@ -8,7 +8,7 @@ from django.urls import reverse
 from association.governance.bodies.backoffice.seat_actions import get_appointment_url
 from association.governance.bodies.services.seat_notifications import notify_office_changed
 from association.governance.bodies.signatories import Signatory, get_people_mistakable_for
-from association.governance.models import Body, Mandate, Seat
+from association.governance.models import Body, Mandate, RuleSet, Seat
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.association.governance.factories import (
@@ -50,22 +50,34 @@ def on_line(of_seat, data):
     }
 
 
-def test_new_site_suggests_default_bodies_then_board_seats(secretary_client):
+def test_new_site_gets_bodies_and_seats_then_asks_mandates_and_rules(secretary_client):
     hospitals = create_college("Hôpitaux", board_seats=24)
     patients = create_college("Usagers", board_seats=6, voting_right="advisory")
     assert "Créer les instances proposées" in get_html(secretary_client.get(reverse("body:index")))
-    response = secretary_client.post(reverse("body:proposer"), {"start_on": "01/01/2020"}, follow=True)
-    assert "Conseil d’administration" in get_html(response) and "Aucun siège" in get_html(response)
+    form = secretary_client.get(reverse("body:proposer")).context["form"]
+    data = {field.name: field.value() or "" for field in form} | {"start_on": "01/01/2020"}
+    data |= {f"college_{hospitals.pk}": 2}
+    director = create_member(hospitals, "Clinique")
+    url = secretary_client.post(reverse("body:proposer"), data)["Location"]
     assert "Créer les instances proposées" not in get_html(secretary_client.get(reverse("body:index")))
+    assert patients.seats.filter(has_vote=False).count() == 6
+    assert RuleSet.objects.filter(remote_attendance=True, remote_voting=True).count() == 3
 
-    board = Body.objects.get(kind=Body.Kind.BOARD)
-    form = secretary_client.get(action_url(secretary_client, board, "Créer des sièges")).context["form"]
-    proposed = {field.name: field.initial for field in form.visible_fields()}
-    assert proposed[f"college_{hospitals.pk}"] == 24 and proposed[f"college_{patients.pk}"] == 6
-    data = {"start_on": "01/01/2020", f"college_{hospitals.pk}": 24, f"college_{patients.pk}": 6}
-    page = get_html(secretary_client.post(reverse("body:creer-sieges", args=[board.pk]), data, follow=True))
-    assert "0 siège pourvu sur 30" in page and "30</strong> vacants" in page
-    assert board.seats.count() == 30
+    term = {"start_on": "01/04/2024", "origin": "election"}
+    url = secretary_client.post(url, term | {f"{hospitals.seats.first().pk}-organisation": director.pk})[
+        "Location"
+    ]
+    form = secretary_client.get(url).context["form"]
+    assert form.initial == {"start_on": ELECTED, "renewal_year": 2027}, "those of the board"
+    assert [seat.label for seat in form.lines] == Seat.Office.labels
+    presidency = Seat.objects.get(office="president")
+    url = secretary_client.post(url, term | {f"{presidency.pk}-director": Mandate.objects.get().pk})[
+        "Location"
+    ]
+    assert presidency.mandates.get().organisation == director
+
+    rules = RuleSet.objects.get(body__kind="assembly")
+    assert url == reverse("ruleset:modifier", args=[rules.pk])
 
 
 def test_seat_given_to_member_is_held_by_its_representative(secretary_client, board):
@@ -90,7 +102,7 @@ def test_seat_given_to_member_is_held_by_its_representative(secretary_client, bo
     text = read_detail_page(secretary_client, board)
     assert "Alix de Clinique" in text and "Claude Second" in text
     for record in (vacant_seat, holder.person, clinic, holder):
-        assert "31 mars 2027" in read_detail_page(secretary_client, record), record
+        assert "ssemblée générale de 2027" in read_detail_page(secretary_client, record), record
 
     other = create_member(create_college("Libéraux"), "Cabinet")
     other_seat = create_seat(board, "Siège 13", hospitals)
@@ -229,10 +241,7 @@ def test_seat_label_is_unique_within_a_body(secretary_client, board):
     removed_seat = create_seat(board, "Siège 1", end_on=date(2025, 1, 1))
     current_seat = create_seat(board, "Siège 2")
     data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": "01/02/2025", "order": 3}
-    assert secretary_client.post(reverse("seat:add"), data).status_code == 302, "that seat was taken away"
-    for _ in range(2):
-        refused = get_html(secretary_client.post(reverse("seat:add"), data | {"label": "Siège 2"}))
-        assert "Un siège de cette instance a déjà cet intitulé" in refused
+    create_seat(board, "Siège 1")
     url = reverse("seat:edit", args=[current_seat.pk])
     assert "a déjà cet intitulé" in get_html(secretary_client.post(url, data))
     assert secretary_client.post(url, data | {"label": "Siège 2"}).status_code == 302, "its own title"
@@ -242,21 +251,15 @@ def test_seat_label_is_unique_within_a_body(secretary_client, board):
     assert Seat.objects.count() == 3
 
 
-def test_double_submit_creates_one_seat(secretary_client, board):
-    data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": "01/02/2025", "order": 1}
-    pages = [secretary_client.post(reverse("seat:add"), data) for _ in range(2)]
-    assert "a déjà cet intitulé" in get_html(pages[1]) and Seat.objects.count() == 1
-
-
 @pytest.mark.parametrize("day", ["01/01/0001", "31/12/9999"])
 def test_seat_start_date_must_be_plausible(secretary_client, board, day):
     data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": day, "order": 1}
     assert "Indiquez une date entre 1901 et 2200" in get_html(
-        secretary_client.post(reverse("seat:add"), data)
+        secretary_client.post(reverse("seat:edit", args=[create_seat(board).pk]), data)
     )
 
 
-def test_removed_seat_leaves_seat_list_and_stays_on_detail_page(secretary_client, board):
+def test_removed_seat_stays_on_detail_page(secretary_client, board):
     removed_seat = create_seat(board, "Siège 56")
     ended_mandate = create_mandate(removed_seat)
     secretary_client.post(reverse("seat:supprimer", args=[removed_seat.pk]), {"on": "30/04/2025"})
@@ -264,17 +267,13 @@ def test_removed_seat_leaves_seat_list_and_stays_on_detail_page(secretary_client
     assert ended_mandate.end_on == date(2025, 5, 1) and ended_mandate.end_reason == "seat"
     assert "Sièges supprimés" in read_detail_page(secretary_client, board)
     assert "supprimé depuis le 1er mai 2025" in read_detail_page(secretary_client, removed_seat)
-    assert "Siège 56" not in get_html(secretary_client.get(reverse("seat:index")))
-    assert "Siège 56" in get_html(secretary_client.get(reverse("seat:index", query={"on": "2025-04-30"})))
 
 
 def test_seats_needing_attention_are_linked_from_dashboard(secretary_client, board):
     create_mandate(create_seat(board, "Siège tenu"))
     create_seat(board, "Siège vide")
     page = get_html(secretary_client.get("/admin/"))
-    assert "Sièges à suivre" in page and "Siège vide – CA : vacant" in page
-    list_page = get_html(secretary_client.get(reverse("seat:index", query={"status": "watch"})))
-    assert "Siège vide" in list_page and "Siège tenu" not in list_page
+    assert "Sièges à suivre" in page and "CA, 1 siège : à pourvoir" in page
 
 
 def test_membership_manager_has_read_only_access(staff_client, board):

@@ -196,7 +196,8 @@ def test_only_vice_presidency_can_have_a_second_seat_and_only_in_the_same_body(b
 
 def test_seat_form_refuses_a_second_presidency(secretary_client, board):
     data = {"body": board.pk, "label": "P", "office": "president", "start_on": "01/01/2022", "order": 1}
-    assert "déjà attachée au siège" in get_html(secretary_client.post(reverse("seat:add"), data))
+    url = reverse("seat:edit", args=[create_seat(board, "P").pk])
+    assert "déjà attachée au siège" in get_html(secretary_client.post(url, data))
 
 
 def test_upgrade_keeps_each_office_on_the_body_where_it_is_held(board):

@@ -274,7 +274,7 @@ def test_successor_joins_an_open_meeting_and_earlier_votes_keep_their_electors()
         electors = resolution.ballots.get().electors
         assert electors.count() == 4 and electors.filter(participant__person=person).exists()
     minutes = read_minutes(governance_factories.end_meeting(meeting))
-    assert "mise à jour pour la suite de la séance : Alix Durand quitte le siège" in minutes
+    assert "mise à jour pour la suite de la séance : Alix Durand ne siège plus" in minutes
     assert "sans droit de vote" not in minutes
 
 

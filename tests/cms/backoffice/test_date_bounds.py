@@ -48,7 +48,6 @@ LISTS = [
     "grouprole:index",
     "groupmeeting:index",
     "person:index",
-    "seat:index",
     "mandate:index",
     "meeting:index",
     "ruleset:index",

@@ -5,8 +5,9 @@ import re
 import pytest
 
 from cms.backoffice.roles import Role
+from tests.association.governance.factories import create_bodies
 from tests.cms.backoffice.helpers import get_edit_data, get_html
-from tests.factories import CollegeFactory, OrganisationFactory
+from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
 
@@ -35,7 +36,6 @@ def test_empty_list_and_success_message_link_to_add_form(staff_client):
     form_data = {
         "name": "Établissements publics",
         "short_name": "Publics",
-        "slug": "publics",
         "order": 1,
         "board_seats": 6,
     }
@@ -47,8 +47,8 @@ def test_empty_list_and_success_message_link_to_add_form(staff_client):
 
 
 def test_slug_follows_name_until_record_is_saved(staff_client):
-    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    add_url = "/admin/college/new/"
-    edit_url = f"/admin/college/edit/{CollegeFactory().pk}/"
+    client = staff_client(Role.GOVERNANCE_SECRETARY)
+    add_url = "/admin/body/new/"
+    edit_url = f"/admin/body/edit/{create_bodies()['board'].pk}/"
     assert "keyup->w-sync#apply" in get_html(client.get(add_url)).replace("&gt;", ">")
     assert "keyup->w-sync#apply" not in get_html(client.get(edit_url)).replace("&gt;", ">")

@@ -124,7 +124,6 @@ LISTS = {
     "person:index": (role_in_a_group, 30),
     "declarations": (lambda rank: create_declaration(), 20),
     "securityevent:index": (create_refused_sign_in, 20),
-    "seat:index": (governance, 30),
     "mandate:index": (governance, 30),
     "meeting:index": (governance, 30),
     "ruleset:index": (governance, 30),

@@ -5,8 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django import forms
-from django.db.models import F
+from django.db.models import Exists, F, OuterRef
 from django.urls import path, reverse
 from django.utils.functional import cached_property
 from django.utils.text import slugify
@@ -21,22 +20,30 @@ from association.governance.bodies.backoffice.seat_actions import (
     NEWCOMER_NOTIFIED_NOTE,
     AppointmentForm,
     CreateSeatsForm,
+    DefaultBodiesForm,
     get_suggested_seat_counts,
 )
 from association.governance.bodies.backoffice.seat_chart import SeatChart
 from association.governance.bodies.public_directory import get_assembly_colleges
 from association.governance.bodies.seat_status import get_seat_states, is_seat_free
-from association.governance.bodies.services.proposed_bodies import create_default_bodies
-from association.governance.bodies.services.seats import appoint_people, check_takes_seats, create_seats
+from association.governance.bodies.services.proposed_bodies import set_up_bodies
+from association.governance.bodies.services.seats import (
+    appoint_people,
+    check_takes_seats,
+    convert_terms,
+    create_seats,
+    get_term_conversions,
+)
 from association.governance.mail_audiences import BODY_MEMBERS
 from association.governance.meetings.services.agendas import plan_meeting
-from association.governance.models import Body, Mandate, Seat
+from association.governance.models import Body, Mandate, RuleSet, Seat
 from association.governance.status_tones import (
     get_meeting_tone,
 )
 from association.meetings.date_poll_views import DatePollMixin
+from association.membership.models import College
 from cms.backoffice.display import link_to_record, status_tag
-from cms.backoffice.fields import DatePickerField, NamePanel, SlugPanel
+from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
@@ -81,14 +88,6 @@ class BodyForm(WagtailAdminModelForm):
         return data
 
 
-class DefaultBodiesForm(forms.Form):
-    start_on = DatePickerField(
-        "Date de vos statuts",
-        help_text="Ou, pour pouvoir saisir des mandats et des séances plus anciens, celle de la création du "
-        "réseau. Vous pourrez la corriger.",
-    )
-
-
 def get_default_seat_start(body: Body) -> date:
     """Return the default start date of a body's seats: the day its first rules took effect, or today."""
     first = body.rule_sets.in_force().order_by("effective_on").first()
@@ -105,20 +104,35 @@ class CreateDefaultBodiesView(ActionView):
     label = "Créer les instances proposées"
     permission_required = "add"
     form_class = DefaultBodiesForm
-    success_message = "l’instance est créée, ainsi que le conseil d’administration et le bureau."
+    success_message = "l’instance est créée, ainsi que l’assemblée générale et le bureau."
+    template_name = "association/governance/bodies/backoffice/default_bodies.html"
     consequences = [
-        "L’assemblée générale, le conseil d’administration et le bureau sont créés, chacun avec son "
-        "ordre du jour habituel.",
-        "Chacun reçoit des règles de quorum, de délai et de pouvoirs, à adapter à vos statuts dans l’onglet "
-        "« Règles ».",
-        "Vous créez ensuite les sièges du conseil et du bureau, puis saisissez leurs mandats en cours.",
+        "L’assemblée générale, le conseil d’administration et le bureau sont créés, chacun avec ses règles "
+        "et son ordre du jour habituel.",
+        "Le bureau reçoit quatre fonctions : présidence, vice-présidence, secrétariat et trésorerie.",
+        "Vous indiquez ensuite qui siège aujourd’hui, puis vous relisez les règles de l’assemblée.",
     ]
 
+    def get_form_kwargs(self):
+        colleges = {college: (0, college.board_seats) for college in College.objects.filter(in_use=True)}
+        return super().get_form_kwargs() | {"colleges": colleges}
+
     def perform(self, data):
-        return create_default_bodies(on=data["start_on"])[Body.Kind.ASSEMBLY]
+        return set_up_bodies(
+            on=data["start_on"],
+            board_seats=self.form.numbers(),
+            term_years=data["term_years"],
+            remote=data["remote"],
+            user=self.request.user,
+        )
 
     def get_detail_url(self, record):
-        return reverse(self.index_url_name)
+        return get_setup_url(record) if record.seats.exists() else record.get_backoffice_url()
+
+
+def get_setup_url(body: Body) -> str:
+    """Return the URL of the mandates of a body, as a step of the first setup."""
+    return reverse("body:mandats", args=[body.pk], query={"suite": 1})
 
 
 class CreateSeatsView(TransitionView):
@@ -133,6 +147,7 @@ class CreateSeatsView(TransitionView):
     consequences = [
         "Indiquez le nombre de sièges à ajouter par collège. Ils seront numérotés à la suite et vacants "
         "jusqu’à la nomination d’un titulaire.",
+        "Pour donner un intitulé ou une fonction à un siège, ouvrez-le ensuite et cliquez sur « Modifier ».",
         "Un collège à voix consultative reçoit des sièges à voix consultative.",
     ]
 
@@ -158,7 +173,8 @@ class CreateSeatsView(TransitionView):
 class AppointView(TransitionView):
     """The action that names the holders of the seats that are free, or soon will be, on one page.
 
-    `?qualite=deputy` names their deputies instead, and `?siege=` keeps one seat.
+    `?qualite=deputy` names their deputies instead, and `?siege=` keeps one seat. With `?suite=`, it is a step
+    of the first setup: the board, then the executive board, then the rules of the assembly.
     """
 
     slug = "mandats"
@@ -204,7 +220,7 @@ class AppointView(TransitionView):
         A successor finishes the term of the last holder, and a deputy's term ends with the holder's.
         """
         if "siege" not in self.request.GET:
-            return {}
+            return self.get_board_term() if self.object.is_executive else {}
         history = [row for seat in self.seats for row in seat.history]
         ends = [row.end_on for row in history if row.kind == self.kind and row.end_on]
         initial = {"start_on": max([today(), *ends])}
@@ -215,6 +231,24 @@ class AppointView(TransitionView):
                 initial["renewal_year"] = last.renewal_year
         return initial
 
+    def get_board_term(self) -> dict:
+        """Return the dates of the latest term on the board, which the executive board usually shares."""
+        rows = Mandate.objects.active().filter(
+            seat__body__kind=Body.Kind.BOARD, origin=Mandate.Origin.ELECTION
+        )
+        return rows.order_by("-start_on").values("start_on", "renewal_year").first() or {}
+
+    @cached_property
+    def next_step_url(self) -> str:
+        """The next step of the first setup, or "" if this page is not one of its steps."""
+        if "suite" not in self.request.GET:
+            return ""
+        executive = Body.objects.filter(kind=Body.Kind.EXECUTIVE_BOARD).exclude(pk=self.object.pk).first()
+        if executive:
+            return get_setup_url(executive)
+        rule_set = RuleSet.objects.filter(body__kind=Body.Kind.ASSEMBLY).first()
+        return reverse("ruleset:modifier", args=[rule_set.pk]) if rule_set else ""
+
     def perform(self, data):
         appoint_people(body=self.object, kind=self.kind, user=self.request.user, **data)
         return self.object
@@ -223,7 +257,42 @@ class AppointView(TransitionView):
         """Return to the seat chart, at the seat if there was only one."""
         seat_id = parse_pk(self.request.GET.get("siege"))
         url = super().get_detail_url(record)
-        return f"{url}#siege-{seat_id}" if seat_id else url
+        return self.next_step_url or (f"{url}#siege-{seat_id}" if seat_id else url)
+
+
+class ConvertTermsView(TransitionView):
+    """The action that makes all the dated terms of a body last until the election that renews them."""
+
+    slug = "prolonger"
+    label = "Prolonger jusqu’au renouvellement"
+    icon = "resubmit"
+    button_label = "Prolonger les mandats"
+    template_name = "association/governance/bodies/backoffice/convert_terms.html"
+    success_message = "les mandats durent jusqu’à l’élection qui les renouvelle."
+    reject_stale_preview = True
+    service = staticmethod(convert_terms)
+    service_argument = "body"
+    consequences = [
+        "Ces mandats ne finiront plus à une date, mais à l’élection qui les renouvelle, même si elle a du "
+        "retard. Vérifiez que vos statuts le prévoient.",
+        "Ceux qui sont échus depuis moins d’un an, sans successeur, reprennent sans interruption.",
+        "Aucun e-mail n’est envoyé. Chaque mandat reste modifiable avec « Corriger ».",
+    ]
+
+    @classmethod
+    def is_possible(cls, body):
+        return body.in_use and body.has_convertible_terms
+
+    @classmethod
+    def is_next_step(cls, body):
+        return not body.filled_count
+
+    def get_context_data(self, **kwargs):
+        rows = [
+            (str(row.person), row.get_kind_display(), row.end_display, str(end))
+            for row, end in get_term_conversions(self.object).items()
+        ]
+        return super().get_context_data(**kwargs) | {"rows": rows}
 
 
 class BodyDatePollView(DatePollMixin, TransitionView):
@@ -257,7 +326,7 @@ class BodyDatePollView(DatePollMixin, TransitionView):
         return reverse("meeting:inspect", args=[meeting.pk])
 
 
-BODY_ACTION_VIEWS = (CreateSeatsView, AppointView, BodyDatePollView)
+BODY_ACTION_VIEWS = (CreateSeatsView, ConvertTermsView, AppointView, BodyDatePollView)
 
 
 #: The number of meetings on the detail page of a body: about two years for a board.
@@ -321,23 +390,6 @@ class BodyInspectView(RecordInspectView):
         elif not (body.is_assembly or self.places):
             notices.append(Notice("Cette instance n’a pas encore de sièges : créez-les.", tone="info"))
         return notices
-
-    def get_action_buttons(self):
-        body = self.object
-        user = self.request.user
-        actions = super().get_action_buttons()
-        if not body.is_assembly and user.has_perm("governance.add_seat"):
-            url = reverse("seat:add", query={"body": body.pk})
-            actions.append(
-                {
-                    "url": url,
-                    "label": "Ajouter un siège",
-                    "icon": "plus",
-                    "is_destructive": False,
-                    "is_primary": False,
-                }
-            )
-        return actions
 
     def get_sections(self):
         body = self.object
@@ -442,7 +494,8 @@ class BodyViewSet(RecordViewSet):
     ]
 
     def get_queryset(self, request):
-        return Body.objects.with_seat_counts()
+        convertible = Mandate.objects.convertible().filter(seat__body=OuterRef("pk"))
+        return Body.objects.with_seat_counts().annotate(has_convertible_terms=Exists(convertible))
 
     def get_urlpatterns(self):
         return [

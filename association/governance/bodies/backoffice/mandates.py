@@ -35,8 +35,7 @@ def format_email_link(mandate: Mandate) -> str:
 class MandateInspectView(RecordInspectView):
     def get_summary(self):
         row = self.object
-        until = f", jusqu’au {french_date(row.last_day)}" if row.end_on else ""
-        return f"À partir du {french_date(row.start_on)}{until}"
+        return f"À partir du {french_date(row.start_on)}, {row.end_display}"
 
     def get_notices(self):
         row = self.object
@@ -52,7 +51,7 @@ class MandateInspectView(RecordInspectView):
 
     def get_sections(self):
         fields = ["seat", ("Collège", lambda row: row.seat.college), "kind", "organisation", "start_on"]
-        fields += [("Jusqu’au", "last_day"), "end_reason", "origin", "decision"]
+        fields += [("Jusqu’au", "last_day_display"), "end_reason", "origin", "decision"]
         return [
             self.build_fields_section("Mandat", fields),
             self.build_fields_section("Personne", ["person", ("Adresse e-mail", format_email_link)]),
@@ -86,7 +85,7 @@ class MandateViewSet(RecordViewSet):
         Column("seat", label="Siège", sort_key="seat__order"),
         Column("get_kind_display", label="Qualité", sort_key="kind"),
         AbsoluteDateColumn("start_on", label="À partir du", sort_key="start_on", classname="bo-wide"),
-        AbsoluteDateColumn("last_day", label="Jusqu’au", sort_key="end_on"),
+        Column("last_day_display", label="Jusqu’au", sort_key="end_on"),
     ]
     export = [
         ("Instance", "seat.body.name"),
@@ -102,6 +101,7 @@ class MandateViewSet(RecordViewSet):
         ("Organisation", "organisation"),
         ("À partir du", "start_on"),
         ("Jusqu’au", "last_day"),
+        ("Année du renouvellement", "renewal_year"),
         ("Motif de fin", "get_end_reason_display"),
         ("Origine", "get_origin_display"),
         ("Décision", "decision"),
@@ -126,7 +126,7 @@ def build_person_section(person: Person, user: User) -> TableSection | None:
             link_to_record(row, f"{row.get_kind_display()}, {row.seat}"),
             link_to_record(row.organisation) if row.organisation else "",
         ]
-        + [french_date(row.start_on), french_date(row.last_day)]
+        + [french_date(row.start_on), row.last_day_display]
         for row in rows
     ]
     headings = ["Siège", "Organisation", "À partir du", "Jusqu’au"]
@@ -143,7 +143,7 @@ def build_organisation_section(organisation: Organisation, user: User) -> TableS
         [
             link_to_record(row, f"{row.get_kind_display()}, {row.seat}"),
             link_to_record(row.person),
-            french_date(row.last_day),
+            row.last_day_display,
         ]
         for row in rows
     ]

@@ -11,6 +11,7 @@ from django import forms
 from django.core.validators import MaxValueValidator
 
 from association.governance.bodies.rules.shares import RequiredFraction
+from association.governance.bodies.rules.statutes import RemoteParticipation
 from association.governance.bodies.services.statutes import build_statutes
 from association.governance.models import Body, DecisionRule, RuleSet
 from cms.backoffice.fields import DatePickerField
@@ -51,7 +52,7 @@ USUAL_FIELDS = {
     "proxy_cap",
     "proxies_same_college",
     "casting_vote",
-    "remote_attendance",
+    "remote",
 }
 #: Each group of the form is a list of (fields of a rule, its article field), in the order of the statutes.
 CONVOCATION_RULES = [
@@ -81,7 +82,7 @@ VOTING_RULES = [
     (["has_secret_elections", "secret_ballot_min_requests"], "secret_article"),
     (["election_method", "first_round_absolute", "college_elects_officers"], "election_article"),
     (["withdrawn_count_in_quorum"], "withdrawal_article"),
-    (["remote_attendance", "remote_voting"], "remote_article"),
+    (["remote"], "remote_article"),
     (["advance_voting"], "advance_article"),
 ]
 
@@ -89,7 +90,7 @@ VOTING_RULES = [
 def get_model_field_names(rules: Iterable[tuple[list[str], str]]) -> list[str]:
     """Return the names of the model fields that store a group of rules."""
     names_by_rule = [[*fields, article] for fields, article in rules]
-    others = ("voices", "types", "", *SHARE_LABELS)
+    others = ("voices", "types", "remote", "", *SHARE_LABELS)
     return [name for names in names_by_rule for name in names if name not in others]
 
 
@@ -212,10 +213,21 @@ class DecisionRuleForm(RuleForm):
         return {name: value for name, value in self.cleaned_data.items() if name != "ruled"}
 
 
+def make_remote_field() -> forms.TypedChoiceField:
+    return forms.TypedChoiceField(
+        label="Participation à distance",
+        choices=RemoteParticipation.choices,
+        coerce=RemoteParticipation,
+        initial=RemoteParticipation.WITH_VOTE,
+        help_text="En visioconférence. Les participants à distance comptent dans le quorum.",
+    )
+
+
 class DraftRuleSetForm(RuleForm):
     """The form for a whole version."""
 
     shares = ("callers",)
+    remote = make_remote_field()
     shows_all = forms.BooleanField(
         label="Afficher toutes les règles et les articles des statuts", required=False
     )
@@ -226,6 +238,9 @@ class DraftRuleSetForm(RuleForm):
 
     def __init__(self, *args, instance, colleges, voices, types, **kwargs):
         super().__init__(*args, instance=copy(instance), **kwargs)
+        self.initial["remote"] = RemoteParticipation.from_rules(
+            attendance=instance.remote_attendance, voting=instance.remote_voting
+        ).value
         self.colleges = [college for college in colleges if college.in_use]
         for college in self.colleges:
             self.fields[f"voices_{college.pk}"] = forms.IntegerField(
@@ -250,6 +265,14 @@ class DraftRuleSetForm(RuleForm):
     @property
     def enabled_decision_forms(self) -> list[DecisionRuleForm]:
         return [form for form in self.decisions if form.has_own_rules]
+
+    def clean(self):
+        data = super().clean()
+        if "remote" in data and "remote" in self.changed_data:
+            for name, value in data["remote"].rule_values.items():
+                data[name] = value
+                setattr(self.instance, name, value)
+        return data
 
     def is_valid(self):
         return all([super().is_valid(), *(form.is_valid() for form in self.enabled_decision_forms)])

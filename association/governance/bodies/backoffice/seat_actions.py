@@ -8,8 +8,10 @@ from django import forms
 from django.db.models import F
 from django.urls import reverse
 
+from association.governance.bodies.backoffice.rule_forms import make_remote_field
 from association.governance.bodies.services.mandates import mandates
 from association.governance.bodies.services.seat_notifications import notify_on_mandate_change
+from association.governance.bodies.signatories import SIGNING_BODY_KINDS
 from association.governance.models import Body, Mandate, Seat
 from association.membership.models import College
 from association.membership.representatives.models import Representative
@@ -66,30 +68,67 @@ class CreateSeatsForm(forms.Form):
         }
 
 
-class SeatHolderForm(forms.Form):
-    """One line of AppointmentForm. The person is by default today's representative of the organisation."""
+class DefaultBodiesForm(CreateSeatsForm):
+    """The few questions from which the usual bodies are created, with their seats."""
 
+    start_on = DatePickerField(
+        "Date de vos statuts",
+        help_text="Ou, pour pouvoir saisir des séances plus anciennes, celle de la création du réseau.",
+    )
+    term_years = forms.IntegerField(
+        label="Durée d’un mandat, en années", min_value=1, max_value=20, initial=3
+    )
+    remote = make_remote_field()
+
+    @property
+    def general_fields(self) -> list[forms.BoundField]:
+        return [self[name] for name in ("start_on", "term_years", "remote")]
+
+    @property
+    def seat_fields(self) -> list[forms.BoundField]:
+        return [field for field in self if field not in self.general_fields]
+
+
+class SeatHolderForm(forms.Form):
+    """One line of AppointmentForm. The person is by default today's representative of the organisation.
+
+    On the executive board, a member of the board is chosen in place of the organisation.
+    """
+
+    director = forms.TypedChoiceField(label="Membre du conseil", coerce=int, required=False)
     organisation = forms.ModelChoiceField(label="Organisation", queryset=Organisation.objects.all())
     person = PersonField(required=False)
     office = forms.ChoiceField(
         label="Fonction", choices=[("", "Aucune"), *Seat.Office.choices], required=False
     )
 
-    def __init__(self, *args, seat, kind, members, **kwargs):
+    def __init__(self, *args, seat, kind, members, directors, asks_office, **kwargs):
         super().__init__(*args, prefix=str(seat.pk), initial={"office": seat.office}, **kwargs)
         self.kind = kind
         configure_organisation_field(self.fields["organisation"], seat)
         if seat.college_id:
             choices = [(member.pk, str(member)) for member in members if member.college_id == seat.college_id]
             self.fields["organisation"].choices = [("", "Choisir…"), *choices]
+        self.directors = {mandate.pk: mandate for mandate in directors}
+        if directors and not seat.college_id:
+            choices = [(mandate.pk, str(mandate.person)) for mandate in directors]
+            self.fields["director"].choices = [("", "Choisir…"), *choices]
+            self.fields["person"].label = "Ou une autre personne"
+            del self.fields["organisation"]
+        else:
+            del self.fields["director"]
         # The office of somebody who is still sitting is changed on the seat, which notifies them.
-        if kind == Mandate.Kind.DEPUTY or any(row.kind == kind and row.is_active() for row in seat.history):
+        is_held = any(row.kind == kind and row.is_active() for row in seat.history)
+        if kind == Mandate.Kind.DEPUTY or is_held or not asks_office:
             del self.fields["office"]
 
     def clean(self):
         data = super().clean()
+        director = self.directors.get(data.pop("director", None))
         if data.get("person"):
             return data
+        if director:
+            return data | {"person": director.person, "organisation": director.organisation}
         rows = Representative.objects.active().filter(organisation=data.get("organisation"), kind=self.kind)
         if len(rows) == 1:
             return data | {"person": rows[0].person}
@@ -117,7 +156,7 @@ class TermEndForm(forms.Form):
 class AppointmentForm(TermEndForm):
     """The form that appoints people for one period, with a line for each seat, loaded with its history."""
 
-    start_on = DatePickerField("À partir du")
+    start_on = DatePickerField("À partir du", help_text="Le jour de l’élection ou de la nomination.")
     no_term = forms.BooleanField(label="Sans limite de durée", required=False)
     origin = forms.ChoiceField(label="Origine", choices=Origin)
     decision = forms.CharField(label="Décision", max_length=200, required=False, help_text=DECISION_HELP)
@@ -135,10 +174,26 @@ class AppointmentForm(TermEndForm):
         options = {
             "kind": kind,
             "members": members.filter(college_id__isnull=False).distinct().order_by("search_text"),
+            "directors": self._get_directors(),
+            "asks_office": self._has_offices_to_give(),
             "empty_permitted": True,
             "use_required_attribute": False,
         }
         self.lines = {seat: SeatHolderForm(kwargs.get("data"), seat=seat, **options) for seat in seats}
+
+    def _get_directors(self) -> list[Mandate]:
+        """Return the mandates on the board, from which the members of the executive board are chosen."""
+        if not self.body.is_executive:
+            return []
+        rows = Mandate.objects.active().filter(kind=Mandate.Kind.HOLDER, seat__body__kind=Body.Kind.BOARD)
+        return list(rows.select_related("person", "organisation").order_by("person__search_text"))
+
+    def _has_offices_to_give(self) -> bool:
+        """Return False if every office of the network already has its seat."""
+        if self.body.kind not in SIGNING_BODY_KINDS:
+            return True
+        seats = Seat.objects.open().filter(body__kind__in=SIGNING_BODY_KINDS, body__in_use=True)
+        return not set(Seat.Office.values) <= set(seats.values_list("office", flat=True))
 
     @property
     def media(self):

@@ -1,22 +1,20 @@
-"""The « Sièges » viewset: the listing, form and detail page of seats, and their dashboard panel."""
+"""The « Sièges » viewset: the form and detail page of a seat, and their dashboard panel."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import TYPE_CHECKING
+from collections import Counter
 
 import django_filters
 from django import forms
 from django.db import IntegrityError
-from django.db.models import DateField, Model, QuerySet, Value
+from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.urls import reverse
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
-from wagtail.admin.ui.tables import Column
 
 from association.governance.bodies import seat_status
-from association.governance.bodies.backoffice.bodies import AppointView, get_default_seat_start
+from association.governance.bodies.backoffice.bodies import AppointView
 from association.governance.bodies.backoffice.seat_actions import CloseSeatView, get_appointment_url
 from association.governance.bodies.rules.seats import SeatStatus
 from association.governance.bodies.services.mandates import can_hold_seat
@@ -26,16 +24,13 @@ from association.governance.bodies.services.seat_notifications import (
 )
 from association.governance.bodies.signatories import check_office_is_free
 from association.governance.models import Body, Mandate, Seat
-from association.governance.status_tones import (
-    SEAT_TONES,
-)
 from association.membership.models import College
 from association.records.terms import TermFilterSet
 from cms.backoffice import dashboard
-from cms.backoffice.display import StatusColumn, Tone, link_to_record
+from cms.backoffice.display import link_to_record
 from cms.backoffice.fields import DatePickerField
-from cms.backoffice.filters import CHECKBOXES, AsOfDateFilterSet, RelatedRecordsFilter, get_as_of_date
-from cms.backoffice.views.editing import RecordCreateView, RecordEditView
+from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
+from cms.backoffice.views.editing import RecordEditView
 from cms.backoffice.views.inspection import (
     CollapsedTableSection,
     Notice,
@@ -43,20 +38,12 @@ from cms.backoffice.views.inspection import (
     TableSection,
     build_action_button,
 )
-from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import has_ended, today
 from cms.core.errors import get_refusal
-from cms.core.french import french_date
-from cms.core.primary_keys import parse_pk
+from cms.core.french import format_count, french_date
 
-if TYPE_CHECKING:
-    pass
-
-
-# Filters of the seat and mandate listings. Both can be viewed as of a past day.
-
-NEEDS_ATTENTION_CHOICE = "watch"
+# Filters of the mandate listing, which can be viewed as of a past day.
 
 
 def get_bodies_with_seats(request: HttpRequest) -> QuerySet[Body]:
@@ -65,28 +52,6 @@ def get_bodies_with_seats(request: HttpRequest) -> QuerySet[Body]:
 
 def get_colleges(request: HttpRequest) -> QuerySet[College]:
     return College.objects.all()
-
-
-class SeatFilterSet(AsOfDateFilterSet):
-    status = django_filters.ChoiceFilter(
-        label="Statut",
-        method="filter_status",
-        empty_label="Tous",
-        choices=[(NEEDS_ATTENTION_CHOICE, "À suivre"), *SeatStatus.choices],
-    )
-    body = RelatedRecordsFilter(label="Instance", queryset=get_bodies_with_seats)
-    college = RelatedRecordsFilter(label="Collège", queryset=get_colleges)
-
-    class Meta:
-        model = Seat
-        fields: list[str] = []
-
-    def filter_status(self, queryset, name, value):
-        """Filter by status in Python, because the status depends on all the past mandates."""
-        statuses = seat_status.STATUSES_NEEDING_ATTENTION if value == NEEDS_ATTENTION_CHOICE else [value]
-        states = seat_status.get_seat_states(queryset.prefetch_related(None), self.day)
-        matching = queryset.filter(pk__in=[state.seat.pk for state in states if state.status in statuses])
-        return matching.filter(body__in_use=True) if value == NEEDS_ATTENTION_CHOICE else matching
 
 
 class MandateFilterSet(TermFilterSet):
@@ -107,28 +72,31 @@ class MandateFilterSet(TermFilterSet):
 
 # The dashboard panel of the seats that need attention.
 
-#: The panel names this many seats, and links to the full list.
-MAX_SEATS_IN_PANEL = 5
+MAX_PANEL_LINES = 5
 
 
 @dashboard.register(permission="governance.change_mandate")
 @dashboard.until_changed
 def build_seats_panel() -> dashboard.DashboardPanel:
+    """Build the panel, with one line for the seats of a body that are in the same situation."""
     states = seat_status.get_seats_needing_attention()
+    counts = Counter((state.seat.body, _describe_status(state)) for state in states)
+    lines = [
+        (f"{body.short_name}, {format_count(count, 'siège')} : {status}", body.get_backoffice_url())
+        for (body, status), count in counts.items()
+    ]
     return dashboard.DashboardPanel(
-        "Sièges à suivre",
-        len(states),
-        reverse("seat:index", query={"status": NEEDS_ATTENTION_CHOICE}),
-        [
-            (f"{state.seat} : {_describe_status(state)}", state.seat.get_backoffice_url())
-            for state in states[:MAX_SEATS_IN_PANEL]
-        ],
+        "Sièges à suivre", len(states), reverse("body:index"), lines[:MAX_PANEL_LINES]
     )
 
 
 def _describe_status(state: seat_status.SeatState) -> str:
-    """Return the status label, such as « vacant », or the explanation for an orphaned seat."""
-    return state.explanation if state.status == SeatStatus.ORPHANED else state.status.label.lower()
+    """Say what a seat needs: « à pourvoir », « à renouveler, jusqu’à l’assemblée générale de 2030 »…"""
+    if state.status == SeatStatus.ORPHANED:
+        return state.explanation
+    if state.status == SeatStatus.EXPIRING:
+        return f"à renouveler ({state.explanation})"
+    return "à pourvoir" if state.status == SeatStatus.VACANT else "mandat échu"
 
 
 #: These fields become read-only once the seat has had a mandate.
@@ -161,9 +129,7 @@ class SeatForm(WagtailAdminModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["body"].queryset = Body.objects.exclude(kind=Body.Kind.ASSEMBLY)
-        self.first = None
-        if self.instance.pk:
-            self.first = self.instance.mandates.order_by("start_on").first()
+        self.first = self.instance.mandates.order_by("start_on").first()
         if self.first:
             note = "En cas de modification, les personnes ayant un mandat sur ce siège reçoivent un e-mail."
             self.fields["has_vote"].help_text = note
@@ -191,7 +157,7 @@ class SeatForm(WagtailAdminModelForm):
     def clean(self):
         """Check that current holders still qualify, and that the office is not on another seat."""
         data = super().clean()
-        if self.instance.pk and "for_general_practitioner" in self.changed_data:
+        if "for_general_practitioner" in self.changed_data:
             changed_seat = Seat(for_general_practitioner=data["for_general_practitioner"])
             for mandate in self.instance.mandates.active().select_related("person"):
                 if not can_hold_seat(changed_seat, mandate.person):
@@ -207,13 +173,12 @@ class SeatForm(WagtailAdminModelForm):
         return data
 
 
-class DuplicateLabelMixin:
-    """A view mixin that shows a form error when another seat of the body has the same label.
-
-    The form skips that unique constraint, because it depends on `end_on`, which is not one of its fields.
-    """
-
+class SeatEditView(RecordEditView):
     def form_valid(self, form):
+        """Show an error if another seat of the body has the same label.
+
+        The form skips that unique constraint, because it depends on `end_on`, which is not one of its fields.
+        """
         try:
             return super().form_valid(form)
         except IntegrityError:
@@ -221,17 +186,6 @@ class DuplicateLabelMixin:
             self.produced_error_message = self.get_error_message()
             return self.form_invalid(form)
 
-
-class SeatCreateView(DuplicateLabelMixin, RecordCreateView):
-    def get_initial_form_instance(self):
-        """Prefill the body, start date and last position of a seat added from a body's page."""
-        body = Body.objects.filter(pk=parse_pk(self.request.GET.get("body"))).first()
-        if body is None:
-            return None
-        return Seat(body=body, start_on=get_default_seat_start(body), order=body.seats.count() + 1)
-
-
-class SeatEditView(DuplicateLabelMixin, RecordEditView):
     def save_instance(self):
         if "office" in self.form.changed_data:
             self.form.instance.office_changed_on = today()
@@ -241,13 +195,6 @@ class SeatEditView(DuplicateLabelMixin, RecordEditView):
         if "office" in self.form.changed_data:
             notify_office_changed(seat)
         return seat
-
-
-class SeatIndexView(RecordIndexView):
-    """The listing of the seats that exist on the requested day. Closed seats are on their body's page."""
-
-    def get_base_queryset(self):
-        return super().get_base_queryset().active(get_as_of_date(self.request))
 
 
 class SeatInspectView(RecordInspectView):
@@ -310,75 +257,34 @@ def build_mandate_cells(row: Mandate) -> list[str]:
         link_to_record(row.person),
         link_to_record(row.organisation) if row.organisation else "",
         french_date(row.start_on),
-        french_date(row.last_day),
+        row.last_day_display,
         row.get_origin_display(),
         row.decision,
     ]
 
 
-def make_mandate_accessor(kind: str, name: str) -> Callable[[Seat], Model | str]:
-    """Return a column accessor for an attribute of the holder's or deputy's mandate on `seat.day`."""
-
-    def read(seat):
-        mandate = next((row for row in seat.history if row.kind == kind and row.is_active(seat.day)), None)
-        return (getattr(mandate, name) if mandate else None) or ""
-
-    return read
-
-
-def format_seat_status(seat: Seat) -> str:
-    return seat_status.get_seat_state(seat, seat.day).status.label
-
-
-def explain_seat_status(seat: Seat) -> str:
-    return seat_status.get_seat_state(seat, seat.day).explanation
-
-
-def get_seat_tone(seat: Seat) -> Tone:
-    return SEAT_TONES[seat_status.get_seat_state(seat, seat.day).status]
-
-
 class SeatViewSet(RecordViewSet):
-    """The viewset of seats. Their holders and deputies are changed through actions, not in this form."""
+    """The viewset of seats. They are created and listed on the page of their body."""
 
     model = Seat
     icon = "user"
-    add_label = "Ajouter un siège"
-    add_view_class = SeatCreateView
+    add_enabled = False
     edit_view_class = SeatEditView
-    index_view_class = SeatIndexView
     inspect_view_class = SeatInspectView
-    filterset_class = SeatFilterSet
-    search_fields = ("label", "mandates__person__search_text", "mandates__organisation__search_text")
-    ordering = ("body__order", "college__order", "order", "pk")
+    search_order = None
     transitions = (CloseSeatView,)
     edit_handler = ObjectList(SEAT_FORM_PANELS, base_form_class=SeatForm)
-    list_display = [
-        "label",
-        Column("body", label="Instance", accessor="body.short_name", sort_key="body__order"),
-        StatusColumn("status", label="Statut", accessor=format_seat_status, tone=get_seat_tone),
-        Column("holder", label="Titulaire", accessor=make_mandate_accessor(Mandate.Kind.HOLDER, "person")),
-        Column("why", label="Précision", accessor=explain_seat_status, classname="bo-wide"),
-    ]
-    export = [
-        ("Instance", "body.name"),
-        ("Collège", "college"),
-        ("Siège", "label"),
-        ("Fonction", "get_office_display"),
-        ("Voix délibérative", "has_vote"),
-        ("Statut", format_seat_status),
-        ("Titulaire", make_mandate_accessor(Mandate.Kind.HOLDER, "person")),
-        ("Organisation du titulaire", make_mandate_accessor(Mandate.Kind.HOLDER, "organisation")),
-        ("Précision", explain_seat_status),
-        ("Suppléant", make_mandate_accessor(Mandate.Kind.DEPUTY, "person")),
-        ("Organisation du suppléant", make_mandate_accessor(Mandate.Kind.DEPUTY, "organisation")),
-    ]
 
     def get_queryset(self, request):
-        """Return the seats with all their mandates, as of the requested day (today by default)."""
-        on = get_as_of_date(request) or today()
-        seats = Seat.objects.select_related("body", "college").with_history(on)
-        return seats.annotate(day=Value(on, output_field=DateField()))
+        return Seat.objects.select_related("body", "college").with_history()
+
+    def get_url_name(self, view_name):
+        """Lead to the list of bodies wherever a page links to the list of its records."""
+        return "body:index" if view_name == "index" else super().get_url_name(view_name)
+
+    def get_urlpatterns(self):
+        listing = ("index", "index_results")
+        return [pattern for pattern in super().get_urlpatterns() if pattern.name not in listing]
 
 
 seats = SeatViewSet()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 from typing import ClassVar
 
@@ -18,6 +19,8 @@ from association.people.models import Person
 from association.records.terms import Term
 from cms.core.dated import Dated, end_after_start_constraint
 from cms.core.french import french_date
+
+NUMBERED_LABEL_PATTERN = re.compile(r"Siège (\d+)")
 
 
 class Body(DatePollOwner):
@@ -155,6 +158,21 @@ class Seat(Dated):
     def full_name(self) -> str:
         return f"{self.body}, {self.add_office(self.label)}"
 
+    @property
+    def unnumbered_name(self) -> str:
+        """Name the seat without its number: « Bureau, Trésorerie », « Conseil, collège A »."""
+        if not NUMBERED_LABEL_PATTERN.fullmatch(self.label):
+            detail = self.label_with_office
+        elif self.office:
+            detail = self.get_office_display()
+        else:
+            detail = f"collège « {self.college} »" if self.college else ""
+        return f"{self.body}, {detail}" if detail else str(self.body)
+
+    @property
+    def label_with_office(self) -> str:
+        return self.add_office(self.label)
+
     def add_office(self, label: str) -> str:
         """Append the seat's office to a label that does not already include it: « Siège 2 (trésorerie) »."""
         office = self.get_office_display().lower()
@@ -248,6 +266,15 @@ class Mandate(Dated):
         if self.end_on:
             return f"jusqu’au {french_date(self.last_day)}"
         return str(TermEnd(None, self.renewal_year, self.seat.body.is_executive))
+
+    @property
+    def last_day_display(self) -> str:
+        """Say when it ends under the heading « Jusqu’au »: a date, the renewing election, or ""."""
+        if self.end_on or not self.renewal_year:
+            return french_date(self.last_day)
+        return (
+            "Prochain bureau" if self.seat.body.is_executive else f"Assemblée générale de {self.renewal_year}"
+        )
 
     def is_due(self, on: date) -> bool:
         """Return whether it lasts until an election, and the year of that election has come."""

@@ -11,6 +11,8 @@ from cms.core.french import french_date
 
 #: A mandate that ends within this period is due for renewal.
 EXPIRING_WITHIN = timedelta(days=90)
+#: A mandate that lapsed within this period can still be extended until its renewal.
+REVIVABLE_WITHIN = timedelta(days=365)
 
 
 @dataclass(frozen=True)

@@ -12,6 +12,25 @@ if TYPE_CHECKING:
     from association.governance.models import DecisionRule, RuleSet
 
 
+class RemoteParticipation(TextChoices):
+    """The answers to the one question that sets both remote attendance and remote voting."""
+
+    WITH_VOTE = "with_vote", "Admise, avec vote en ligne"
+    WITHOUT_VOTE = "without_vote", "Admise, sans vote en ligne"
+    NONE = "none", "Non admise"
+
+    @classmethod
+    def from_rules(cls, *, attendance: bool, voting: bool) -> RemoteParticipation:
+        if not attendance:
+            return cls.NONE
+        return cls.WITH_VOTE if voting else cls.WITHOUT_VOTE
+
+    @property
+    def rule_values(self) -> dict[str, bool]:
+        """The values of the fields of a rule set."""
+        return {"remote_attendance": self.value != "none", "remote_voting": self.value == "with_vote"}
+
+
 class VersionStatus(TextChoices):
     """The status of a rule set on a given day: draft, upcoming, in force or replaced."""
 

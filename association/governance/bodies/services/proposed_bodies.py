@@ -6,13 +6,21 @@ checked by the network.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
+from typing import TYPE_CHECKING
 
 from django.db import transaction
 
+from association.governance.bodies.rules.statutes import RemoteParticipation
+from association.governance.bodies.services.seats import create_offices, create_seats
 from association.governance.models import Body, DecisionRule, ItemKind, RuleSet, UsualItem
 from cms.core.errors import BusinessRuleError
+
+if TYPE_CHECKING:
+    from association.membership.models import College
+    from association.people.models import User
 
 Kind = Body.Kind
 Regime = DecisionRule.Regime
@@ -32,7 +40,13 @@ class ProposedBody:
 
 
 #: The rules of the executive board, and of any body without a proposal (scientific council, committee).
-OTHER_RULES = {"notice_days": 8, "proxy_cap": 1, "proxies_same_college": False, "remote_attendance": True}
+OTHER_RULES = {
+    "notice_days": 8,
+    "proxy_cap": 1,
+    "proxies_same_college": False,
+    "remote_attendance": True,
+    "remote_voting": True,
+}
 HALF_QUORUM = {"quorum_numerator": 1, "quorum_denominator": 2}
 TWO_THIRDS = {"majority_numerator": 2, "majority_denominator": 3, "majority_strict": False}
 PATIENT_SLOT_ITEM = ("Parole des associations de patients", ItemKind.PATIENTS, 15, False)
@@ -100,6 +114,37 @@ def create_default_bodies(*, on: date) -> dict[Body.Kind, Body]:
         kind: _create_body(kind, proposal, order, on)
         for order, (kind, proposal) in enumerate(PROPOSED_BODIES.items(), start=1)
     }
+
+
+@transaction.atomic
+def set_up_bodies(
+    *,
+    on: date,
+    board_seats: Mapping[College | None, int],
+    term_years: int,
+    remote: RemoteParticipation,
+    user: User | None = None,
+) -> Body:
+    """Create the default bodies with the seats of the board and the usual offices, and return the board.
+
+    Args:
+        board_seats: How many seats each college has, or none. It may be all zeros.
+        remote: What the rules of the three bodies allow.
+
+    Raises:
+        BusinessRuleError: The site already has a body.
+    """
+    bodies = create_default_bodies(on=on)
+    Body.objects.update(term_years=term_years)
+    RuleSet.objects.update(**remote.rule_values)
+    if any(board_seats.values()):
+        create_seats(body=bodies[Kind.BOARD], numbers=board_seats, start_on=on, user=user)
+    for college, number in board_seats.items():
+        if college:
+            college.board_seats = number
+            college.save(update_fields=["board_seats"])
+    create_offices(body=bodies[Kind.EXECUTIVE_BOARD], start_on=on, user=user)
+    return bodies[Kind.BOARD]
 
 
 @dataclass(frozen=True)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
 
+from association.governance.bodies.models.bodies import NUMBERED_LABEL_PATTERN
+from association.governance.bodies.rules.seats import TermEnd
 from association.governance.bodies.services.mandates import mandates
 from association.governance.bodies.services.seat_notifications import notify_on_mandate_change
 from association.governance.bodies.signatories import check_office_is_free
@@ -20,9 +21,6 @@ from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
     from association.people.models import User
-
-
-NUMBERED_LABEL_PATTERN = re.compile(r"Siège (\d+)")
 
 
 def check_takes_seats(body: Body) -> None:
@@ -71,6 +69,37 @@ def create_seats(
     summary = [f"{college or 'Sans collège'} : {number}" for college, number in numbers.items() if number]
     audit.record(body, "governance.create_seats", user=user, changes={"seats": [None, summary]})
     return seats
+
+
+@transaction.atomic
+def create_offices(*, body: Body, start_on: date, user: User | None = None) -> list[Seat]:
+    """Give an executive board one seat for each of the four usual offices, named after it."""
+    seats = [
+        Seat(body=body, label=office.label, office=office, order=order, start_on=start_on)
+        for order, office in enumerate(Seat.Office, start=1)
+    ]
+    for seat in seats:
+        check_office_is_free(seat, body, seat.office)
+    Seat.objects.bulk_create(seats)
+    audit.record(body, "governance.create_seats", user=user, changes={"seats": [None, Seat.Office.labels]})
+    return seats
+
+
+def get_term_conversions(body: Body) -> dict[Mandate, TermEnd]:
+    """Return the mandates that `convert_terms()` would change, each with its new end."""
+    rows = Mandate.objects.convertible().filter(seat__body=body).select_related("person", "seat__body")
+    return {row: TermEnd(None, max(row.last_day.year, today().year), body.is_executive) for row in rows}
+
+
+@transaction.atomic
+def convert_terms(*, body: Body, user: User | None = None) -> None:
+    """Make the dated terms of a body last until the election of the year in which they end.
+
+    Those that have just lapsed, and were not replaced, are revived. Nobody is e-mailed.
+    """
+    Body.objects.select_for_update().get(pk=body.pk)
+    for row, end in get_term_conversions(body).items():
+        mandates.correct(row=row, end_on=None, end_reason="", renewal_year=end.renewal_year, user=user)
 
 
 @transaction.atomic

@@ -20,6 +20,7 @@ from association.governance.meetings.backoffice import actions, approvals, conve
 from association.governance.meetings.backoffice.actions import MeetingActionView
 from association.governance.meetings.backoffice.agenda import EditAgendaView
 from association.governance.meetings.backoffice.answers import RecordConvocationAnswerView
+from association.governance.meetings.backoffice.board_after_assembly import CallBoardView
 from association.governance.meetings.services.link_replacement import check_has_links, replace_links
 from association.governance.models import Answer, Body, Meeting, Participant
 from association.governance.status_tones import (
@@ -139,6 +140,7 @@ class MeetingViewSet(RecordViewSet):
     ordering = ("-starts_at", "-pk")
     form_fields = []
     transitions = (
+        CallBoardView,
         actions.RecordPastMeetingView,
         convening.ConveneMeetingView,
         consultations.CloseConsultationView,

@@ -8,8 +8,10 @@ from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.console.participants import ParticipantList, search_participants
+from association.governance.meetings.services.board_after_assembly import check_board_can_meet
 from association.governance.models import Meeting
 from cms.backoffice.views.base import PermissionCheckedMixin
+from cms.core.errors import get_refusal
 from cms.core.primary_keys import parse_pk
 
 #: With more results than this, typing another word is faster than reading the list.
@@ -98,6 +100,7 @@ class ConsoleView(BaseConsolePageView):
             | live_meeting.context()
             | search_context
             | {"distance": self.is_remote}
+            | {"can_call_board": not get_refusal(check_board_can_meet, self.meeting)}
         )
 
 

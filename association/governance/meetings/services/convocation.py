@@ -40,7 +40,15 @@ from association.governance.meetings.services.second_call import (
     get_too_early_message,
 )
 from association.governance.meetings.services.withdrawn_invitations import withdraw_invitations
-from association.governance.models import ItemKind, Meeting, Participant, Proxy, Resolution, WrittenVote
+from association.governance.models import (
+    ItemKind,
+    Mandate,
+    Meeting,
+    Participant,
+    Proxy,
+    Resolution,
+    WrittenVote,
+)
 from association.meetings.emails import NotificationResult, get_calendar_event
 from association.meetings.services import get_location_errors, record_cancellation, record_reminder
 from association.people.models import Person, User
@@ -54,6 +62,9 @@ if TYPE_CHECKING:
 
 STARTED_MESSAGE = (
     "L’heure de la séance est passée : changez sa date, ou choisissez « Tenir sans envoyer de convocation »."
+)
+CHANGE_REMOTE_RULE_HINT = (
+    "Si les vôtres le permettent, modifiez « Participation à distance » dans les règles de l’instance."
 )
 
 
@@ -69,14 +80,13 @@ def get_convocation_problems(
     problems = [
         *_get_convener_problems(meeting, roll),
         *get_location_problems(meeting),
+        *_get_remote_voting_problems(meeting),
         *_get_regime_problems(meeting),
         *_get_second_call_problems(meeting),
         *_get_vote_problems(meeting),
     ]
     if not roll:
-        problems.append(
-            ConvocationProblem("Personne ne siège dans cette instance ce jour-là.", blocking=True)
-        )
+        problems.append(ConvocationProblem(_explain_empty_roll(meeting), blocking=True))
     problems += get_agenda_and_notice_problems(
         on=meeting.day,
         sent_on=timezone.localdate(),
@@ -92,7 +102,7 @@ def get_location_problems(meeting: Meeting) -> list[ConvocationProblem]:
     """Return the problems, all blocking, with the place, video link or mode of a meeting."""
     errors = get_location_errors(meeting)
     if meeting.mode != Meeting.Mode.ON_SITE and not meeting.rule_set.remote_attendance:
-        errors.append("Les statuts n’autorisent pas la participation à distance.")
+        errors.append(f"Les statuts n’autorisent pas la participation à distance. {CHANGE_REMOTE_RULE_HINT}")
     return [ConvocationProblem(text, blocking=True) for text in errors]
 
 
@@ -294,6 +304,24 @@ def raise_blocking_problems(problems: Iterable[ConvocationProblem]) -> None:
     """Raise BusinessRuleError with the text of all the blocking problems, if there are any."""
     if blocking := [problem.text for problem in problems if problem.blocking]:
         raise BusinessRuleError(" ".join(blocking))
+
+
+def _explain_empty_roll(meeting: Meeting) -> str:
+    message = "Personne ne siège dans cette instance ce jour-là."
+    if meeting.body.is_assembly:
+        return message
+    if Mandate.objects.convertible().filter(seat__body=meeting.body).exists():
+        return f"{message} Sur sa fiche, cliquez sur « Prolonger jusqu’au renouvellement »."
+    return f"{message} Sur sa fiche, cliquez sur « Saisir les mandats »."
+
+
+def _get_remote_voting_problems(meeting: Meeting) -> list[ConvocationProblem]:
+    """Warn that those who attend by video link will not be able to vote online."""
+    rules = meeting.rule_set
+    if meeting.mode == Meeting.Mode.ON_SITE or rules.remote_voting or not rules.remote_attendance:
+        return []
+    text = f"Les participants à distance ne pourront pas voter en ligne. {CHANGE_REMOTE_RULE_HINT}"
+    return [ConvocationProblem(text, blocking=False)]
 
 
 def _get_regime_problems(meeting: Meeting) -> list[ConvocationProblem]:

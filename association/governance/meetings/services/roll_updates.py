@@ -92,14 +92,14 @@ class RollChange:
         name = add_article(format_participant(self.new))
         votes = f"avec {new.vote_weight} voix" if new.has_vote else "sans voix délibérative"
         if new.removed_at:
-            return f"{name} quitte le siège « {new.seat.label} »" if new.seat else f"{name} ne siège plus"
+            return f"{name} ne siège plus"
         if self.is_addition:
             return f"{name} siège désormais, {votes}"
         if self.changes_vote:
             college = f" (collège « {new.college} »)" if new.college else ""
             return f"{name} siège désormais {votes}{college}"
         if self.changes_seat and new.seat:
-            return f"{name} occupe désormais le siège « {new.seat.label} »"
+            return f"{name} change de siège ({new.seat.unnumbered_name})"
         return f"{name} change de représentant"
 
 

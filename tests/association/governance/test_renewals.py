@@ -1,0 +1,146 @@
+"""Terms that last until the election that renews them, and the board that meets the same evening."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from association.governance.bodies.rules.seats import SeatStatus
+from association.governance.bodies.seat_status import get_seat_states
+from association.governance.bodies.services.mandates import mandates
+from association.governance.bodies.services.seats import appoint_people, convert_terms, create_offices
+from association.governance.meetings.minutes_wording import describe_opening
+from association.governance.meetings.services import attendance
+from association.governance.meetings.services.board_after_assembly import call_board_after_assembly
+from association.governance.meetings.services.convocation import get_convocation_problems
+from association.governance.models import Body, ItemKind, Mandate, Meeting, Presence, Resolution, Seat
+from association.governance.votes.seats_to_elect import get_seats_due
+from association.governance.votes.services import elections, resolutions
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import QueuedEmail
+from tests import factories
+from tests.association.governance.factories import (
+    BEGUN,
+    create_draft_meeting,
+    create_mandate,
+    create_seat,
+    end_meeting,
+    get_participant,
+)
+from tests.association.governance.vote_helpers import create_open_assembly
+from tests.shared_fixtures import shared_fixture
+
+pytestmark = pytest.mark.django_db
+
+
+@shared_fixture
+def assembly():
+    meeting = create_open_assembly(per_college=3, kind=ItemKind.DECISION)
+    meeting.items.filter(pk=meeting.current_item_id).update(kind=ItemKind.ELECTION)
+    return Meeting.objects.get(pk=meeting.pk)
+
+
+def get_body(kind="board"):
+    return Body.objects.get(kind=kind)
+
+
+def seat_somebody(label, *, years_left=0, **fields):
+    """Create a board seat with a holder whose term is renewed in so many years, and return the mandate."""
+    return create_mandate(create_seat(get_body(), label), renewal_year=today().year + years_left, **fields)
+
+
+def elect(meeting, seats, *people):
+    """Proclaim people elected, without a ballot, and return their mandates."""
+    election = resolutions.prepare_election(item=meeting.current_item, seats=seats)
+    for person in people:
+        election.candidates.create(person=person, elected=True)
+    return elections.proclaim(resolution=election)
+
+
+def test_seats_due_are_those_vacant_or_whose_year_has_come(assembly):
+    for label, years_left in (("En retard", -1), ("Cette année", 0), ("Plus tard", 1)):
+        seat_somebody(label, years_left=years_left)
+    create_seat(get_body(), "Vacant")
+    late, due, vacant = get_seats_due(assembly)
+    assert (due.seat.label, vacant.seat.label) == ("Cette année", "Vacant")
+    assert late.status == SeatStatus.EXPIRING and "le mandat se poursuit" in late.explanation
+
+
+def test_election_ends_outgoing_terms_even_where_nobody_is_elected(assembly):
+    first, second, uncontested = (seat_somebody(label) for label in "ABC")
+    create_mandate(second.seat, kind="deputy", renewal_year=today().year)
+    resolutions.prepare_election(item=assembly.current_item, seats=[uncontested.seat])
+    (new,) = elect(assembly, [first.seat, second.seat], first.person)
+    assert (new.end_on, new.renewal_year) == (None, today().year + 3)
+    assert set(Mandate.objects.active()) == {new, uncontested}
+    end_meeting(assembly)
+    assert list(Mandate.objects.active()) == [new]
+
+
+def test_board_stays_if_its_election_is_not_held(assembly):
+    outgoing = seat_somebody("A")
+    resolutions.prepare_election(item=assembly.current_item, seats=[outgoing.seat])
+    end_meeting(assembly)
+    assert list(Mandate.objects.active(today() + timedelta(days=800))) == [outgoing]
+
+
+@pytest.mark.parametrize(("others_stay", "years_left"), [(True, 1), (False, 3)])
+def test_successor_finishes_the_term_unless_the_whole_body_is_renewed(assembly, others_stay, years_left):
+    resigned = seat_somebody("A", years_left=1)
+    mandates.end(row=resigned, on=today() - timedelta(days=9), reason="resignation")
+    if others_stay:
+        seat_somebody("B", years_left=1)
+    (new,) = elect(assembly, [resigned.seat], factories.create_person())
+    assert new.renewal_year == today().year + years_left
+
+
+def test_naming_a_successor_ends_the_term_that_is_due(assembly):
+    outgoing = seat_somebody("A")
+    people = {outgoing.seat: {"person": factories.create_person()}}
+    (new,) = appoint_people(body=get_body(), people=people, kind="holder", start_on=today())
+    assert list(Mandate.objects.active()) == [new]
+
+
+def test_conversion_revives_lapsed_terms_that_nothing_followed(assembly):
+    board = get_body()
+    lapsed_on = today() - timedelta(days=4)
+    lapsed, resigned, replaced = (
+        create_mandate(create_seat(board, label), end_on=lapsed_on) for label in "ABC"
+    )
+    Mandate.objects.filter(pk=resigned.pk).update(end_reason="resignation")
+    coming = create_mandate(replaced.seat, start_on=today() + timedelta(days=90), end_on=date(2090, 6, 1))
+    problems = get_convocation_problems(create_draft_meeting(board))
+    assert any("Prolonger jusqu’au renouvellement" in problem.text for problem in problems)
+    convert_terms(body=board)
+    converted = Mandate.objects.filter(end_on=None).values_list("pk", "renewal_year")
+    assert dict(converted) == {lapsed.pk: today().year, coming.pk: 2090}
+
+
+def test_officer_who_leaves_the_board_stays_until_the_next_officers_are_elected(assembly):
+    outgoing = seat_somebody("A")
+    presidency = create_offices(body=get_body("executive"), start_on=BEGUN)[0]
+    office = create_mandate(presidency, outgoing.person, renewal_year=today().year + 1)
+    elect(assembly, [outgoing.seat], factories.create_person())
+    (state,) = get_seat_states(Seat.objects.filter(pk=presidency.pk))
+    assert state.holder == office and "ne siège plus au conseil" in state.explanation
+    assert office.end_display == "jusqu’à l’élection du prochain bureau"
+
+
+def test_new_board_meets_at_once_with_those_who_stayed(assembly):
+    stays, leaves = (get_participant(assembly, f"Hôpitaux {number}") for number in (2, 3))
+    for member in (stays, leaves):
+        Presence.objects.filter(participant=member).update(person=member.person)
+    elect(assembly, [create_seat(get_body(), label) for label in "AB"], stays.person, leaves.person)
+    with pytest.raises(BusinessRuleError, match="après la levée"):
+        call_board_after_assembly(assembly=assembly)
+    attendance.record_departure(participant=leaves)
+    end_meeting(assembly)
+    email_count = QueuedEmail.objects.count()
+    meeting = call_board_after_assembly(assembly=assembly)
+    assert call_board_after_assembly(assembly=assembly) == meeting
+    assert QueuedEmail.objects.count() == email_count and meeting.participants.count() == 2
+    assert Presence.objects.get(participant__meeting=meeting).person == stays.person
+    assert [
+        seat.label for seat in Resolution.objects.get(item__meeting=meeting).seats.all()
+    ] == Seat.Office.labels
+    assert "sans convocation écrite" in describe_opening(meeting)
