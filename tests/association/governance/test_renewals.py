@@ -17,7 +17,6 @@ from association.governance.votes.seats_to_elect import get_seats_due
 from association.governance.votes.services import elections, resolutions
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.mail.models import QueuedEmail
 from tests import factories
 from tests.association.governance.factories import (
     BEGUN,
@@ -28,6 +27,7 @@ from tests.association.governance.factories import (
     get_participant,
 )
 from tests.association.governance.vote_helpers import create_open_assembly
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -135,10 +135,12 @@ def test_new_board_meets_at_once_with_those_who_stayed(assembly):
         call_board_after_assembly(assembly=assembly)
     attendance.record_departure(participant=leaves)
     end_meeting(assembly)
-    email_count = QueuedEmail.objects.count()
+    email_count = len(get_emails_to(stays.person.preferred_email))
     meeting = call_board_after_assembly(assembly=assembly)
     assert call_board_after_assembly(assembly=assembly) == meeting
-    assert QueuedEmail.objects.count() == email_count and meeting.participants.count() == 2
+    assert (
+        len(get_emails_to(stays.person.preferred_email)) == email_count and meeting.participants.count() == 2
+    )
     assert Presence.objects.get(participant__meeting=meeting).person == stays.person
     assert [
         seat.label for seat in Resolution.objects.get(item__meeting=meeting).seats.all()

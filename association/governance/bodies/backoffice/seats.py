@@ -272,6 +272,7 @@ class SeatViewSet(RecordViewSet):
     edit_view_class = SeatEditView
     inspect_view_class = SeatInspectView
     search_order = None
+    list_display = []
     transitions = (CloseSeatView,)
     edit_handler = ObjectList(SEAT_FORM_PANELS, base_form_class=SeatForm)
 

@@ -136,7 +136,7 @@ class PrepareElectionView(MeetingActionView):
             return self.request.get_full_path()
         if record.state == Meeting.State.DRAFT:
             return reverse("meeting:ordre-du-jour", args=[record.pk])
-        if record.state == Meeting.State.OPEN:
+        if record.state == Meeting.State.OPEN or record.after_assembly_id:
             return record.get_run_url()
         return record.get_backoffice_url()
 
