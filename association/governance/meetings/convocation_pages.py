@@ -21,6 +21,7 @@ from association.governance.meetings.convocation import MEETING_DAY_PASSED_MESSA
 from association.governance.meetings.services import answers, arrival_code, attendance, proxies
 from association.governance.meetings.services.document_bundles import get_bundle_path
 from association.governance.models import Answer, Meeting, Participant
+from association.governance.votes.services.candidacies import get_open_posts, set_own_candidacy
 from association.governance.votes.services.written_votes import cast_written_votes, is_written_voting_open
 from association.governance.votes.written_vote_form import WrittenVoteForm
 from association.meetings.emails import get_calendar_event
@@ -77,6 +78,7 @@ class BaseConvocationView(TemplateView):
             "agenda": agenda,
             "bundle_url": self.get_page_url("documents") if bundle_path else "",
             "written_vote": self.get_written_vote_form(convocation),
+            "open_posts": get_open_posts(self.participant, self.person),
             "calendar": self.get_page_url("calendar"),
         }
 
@@ -141,6 +143,17 @@ class BaseConvocationView(TemplateView):
         )
         return "Votre réponse est enregistrée et le titulaire est prévenu."
 
+    def change_candidacy(self, data: QueryDict) -> str:
+        stands = "stands" in data
+        set_own_candidacy(
+            participant=self.participant,
+            person=self.person,
+            post_key=data.get("post", ""),
+            stands=stands,
+            user=self.user,
+        )
+        return "Votre candidature est enregistrée." if stands else "Votre candidature est retirée."
+
     def decline(self, data: QueryDict) -> str:
         convocation = Convocation(self.participant, self.person)
         if not (convocation.can_answer or convocation.is_expected_deputy):
@@ -177,6 +190,7 @@ class BaseConvocationView(TemplateView):
         "answer": answer,
         "vote_in_writing": vote_in_writing,
         "withdraw": withdraw,
+        "candidacy": change_candidacy,
         "decline": decline,
         "arrive": arrive,
     }

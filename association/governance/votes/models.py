@@ -13,6 +13,7 @@ from association.governance.meetings.models.meetings import AgendaItem
 from association.governance.meetings.models.participants import Participant
 from association.governance.querysets import BallotQuerySet, ResolutionQuerySet, WrittenVoteQuerySet
 from association.governance.votes.rules.decisions import BallotOutcome
+from association.governance.votes.rules.model_resolutions import get_blanks
 from association.governance.votes.rules.tallies import BallotBox, Tally
 from association.membership.models import College
 from association.organisations.models import Organisation
@@ -88,6 +89,11 @@ class Resolution(models.Model):
     @property
     def is_election(self) -> bool:
         return self.kind == self.Kind.ELECTION
+
+    @property
+    def blanks(self) -> list[str]:
+        """Return what remains to be filled in before a model text can be voted on."""
+        return get_blanks(self.text) if self.state == self.State.PREPARED else []
 
     @property
     def amendment_warning(self) -> str:

@@ -21,6 +21,7 @@ from association.governance.meetings.rules.printed_codes import format_code_in_g
 from association.governance.models import AgendaItem, Ballot, Elector, Officer, Proxy
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.count_entry import CountEntry
+from association.governance.votes.posts import count_open_seats, group_by_post
 from association.governance.votes.receipts import ReceiptsLink, read_receipts_cookie, set_receipts_cookie
 from association.governance.votes.result_wording import describe_ballot_result, describe_paper_ballots
 from association.governance.votes.rules.secrecy import get_secrecy_warning
@@ -73,6 +74,24 @@ class DisplayedOption:
 
 
 @dataclass(frozen=True)
+class BallotQuestion:
+    """What a ballot asks. The ballot for several offices has one question for each.
+
+    Attributes:
+        post: The name of the office, if the election has several.
+        max_choices: How many options can be chosen.
+    """
+
+    options: list[DisplayedOption]
+    max_choices: int = 1
+    post: str = ""
+
+    @property
+    def input_type(self) -> str:
+        return "radio" if self.max_choices == 1 else "checkbox"
+
+
+@dataclass(frozen=True)
 class MemberVote:
     """A vote that the user casts in the name of one member.
 
@@ -92,7 +111,7 @@ class OpenBallot:
     """An open ballot, with the user's votes that are still to cast (`waiting`) and already cast."""
 
     ballot: Ballot
-    options: list[DisplayedOption]
+    questions: list[BallotQuestion]
     waiting: list[MemberVote] = field(default_factory=list)
     cast: list[MemberVote] = field(default_factory=list)
 
@@ -104,7 +123,8 @@ class OpenBallot:
         """Return the labels of the chosen options, « Abstention » for none, or "" for a secret vote."""
         if choice is None:
             return ""
-        return ", ".join(option.label for option in self.options if option.value in choice) or "Abstention"
+        options = [option for question in self.questions for option in question.options]
+        return ", ".join(option.label for option in options if option.value in choice) or "Abstention"
 
 
 class VotingPage(TemplateView):
@@ -143,11 +163,12 @@ class VotingPage(TemplateView):
         ballot_id = parse_pk(data.get("scrutin"))
         if ballot_id is None:
             raise BusinessRuleError(voting.BALLOT_CLOSED_MESSAGE)
-        choice = set(data.getlist("choix"))
-        if not choice:
+        answers = [set(values) for name, values in data.lists() if name.partition("-")[0] == "choix"]
+        if not answers:
             raise BusinessRuleError("Faites un choix avant de voter.")
-        if BLANK_CHOICE in choice and len(choice) > 1:
+        if any(BLANK_CHOICE in answer and len(answer) > 1 for answer in answers):
             raise BusinessRuleError("Vous ne pouvez pas à la fois voter blanc et choisir des noms.")
+        choice = set().union(*answers)
         elector_ids = {parse_pk(value) for value in data.getlist("pour")} - {None}
         # The ballot is loaded only once, by the service that checks it, because 200 people may vote in one
         # minute.
@@ -221,8 +242,8 @@ class VotingPage(TemplateView):
         by_ballot = {}
         for elector in self.electors:
             if elector.ballot_id not in by_ballot:
-                options = self.get_ballot_options(elector.ballot)
-                by_ballot[elector.ballot_id] = OpenBallot(elector.ballot, options)
+                questions = self.get_ballot_questions(elector.ballot)
+                by_ballot[elector.ballot_id] = OpenBallot(elector.ballot, questions)
             open_ballot = by_ballot[elector.ballot_id]
             name = format_participant(elector.participant)
             instruction = self.instructions.get(elector.participant_id, "")
@@ -234,13 +255,22 @@ class VotingPage(TemplateView):
         return list(by_ballot.values())
 
     @staticmethod
-    def get_ballot_options(ballot: Ballot) -> list[DisplayedOption]:
-        if not ballot.resolution.is_election:
-            return [DisplayedOption(FOR, "Pour"), DisplayedOption(AGAINST, "Contre")]
-        return [
-            DisplayedOption(option.key, capfirst(option.name), option.about)
-            for option in get_remaining_options(ballot.resolution)
-        ]
+    def get_ballot_questions(ballot: Ballot) -> list[BallotQuestion]:
+        """Return one question for each post that is still open, or a single one for a text or for lists."""
+        resolution = ballot.resolution
+        if not resolution.is_election:
+            return [BallotQuestion([DisplayedOption(FOR, "Pour"), DisplayedOption(AGAINST, "Contre")])]
+        options = get_remaining_options(resolution)
+        candidates = [option.candidates[0] for option in options]
+        if not all(candidate.seat_id and not candidate.list_name for candidate in candidates):
+            shown = [DisplayedOption(option.key, capfirst(option.name), option.about) for option in options]
+            return [BallotQuestion(shown, ballot.max_choices)]
+        open_seats = count_open_seats(resolution)
+        questions = []
+        for post, group in group_by_post(resolution, candidates).items():
+            if shown := [DisplayedOption(str(row.pk), str(row), row.organisation_name) for row in group]:
+                questions.append(BallotQuestion(shown, open_seats[post], post.name))
+        return questions
 
     @cached_property
     def decided(self) -> dict[int, str]:

@@ -3,15 +3,19 @@
 import pytest
 from django.urls import reverse
 
-from association.governance.models import Body, Mandate, RuleSet
+from association.governance.meetings.services import convocation
+from association.governance.models import Ballot, Body, Mandate, Participant, Resolution, RuleSet
 from association.governance.votes.backoffice.election_forms import PostForm
+from association.governance.votes.backoffice.item_texts import BlanksForm
 from association.governance.votes.election_plan import ElectionPlan
 from association.governance.votes.services import resolutions
+from association.governance.votes.services.candidacies import get_open_posts, set_own_candidacy
 from association.governance.votes.services.election_preparation import (
     add_election_item,
     prepare_usual_election,
     save_election,
 )
+from association.governance.votes.services.usual_votes import plan_meeting_with_votes
 from association.membership.models import College
 from association.organisations.models import Organisation
 from association.people.models import Person
@@ -22,6 +26,7 @@ from tests.association.governance.factories import (
     create_draft_meeting,
     create_mandate,
     create_seat,
+    get_participant,
 )
 from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
@@ -153,3 +158,45 @@ def test_one_screen_creates_the_item_the_seats_and_the_elections(meeting, secret
     item = meeting.items.get(kind="election")
     assert item.title == "Élection du conseil d’administration"
     assert summarize(item) == [(2, ["de Hôpitaux 1"]), (2, ["de Libéraux 1"])]
+
+
+def test_member_stands_for_their_college_and_withdraws_until_the_vote_opens(item):
+    convocation.convene(meeting=item.meeting)
+    reader = {"participant": get_participant(item.meeting, "Libéraux 2"), "person": get_person("Libéraux 2")}
+    [own] = get_open_posts(**reader)
+    [other] = get_open_posts(get_participant(item.meeting, "Hôpitaux 3"), get_person("Hôpitaux 3"))
+    with pytest.raises(BusinessRuleError, match="adressez-vous au secrétariat"):
+        set_own_candidacy(**reader, post_key=other.post.key, stands=True)
+    for stands, count in ((True, 2), (True, 2), (False, 1), (False, 1)):
+        set_own_candidacy(**reader, post_key=own.post.key, stands=stands)
+        assert len(summarize(item)[1][1]) == count
+    assert not get_open_posts(
+        Participant(meeting=reader["participant"].meeting, is_guest=True), reader["person"]
+    )
+    Ballot.objects.create(resolution=own.election, opened_at=item.meeting.starts_at, state="closed")
+    assert not get_open_posts(**reader)
+
+
+def test_new_assembly_has_its_texts_and_its_election_and_flags_the_blanks(meeting):
+    fill_board(meeting)
+    times = {"starts_at": meeting.starts_at, "ends_at": meeting.ends_at}
+    assembly = plan_meeting_with_votes(body=meeting.body, title="AG", place="Salle", **times)
+    assert summarize(assembly.items.get(kind="election")) == [(1, ["de Hôpitaux 1"]), (2, ["de Libéraux 1"])]
+    assert not assembly.items.filter(kind="decision", resolutions=None).exists()
+    texts = Resolution.objects.filter(item__meeting=assembly)
+    assert texts.filter(text__contains="612-5").exists()
+    assert not texts.filter(text__contains="cooptation").exists()
+    problems = [problem.text for problem in convocation.get_convocation_problems(assembly)]
+    assert any("montant du résultat, montant du budget" in problem for problem in problems)
+    accounts, budget, dues = (text for text in texts if text.blanks)
+    data = {f"blanks-text_{accounts.pk}_0_of_1": "1200 €", f"blanks-withdraw_{dues.pk}": "on"}
+    form = BlanksForm(data, texts=[accounts, budget, dues])
+    assert form.is_valid()
+    wordings = form.get_wordings()
+    assert wordings.pop(accounts).endswith("résultat de 1200 €.")
+    assert wordings == {dues: None}
+
+
+def test_convening_an_assembly_flags_the_approval_of_minutes_without_a_text(meeting):
+    problems = [problem.text for problem in convocation.get_convocation_problems(meeting)]
+    assert any("non rédigé" in problem and "procès-verbal" in problem for problem in problems)

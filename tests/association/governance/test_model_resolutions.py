@@ -70,7 +70,7 @@ def test_agenda_proposes_the_usual_texts_of_an_item(secretary_client):
     }
     assert "ou effacez ce texte" in get_html(secretary_client.post(url, data))
     assert not Resolution.objects.exists()
-    data = {name: str(value).replace("[montant]", "1 200") for name, value in data.items()}
+    data = {name: str(value).replace("[montant du budget]", "1 200") for name, value in data.items()}
     for _ in range(2):
         assert secretary_client.post(url, data).status_code == 302
     budget, dues = Resolution.objects.values_list("text", flat=True)

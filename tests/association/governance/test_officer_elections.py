@@ -3,6 +3,8 @@
 from datetime import timedelta
 
 import pytest
+from django.http import HttpResponse, QueryDict
+from django.test import RequestFactory
 from django.urls import reverse
 
 from association.governance.bodies.services.mandates import mandates
@@ -13,6 +15,7 @@ from association.governance.votes.decision_documents import extract_pdf
 from association.governance.votes.posts import get_posts
 from association.governance.votes.rules.tallies import Tally
 from association.governance.votes.services import ballots, counting, elections, resolutions, voting
+from association.governance.votes.voting_pages import VotingPage
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
@@ -230,3 +233,27 @@ def test_office_that_somebody_held_can_be_opened_to_candidates_of_every_college(
     }
     secretary_client.post(reverse("seat:edit", args=[office.pk]), data | {"college": ""})
     assert stand(prepare(meeting, "Trésorerie"), "Adam").person.last_name == "Adam"
+
+
+def test_ballot_asks_one_question_for_each_office(meeting):
+    election = prepare(meeting, "Secrétariat", "Trésorerie")
+    adam = stand(election, "Adam", "Secrétariat")
+    stand(election, "Dumas", "Trésorerie")
+    ballot = ballots.open_ballot(resolution=election, secret=True, by_phone=True)
+    questions = VotingPage.get_ballot_questions(ballot)
+    assert [(row.post, row.input_type) for row in questions] == [
+        ("Secrétariat", "radio"),
+        ("Trésorerie", "radio"),
+    ]
+    elector = ballot.electors.first()
+    page = VotingPage(casters=[elector.caster], request=RequestFactory().post("/"))
+    page.cast(
+        QueryDict(f"scrutin={ballot.pk}&pour={elector.pk}&choix-1={adam.pk}&choix-2=blanc"), HttpResponse()
+    )
+    assert ballot.secret_votes.get().choice == [str(adam.pk)]
+
+
+def test_text_with_a_blank_is_not_put_to_the_vote(meeting):
+    resolution = meeting.current_item.resolutions.create(text="Le budget est de [montant du budget].")
+    with pytest.raises(BusinessRuleError, match="Il reste à compléter"):
+        ballots.open_ballot(resolution=resolution)

@@ -35,11 +35,11 @@ from association.governance.bodies.services.seats import (
     get_term_conversions,
 )
 from association.governance.mail_audiences import BODY_MEMBERS
-from association.governance.meetings.services.agendas import plan_meeting
 from association.governance.models import Body, Mandate, RuleSet, Seat
 from association.governance.status_tones import (
     get_meeting_tone,
 )
+from association.governance.votes.services.usual_votes import plan_meeting_with_votes
 from association.meetings.date_poll_views import DatePollMixin
 from association.membership.models import College
 from cms.backoffice.display import link_to_record, status_tag
@@ -322,7 +322,7 @@ class BodyDatePollView(DatePollMixin, TransitionView):
         return [mandate.person for mandate in holders.select_related("person")]
 
     def plan_meeting(self, **fields):
-        meeting = plan_meeting(body=self.object, user=self.request.user, **fields)
+        meeting = plan_meeting_with_votes(body=self.object, user=self.request.user, **fields)
         return reverse("meeting:inspect", args=[meeting.pk])
 
 

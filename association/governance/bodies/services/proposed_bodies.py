@@ -70,6 +70,7 @@ PROPOSED_BODIES = {
             PATIENT_SLOT_ITEM,
             ("Rapport du trésorier et du commissaire aux comptes", ItemKind.INFORMATION, 15, True),
             ("Approbation des comptes, quitus et affectation du résultat", ItemKind.DECISION, 10, True),
+            ("Conventions réglementées", ItemKind.DECISION, 5, False),
             ("Programme de travail", ItemKind.DECISION, 15, True),
             ("Budget et cotisations", ItemKind.DECISION, 10, True),
             OTHER_BUSINESS_ITEM,

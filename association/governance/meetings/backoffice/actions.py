@@ -15,6 +15,7 @@ from association.governance.meetings.services import agendas, convocation, past_
 from association.governance.meetings.services.meeting_emails import Recipient, get_expected_recipients
 from association.governance.meetings.services.meeting_state import check_action_allowed
 from association.governance.models import EX_OFFICIO, GUESTS, Body, Meeting
+from association.governance.votes.services.usual_votes import plan_meeting_with_votes
 from association.meetings.backoffice import Addressee, BaseCancelView, NotifyInviteesView
 from association.membership.models import College
 from association.people.organisation_links import get_copy_addresses
@@ -109,7 +110,7 @@ class PlanMeetingView(ActionView):
         return initial
 
     def perform(self, data):
-        meeting = agendas.plan_meeting(user=self.request.user, **data)
+        meeting = plan_meeting_with_votes(user=self.request.user, **data)
         if meeting.is_past_end_time:
             self.success_message = "la séance est créée."
         return meeting

@@ -22,10 +22,11 @@ from association.governance.meetings.rules.meetings import MeetingAction, get_ac
 from association.governance.meetings.services import agenda_documents, agendas
 from association.governance.meetings.services.agenda_documents import suggest_document_title
 from association.governance.meetings.services.meeting_state import is_action_allowed
-from association.governance.models import AgendaDocument, AgendaItem, ItemKind, Resolution
-from association.governance.votes.backoffice.item_texts import ItemTextsForm, get_model_facts
+from association.governance.models import AgendaDocument, AgendaItem, Candidate, ItemKind, Resolution
+from association.governance.votes.backoffice.item_texts import BlanksForm, ItemTextsForm
 from association.governance.votes.rules.model_resolutions import get_model_resolutions
 from association.governance.votes.services import resolutions
+from association.governance.votes.services.usual_votes import get_model_facts
 from cms.backoffice.uploaded_documents import MultipleFileInput, clean_uploaded_document
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
@@ -168,6 +169,7 @@ class EditAgendaView(MeetingActionView):
             "remove": self.remove,
             "restore": self.restore,
             "texts": self.add_texts,
+            "blanks": self.fill_blanks,
             "usual": self.keep_as_usual,
             "join": self.join,
             "announce": self.announce,
@@ -244,6 +246,24 @@ class EditAgendaView(MeetingActionView):
             return self.redisplay(form)
         resolutions.prepare_resolutions(item=item, user=self.request.user, **form.cleaned_data)
         return f"point-{item.pk}"
+
+    @transaction.atomic
+    def fill_blanks(self) -> str | None:
+        form = self.get_blanks_form(self.request.POST)
+        if not form.is_valid():
+            return self.redisplay(form)
+        for resolution, text in form.get_wordings().items():
+            if text is None:
+                resolutions.withdraw(resolution=resolution, user=self.request.user)
+            else:
+                resolutions.reword(resolution=resolution, text=text, user=self.request.user)
+        messages.success(self.request, "Les textes sont enregistrés.")
+        return ""
+
+    def get_blanks_form(self, data: QueryDict | None = None) -> BlanksForm:
+        rows = Resolution.objects.filter(item__meeting=self.object).select_related("item__meeting")
+        texts = [row for row in rows if row.blanks and self.takes_texts(row.item)]
+        return BlanksForm(data, texts=texts)
 
     def takes_texts(self, item: AgendaItem) -> bool:
         return item.kind == ItemKind.DECISION and is_action_allowed(self.object, MeetingAction.PREPARE_VOTE)
@@ -340,6 +360,9 @@ class EditAgendaView(MeetingActionView):
             "documents",
             Prefetch("documents", removed_documents, to_attr="removed_documents"),
             Prefetch("resolutions", Resolution.objects.exclude(state=Resolution.State.WITHDRAWN)),
+            Prefetch(
+                "resolutions__candidates", Candidate.objects.filter(withdrawn=False).select_related("person")
+            ),
         )
         for item in items:
             rows = rows_by_regime.setdefault(item.get_regime_display(), [])
@@ -390,6 +413,8 @@ class EditAgendaView(MeetingActionView):
             "parts": parts,
             "editable": self.editable,
             "unannounced_documents": agenda_documents.get_unannounced_documents(meeting),
+            "blanks": self.invalid_forms.get("blanks") or self.get_blanks_form(),
+            "takes_votes": is_action_allowed(meeting, MeetingAction.PREPARE_VOTE),
             "rule_error": self.rule_error,
             "removed": self.removed.annotate(document_count=Count("documents")) if self.editable else [],
             "new": self.invalid_forms.get("new") or NewAgendaItemForm(prefix="new", parts=self.regimes),

@@ -345,8 +345,13 @@ def _get_vote_problems(meeting: Meeting) -> list[ConvocationProblem]:
         (ItemKind.ELECTION, "Élection encore sans candidat", resolutions.filter(candidates__withdrawn=False)),
     ):
         items = meeting.items.filter(kind=kind).exclude(pk__in=ready.values("item"))
-        if titles := ", ".join(f"« {item} »" for item in items if not get_proposed_text(item)):
+        if not meeting.body.is_assembly:
+            # The page on which a smaller body meets proposes this text by itself.
+            items = items.exclude(pk__in=[item.pk for item in items if get_proposed_text(item)])
+        if titles := ", ".join(f"« {item} »" for item in items):
             problems.append(ConvocationProblem(f"{message} : {titles}.", blocking=False))
+    if blanks := ", ".join(blank for resolution in resolutions for blank in resolution.blanks):
+        problems.append(ConvocationProblem(f"À compléter dans l’ordre du jour : {blanks}.", blocking=False))
     return problems
 
 

@@ -1,34 +1,14 @@
-"""The form of the agenda editor that adds texts to vote on under an item, starting from the usual ones."""
+"""The forms of the agenda editor that add texts to vote on under an item, and fill in their blanks."""
+
+from collections.abc import Sequence
+from typing import Any
 
 from django import forms
-from django.db.models import Max
+from django.forms import BoundField
+from django.utils.text import capfirst
 
-from association.governance.meetings.services.minutes_approval import get_approval_text
-from association.governance.models import Body, Meeting
-from association.governance.votes.rules.model_resolutions import PLACEHOLDER_PATTERN
-from association.membership.dues.models import DuesRate
-
-
-def describe_dues(year: int) -> str:
-    """List the most recent rates of the dues up to a year, college by college."""
-    rates = DuesRate.objects.filter(year__lte=year, college__in_use=True)
-    rates = rates.filter(year=rates.aggregate(year=Max("year"))["year"] or year)
-    return " ; ".join(
-        f"{rate.college}, {rate.describe_amounts()}"
-        for rate in rates.select_related("college", "bracket_field").order_by("college")
-    )
-
-
-def get_model_facts(meeting: Meeting) -> dict:
-    """Return the keyword arguments of `get_model_resolutions()` for the items of a meeting."""
-    body = meeting.body
-    subject = "comité" if body.kind == Body.Kind.COMMITTEE else body.get_kind_display().lower()
-    return {
-        "body": f"L’{subject}" if body.is_assembly else f"Le {subject}",
-        "day": meeting.day,
-        "minutes": get_approval_text(meeting),
-        "dues": describe_dues(meeting.day.year + 1),
-    }
+from association.governance.models import Resolution
+from association.governance.votes.rules.model_resolutions import PLACEHOLDER_PATTERN, fill_blanks
 
 
 class ItemTextsForm(forms.Form):
@@ -52,3 +32,42 @@ class ItemTextsForm(forms.Form):
             if self.models and (match := PLACEHOLDER_PATTERN.search(text)):
                 self.add_error(name, f"Remplacez « {match[0]} », ou effacez ce texte.")
         return {"texts": list(texts.values())}
+
+
+class BlanksForm(forms.Form):
+    """A field for each blank of some texts, and a checkbox to withdraw each text instead."""
+
+    def __init__(self, *args: Any, texts: Sequence[Resolution], **kwargs: Any) -> None:
+        super().__init__(*args, prefix="blanks", **kwargs)
+        self.texts = texts
+        for text in texts:
+            for name, blank in self._get_blank_names(text).items():
+                self.fields[name] = forms.CharField(label=capfirst(blank), max_length=1000, required=False)
+            self.fields[f"withdraw_{text.pk}"] = forms.BooleanField(
+                label="Ne pas mettre ce texte aux voix", required=False
+            )
+
+    @staticmethod
+    def _get_blank_names(text: Resolution) -> dict[str, str]:
+        """Map field names to blanks. A name changes when another blank of its text is filled in."""
+        blanks = text.blanks
+        return {f"text_{text.pk}_{rank}_of_{len(blanks)}": blank for rank, blank in enumerate(blanks)}
+
+    @property
+    def rows(self) -> list[tuple[Resolution, list[BoundField], BoundField]]:
+        """Return each text with the fields of its blanks and its checkbox."""
+        return [
+            (text, [self[name] for name in self._get_blank_names(text)], self[f"withdraw_{text.pk}"])
+            for text in self.texts
+        ]
+
+    def get_wordings(self) -> dict[Resolution, str | None]:
+        """Return the new wording of each text that changes, or None for one that is withdrawn."""
+        wordings: dict[Resolution, str | None] = {}
+        for text in self.texts:
+            values = [self.cleaned_data[name] for name in self._get_blank_names(text)]
+            if self.cleaned_data[f"withdraw_{text.pk}"]:
+                wordings[text] = None
+            elif any(values):
+                wordings[text] = fill_blanks(text.text, values)
+        return wordings

@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from datetime import date
 
 from association.records.names import normalize_for_search
-from cms.core.french import format_list, french_date
+from cms.core.french import elide, format_list, french_date
 
-#: What the secretary has to fill in.
-PLACEHOLDER_PATTERN = re.compile(r"\[[^\]]*\]")
+#: What the secretary has to fill in. Other words in brackets, as in a quotation, are part of a text.
+PLACEHOLDER_PATTERN = re.compile(r"\[((?:montant|noms?)\b[^\]]*)\]")
 #: From this month on, the budget and the work programme put to the vote are those of the next year.
 NEXT_YEAR_FROM_MONTH = 7
 #: The texts, by the pattern to find in a title written in lower case without accents.
@@ -20,14 +20,18 @@ MODEL_RESOLUTIONS = {
     "à l’approbation de l’assemblée générale.",
     "approbation des comptes|comptes annuels|rapport financier": "{body}, après avoir entendu le rapport "
     "financier, approuve les comptes de l’exercice {closed_year} tels qu’ils lui sont présentés, qui font "
-    "apparaître un résultat de [montant] €.",
+    "apparaître un résultat de [montant du résultat] €.",
     "quitus": "{body} donne quitus aux administrateurs de leur gestion pour l’exercice {closed_year}.",
     "affectation du resultat": "{body} décide d’affecter le résultat de l’exercice {closed_year} au report à "
     "nouveau.",
+    "conventions? reglementee": "{body}, après avoir entendu le rapport sur les conventions visées à "
+    "l’article L. 612-5 du code de commerce, approuve ce rapport et les conventions qu’il mentionne, s’il y "
+    "en a.",
     "programme de travail": "{body} adopte le programme de travail pour l’année {budget_year}.",
-    "budget": "{body} adopte le budget prévisionnel de l’exercice {budget_year}, arrêté à [montant] €.",
+    "budget": "{body} adopte le budget prévisionnel de l’exercice {budget_year}, arrêté à "
+    "[montant du budget] €.",
     "cotisation": "{body} fixe les cotisations de l’année {next_year} comme suit : {dues}.",
-    "cooptation": "{body} ratifie la cooptation de [noms], pour la durée restant à courir des mandats "
+    "cooptation": "{body} ratifie la cooptation {co_opted}, pour la durée restant à courir des mandats "
     "concernés.",
     r"\belection|renouvellement du (conseil|bureau)": "{body} élit [noms et fonctions], pour la durée "
     "prévue par les statuts.",
@@ -41,7 +45,7 @@ MODEL_RESOLUTIONS = {
 
 
 def get_model_resolutions(
-    title: str, *, body: str, day: date, minutes: str = "", dues: str = ""
+    title: str, *, body: str, day: date, minutes: str = "", dues: str = "", co_opted: Sequence[str] = ()
 ) -> list[str]:
     """Return the model resolutions for an agenda item. Financial years are taken to be calendar years.
 
@@ -50,6 +54,7 @@ def get_model_resolutions(
         day: The day of the meeting.
         minutes: The text that approves the earlier minutes, if some await approval.
         dues: The rates of the dues in French, if there are any.
+        co_opted: The names of the co-opted members who await ratification.
     """
     values = {
         "body": body,
@@ -58,9 +63,31 @@ def get_model_resolutions(
         "next_year": day.year + 1,
         "minutes": minutes or write_minutes_approval([]),
         "dues": dues or "[montant par collège]",
+        "co_opted": elide("de", format_list(co_opted)) if co_opted else "de [noms]",
     }
     words = normalize_for_search(title)
     return [text.format(**values) for pattern, text in MODEL_RESOLUTIONS.items() if re.search(pattern, words)]
+
+
+def get_blanks(text: str) -> list[str]:
+    """Return what remains to be filled in, in order: « montant du budget »."""
+    return PLACEHOLDER_PATTERN.findall(text)
+
+
+def fill_blanks(text: str, values: Sequence[str]) -> str:
+    """Put one value in each blank of a text, and keep the blanks whose value is empty.
+
+    The euro sign of a value is dropped if the text has its own.
+    """
+    remaining = iter(values)
+
+    def fill(blank: re.Match[str]) -> str:
+        value = next(remaining, "")
+        if text[blank.end() :].lstrip().startswith("€"):
+            value = value.removesuffix("€").rstrip()
+        return value or blank[0]
+
+    return PLACEHOLDER_PATTERN.sub(fill, text)
 
 
 def write_minutes_approval(days: Sequence[date]) -> str:

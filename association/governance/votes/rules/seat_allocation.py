@@ -15,7 +15,7 @@ from association.governance.votes.rules.elections import ElectionResult, elect
 class ElectionMethod(TextChoices):
     """The election method set by the statutes. Each label completes the French phrase « on élit »."""
 
-    PEOPLE = "people", "des personnes, une à une"
+    PEOPLE = "people", "des candidats individuels"
     WINNER = "winner", "des listes : celle qui l’emporte a tous les sièges"
     AVERAGE = "average", "des listes, à la proportionnelle, à la plus forte moyenne"
     REMAINDER = "remainder", "des listes, à la proportionnelle, au plus fort reste"

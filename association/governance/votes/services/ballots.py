@@ -67,6 +67,10 @@ def open_ballot(
     meeting = lock_meeting(resolution.item.meeting, MeetingAction.RUN)
     current = Resolution.objects.select_related("item", "college").get(pk=resolution.pk)
     _check_can_open(meeting, current, secret)
+    if current.blanks:
+        raise BusinessRuleError(
+            f"Il reste à compléter « [{current.blanks[0]}] » : cliquez sur « Modifier le texte »."
+        )
     attendance = get_attendance_snapshot(meeting, current)
     quorum = _get_quorum(meeting, current, attendance)
     if not quorum.reached:
