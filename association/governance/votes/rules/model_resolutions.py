@@ -20,7 +20,7 @@ MODEL_RESOLUTIONS = {
     "à l’approbation de l’assemblée générale.",
     "approbation des comptes|comptes annuels|rapport financier": "{body}, après avoir entendu le rapport "
     "financier, approuve les comptes de l’exercice {closed_year} tels qu’ils lui sont présentés, qui font "
-    "apparaître un résultat de [montant du résultat] €.",
+    "apparaître un résultat de [montant du résultat] €.",
     "quitus": "{body} donne quitus aux administrateurs de leur gestion pour l’exercice {closed_year}.",
     "affectation du resultat": "{body} décide d’affecter le résultat de l’exercice {closed_year} au report à "
     "nouveau.",
