@@ -6,6 +6,7 @@ from django.views.generic import RedirectView
 from wagtail.admin.auth import require_admin_access
 
 from association.correspondence.views import LinkedFileView
+from association.governance.prefecture.details_page import OwnDetailsView
 from association.meetings.date_poll_views import DatePollAnswerView
 from association.membership.organisation_page.views import ConfirmationView, OrganisationPageView
 from association.organisations.views import town_suggestions
@@ -36,6 +37,7 @@ urlpatterns = [
     path("reunions/", include("association.groups.answer_page")),
     path("rejoindre-un-groupe/", include("association.groups.join_pages")),
     path("vote/", include("association.governance.votes.voting_code_page")),
+    path("seances/prefecture/<str:token>/", OwnDetailsView.as_view(), name="governance_officer_details"),
     path("seances/", include("association.governance.meetings.convocation_link")),
     path("seances/", include("association.governance.meetings.approval_pages")),
     path("adherer/", include("association.membership.joining.public.urls")),

@@ -9,6 +9,7 @@ MANDATE_ACTION_LABELS = {
     "governance.correct_mandate": "Correction d’un mandat",
     "governance.close_seat": "Suppression d’un siège",
     "governance.record_declaration": "Déclaration en préfecture enregistrée",
+    "governance.request_officer_details": "Coordonnées pour la préfecture demandées",
     "governance.change_officer_details": "Coordonnées pour la préfecture modifiées",
     "governance.create_seats": "Création de sièges",
 }

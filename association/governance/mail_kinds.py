@@ -39,6 +39,7 @@ kinds.register("governance.consultation", "Consultation écrite d’une instance
 kinds.register("governance.consultation_result", "Résultat d’une consultation écrite")
 kinds.register("governance.invitation_withdrawn", "Invitation à une séance d’instance retirée")
 kinds.register("governance.documents_added", "Documents ajoutés à une séance d’instance")
+kinds.register("governance.officer_details", "Informations demandées à un dirigeant pour la préfecture")
 kinds.register("governance.minutes", "Procès-verbal d’une séance d’instance")
 kinds.register("governance.approval_request", "Ordre du jour à valider ou procès-verbal à signer")
 kinds.register("governance.approval_answer", "Réponse de la présidence")

@@ -13,6 +13,7 @@ from association.correspondence.links import FileLink
 from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import Invoice
 from association.governance.meetings.services.meeting_emails import ConvocationLink
+from association.governance.prefecture.services import OfficerDetailsLink
 from association.groups.models import GroupMeeting
 from association.groups.services.join_requests import ApplicantLink
 from association.groups.services.meeting_emails import MeetingAnswerLink
@@ -81,11 +82,13 @@ def get_sent_links():
     polled = get_first_row("meetings.DatePollInvitee")
     convocation = ConvocationLink(convened, convened.person).token, convened.person
     application = ApplicationLink(members.Application.objects.get()).token, None
+    officer = governance_data.get_held_mandate().person
     return {
         "governance_convocation": convocation,
         "governance_calendar": convocation,
         "governance_approval": (governance_data.get_approval_token(), convened.person),
         "governance_minutes": (governance_data.get_minutes_token(), convened.person),
+        "governance_officer_details": (OfficerDetailsLink(officer).token, officer),
         "governance_link_vote": convocation,
         "meeting_answer": (MeetingAnswerLink(invitee).token, invitee.person),
         "group_file": (make_minutes_link().token, make_minutes_link().person),

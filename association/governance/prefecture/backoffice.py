@@ -1,12 +1,18 @@
 """The « Préfecture » screens: the declaration to make, the officers' details, and past declarations."""
 
+from datetime import datetime
+from typing import Any
+
 from django import forms
-from django.db.models import Model
+from django.db.models import Max, Model
 from django.forms import BaseForm
-from django.http import Http404
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.generic import View
+from wagtail.admin import messages
 from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 
@@ -15,14 +21,21 @@ from association.governance.prefecture.changes import (
     describe_subject,
     get_pending_changes,
     get_supporting_decisions,
+    summarise_changes,
 )
+from association.governance.prefecture.documents import render_declaration_pdf
 from association.governance.prefecture.officer_list import (
     DETAIL_FIELDS,
     ListedOfficer,
     get_officers,
-    render_officer_list_pdf,
 )
-from association.governance.prefecture.services import record_declaration, save_officer_details
+from association.governance.prefecture.services import (
+    DETAILS_REQUEST_KIND,
+    can_request_details,
+    record_declaration,
+    request_officer_details,
+    save_officer_details,
+)
 from cms.backoffice import dashboard
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.private_files import generated_file_response
@@ -32,7 +45,9 @@ from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import Notice, RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import french_date
+from cms.core.errors import BusinessRuleError
+from cms.core.french import format_count, french_date
+from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
 
 #: The task turns red this many days before its deadline.
@@ -75,77 +90,91 @@ class DeclareView(ActionView):
         changes = get_pending_changes()
         officers = get_officers()
         due_on = changes[0].due_on if changes else None
+        meetings = dict.fromkeys(decision.item.meeting for decision in get_supporting_decisions(changes))
+        request_times = _get_request_times()
         has_statutes = any(change.is_statutes for change in changes)
         return super().get_context_data(**kwargs) | {
             "changes": changes,
+            "summary": summarise_changes(changes),
             "declaration_subject": describe_subject(changes),
             "due_on": french_date(due_on) if due_on else "",
             "is_late": due_on is not None and due_on < today(),
             "has_statutes": has_statutes,
-            "decisions": get_supporting_decisions(changes),
+            "meetings": meetings,
             "has_rna": NetworkSettings.objects.exclude(rna="").exists(),
-            "officers": officers,
+            "officers": [(officer, request_times.get(officer.person.pk)) for officer in officers],
             "incomplete_count": sum(not officer.is_complete for officer in officers),
+            "reachable_count": sum(map(can_request_details, officers)),
         }
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if "request_details" not in request.POST:
+            return super().post(request, *args, **kwargs)
+        started_at = timezone.now()
+        try:
+            people = request_officer_details(user=self.request.user)
+        except BusinessRuleError as error:
+            messages.warning(request, str(error))
+        else:
+            self.report_success(
+                f"Informations demandées à {format_count(len(people), 'personne')}.", started_at
+            )
+        return redirect(request.path)
 
     def perform(self, data):
         return record_declaration(**data, user=self.request.user)
 
 
+def _get_request_times() -> dict[int | None, datetime]:
+    """Return when each person was last asked for their details, by ID."""
+    requests = Message.objects.filter(kind=DETAILS_REQUEST_KIND).order_by()
+    return dict(requests.values_list("recipient_id").annotate(Max("created_at")))
+
+
 class OfficerDetailsView(ActionView):
-    """The details of the officer in `?personne=`, or else of the first whose details are incomplete."""
+    """The form in which staff enter the details of an officer who does not use their own link."""
 
     model = PrefectureDeclaration
-    label = "Coordonnées des dirigeants"
-    button_label = "Enregistrer et continuer"
+    label = "Informations pour la préfecture"
+    button_label = "Enregistrer"
     permission_required = "add"
     form_class = forms.modelform_factory(
         OfficerDetails,
         fields=DETAIL_FIELDS,
         widgets=dict.fromkeys(DETAIL_FIELDS, forms.TextInput({"autocomplete": "off"})),
     )
-    template_name = "association/governance/prefecture/backoffice/officer_details.html"
-    success_message = "les coordonnées sont enregistrées."
+    success_message = "les informations sont enregistrées."
     edits_record = True
 
     def get_edited_record(self, form: BaseForm) -> Model | None:
         return self.officer.person
 
     @cached_property
-    def officers(self) -> list[ListedOfficer]:
-        return get_officers()
-
-    @cached_property
     def officer(self) -> ListedOfficer:
-        requested = self.request.POST.get("personne") or self.request.GET.get("personne")
-        officers = [officer for officer in self.officers if requested in (None, str(officer.person.pk))]
-        if not officers:
-            raise Http404
-        return min(officers, key=lambda officer: officer.is_complete)
+        for officer in get_officers():
+            if officer.person.pk == self.kwargs["pk"]:
+                return officer
+        raise Http404
+
+    def get_page_subtitle(self) -> str:
+        return f"{self.officer.person} – {self.officer.function}"
 
     def get_initial(self):
         return forms.model_to_dict(self.officer.details, DETAIL_FIELDS)
 
     def perform(self, data):
         save_officer_details(person=self.officer.person, user=self.request.user, **data)
-        return self.officer.person
-
-    def get_detail_url(self, record):
-        """Go on to the next officer whose details are incomplete, or else back to the declaration."""
-        later = self.officers[self.officers.index(self.officer) + 1 :]
-        query = next(({"personne": officer.person.pk} for officer in later if not officer.is_complete), None)
-        return reverse("prefecturedeclaration:officers", query=query) if query else self.get_back_url()
 
     def get_back_url(self):
         return reverse("prefecturedeclaration:add")
 
 
-class OfficerListView(PermissionCheckedMixin, View):
+class DeclarationFileView(PermissionCheckedMixin, View):
     model = PrefectureDeclaration
     permission_required = "add"
 
     def get(self, request):
-        return generated_file_response(render_officer_list_pdf(), f"liste-des-dirigeants-{today()}.pdf")
+        return generated_file_response(render_declaration_pdf(), f"declaration-en-prefecture-{today()}.pdf")
 
 
 class ReceiptView(FileView):
@@ -175,8 +204,8 @@ class DeclarationViewSet(RecordViewSet):
     export = [("Date", "declared_on"), ("Objet", "subject"), ("Récépissé joint", lambda row: bool(row.file))]
     sections = [("Déclaration", ["declared_on", "subject", ("Récépissé", file_link)])]
     extra_views = [
-        ("dirigeants/", OfficerDetailsView, "officers"),
-        ("dirigeants/pdf/", OfficerListView, "officer_list"),
+        ("dirigeants/<int:pk>/", OfficerDetailsView, "officer"),
+        ("dossier/", DeclarationFileView, "pdf"),
         ("recepisse/<int:pk>/", ReceiptView, "file"),
     ]
 

@@ -1,19 +1,24 @@
 """The list of the people who run the association, with the details that form Cerfa 13971 asks for."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from association.governance.bodies.signatories import OFFICE_ORDER
-from association.governance.models import OfficerDetails
-from association.governance.prefecture.changes import describe_office, get_officer_mandates
+from association.governance.meetings.minutes_wording import format_body_complement
+from association.governance.models import Mandate, OfficerDetails, Seat
+from association.governance.prefecture.changes import get_officer_mandates
 from association.people.models import Person
-from cms.core.dated import active_on_q, today
-from cms.core.french import french_date
-from cms.documents.blocks import Block, BlockDocument, render_pdf
-from cms.site.pages.models import NetworkSettings
+from cms.core.dated import active_on_q
 
 DETAIL_FIELDS = ("profession", "nationality", "home_address")
 #: The address book lists these roles among the professions, but they are not what a person does for a living.
 VOLUNTEER_ROLE_CODES = ("patient-partenaire", "representant-association")
+#: The masculine and feminine titles of those who hold each office.
+TITLES = {
+    Seat.Office.PRESIDENT: ("Président", "Présidente"),
+    Seat.Office.VICE_PRESIDENT: ("Vice-président", "Vice-présidente"),
+    Seat.Office.SECRETARY: ("Secrétaire", "Secrétaire"),
+    Seat.Office.TREASURER: ("Trésorier", "Trésorière"),
+}
 
 
 @dataclass
@@ -22,8 +27,7 @@ class ListedOfficer:
 
     person: Person
     details: OfficerDetails
-    offices: list[str] = field(default_factory=list)
-    body_ids: set[int] = field(default_factory=set)
+    function: str
 
     @property
     def is_complete(self) -> bool:
@@ -44,37 +48,14 @@ def get_officers() -> list[ListedOfficer]:
         details = getattr(person, "officer_details", None) or OfficerDetails(
             person=person, profession=str(next(professions, ""))[:120]
         )
-        officer = officers.setdefault(person.pk, ListedOfficer(person, details))
-        # Offices come first, and whoever holds one in a body is a member of it.
-        if mandate.seat.office or mandate.seat.body_id not in officer.body_ids:
-            officer.offices.append(describe_office(mandate.seat))
-        officer.body_ids.add(mandate.seat.body_id)
+        officers.setdefault(person.pk, ListedOfficer(person, details, _describe_function(mandate)))
     return list(officers.values())
 
 
-def render_officer_list_pdf() -> bytes:
-    """Render the list to sign. Missing details are left blank, to be filled in by hand."""
-    network = NetworkSettings.objects.first() or NetworkSettings()
-    identity = [
-        ("Association :", network.name),
-        ("Numéro RNA :", network.rna),
-        ("Siège social :", ", ".join(network.address.splitlines())),
-    ]
-    rows = [
-        [
-            f"{officer.person.last_name.upper()} {officer.person.first_name}",
-            ", ".join(officer.offices),
-            *(getattr(officer.details, name) for name in DETAIL_FIELDS),
-        ]
-        for officer in get_officers()
-    ]
-    headings = ["Nom et prénom", "Fonction", "Profession", "Nationalité", "Domicile"]
-    blocks = [Block("text", value, lead=label) for label, value in identity]
-    if rows:
-        blocks.append(Block("table", rows=[headings, *rows]))
-    blocks += [
-        Block("text", f"Liste à jour au {french_date(today())} (loi du 1er juillet 1901, article 5)."),
-        Block("signatures", rows=[("Pour l’association", "", "Nom, fonction, date et signature")]),
-    ]
-    title = "Liste des personnes chargées de l’administration"
-    return render_pdf(BlockDocument(title, "Déclaration en préfecture", blocks))
+def _describe_function(mandate: Mandate) -> str:
+    if not mandate.seat.office:
+        return f"Membre {format_body_complement(mandate.seat.body)}"
+    if not mandate.person.gender:
+        return mandate.seat.get_office_display()
+    masculine, feminine = TITLES[Seat.Office(mandate.seat.office)]
+    return feminine if mandate.person.gender == Person.Gender.WOMAN else masculine

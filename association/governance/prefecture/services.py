@@ -1,15 +1,41 @@
 """Services that record a declaration to the préfecture and the officers' details."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from django.core.files import File
 from django.db import transaction
+from django.db.models import QuerySet
 
 from association.governance.models import OfficerDetails, PrefectureDeclaration
-from association.governance.prefecture.changes import describe_subject, get_pending_changes
+from association.governance.prefecture.changes import (
+    describe_subject,
+    get_officer_mandates,
+    get_pending_changes,
+)
+from association.governance.prefecture.officer_list import ListedOfficer, get_officers
 from association.people.models import Person, User
 from cms.core import audit
-from cms.core.dated import check_not_future
+from cms.core.dated import active_on_q, check_not_future, today
+from cms.core.errors import BusinessRuleError
+from cms.links.tokens import PersonalLink
+from cms.mail.services import queue_email
+
+DETAILS_REQUEST_KIND = "governance.officer_details"
+
+
+class OfficerDetailsLink(PersonalLink[Person]):
+    """The link with which an officer gives their own details. It ends with their last mandate."""
+
+    purpose = "governance.officer_details"
+    url_name = "governance_officer_details"
+    max_age = timedelta(days=90)
+
+    @classmethod
+    def get_queryset(cls) -> QuerySet[Person]:
+        return Person.objects.filter(pk__in=get_officer_mandates().filter(active_on_q()).values("person"))
+
+    def get_recipient(self) -> Person:
+        return self.target
 
 
 @transaction.atomic
@@ -43,3 +69,31 @@ def save_officer_details(*, person: Person, user: User | None = None, **values: 
     """Save an officer's profession, nationality and home address. The log does not keep the values."""
     OfficerDetails.objects.update_or_create(person=person, defaults=values)
     audit.record(person, "governance.change_officer_details", user=user)
+
+
+def can_request_details(officer: ListedOfficer) -> bool:
+    """Return whether an officer's details are incomplete, and an e-mail can ask for them."""
+    return not officer.is_complete and bool(officer.person.preferred_email) and not officer.person.departed_on
+
+
+@transaction.atomic
+def request_officer_details(*, user: User | None = None) -> list[Person]:
+    """E-mail a link to each officer whose details are incomplete, at most once a day, and return them.
+
+    Raises:
+        BusinessRuleError: There is nobody to write to.
+    """
+    people = [officer.person for officer in get_officers() if can_request_details(officer)]
+    if not people:
+        raise BusinessRuleError("Personne n’est à relancer : saisissez les informations qui manquent.")
+    for person in people:
+        queue_email(
+            kind=DETAILS_REQUEST_KIND,
+            to=person.preferred_email,
+            template="association/governance/prefecture/emails/officer_details.html",
+            context={"person": person, "link": OfficerDetailsLink(person).url},
+            recipient=person,
+            key=f"{DETAILS_REQUEST_KIND}:{person.pk}:{today()}",
+        )
+        audit.record(person, "governance.request_officer_details", user=user)
+    return people

@@ -120,7 +120,7 @@ def test_everything_follows_a_vice_president_elected_president(meeting, board):
     assert next(iter(get_signatories())) == petit.pk
     assert get_approver(create_draft_meeting(board), "agenda") == petit
     assert officers.get_current_chair(start_full_meeting(board)).name == "Alix Petit"
-    assert [row.person for row in get_officers() if "Présidence (Bureau)" in row.offices] == [petit]
+    assert [row.person for row in get_officers() if row.function.startswith("Présid")] == [petit]
     for public in build_public_bodies(Body.objects.exclude(kind="assembly")):
         assert [row.name for _, row in public.offices] == ["Alix Petit", "Alix Roux", "Alix Adam"]
 
@@ -284,4 +284,4 @@ def test_officer_is_not_also_listed_as_a_plain_member_of_the_same_body(board):
     create_mandate(
         create_seat(Body.objects.get(kind="executive"), "Membre"), Person.objects.get(last_name="Martin")
     )
-    assert get_officers()[0].offices == ["Présidence (Bureau)", "Membre (CA)"]
+    assert [row.function for row in get_officers() if row.person.last_name == "Martin"] == ["Présidence"]

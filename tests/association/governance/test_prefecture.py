@@ -9,14 +9,23 @@ from django.urls import reverse
 
 from association.governance.bodies.services.mandates import mandates
 from association.governance.models import Body, OfficerDetails, PrefectureDeclaration
-from association.governance.prefecture.changes import get_pending_changes, get_supporting_decisions
+from association.governance.prefecture.changes import (
+    get_pending_changes,
+    get_supporting_decisions,
+    summarise_changes,
+)
 from association.governance.prefecture.officer_list import get_officers
-from association.governance.prefecture.services import record_declaration
+from association.governance.prefecture.services import (
+    OfficerDetailsLink,
+    record_declaration,
+    request_officer_details,
+)
 from association.membership.models import FoundingText
 from association.people.models import Profession
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
 from tests import factories
 from tests.association.governance.factories import (
@@ -38,29 +47,30 @@ def days_ago(days):
 
 
 def get_descriptions():
-    return [change.description for change in get_pending_changes()]
+    return summarise_changes(get_pending_changes())
 
 
 @shared_fixture
 def treasurer():
     treasury = create_seat(create_bodies()[Body.Kind.EXECUTIVE_BOARD], "Trésorerie", office="treasurer")
     return create_mandate(
-        treasury, factories.create_person(first_name="Noé", last_name="Castan"), start_on=days_ago(10)
+        treasury,
+        factories.create_person(first_name="Noé", last_name="Castan", email="noe@essais.invalid"),
+        start_on=days_ago(10),
     )
 
 
 def test_declaration_covers_only_changes_known_and_effective_on_its_day(treasurer):
     create_mandate(treasurer.seat, kind="deputy", start_on=days_ago(10))
     create_mandate(create_seat(treasurer.seat.body, "Siège ancien"))
-    assert get_descriptions() == ["Début de mandat : Noé Castan, Trésorerie (Bureau)"]
+    assert get_descriptions() == [("Entrée en fonction", "Noé Castan"), ("Trésorerie", "Noé Castan")]
     record_declaration(declared_on=days_ago(11))
     assert get_descriptions()
     for _ in range(2):
         declaration = record_declaration(declared_on=today())
     assert (declaration.subject, get_descriptions()) == ("Changement de dirigeants", [])
     mandates.end(row=treasurer, on=days_ago(2), reason="resignation")
-    assert get_descriptions() == ["Fin de mandat : Noé Castan, Trésorerie (Bureau)"]
-    assert get_pending_changes()[0].last_day == days_ago(3)
+    assert get_descriptions() == [("Fin des fonctions", "Noé Castan"), ("Trésorerie", "Fonction vacante")]
     with pytest.raises(BusinessRuleError, match="futur"):
         record_declaration(declared_on=days_ago(-1))
 
@@ -89,7 +99,7 @@ def test_new_office_of_a_seat_is_a_change(secretary_client, treasurer):
     secretary_client.post(
         url, get_edit_data(secretary_client, url, office="president", start_on="03/01/2022", order=1)
     )
-    assert get_descriptions() == ["Nouvelle fonction : Noé Castan, Présidence (Bureau)"]
+    assert get_descriptions() == [("Présidence", "Noé Castan")]
 
 
 def test_secretary_goes_from_task_to_receipt(secretary_client, treasurer):
@@ -99,9 +109,9 @@ def test_secretary_goes_from_task_to_receipt(secretary_client, treasurer):
     person = treasurer.person_id
     assert "Il manque des informations pour 1 personne" in get_html(secretary_client.get(url))
     details = {"profession": "Médecin", "nationality": "Française", "home_address": "3 rue Haute, Albi"}
-    secretary_client.post(reverse("prefecturedeclaration:officers"), details | {"personne": person})
+    secretary_client.post(reverse("prefecturedeclaration:officer", args=[person]), details)
     assert OfficerDetails.objects.values(*details).get() == details
-    assert secretary_client.get(reverse("prefecturedeclaration:officer_list")).content.startswith(b"%PDF")
+    assert secretary_client.get(reverse("prefecturedeclaration:pdf")).content.startswith(b"%PDF")
 
     secretary_client.post(url, {"declared_on": f"{today():%d/%m/%Y}"})
     assert "Déclaration en préfecture" not in get_html(secretary_client.get("/admin/"))
@@ -124,14 +134,29 @@ def test_volunteer_role_is_not_proposed_as_a_profession():
     assert [officer.details.profession for officer in get_officers()] == [""]
 
 
-def test_details_are_asked_one_officer_at_a_time(secretary_client, treasurer):
+def test_re_elected_officer_is_named_once(treasurer):
+    record_declaration(declared_on=days_ago(9))
+    mandates.end(row=treasurer, on=days_ago(2), reason="term")
+    create_mandate(treasurer.seat, treasurer.person, start_on=days_ago(2))
+    assert get_descriptions() == [("Mandat renouvelé", "Noé Castan"), ("Trésorerie", "Noé Castan")]
+
+
+def test_only_officers_with_missing_details_are_asked_and_once_a_day(treasurer):
     other = create_mandate(create_seat(treasurer.seat.body, "Membre")).person
-    url = reverse("prefecturedeclaration:officers")
-    assert len(secretary_client.get(url).context["form"].fields) == 3
-    response = secretary_client.post(url, {"personne": treasurer.person_id, "profession": "Médecin"})
-    assert response["Location"] == f"{url}?personne={other.pk}"
-    assert secretary_client.post(url, {"personne": other.pk})["Location"] == reverse(
-        "prefecturedeclaration:add"
+    OfficerDetails.objects.create(
+        person=other, profession="Juriste", nationality="Belge", home_address="Albi"
     )
-    assert secretary_client.post(url, {"personne": factories.create_person().pk}).status_code == 404
-    assert OfficerDetails.objects.get(profession="Médecin").person == treasurer.person
+    request_officer_details()
+    request_officer_details()
+    assert Message.objects.get(kind="governance.officer_details").recipient_id == treasurer.person_id
+
+
+def test_link_takes_details_without_showing_them_and_ends_with_the_mandate(client, treasurer):
+    path = OfficerDetailsLink(treasurer.person).path
+    details = {"profession": "Médecin", "nationality": "Française", "home_address": "3 rue Haute, Albi"}
+    page = get_html(client.post(path, details, follow=True))
+    assert OfficerDetails.objects.values(*details).get(person=treasurer.person) == details
+    assert "Vos informations sont enregistrées" in page
+    assert "rue Haute" not in page
+    mandates.end(row=treasurer, on=days_ago(2), reason="resignation")
+    assert client.post(path, details).status_code == 404

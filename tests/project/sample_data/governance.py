@@ -19,6 +19,7 @@ from association.governance.models import (
     RegisterEntry,
     RuleSet,
 )
+from association.governance.prefecture.services import OfficerDetailsLink
 from association.governance.register.services import add_register_entry
 from association.governance.votes.models import Ballot, Resolution
 from association.governance.votes.receipts import ReceiptsLink
@@ -237,6 +238,7 @@ URL_PARAMETERS = {
     ("/seances/presidence/", "token"): get_approval_token,
     ("/seances/presidence/", "pk"): lambda: get_document(State.DRAFT).pk,
     ("/seances/presidence/<str:token>/proces-verbal/", "token"): lambda: get_approval_token(State.DRAFTED),
+    ("/seances/prefecture/", "token"): lambda: OfficerDetailsLink(get_held_mandate().person).token,
     ("/seances/proces-verbal/", "token"): get_minutes_token,
     ("/vote/recus/", "token"): lambda: ReceiptsLink(Ballot.objects.filter(state="closed").first()).token,
     ("/seances/", "pk"): lambda: get_document(State.CONVENED).pk,
@@ -245,6 +247,7 @@ URL_PARAMETERS = {
     ("/admin/seat/", "pk"): lambda: get_held_mandate().seat_id,
     ("/admin/mandate/", "pk"): lambda: get_held_mandate().pk,
     ("/admin/prefecturedeclaration/", "pk"): lambda: PrefectureDeclaration.objects.get().pk,
+    ("/admin/prefecturedeclaration/dirigeants/", "pk"): lambda: get_held_mandate().person_id,
     ("/admin/ruleset/", "pk"): lambda: RuleSet.objects.get(effective_on=None).pk,
     ("/admin/meeting/", "pk"): lambda: get_meeting(State.DRAFT).pk,
     ("/admin/meeting/relancer/", "pk"): lambda: get_meeting(State.CONVENED).pk,
