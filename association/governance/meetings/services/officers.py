@@ -174,7 +174,8 @@ def _replace_officers(
     end_officer_roles([row for key, row in current.items() if key not in wanted], meeting, now)
     created = [
         Officer(meeting=meeting, role=role, presence_id=presence, name=name[:150], since=now)
-        for role, presence, name in sorted(set(wanted) - current.keys(), key=str)
+        for role, presence, name in dict.fromkeys(wanted)
+        if (role, presence, name) not in current
     ]
     Officer.objects.bulk_create(created)
     log_meeting_action(

@@ -54,6 +54,7 @@ class EnterCountView(BallotConsoleView):
 
     page_title = "Saisir les résultats"
     form_template = "association/governance/votes/backoffice/console/count.html"
+    shows_errors_in_form = True
 
     @cached_property
     def running_ballots(self) -> list[Ballot]:

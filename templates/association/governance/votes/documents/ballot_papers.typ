@@ -10,7 +10,7 @@
 
 #let scope(vote) = {
   let parts = ()
-  if vote.college != "" { parts.push([Collège «~#vote.college~»]) }
+  if vote.college not in vote.text { parts.push([Collège «~#vote.college~»]) }
   if vote.round > 1 { parts.push([Tour #vote.round]) }
   parts
 }
