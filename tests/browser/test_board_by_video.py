@@ -52,7 +52,7 @@ def test_board_votes_by_video_from_personal_links(meeting, open_page_as_role, op
 
     secretary = open_page_as_role(Role.GOVERNANCE_SECRETARY)
     secretary.goto(console_url(meeting))
-    open_vote(secretary, "Secret, par téléphone")
+    open_vote(secretary, "Vote électronique secret")
     phone.get_by_label("Contre", exact=True).check(timeout=POLL_TIMEOUT_MS)
     phone.get_by_role("button", name="Voter").click()
     expect(phone.get_by_text("Votre vote est enregistré")).to_be_visible()
@@ -62,7 +62,7 @@ def test_board_votes_by_video_from_personal_links(meeting, open_page_as_role, op
         voter.post(path, vote_form_data(voter, "for", path))
 
     expect(secretary.get_by_text("Votes reçus : 3 sur 3")).to_be_visible(timeout=POLL_TIMEOUT_MS)
-    secretary.get_by_role("button", name="Clore le vote par téléphone").click()
+    secretary.get_by_role("button", name="Clore le vote électronique").click()
     expect_console_status(secretary, "2 voix pour, 1 contre")
     expect(phone.get_by_text("2 voix pour, 1 contre")).to_be_visible(timeout=POLL_TIMEOUT_MS)
     expect(phone.get_by_text("Votre vote est compté")).to_be_visible()

@@ -79,7 +79,7 @@ def test_an_assembly_votes_elects_and_seals_its_register(
     vote_on_paper_with_double_count(secretary, assessor, meeting, assert_accessible)
 
     open_agenda_item(secretary, ELECTION)
-    open_vote(secretary, "Secret, par téléphone")
+    open_vote(secretary, "Vote électronique secret")
     other_phone = sign_in_with_voting_code(secretary, open_page(NARROW), meeting, HOSPITALS[2])
     phone.goto("/espace/instances/voter/")
     assert find_defects(phone) == find_defects(other_phone) == []
@@ -176,7 +176,7 @@ def sign_in_with_voting_code(page, phone, meeting, name):
 def proclaim_election(page):
     """Close the vote after three of four members voted, and proclaim the result."""
     expect(page.get_by_text("Votes reçus : 3 sur 4")).to_be_visible(timeout=POLL_TIMEOUT_MS)
-    page.get_by_role("button", name="Clore le vote par téléphone").click()
+    page.get_by_role("button", name="Clore le vote électronique").click()
     page.get_by_role("button", name="Terminer").click()
     expect_console_status(page, "Sièges obtenus : Alix de Hôpitaux 1")
     page.get_by_role("link", name="Proclamer les élus").click()

@@ -30,11 +30,11 @@ def write_resolution(page, text):
 
 
 def open_vote(page, way):
-    page.get_by_role("link", name="Mettre aux voix").click()
+    page.get_by_role("link", name="Mettre aux voix").first.click()
     page.get_by_label(way).check()
     page.get_by_role("button", name="Ouvrir le vote").click()
     expect(page.get_by_text("Le vote est ouvert")).to_be_visible()
-    if "téléphone" not in way:
+    if "électronique" not in way:
         # The count form loads automatically and would replace one that is already being filled in.
         expect(page.get_by_role("button", name="Enregistrer les résultats")).to_be_visible(
             timeout=POLL_TIMEOUT_MS
@@ -73,7 +73,6 @@ def cast_phone_vote(phone, *names):
 
 def close_meeting(page, meeting):
     page.goto(console_url(meeting))
-    page.get_by_role("button", name="Personne n’a demandé la parole").click()
     page.get_by_role("link", name="Lever la séance").click()
     page.get_by_role("button", name="Lever la séance").click()
     expect(page.get_by_text("La séance est levée").first).to_be_visible()

@@ -53,7 +53,6 @@ NOT_THERE = {
     "/admin/password_reset/confirm/<uidb64>/<token>/": "passwords are reset at /compte/",
     "/admin/password_reset/done/": "passwords are reset at /compte/",
     "/admin/seances/<int:pk>/note/": "wants an item of the agenda",
-    "/admin/seances/<int:pk>/parole/": "wants an item of the agenda",
     "/admin/seances/<int:pk>/pouvoir/": "wants a member of the roll",
     "/admin/seances/<int:pk>/pouvoirs/": "wants a member who carries proxies",
     "/admin/settings/<slug:app_name>/<slug:model_name>/<int:pk>/preview/": "these settings have no preview",

@@ -182,9 +182,9 @@ def hold_assembly(drill: Drill, meeting: Meeting, links: dict[Participant, str])
 
 def close_assembly(drill: Drill, meeting: Meeting) -> None:
     secretary = _get_secretary(drill)
-    for item in meeting.items.filter(kind="patients"):
-        press(secretary, url("console:action", meeting), {"silence": item})
-    press(secretary, url("console:close_meeting", meeting), {"lever": "1"})
+    slots = meeting.items.filter(kind="patients", notes="")
+    speakers = {f"parole-{item.pk}": "Personne n’a demandé la parole." for item in slots}
+    press(secretary, url("console:close_meeting", meeting), {"lever": "1"} | speakers)
     _draft_minutes(drill, meeting)
 
 
@@ -212,7 +212,9 @@ def elect(drill: Drill, election: Resolution, phones: list[str]) -> None:
     get_memory(drill).votes[ballot.pk] = Counter(by_elector.values())
     _close_ballot(drill, ballot)
     with watching(drill, "/instances/"):
-        _get_secretary(drill).submit(url("console:proclaim", election.item.meeting_id, texte=election))
+        _get_secretary(drill).submit(
+            url("console:proclaim", election.item.meeting_id, point=election.item_id)
+        )
 
 
 def open_ballot(drill: Drill, resolution: Resolution, way: str) -> Ballot:

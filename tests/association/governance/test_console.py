@@ -99,12 +99,13 @@ def test_out_of_range_id_is_refused_like_any_unknown_id(secretary_client, meetin
     post_and_read("presence", {"arrive": f"{member}-{number}"})
     assert "n’est pas à l’ordre du jour" in post_and_read("action", {"point": number})
     assert "Choisissez le mandataire de" in post_and_read("proxy", {"porteur": number}, membre=member)
-    for name, params in (("proxy", "membre"), ("speaking", "point")):
+    for name, params in (("proxy", "membre"), ("open_vote", "point"), ("proclaim", "point")):
         assert secretary_client.get(console_url(meeting, name), {params: number}).status_code == 302
     for params in ({"liste": number}, {"membre": number}, {"q": number}, {"vient": number}):
         for name in ("console", "live", "search"):
             assert secretary_client.get(console_url(meeting, name), params).status_code == 200
-    post_and_read("speaking", {"lu": "", "dit": "Deux\x00 ont parlé."}, point=item)
+    assert "n’est pas à l’ordre du jour" in post_and_read("votes", {"adopter": number})
+    post_and_read("note", {"point": item, "lu": "", "dit": "Deux\x00 ont parlé."})
     assert meeting.items.get(pk=item).notes == "Deux ont parlé."
 
 
@@ -155,7 +156,7 @@ def test_quorum_headline_names_the_college_that_fails(secretary_client):
     meeting = move_start_to_now(reload_meeting(meeting))
     mark_present(meeting, "Hôpitaux 1", "Hôpitaux 2")
     page = secretary_client.get(console_url(meeting)).text
-    assert "Libéraux&nbsp;: <strong>0</strong> membre" in page and "<strong>2</strong>" not in page
+    assert "Chaque collège doit avoir son quorum" in page and "Libéraux&nbsp;: 0, il en faut" in page
 
 
 def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secretary_client, meeting):
@@ -230,25 +231,6 @@ def test_proxies_of_leaving_member_are_listed_and_passed_to_eligible_holders(sec
     assert Proxy.objects.filter(ended_at=None, instruction="Contre le budget", holder=new_holder).count() == 2
 
 
-def test_concurrent_note_edit_shows_other_version_before_saving(secretary_client, meeting):
-    meeting = start_meeting(meeting)
-    item = meeting.items.get(kind="patients")
-    form_url = f"{console_url(meeting, 'speaking')}?point={item.pk}"
-    secretary_client.post(form_url, {"lu": "", "dit": "Une association a parlé."}, headers=HTMX)
-    page = get_page_text(
-        secretary_client.post(form_url, {"lu": "", "dit": "Personne."})
-    )  # without JavaScript
-    assert "Quelqu’un vient de modifier cette note" in page and "Une association a parlé." in page
-    refused = secretary_client.post(form_url, {"lu": "", "dit": "Deux ont parlé."}, headers=HTMX)
-    assert refused["HX-Retarget"] == "#console-desk", "the form takes the place of the old one"
-    page = refused.text
-    assert "Texte actuel" in page and "Deux ont parlé.</textarea>" in page
-    seen = re.search(r'name="lu" value="([^"]*)"', page)[1]
-    secretary_client.post(form_url, {"lu": seen, "dit": "Deux ont parlé."}, headers=HTMX)
-    item.refresh_from_db()
-    assert item.notes == "Deux ont parlé."
-
-
 def test_meeting_closes_only_after_patient_associations_item(secretary_client, meeting):
     meeting = start_meeting(meeting)
     post_check_in(secretary_client, meeting, "hopitaux 1")
@@ -260,8 +242,8 @@ def test_meeting_closes_only_after_patient_associations_item(secretary_client, m
     )
     page = secretary_client.post(console_url(meeting, "close_meeting"), {"lever": "1"}, headers=HTMX)
     assert "indiquez qui a pris la parole" in get_page_text(page)
-    secretary_client.post(console_url(meeting, "action"), {"silence": meeting.items.get(kind="patients").pk})
-    page = secretary_client.post(console_url(meeting, "close_meeting"), {"lever": "1"}, follow=True)
+    data = {"lever": "1", f"parole-{meeting.items.get(kind='patients').pk}": "Personne."}
+    page = secretary_client.post(console_url(meeting, "close_meeting"), data, follow=True)
     assert "La séance est levée" in get_page_text(page) and reload_meeting(meeting).state == "closed"
     assert "Cette séance est levée" in post_check_in(secretary_client, meeting, "hopitaux 3")
     assert Presence.objects.count() == 2

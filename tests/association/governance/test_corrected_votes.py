@@ -148,12 +148,14 @@ def test_vote_on_discussion_item_requires_explanation(secretary_client):
     assert "ce point n’est pas soumis au vote. Soumettre quand même au vote…" in get_page_text(
         secretary_client.get(console_url(meeting))
     )
-    allow = console_url(meeting, "allow_vote")
+    allow = console_url(meeting, "text")
     assert "Indiquez le motif de la mise aux voix" in get_page_text(
-        secretary_client.post(allow, {"motif": " "}, headers=HTMX)
+        secretary_client.post(allow, {"mots": "Le bail est signé.", "motif": " "}, headers=HTMX)
     )
-    assert "Ce point sera soumis au vote" in get_page_text(
-        secretary_client.post(allow, {"motif": "Le bailleur attend."}, headers=HTMX)
+    assert "prêt à être mis aux voix" in get_page_text(
+        secretary_client.post(
+            allow, {"mots": "Le bail est signé.", "motif": "Le bailleur attend."}, headers=HTMX
+        )
     )
     item = reload_meeting(meeting).current_item
     assert item.notes == "Annoncé comme « Information », ce point est mis aux voix : Le bailleur attend."

@@ -210,7 +210,7 @@ def test_meeting_cannot_close_before_winners_are_declared(resolution, secretary_
         with pytest.raises(BusinessRuleError, match="proclamez d’abord les élus"):
             close(reload_meeting(meeting))
     confirmation_page = get_page_text(
-        secretary_client.get(f"{console_url(meeting, 'proclaim')}?texte={resolution.pk}")
+        secretary_client.get(f"{console_url(meeting, 'proclaim')}?point={resolution.item_id}")
     )
     assert "Une fois proclamée, l’élection ne peut plus être refaite" in confirmation_page
     holder, deputy = elections.proclaim(resolution=resolution)
@@ -352,7 +352,7 @@ def test_lists_are_shown_to_voters(secretary_client, meeting):
     )
     ballots.open_ballot(resolution=resolution, secret=True, by_phone=True)
     projector_text = get_page_text(secretary_client.get(console_url(meeting, "projector")))
-    assert "Candidat : liste « Ensemble » (Alix de Hôpitaux 1, Alix de Hôpitaux 2)" in projector_text
+    assert "Liste « Ensemble » (Alix de Hôpitaux 1, Alix de Hôpitaux 2)" in projector_text
     phone = Client()
     phone.force_login(create_account_for(participant.person))
     assert "Liste « Ensemble » Alix de Hôpitaux 1, Alix de Hôpitaux 2" in get_page_text(

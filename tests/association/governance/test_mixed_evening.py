@@ -148,7 +148,9 @@ def open_with_vice_president(secretary, meeting):
 
 
 def approve_report(secretary, meeting):
-    assert "à l’unanimité" in post(secretary, meeting, "votes", unanimite=open_vote(meeting, REPORT).pk)
+    assert "à l’unanimité" in post(
+        secretary, meeting, "count", f"scrutin={open_vote(meeting, REPORT).pk}", unanimite="1"
+    )
     summary = "Quarante-deux réunions en un an.\nLa salle remercie l’équipe."
     opening_and_closing.save_item_notes(item=meeting.items.get(title=REPORT), notes=summary)
 

@@ -213,11 +213,10 @@ def test_extract_and_minutes_name_the_office_and_the_term_as_voted(meeting):
 
 def test_proclamation_warns_of_a_second_seat(secretary_client, meeting):
     election = prepare(meeting, "Secrétariat", "Trésorerie")
-    dumas = meeting.participants.get(person__last_name="Dumas")
     stand(election, "Dumas", "Trésorerie")
     hold_round(election, [[election.candidates.get(post_name="Trésorerie")]] * 5)
-    page = get_page_text(secretary_client.get(f"{console_url(meeting, 'proclaim')}?texte={election.pk}"))
-    assert f"Noé Dumas garde aussi le siège « {dumas.seat.label} »" in page
+    page = get_page_text(secretary_client.get(f"{console_url(meeting, 'proclaim')}?point={election.item_id}"))
+    assert "Noé Dumas garde aussi un autre siège" in page
 
 
 def test_office_that_somebody_held_can_be_opened_to_candidates_of_every_college(secretary_client, meeting):

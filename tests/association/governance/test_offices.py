@@ -28,6 +28,7 @@ from association.governance.votes.services.show_of_hands import record_show_of_h
 from association.people.models import Person
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.french import french_date
 from cms.core.models import AuditEntry
 from tests import factories
 from tests.association.governance.console_helpers import console_url, get_page_text
@@ -258,12 +259,11 @@ def test_term_is_shown_and_can_be_changed_at_the_proclamation(board, secretary_c
     election = prepare_election(meeting, "Petit", "Bureau 0")
     ballot = ballots.open_ballot(resolution=election)
     counting.enter_count(ballot=ballot, tallies=[Tally(4, 0, 0, {ballot.options[0]: 4})], user=None)
-    url = reverse("console:proclaim", args=[meeting.pk], query={"texte": election.pk})
-    name = str(election.candidates.get().pk)
-    assert f'value="{today() + timedelta(days=170):%d/%m/%Y}"' in secretary_client.get(url).text
-    assert "sous la forme" in get_html(secretary_client.post(url, {name: "bientôt"}))
-    assert "avant le jour" in get_html(secretary_client.post(url, {name: "01/01/2001"}))
-    secretary_client.post(url, {name: f"{last_day:%d/%m/%Y}"})
+    url = reverse("console:proclaim", args=[meeting.pk], query={"point": election.item_id})
+    assert f"jusqu’au {french_date(today() + timedelta(days=170))}" in secretary_client.get(url).text
+    assert "sous la forme" in get_html(secretary_client.post(url, {"fin": "bientôt"}))
+    assert "avant le jour" in get_html(secretary_client.post(url, {"fin": "01/01/2001"}))
+    secretary_client.post(url, {"fin": f"{last_day:%d/%m/%Y}"})
     assert held.active().get().last_day == last_day
 
 

@@ -107,7 +107,7 @@ def test_link_votes_only_while_its_recipient_attends(meeting, client):
     [
         (False, True, "Personne ne pourrait voter"),
         (False, False, "Personne ne pourrait voter"),
-        (True, False, "choisissez le vote par téléphone"),
+        (True, False, "choisissez le vote électronique"),
     ],
 )
 def test_vote_that_nobody_could_cast_is_not_opened(remote_voting, by_phone, error):

@@ -7,7 +7,7 @@ from django.test import Client
 
 from association.governance.meetings.services import attendance
 from association.governance.models import Ballot, Proxy, Resolution
-from association.governance.votes.services import ballots, counting
+from association.governance.votes.services import ballots, counting, voting_codes
 from cms.core.errors import BusinessRuleError
 from tests.association.governance.console_helpers import (
     HTMX,
@@ -67,7 +67,9 @@ def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(meetin
         assert error in get_page_text(secretary_client.post(count_url, typed, headers=HTMX))
     page_text = submit_show_of_hands(secretary_client, count_url, {"0-against": "1", "0-blancs": "1"})
     assert "Adoptée : 6 voix pour, 1 contre, 1 abstention ; il en fallait 4" in page_text
-    assert "Adoptée : 6 voix pour" in get_page_text(secretary_client.get(console_url(meeting, "projector")))
+    assert "Adoptée Pour 6 Contre 1 Abstentions 1" in get_page_text(
+        secretary_client.get(console_url(meeting, "projector"))
+    )
 
 
 def test_projector_shows_last_decided_vote_regardless_of_order(meeting, secretary_client):
@@ -79,14 +81,6 @@ def test_projector_shows_last_decided_vote_regardless_of_order(meeting, secretar
     assert "Résultat L’amendement. Rejetée" in get_page_text(
         secretary_client.get(console_url(meeting, "projector"))
     )
-
-
-def test_unopposed_vote_is_recorded_in_one_click(meeting, secretary_client):
-    ballot = ballots.open_ballot(resolution=create_resolution(meeting))
-    text = get_page_text(
-        secretary_client.post(console_url(meeting, "votes"), {"unanimite": ballot.pk}, headers=HTMX)
-    )
-    assert "Adoptée : 8 voix pour, à l’unanimité ; il en fallait 5" in text
 
 
 def test_members_vote_in_secret_from_their_telephones(meeting, secretary_client):
@@ -106,12 +100,14 @@ def test_members_vote_in_secret_from_their_telephones(meeting, secretary_client)
     close_response = secretary_client.post(console_url(meeting, "votes"), {"clore": ballot.pk}, headers=HTMX)
     assert "6 votants restent : comptez-les, ou rouvrez le vote" in get_page_text(close_response)
     assert "clos" in vote(second_phone, ballot, ["for"])
-    assert "Le vote par téléphone est rouvert" in get_page_text(
+    assert "Le vote électronique est rouvert" in get_page_text(
         secretary_client.post(console_url(meeting, "votes"), {"rouvrir": ballot.pk}, headers=HTMX)
     )
-    assert "Votez depuis le lien de votre convocation, ou sur testserver/vote" in get_page_text(
-        secretary_client.get(console_url(meeting, "projector"))
-    )
+    projector = secretary_client.get(console_url(meeting, "projector"))
+    assert "ouvrez le lien de votre e-mail" in get_page_text(projector) and "<img" not in projector.text
+    voting_codes.issue_code(participant=get_participant(meeting, "Hôpitaux 2"))
+    projector = secretary_client.get(console_url(meeting, "projector"))
+    assert "scannez, ou allez sur testserver/vote" in get_page_text(projector) and "<img" in projector.text
     secretary_client.post(console_url(meeting, "votes"), {"clore": ballot.pk}, headers=HTMX)
     result_response = secretary_client.post(
         console_url(meeting, "votes"), {"terminer": ballot.pk}, headers=HTMX

@@ -214,12 +214,6 @@ class RunMeetingView(ConsoleActionView):
         if "point" in data:
             item = opening_and_closing.start_agenda_item(item=self.item(data["point"]), user=user)
             return f"Point en cours : {item.title}."
-        if "silence" in data:
-            item = self.item(data["silence"])
-            opening_and_closing.save_item_notes(
-                item=item, notes="Personne n’a demandé la parole.", original_notes="", user=user
-            )
-            return f"« {item.title} » : personne n’a demandé la parole."
         if "confier" in data:
             number = proxies.assign_blank_proxies(meeting=self.meeting, user=user)
             return (

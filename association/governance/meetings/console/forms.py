@@ -1,4 +1,4 @@
-"""The form views of the console: paper proxies, notes, and closing the meeting.
+"""The form views of the console: paper proxies and closing the meeting.
 
 Each form opens in the desk, the panel next to the live state. Without JavaScript, it is a page of its own.
 """
@@ -8,6 +8,7 @@ from __future__ import annotations
 from datetime import time
 from typing import TYPE_CHECKING
 
+from django.db import transaction
 from django.http import HttpResponse
 from django.template.response import TemplateResponse
 from django.utils.dateparse import parse_time
@@ -19,7 +20,7 @@ from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.console.pages import BaseConsolePageView
 from association.governance.meetings.services import opening_and_closing, proxies
 from association.governance.meetings.services.meeting_state import is_left_open
-from association.governance.models import AgendaItem, Answer, Participant
+from association.governance.models import Answer, ItemKind, Participant
 from cms.core.cleaners import normalize_text
 from cms.core.date_input import normalize_time_input
 from cms.core.errors import BusinessRuleError, check_length
@@ -133,37 +134,6 @@ class RecordProxyView(ConsoleFormView):
         return f"{self.giver.title} donne pouvoir {elide('à', holder.title) if holder else 'en blanc'}."
 
 
-class ItemNotesView(ConsoleFormView):
-    """The form for an item's notes: the discussion summary, or who spoke for the patients' associations."""
-
-    page_title = "Résumé des débats"
-    form_template = "association/governance/meetings/backoffice/console/item_notes.html"
-    shows_errors_in_form = True
-    not_found_message = "Choisissez le point dans l’ordre du jour."
-
-    @cached_property
-    def subject(self) -> AgendaItem | None:
-        return self.meeting.items.filter(pk=parse_pk(self.request.GET.get("point"))).first()
-
-    def get_context_data(self, **kwargs):
-        typed = self.request.POST.get("dit")
-        return super().get_context_data(**kwargs) | {
-            "item": self.subject,
-            "typed": self.subject.notes if typed is None else typed,
-        }
-
-    def perform(self) -> str:
-        data = self.request.POST
-        opening_and_closing.save_item_notes(
-            item=self.subject,
-            # PostgreSQL cannot store text that contains a null character.
-            notes=normalize_text(data.get("dit", "")).replace("\r\n", "\n"),
-            original_notes=data.get("lu", "").replace("\r\n", "\n"),
-            user=self.request.user,
-        )
-        return f"« {self.subject.title} » : la note est enregistrée."
-
-
 class CloseMeetingView(ConsoleFormView):
     """The form that closes the meeting, or records a lack of quorum if no regime has reached its quorum."""
 
@@ -174,7 +144,7 @@ class CloseMeetingView(ConsoleFormView):
         live_meeting = LiveMeeting(self.meeting)
         return super().get_context_data(**kwargs) | {
             "live_meeting": live_meeting,
-            "silent": [item for item in live_meeting.patient_slots if not item.notes],
+            "silent": live_meeting.silent_patient_slots,
             "unsettled": self.meeting.items.awaiting_decision(),
             "quorate": any(quorum.reached for quorum in live_meeting.quorums),
             "forgotten": is_left_open(self.meeting) and not self.meeting.is_opened_afterwards,
@@ -187,8 +157,10 @@ class CloseMeetingView(ConsoleFormView):
             return super().render_fragment(message, level)
         return HttpResponse(headers={"HX-Redirect": self.respond_with_page(message, level).url})
 
+    @transaction.atomic
     def perform(self) -> str:
         user = self.request.user
+        self.save_patient_slots()
         if "carence" in self.request.POST:
             opening_and_closing.close_without_quorum(meeting=self.meeting, user=user)
             return (
@@ -199,6 +171,14 @@ class CloseMeetingView(ConsoleFormView):
             raise BusinessRuleError("Choisissez de lever la séance, ou de constater la carence.")
         opening_and_closing.close_meeting(meeting=self.meeting, ended=self.hour(), user=user)
         return "La séance est levée."
+
+    def save_patient_slots(self) -> None:
+        """Record who spoke for the patients' associations, if the form had to ask."""
+        for item in self.meeting.items.filter(kind=ItemKind.PATIENTS):
+            if typed := normalize_text(self.request.POST.get(f"parole-{item.pk}", "")):
+                opening_and_closing.save_item_notes(
+                    item=item, notes=typed.replace("\r\n", "\n"), original_notes="", user=self.request.user
+                )
 
     def hour(self) -> time | None:
         """Return the end time entered for a meeting that was left open, or None to close it now."""

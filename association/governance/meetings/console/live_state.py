@@ -15,12 +15,14 @@ from association.governance.meetings.rules.meetings import (
     MeetingState,
     get_action_error,
 )
+from association.governance.meetings.rules.quorum import QuorumCount
 from association.governance.meetings.services import attendance, officers
 from association.governance.meetings.services.meeting_state import is_action_allowed, is_over
 from association.governance.meetings.services.quorum import QuorumStatus, get_current_quorums
 from association.governance.meetings.services.roll_updates import describe_pending_changes
 from association.governance.models import AgendaItem, ItemKind, Meeting, Officer, Seat
 from association.governance.votes.console.votes import ItemVotes, count_cast_votes
+from cms.backoffice.bars import BarPart, SummaryBar
 from cms.backoffice.display import link_to_record
 from cms.core.french import french_date, french_time
 from cms.core.models import AuditEntry
@@ -60,6 +62,29 @@ class CollegeGroup:
     @property
     def present(self) -> int:
         return sum(line.presence is not None for line in self.lines)
+
+
+def make_bar(title: str, value: int, total: int, *, tone: str = "", threshold: int = 0) -> SummaryBar:
+    """Return a bar filled up to a value."""
+    parts = [
+        BarPart(title, str(value), value, tone=tone),
+        BarPart("", "", max(total - value, 0), tone="neutral"),
+    ]
+    return SummaryBar(title, parts, threshold)
+
+
+@dataclass(frozen=True)
+class QuorumBar:
+    """The quorum of the whole body or of one college, as a bar."""
+
+    name: str
+    count: QuorumCount
+
+    @property
+    def bar(self) -> SummaryBar:
+        count = self.count
+        tone = "success" if count.reached else "danger"
+        return make_bar(self.name, count.counted, count.entitled, tone=tone, threshold=count.required)
 
 
 def get_state_version(meeting: Meeting) -> int:
@@ -203,6 +228,15 @@ class LiveMeeting:
         )
 
     @property
+    def quorum_bars(self) -> list[tuple[QuorumStatus, QuorumBar, list[QuorumBar]]]:
+        """Return each quorum with its bar, and those of the colleges that need a quorum of their own."""
+        rows = []
+        for status in self.quorums:
+            colleges = [QuorumBar(name, count) for name, count in status.colleges if count.required]
+            rows.append((status, QuorumBar(status.label, status.quorum.whole), colleges))
+        return rows
+
+    @property
     def has_several_regimes(self) -> bool:
         """Return whether the agenda has items under more than one regime."""
         return len({item.regime for item in self.items}) > 1
@@ -234,10 +268,20 @@ class LiveMeeting:
         can_have_votes = self.is_running and self.current and self.current.kind != ItemKind.PATIENTS
         return ItemVotes(self.current) if can_have_votes else None
 
+    @cached_property
+    def next_votes(self) -> ItemVotes | None:
+        """Return the votes that the next item awaits, once the current one has nothing left to vote on."""
+        if not (self.is_running and self.next_item and self.next_item.kind in ItemKind.deciding()):
+            return None
+        if self.votes and not self.votes.is_settled:
+            return None
+        votes = ItemVotes(self.next_item)
+        return None if votes.is_settled else votes
+
     @property
-    def patient_slots(self) -> list[AgendaItem]:
-        """Return the patients' slots, for which the speakers must be recorded before the meeting closes."""
-        return [item for item in self.items if item.kind == ItemKind.PATIENTS]
+    def silent_patient_slots(self) -> list[AgendaItem]:
+        """Return the patients' slots that do not say yet who spoke, as they must when the meeting closes."""
+        return [item for item in self.items if item.kind == ItemKind.PATIENTS and not item.notes]
 
     @property
     def awaited(self) -> list[rolls.ParticipantLine]:

@@ -1,4 +1,4 @@
-"""The screen projected in the meeting room: current item, quorum and check-in code."""
+"""The screen projected in the meeting room: current item, votes, quorum and check-in code."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from django.views.generic import TemplateView
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.console.pages import ConsoleMixin
 from association.governance.meetings.services.arrival_code import get_arrival_code
-from association.governance.models import Ballot
-from association.governance.votes.result_wording import describe_paper_ballots
+from association.governance.models import VotingCode
+from association.governance.votes.console.slides import build_slide
 from association.meetings.schedule import format_meeting_time
 from cms.documents.qr_codes import qr_code_data_url
 
@@ -24,35 +24,33 @@ if TYPE_CHECKING:
 class BaseProjectorView(ConsoleMixin, TemplateView):
     """The base view of the projected screen.
 
-    It shows totals. It names only those who voted with a code or counted paper ballots, so that they can
-    check that nobody acted in their name.
+    It shows totals. Besides candidates, it names only those who voted with a code or counted paper ballots,
+    so that they can check that nobody acted in their name.
     """
 
     def get_context_data(self, **kwargs):
         live_meeting = self.live_meeting
         # While an item is being discussed, only the quorum of its regime is shown.
-        quorums = live_meeting.quorums[:1] if live_meeting.current else live_meeting.quorums
+        quorums = live_meeting.quorum_bars[:1] if live_meeting.current else live_meeting.quorum_bars
         code = get_arrival_code(self.meeting)
-        question = live_meeting.votes.displayed_resolution if live_meeting.votes else None
-        by_phone = bool(question and question.running and question.running.state == Ballot.State.OPEN)
+        slide = build_slide(live_meeting.votes) if live_meeting.votes else None
         url = settings.SITE_URL + reverse("governance_vote")
-        paper_ballots = describe_paper_ballots(question.last) if question and not question.running else ""
-        shows_election_result = bool(question and question.resolution.is_election and not question.running)
-        voters_by_code = question.last.voters_by_code if question and not by_phone else []
+        shows_qr_code = slide is not None and slide.is_voting_open and self.needs_voting_page()
         return super().get_context_data(**kwargs) | {
             "live_meeting": live_meeting,
             "meeting": self.meeting,
             "when": format_meeting_time(self.meeting),
-            "quorums": [(quorum, format_quorum_sentence(quorum)) for quorum in quorums],
-            "question": question,
-            "by_phone": by_phone,
-            "paper_ballots": paper_ballots,
-            "by_code": voters_by_code,
-            "needs_full_screen": bool(voters_by_code or paper_ballots or shows_election_result),
-            "code": f"{code[:3]} {code[3:]}",
+            "quorums": [(status, whole.bar, format_quorum_sentence(status)) for status, whole, _ in quorums],
+            "slide": slide,
+            "code": f"{code[:3]} {code[3:]}",
             "address": url.partition("//")[2].rstrip("/"),
-            "qr": qr_code_data_url(url),
+            "qr": qr_code_data_url(url) if shows_qr_code else "",
         }
+
+    def needs_voting_page(self) -> bool:
+        """Return whether somebody votes with a code or an account, and not from a link of their own."""
+        codes = VotingCode.objects.filter(participant__meeting=self.meeting)
+        return bool(self.meeting.outside_convocation) or codes.exists()
 
     @cached_property
     def live_meeting(self) -> LiveMeeting:

@@ -14,7 +14,7 @@ from django.utils import timezone
 from association.governance.bodies.signatories import get_offices
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
-from association.governance.models import Ballot, Meeting, Officer, Presence, Resolution, Seat
+from association.governance.models import Ballot, Candidate, Meeting, Officer, Presence, Resolution, Seat
 from association.people.models import Person, User
 from cms.core.errors import BusinessRuleError
 from cms.core.french import add_article, french_time
@@ -74,10 +74,11 @@ def get_current_chair(meeting: Meeting) -> Officer | None:
     return chairs.select_related("presence__participant").first()
 
 
-def get_chair_if_candidate(election: Resolution) -> Officer | None:
-    """Return the current chair if they stand in this election, as a candidate or as a deputy."""
-    chair = get_current_chair(election.item.meeting) if election.is_election else None
-    standing = election.candidates.filter(withdrawn=False).values_list("person", "deputy")
+def get_chair_if_candidate(*elections: Resolution) -> Officer | None:
+    """Return the current chair if they stand in one of these elections, as a candidate or as a deputy."""
+    chair = get_current_chair(elections[0].item.meeting) if elections[0].is_election else None
+    candidates = Candidate.objects.filter(resolution__in=elections, withdrawn=False)
+    standing = candidates.values_list("person", "deputy")
     person_id = chair.presence.person_id if chair and chair.presence else None
     return chair if person_id and any(person_id in pair for pair in standing) else None
 

@@ -12,7 +12,7 @@ from association.governance.meetings.console.forms import ConsoleFormView
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.services import officers
 from association.governance.models import Ballot, Elector, Presence
-from association.governance.votes.console.vote_actions import get_submitted_ballot
+from association.governance.votes.console.vote_actions import get_proclamation_url, get_submitted_ballot
 from association.governance.votes.count_entry import CountEntry
 from association.governance.votes.result_wording import describe_ballot_result, describe_voting_method
 from association.governance.votes.services import corrections, counting, paper_counts
@@ -82,7 +82,7 @@ class EnterCountView(BallotConsoleView):
         if self.entries:
             return ""
         if self.running_ballots:
-            return "Le vote par téléphone est en cours : clôturez-le d’abord."
+            return "Le vote électronique est en cours : clôturez-le d’abord."
         return "Ce vote est déjà dépouillé."
 
     def get_context_data(self, **kwargs):
@@ -132,6 +132,7 @@ class EnterCountView(BallotConsoleView):
         ballots = [self.enter(entry) for entry in self.entries]
         if any(ballot.running for ballot in ballots):
             return "Les chiffres sont enregistrés. Un scrutateur peut les confirmer sur sa page « Voter »."
+        self.next_form = get_proclamation_url(self.subject.resolution.item)
         if len(ballots) > 1:
             return f"Les résultats des {len(ballots)} élections sont enregistrés."
         return f"{describe_ballot_result(ballots[0])}."

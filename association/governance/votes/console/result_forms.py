@@ -5,14 +5,18 @@ from django.utils.functional import cached_property
 from django.utils.text import capfirst
 
 from association.governance.meetings.console.forms import ConsoleFormView
-from association.governance.models import Resolution
+from association.governance.models import AgendaItem
 from association.governance.votes.console.count_forms import BallotConsoleView
+from association.governance.votes.console.votes import ItemVotes
 from association.governance.votes.services import ballots, counting, elections
 from cms.backoffice.fields import LastDayField
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
 from cms.core.primary_keys import parse_pk
+
+#: The name of the field that gives every winner's term the same last day.
+EVERYBODY = "fin"
 
 
 class CancelBallotView(BallotConsoleView):
@@ -59,45 +63,60 @@ class BreakTieView(BallotConsoleView):
 
 
 class ProclaimElectionView(ConsoleFormView):
-    """The confirmation form for proclaiming an election, showing who takes each seat and who leaves."""
+    """The form that proclaims the elections of the item in `?point=`, showing who joins and who leaves."""
 
-    page_title = "Proclamer l’élection"
+    page_title = "Proclamer les élus"
     form_template = "association/governance/votes/backoffice/console/proclaim.html"
     not_found_message = "Cette élection ne fait pas partie de cette séance."
 
     @cached_property
-    def subject(self):
-        rows = Resolution.objects.select_related("item__meeting__body").filter(item__meeting=self.meeting)
-        return rows.filter(pk=parse_pk(self.request.GET.get("texte")), kind="election").first()
+    def subject(self) -> AgendaItem | None:
+        return self.meeting.items.filter(pk=parse_pk(self.request.GET.get("point"))).first()
+
+    @cached_property
+    def votes(self) -> ItemVotes:
+        return ItemVotes(self.subject)
 
     @cached_property
     def terms(self) -> forms.Form:
-        """The form with the last day of each winner's term, in a field named after the candidate's ID."""
+        """The optional last day of the terms: for everybody, then in a field named after each winner's ID."""
+        labels = {EVERYBODY: "Dernier jour de tous les mandats"}
+        winners = [winner for election in self.votes.elections_to_proclaim for winner in election.elected]
+        if len(winners) > 1:
+            labels |= {str(winner.pk): f"Autre date pour {winner}" for winner in winners}
         form = forms.Form(self.request.POST or None)
-        ends = elections.get_default_term_ends(self.subject)
-        for candidate in self.subject.candidates.filter(pk__in=ends).select_related("person"):
-            form.fields[str(candidate.pk)] = LastDayField(
-                f"{candidate} : dernier jour du mandat",
-                required=False,
-                initial=ends[candidate.pk],
-                widget=forms.DateInput(format="%d/%m/%Y"),
-            )
+        for name, label in labels.items():
+            form.fields[name] = LastDayField(label, required=False, widget=forms.DateInput(format="%d/%m/%Y"))
         return form
 
     def get_context_data(self, **kwargs):
+        groups = [
+            (election.resolution, elections.preview_proclamation(election.resolution))
+            for election in self.votes.elections_to_proclaim
+        ]
+        places = [place for _, group in groups for place in group]
+        winners = {place.candidate.person for place in places}
+        terms = {str(place.term_end) for place in places}
         return super().get_context_data(**kwargs) | {
-            "resolution": self.subject,
-            "places": elections.preview_proclamation(self.subject),
+            "groups": groups,
+            "places": places,
+            "common_term": terms.pop() if len(terms) == 1 else "",
+            "outgoing": [place.outgoing for place in places if place.outgoing not in (None, *winners)],
+            "open_seats": sum(election.open_seats for election in self.votes.elections_to_proclaim),
             "terms": self.terms,
         }
 
-    def perform(self):
+    def perform(self) -> str:
+        ready = self.votes.elections_to_proclaim
+        if not ready:
+            raise BusinessRuleError("Rien n’est à proclamer : c’est déjà fait, ou le vote n’est pas terminé.")
         if self.terms.errors:
-            raise BusinessRuleError("Saisissez le dernier jour de chaque mandat sous la forme 31/12/2030.")
-        ends = {
-            int(name): self.terms.cleaned_data[name]
-            for name in self.terms.fields
-            if name in self.request.POST
-        }
-        mandates = elections.proclaim(resolution=self.subject, term_ends=ends, user=self.request.user)
-        return f"L’élection est proclamée : {format_count(len(mandates), 'mandat')} à partir d’aujourd’hui."
+            raise BusinessRuleError("Saisissez le dernier jour du mandat sous la forme 31/12/2030.")
+        dates = self.terms.cleaned_data if self.terms.is_bound else {}
+        winners = [winner for election in ready for winner in election.elected]
+        elections.proclaim_together(
+            resolutions=[election.resolution for election in ready],
+            term_ends={winner.pk: dates.get(str(winner.pk)) or dates.get(EVERYBODY) for winner in winners},
+            user=self.request.user,
+        )
+        return f"L’élection est proclamée : {format_count(len(winners), 'mandat')} à partir d’aujourd’hui."

@@ -1,6 +1,7 @@
 """Console forms that prepare a vote: its text, conflicts of interest, voting method and voting codes."""
 
 from django import forms
+from django.db import transaction
 from django.urls import reverse
 from django.utils.functional import cached_property
 
@@ -11,6 +12,7 @@ from association.governance.meetings.rules.printed_codes import format_code_in_g
 from association.governance.meetings.services.minutes_approval import get_proposed_text
 from association.governance.meetings.services.officers import get_chair_if_candidate
 from association.governance.models import AgendaItem, Ballot, ItemKind, Participant, Resolution
+from association.governance.votes.console.votes import ItemVotes
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.services import ballots, corrections, interests, resolutions, voting_codes
 from cms.core.cleaners import normalize_text
@@ -39,7 +41,10 @@ class ResolutionTextForm(forms.Form):
 
 
 class ResolutionTextView(EditLockMixin, CurrentItemFormView):
-    """The form that creates a resolution, or edits or withdraws the one whose ID is in `?texte=`."""
+    """The form that creates a resolution, or edits or withdraws the one whose ID is in `?texte=`.
+
+    Under an item that was not announced as a decision, it also asks for a reason, for the minutes.
+    """
 
     page_title = "Texte mis aux voix"
     form_template = "association/governance/votes/backoffice/console/text.html"
@@ -47,14 +52,16 @@ class ResolutionTextView(EditLockMixin, CurrentItemFormView):
 
     @cached_property
     def subject(self) -> AgendaItem | None:
-        item = self.meeting.current_item
-        return item if item and item.kind == ItemKind.DECISION else None
+        return self.resolution.item if self.resolution else self.meeting.current_item
 
-    not_found_message = "Abordez d’abord un point qui annonce une décision."
+    @property
+    def is_unannounced(self) -> bool:
+        return self.subject.kind not in ItemKind.deciding()
 
     @cached_property
     def resolution(self) -> Resolution | None:
-        return self.subject.resolutions.filter(pk=parse_pk(self.request.GET.get("texte"))).first()
+        texts = Resolution.objects.filter(item__meeting=self.meeting, kind=Resolution.Kind.TEXT)
+        return texts.filter(pk=parse_pk(self.request.GET.get("texte"))).first()
 
     @cached_property
     def form(self) -> ResolutionTextForm:
@@ -66,7 +73,12 @@ class ResolutionTextView(EditLockMixin, CurrentItemFormView):
         return form
 
     def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {"resolution": self.resolution, "form": self.form}
+        return super().get_context_data(**kwargs) | {
+            "resolution": self.resolution,
+            "form": self.form,
+            "is_unannounced": self.is_unannounced,
+            "because": self.request.POST.get("motif", ""),
+        }
 
     def perform(self) -> str:
         data = self.request.POST
@@ -80,26 +92,13 @@ class ResolutionTextView(EditLockMixin, CurrentItemFormView):
         if self.resolution:
             resolutions.reword(resolution=self.resolution, text=text, user=user)
             return "Le texte est modifié."
-        resolutions.prepare_resolution(item=self.subject, text=text, user=user)
+        with transaction.atomic():
+            item = self.subject
+            if self.is_unannounced:
+                reason = normalize_text(data.get("motif", ""))
+                item = resolutions.allow_vote(item=item, because=reason, user=user)
+            resolutions.prepare_resolution(item=item, text=text, user=user)
         return "Le texte est prêt à être mis aux voix."
-
-
-class AllowVoteView(CurrentItemFormView):
-    """The form that allows a vote on an item not announced as a decision, with a reason for the minutes."""
-
-    page_title = "Soumettre ce point au vote"
-    form_template = "association/governance/votes/backoffice/console/allow_vote.html"
-
-    def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {
-            "objection": resolutions.get_unannounced_vote_error(self.subject),
-            "because": self.request.POST.get("motif", ""),
-        }
-
-    def perform(self) -> str:
-        reason = normalize_text(self.request.POST.get("motif", ""))
-        resolutions.allow_vote(item=self.subject, because=reason, user=self.request.user)
-        return "Ce point sera soumis au vote. Rédigez maintenant le texte à mettre aux voix."
 
 
 class ConflictOfInterestView(CurrentItemFormView):
@@ -133,14 +132,15 @@ class ConflictOfInterestView(CurrentItemFormView):
 
 
 class OpenBallotView(ConsoleFormView):
-    """The form that opens a ballot with a voting method: show of hands, roll call, paper or secret by phone.
+    """The form that opens a vote by show of hands, by roll call, on paper or electronically.
 
-    `?texte=` is the ID of the resolution to vote on. `?refaire=` is the ID of a contested ballot to repeat.
+    `?texte=` is the ID of the resolution to vote on, `?point=` that of an item whose elections are opened
+    together, and `?refaire=` that of a contested ballot to repeat.
     """
 
     page_title = "Mettre aux voix"
     form_template = "association/governance/votes/backoffice/console/open_vote.html"
-    not_found_message = "Ce texte n’est pas à l’ordre du jour de cette séance."
+    not_found_message = "Ce vote est déjà ouvert, ou n’est pas à l’ordre du jour de cette séance."
     #: Maps each voting method to (secret, by_phone).
     WAYS = {
         "mains": (False, False),
@@ -150,13 +150,17 @@ class OpenBallotView(ConsoleFormView):
     }
 
     @cached_property
-    def subject(self) -> Resolution | None:
-        meeting_resolutions = Resolution.objects.select_related("item__meeting", "college").filter(
+    def subject(self) -> list[Resolution] | None:
+        rows = Resolution.objects.select_related("item__meeting", "college").filter(
             item__meeting=self.meeting
         )
         if self.contested:
-            return meeting_resolutions.get(pk=self.contested.resolution_id)
-        return meeting_resolutions.filter(pk=parse_pk(self.request.GET.get("texte"))).first()
+            return [rows.get(pk=self.contested.resolution_id)]
+        if "point" in self.request.GET:
+            item = self.meeting.items.filter(pk=parse_pk(self.request.GET["point"])).first()
+            elections = ItemVotes(item).elections_to_open if item else []
+            return elections or None
+        return list(rows.filter(pk=parse_pk(self.request.GET.get("texte")))) or None
 
     @cached_property
     def contested(self) -> Ballot | None:
@@ -167,14 +171,16 @@ class OpenBallotView(ConsoleFormView):
 
     def get_context_data(self, **kwargs):
         rules = self.meeting.rule_set
-        must_be_secret = self.subject.is_election and rules.has_secret_elections
-        preview = ballots.preview_ballot(self.meeting, self.subject)
-        is_remote_election = preview.is_all_remote and self.subject.is_election
+        first = self.subject[0]
+        must_be_secret = first.is_election and rules.has_secret_elections
+        preview = ballots.preview_ballot(self.meeting, *self.subject)
+        is_remote_election = preview.is_all_remote and first.is_election
         secret_way = "papier" if self.meeting.outside_convocation and not preview.is_all_remote else "secret"
         return super().get_context_data(**kwargs) | {
             "preview": preview,
-            "resolution": self.subject,
-            "candidate_chair": get_chair_if_candidate(self.subject),
+            "resolution": first,
+            "elections": [(row, preview.elector_counts[row.pk]) for row in self.subject if row.is_election],
+            "candidate_chair": get_chair_if_candidate(*self.subject),
             "must_be_secret": must_be_secret,
             "article": format_article(rules.secret_article),
             "remote_voting": rules.remote_voting,
@@ -192,16 +198,25 @@ class OpenBallotView(ConsoleFormView):
         options = {"secret": secret, "by_phone": by_phone, "user": self.request.user}
         if self.contested:
             reason = normalize_text(self.request.POST.get("motif", ""))
-            ballot = corrections.repeat_vote(ballot=self.contested, because=reason, **options)
+            opened = [corrections.repeat_vote(ballot=self.contested, because=reason, **options)]
         else:
-            ballot = ballots.open_ballot(resolution=self.subject, **options)
-        message = f"Le vote est ouvert : {format_count(ballot.electors.count(), 'votant')}"
+            opened = ballots.open_ballots(resolutions=self.get_chosen_resolutions(), **options)
+        voters = Participant.objects.filter(elector_entries__ballot__in=opened).distinct().count()
+        message = f"Le vote est ouvert : {format_count(voters, 'votant')}"
         if by_phone:
-            message += ", par téléphone."
-        else:
-            self.next_form = reverse("console:count", args=[self.meeting.pk], query={"scrutin": ballot.pk})
-            message += ". Comptez les voix, puis saisissez les résultats."
-        return message
+            return f"{message}, par vote électronique."
+        self.next_form = reverse("console:count", args=[self.meeting.pk], query={"scrutin": opened[0].pk})
+        return f"{message}. Comptez les voix, puis saisissez les résultats."
+
+    def get_chosen_resolutions(self) -> list[Resolution]:
+        """Return the resolution, or the elections that are ticked."""
+        if "point" not in self.request.GET:
+            return self.subject
+        ticked = self.request.POST.getlist("election")
+        chosen = [election for election in self.subject if str(election.pk) in ticked]
+        if not chosen:
+            raise BusinessRuleError("Cochez au moins une élection.")
+        return chosen
 
 
 class IssueVotingCodeView(ConsoleFormView):

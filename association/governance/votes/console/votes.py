@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
-from django.db.models import Prefetch
+from django.db.models import Model, Prefetch
 from django.utils.functional import cached_property
 
 from association.governance.models import (
@@ -16,14 +17,18 @@ from association.governance.models import (
     ItemKind,
     Meeting,
     Officer,
+    Participant,
     Resolution,
+    Seat,
 )
 from association.governance.votes.choices import build_ballot_options
+from association.governance.votes.posts import group_seats
 from association.governance.votes.result_wording import describe_ballot_result, describe_voting_method
 from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.services.corrections import get_recount_error, get_revote_error
 from association.governance.votes.services.counting import get_chair_with_casting_vote
 from association.governance.votes.services.resolutions import get_unannounced_vote_error
+from association.governance.votes.services.show_of_hands import get_fingerprint
 
 State = Resolution.State
 
@@ -57,11 +62,6 @@ class ResolutionStatus:
     def results(self) -> list[tuple[Ballot, str]]:
         """Each counted ballot with its result in French, oldest first. The last one is the one in force."""
         return [(ballot, describe_ballot_result(ballot)) for ballot in self.ballots if ballot.result_sheet]
-
-    @property
-    def last_result(self) -> list[str]:
-        """The result of the last ballot, split into short lines for the projector screen."""
-        return describe_ballot_result(self.last).split(" ; ")
 
     @property
     def can_repeat_vote(self) -> bool:
@@ -114,12 +114,99 @@ class ResolutionStatus:
         """Whether a ballot can be opened. An election needs an open seat and a candidate not yet elected."""
         if not self.resolution.is_election:
             return self.is_awaiting_vote
-        open_seats = self.resolution.seats.count() - len(self.elected)
-        return self.is_awaiting_vote and open_seats > 0 and len(self.candidates) > len(self.elected)
+        return self.is_awaiting_vote and self.open_seats > 0 and len(self.candidates) > len(self.elected)
+
+    @property
+    def open_seats(self) -> int:
+        return self.resolution.seats.count() - len(self.elected)
+
+    @property
+    def can_proclaim(self) -> bool:
+        return self.is_awaiting_vote and bool(self.elected)
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether nothing remains to be voted on, counted or proclaimed."""
+        return not (self.running or self.tied or self.votable or self.can_proclaim)
+
+    @property
+    def is_unopposed(self) -> bool:
+        """Whether an election has a single list, or a seat for each of its candidates."""
+        if any(candidate.list_name for candidate in self.candidates):
+            return len(build_ballot_options(self.candidates)) == 1
+        for post in group_seats(self.resolution.seats.all()):
+            seat_ids = {seat.pk for seat in post.seats}
+            if sum(candidate.seat_id in seat_ids for candidate in self.candidates) > len(seat_ids):
+                return False
+        return len(self.candidates) <= self.open_seats
+
+    @property
+    def unanimous_vote(self) -> str:
+        """The value of the button that adopts this text unanimously."""
+        return format_unanimous_vote([self.resolution])
+
+    @property
+    def running_ballots(self) -> RunningBallots:
+        return RunningBallots([self.running] if self.running else [])
+
+
+def format_unanimous_vote(resolutions: list[Resolution]) -> str:
+    """Return the IDs of some resolutions and their fingerprint, such as "12,13:3fa4c2"."""
+    return f"{_join_ids(resolutions)}:{get_fingerprint(resolutions)}"
+
+
+def _join_ids(records: Iterable[Model]) -> str:
+    return ",".join(str(record.pk) for record in records)
+
+
+@dataclass(frozen=True)
+class RunningBallots:
+    """Ballots in progress that share their buttons. A button's value lists the IDs that it applies to."""
+
+    ballots: list[Ballot]
+
+    @property
+    def to_close(self) -> str:
+        return _join_ids(ballot for ballot in self.ballots if ballot.state == Ballot.State.OPEN)
+
+    @cached_property
+    def to_reopen(self) -> str:
+        return _join_ids(ballot for ballot in self.ballots if ballot.can_reopen)
+
+    @cached_property
+    def to_finish(self) -> str:
+        """The ballots that can end on the electronic votes alone."""
+        return _join_ids(
+            ballot
+            for ballot in self.ballots
+            if ballot.state == Ballot.State.COUNTING and ballot.voted_count and not ballot.has_paper_ballots
+        )
+
+    @property
+    def first_to_count(self) -> Ballot | None:
+        return next((ballot for ballot in self.ballots if ballot.state == Ballot.State.COUNTING), None)
+
+    @property
+    def pending_count(self) -> int:
+        return sum(ballot.pending_count for ballot in self.ballots)
+
+    @cached_property
+    def voters_by_code(self) -> list[str]:
+        """The names to read out before the result, so that a member whose code was misused can object."""
+        return get_voters_by_code([ballot for ballot in self.ballots if ballot.state != Ballot.State.OPEN])
+
+
+def get_voters_by_code(ballots: Iterable[Ballot]) -> list[str]:
+    """Return the names of the members who voted with a code in any of these ballots."""
+    electronic = [ballot for ballot in ballots if ballot.by_phone]
+    if not electronic:
+        return []
+    casters = Elector.objects.filter(ballot__in=electronic, by_code=True).values("caster")
+    return [str(participant) for participant in Participant.objects.with_names().filter(pk__in=casters)]
 
 
 class ItemVotes:
-    """The resolutions and conflicts of interest of the agenda item under discussion."""
+    """The resolutions and conflicts of interest of an agenda item. Its elections are held together."""
 
     def __init__(self, item: AgendaItem) -> None:
         self.item = item
@@ -128,17 +215,48 @@ class ItemVotes:
     def questions(self) -> list[ResolutionStatus]:
         resolutions = self.item.resolutions.exclude(state=State.WITHDRAWN).prefetch_related(
             Prefetch("ballots", Ballot.objects.with_turnout().order_by("pk")),
-            "candidates__person",
-            "candidates__organisation",
+            Prefetch("candidates", Candidate.objects.select_related("person", "organisation")),
+            Prefetch("seats", Seat.objects.select_related("body", "college")),
         )
         return [ResolutionStatus(resolution) for resolution in resolutions.select_related("college")]
 
     @property
-    def displayed_resolution(self) -> ResolutionStatus | None:
-        """The resolution to display: the one being voted on, or else the most recently decided one."""
-        voted = [question for question in self.questions if question.ballots]
-        running = next((question for question in voted if question.running), None)
-        return running or max(voted, key=lambda question: question.last.closed_at, default=None)
+    def elections(self) -> list[ResolutionStatus]:
+        return [question for question in self.questions if question.resolution.is_election]
+
+    @property
+    def elections_to_open(self) -> list[Resolution]:
+        """The elections that await a first round or another one."""
+        return [election.resolution for election in self.elections if election.votable]
+
+    @property
+    def elections_to_proclaim(self) -> list[ResolutionStatus]:
+        """The elections that have winners, once no ballot of the item is in progress."""
+        if self.running_elections.ballots:
+            return []
+        return [election for election in self.elections if election.can_proclaim]
+
+    @cached_property
+    def running_elections(self) -> RunningBallots:
+        return RunningBallots([election.running for election in self.elections if election.running])
+
+    @property
+    def needs_another_round(self) -> bool:
+        return any(election.votable and election.last for election in self.elections)
+
+    @property
+    def unanimous_election(self) -> str:
+        """The value of the button that elects every candidate by show of hands, or "" if it is ruled out."""
+        waiting = [election for election in self.elections if election.votable]
+        if not waiting or self.needs_another_round or self.item.meeting.rule_set.has_secret_elections:
+            return ""
+        if not all(election.is_unopposed for election in waiting):
+            return ""
+        return format_unanimous_vote(self.elections_to_open)
+
+    @property
+    def is_settled(self) -> bool:
+        return all(question.is_settled for question in self.questions)
 
     @property
     def voted(self) -> bool:

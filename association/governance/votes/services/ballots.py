@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from copy import copy
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -15,6 +16,7 @@ from association.governance.bodies.rules.wording import format_article_reference
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.meetings.services.officers import NO_CHAIR_MESSAGE, needs_chair
+from association.governance.meetings.services.opening_and_closing import start_agenda_item
 from association.governance.meetings.services.quorum import (
     AttendanceSnapshot,
     QuorumStatus,
@@ -69,7 +71,7 @@ def open_ballot(
     _check_can_open(meeting, current, secret)
     if current.blanks:
         raise BusinessRuleError(
-            f"Il reste à compléter « [{current.blanks[0]}] » : cliquez sur « Modifier le texte »."
+            f"Il reste à compléter « [{current.blanks[0]}] » : modifiez d’abord le texte."
         )
     attendance = get_attendance_snapshot(meeting, current)
     quorum = _get_quorum(meeting, current, attendance)
@@ -80,6 +82,26 @@ def open_ballot(
     return create_ballot_locked(
         meeting, current, attendance, quorum.explanation, secret=secret, by_phone=by_phone, user=user
     )
+
+
+@transaction.atomic
+def open_ballots(
+    *,
+    resolutions: Sequence[Resolution],
+    secret: bool = False,
+    by_phone: bool = False,
+    user: User | None = None,
+) -> list[Ballot]:
+    """Take up the item of a text or of several elections, and open all their ballots or none.
+
+    Raises:
+        BusinessRuleError: A vote is running under another item, or `open_ballot()` refuses one of them.
+    """
+    start_agenda_item(item=resolutions[0].item, user=user)
+    return [
+        open_ballot(resolution=resolution, secret=secret, by_phone=by_phone, user=user)
+        for resolution in resolutions
+    ]
 
 
 def create_ballot_locked(
@@ -101,7 +123,8 @@ def create_ballot_locked(
             this method.
     """
     written = _get_written_choices(current, attendance)
-    votes = _get_voting_rights(meeting, current, attendance, written)
+    withdrawn = get_withdrawn_participant_ids(current.item_id)
+    votes = _get_voting_rights(meeting, current, attendance, written, withdrawn)
     if not votes:
         college_suffix = f" du collège « {current.college} »" if current.college else ""
         raise BusinessRuleError(f"Aucun membre{college_suffix} ne peut voter en ce moment.")
@@ -158,44 +181,68 @@ class BallotPreview:
         remote_votes: The number of votes that would be cast by somebody who attends remotely.
         is_all_remote: Whether nobody would vote in the room.
         secrecy_warning: What a secret ballot might reveal or not publish, in French.
+        elector_counts: The number of electors, by resolution ID.
     """
 
     quorum: QuorumStatus
     remote_votes: int
     is_all_remote: bool
     secrecy_warning: str
+    elector_counts: dict[int, int]
 
 
-def preview_ballot(meeting: Meeting, resolution: Resolution) -> BallotPreview:
-    """Describe the ballot that would be opened now, without writing anything."""
-    attendance = get_attendance_snapshot(meeting, resolution)
-    written = _get_written_choices(resolution, attendance)
-    votes = _get_voting_rights(meeting, resolution, attendance, written)
+def preview_ballot(meeting: Meeting, *resolutions: Resolution) -> BallotPreview:
+    """Describe the vote that would be opened now on a text or on the elections of an item. Write nothing."""
+    first = resolutions[0]
+    meeting = copy(meeting)
+    meeting.current_item = first.item  # Opening the vote takes up its item, on which the quorum depends.
+    attendance = get_attendance_snapshot(meeting, first)
+    written = _get_written_choices(first, attendance)
+    withdrawn = get_withdrawn_participant_ids(first.item_id)
+    live_votes = []
+    warnings = []
+    elector_counts = {}
+    for resolution in resolutions:
+        votes = _get_voting_rights(meeting, resolution, attendance, written, withdrawn)
+        elector_counts[resolution.pk] = len(votes)
+        live_votes += [vote for vote in votes if vote.member.key not in written]
+        if warning := _get_secrecy_warnings(votes, written):
+            names_college = len(resolutions) > 1 and resolution.college
+            warnings.append(f"{resolution.college}. {warning}" if names_college else warning)
+    remote_votes = _count_remote_votes(meeting, live_votes)
+    return BallotPreview(
+        quorum=_get_quorum(meeting, first, attendance),
+        remote_votes=remote_votes,
+        is_all_remote=remote_votes > 0 and remote_votes == len(live_votes),
+        secrecy_warning=" ".join(warnings),
+        elector_counts=elector_counts,
+    )
+
+
+def _get_secrecy_warnings(votes: list[VotingRight], written: Collection[int]) -> str:
     live_votes = [vote for vote in votes if vote.member.key not in written]
     boxes = group_into_ballot_boxes(votes, defaultdict(str), secret=True).boxes
-    remote_votes = _count_remote_votes(meeting, live_votes)
     warnings = [get_secrecy_warning(boxes)]
     if len(votes) - len(live_votes) == 1:
         warnings.append("Un seul membre a voté par correspondance : le résultat peut révéler son vote.")
     if len(votes) > len(live_votes) and len({vote.caster for vote in live_votes}) == 1:
         warnings.append("Un seul membre vote en séance : le résultat peut révéler son vote.")
-    return BallotPreview(
-        quorum=_get_quorum(meeting, resolution, attendance),
-        remote_votes=remote_votes,
-        is_all_remote=remote_votes > 0 and remote_votes == len(live_votes),
-        secrecy_warning=" ".join(warnings).strip(),
-    )
+    return " ".join(warnings).strip()
 
 
 def _get_voting_rights(
-    meeting: Meeting, resolution: Resolution, attendance: AttendanceSnapshot, written: Collection[int]
+    meeting: Meeting,
+    resolution: Resolution,
+    attendance: AttendanceSnapshot,
+    written: Collection[int],
+    withdrawn: Collection[int],
 ) -> list[VotingRight]:
     return get_electorate(
         attendance.members,
         attendance.present,
         attendance.given,
         proxies=meeting.rule_set.proxy_rule,
-        withdrawn=get_withdrawn_participant_ids(resolution.item_id),
+        withdrawn=withdrawn,
         colleges=[resolution.college_id] if resolution.college_id else None,
         written=written,
     )
@@ -233,7 +280,7 @@ def _check_can_be_cast(
     ):
         return
     if rules.remote_voting:
-        raise BusinessRuleError("Tous les votants sont à distance : choisissez le vote par téléphone.")
+        raise BusinessRuleError("Tous les votants sont à distance : choisissez le vote électronique.")
     raise BusinessRuleError(
         "Personne ne pourrait voter : tous les votants sont à distance, et les statuts n’autorisent pas le "
         f"vote électronique à distance{format_article_reference(rules.remote_article)}."
@@ -250,7 +297,7 @@ def close_phone_voting(*, ballot: Ballot, user: User | None = None) -> Ballot:
     """
     locked_ballot = lock_ballot(ballot)
     if locked_ballot.state != State.OPEN:
-        raise BusinessRuleError("Le vote par téléphone est déjà clos.")
+        raise BusinessRuleError("Le vote électronique est déjà clos.")
     casters = list(get_live_electors(locked_ballot).filter(voted=True).values_list("caster", flat=True))
     if (
         locked_ballot.secret
@@ -258,7 +305,7 @@ def close_phone_voting(*, ballot: Ballot, user: User | None = None) -> Ballot:
         and locked_ballot.electors.filter(voted=False).exists()
     ):
         raise BusinessRuleError(
-            "Une seule personne a voté par téléphone : le résultat révélerait son vote. Attendez un autre "
+            "Une seule personne a voté en ligne : le résultat révélerait son vote. Attendez un autre "
             "votant, ou annulez ce vote et refaites-le sur papier pour tous."
         )
     locked_ballot.state = State.COUNTING

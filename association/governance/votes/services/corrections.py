@@ -53,7 +53,7 @@ def get_recount_error(ballot: Ballot) -> str | None:
         return error
     if ballot.secret and ballot.by_phone and not ballot.phone_count:
         return (
-            "Les votes secrets par téléphone sont effacés après le dépouillement : il faut refaire ce vote."
+            "Les votes électroniques secrets sont effacés après le dépouillement : il faut refaire ce vote."
         )
     if ballot.secret and ballot.written_vote_count and not ballot.phone_count:
         return "Ce scrutin secret comprend des votes par correspondance : il faut refaire ce vote."

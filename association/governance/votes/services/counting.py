@@ -266,7 +266,7 @@ def lock_for_counting(ballot: Ballot) -> Ballot:
     """Lock and reload a ballot, or raise BusinessRuleError if it does not await its count."""
     locked_ballot = lock_ballot(ballot, MeetingAction.COUNT)
     if locked_ballot.state == Ballot.State.OPEN:
-        raise BusinessRuleError("Le vote par téléphone est en cours : clôturez-le d’abord.")
+        raise BusinessRuleError("Le vote électronique est en cours : clôturez-le d’abord.")
     if locked_ballot.state != Ballot.State.COUNTING:
         raise BusinessRuleError("Ce vote est déjà dépouillé.")
     return locked_ballot

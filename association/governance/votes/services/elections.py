@@ -1,6 +1,6 @@
 """Proclamation of an election, which gives the winners their mandates."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -69,6 +69,20 @@ def proclaim(
     return new_mandates
 
 
+@transaction.atomic
+def proclaim_together(
+    *,
+    resolutions: Sequence[Resolution],
+    term_ends: Mapping[int, date | None] | None = None,
+    user: User | None = None,
+) -> list[Mandate]:
+    """Proclaim several elections, or none if `proclaim()` refuses one, and return the new mandates."""
+    new_mandates = []
+    for resolution in resolutions:
+        new_mandates += proclaim(resolution=resolution, term_ends=term_ends, user=user)
+    return new_mandates
+
+
 def get_default_terms(resolution: Resolution) -> dict[int, TermEnd]:
     """Return the end of each winner's term, by candidate ID.
 
@@ -76,27 +90,30 @@ def get_default_terms(resolution: Resolution) -> dict[int, TermEnd]:
     finishes that term, unless the whole body is elected anew.
     """
     meeting = resolution.item.meeting
+    return _get_term_ends(_assign_seats(resolution, meeting.day), meeting)
+
+
+def _get_term_ends(assignments: list[tuple[Candidate, Seat]], meeting: Meeting) -> dict[int, TermEnd]:
+    seats = [seat for _, seat in assignments]
+    history = Mandate.objects.filter(seat__in=seats, kind=Kind.HOLDER, start_on__lte=meeting.day)
+    last_mandates = {mandate.seat_id: mandate for mandate in history.order_by("start_on", "pk")}
+    is_whole_body = bool(seats) and _renews_whole_body(meeting, seats[0])
     return {
-        candidate.pk: _get_term_end(candidate, seat, meeting)
-        for candidate, seat in _assign_seats(resolution, meeting.day)
+        candidate.pk: _get_term_end(candidate, seat, last_mandates.get(seat.pk), meeting.day, is_whole_body)
+        for candidate, seat in assignments
     }
 
 
-def get_default_term_ends(resolution: Resolution) -> dict[int, date | None]:
-    """Return, by candidate ID, the exclusive end of each winner's term, or None if it is not a date."""
-    return {pk: end.end_on for pk, end in get_default_terms(resolution).items()}
-
-
-def _get_term_end(candidate: Candidate, seat: Seat, meeting: Meeting) -> TermEnd:
-    day = meeting.day
+def _get_term_end(
+    candidate: Candidate, seat: Seat, last: Mandate | None, day: date, is_whole_body: bool
+) -> TermEnd:
     body = seat.body
-    last = seat.mandates.filter(kind=Kind.HOLDER, start_on__lte=day).order_by("start_on").last()
     renewal_year = body.get_renewal_year(day)
     end_on = seat.end_on
     if last and (last.person_id != candidate.person_id or last.origin == Mandate.Origin.CO_OPTION):
         if last.end_on and last.end_on > day + EXPIRING_WITHIN:
             end_on = min(last.end_on, end_on or date.max)
-        elif (last.renewal_year or 0) > day.year and not _renews_whole_body(meeting, seat):
+        elif (last.renewal_year or 0) > day.year and not is_whole_body:
             renewal_year = last.renewal_year
     return TermEnd(end_on) if end_on else TermEnd(None, renewal_year, body.is_executive)
 
@@ -138,8 +155,11 @@ def _create_mandates(
     resolution: Resolution, day: date, ends: Mapping[int, TermEnd], decision: str, user: User | None
 ) -> list[Mandate]:
     new_mandates = []
+    seat_ids = set(resolution.seats.values_list("pk", flat=True))
     for candidate, seat in _assign_seats(resolution, day):
-        leaving = _get_former_mandates(resolution, candidate, seat, day) | seat.mandates.active(day)
+        held = _get_holders(day).filter(person=candidate.person_id)
+        left = [mandate.pk for mandate in held if _is_left_for(mandate, seat, seat_ids)]
+        leaving = Mandate.objects.active(day).filter(Q(pk__in=left) | Q(seat=seat))
         for mandate in leaving.filter(start_on__lt=day):
             mandates.end(row=mandate, on=day, reason=Mandate.EndReason.ELECTION, user=user)
         # What remains began earlier in the same day, and leaves no term to keep.
@@ -168,15 +188,20 @@ def _create_mandates(
     return new_mandates
 
 
-def _get_former_mandates(
-    resolution: Resolution, candidate: Candidate, seat: Seat, day: date
-) -> QuerySet[Mandate]:
-    """Return the mandates that a winner leaves: on another seat of the election, or in another office."""
-    held = Mandate.objects.active(day).filter(person=candidate.person_id, kind=Kind.HOLDER).exclude(seat=seat)
-    kinds = SIGNING_BODY_KINDS if seat.body.kind in SIGNING_BODY_KINDS else ()
-    bodies = Q(seat__body=seat.body_id) | Q(seat__body__kind__in=kinds, seat__body__in_use=True)
-    other_office = bodies & ~Q(seat__office="") if seat.office else Q()
-    return held.filter(Q(seat__in=resolution.seats.all()) | other_office)
+def _get_holders(day: date) -> QuerySet[Mandate]:
+    return Mandate.objects.active(day).filter(kind=Kind.HOLDER).select_related("person", "seat__body")
+
+
+def _is_left_for(mandate: Mandate, seat: Seat, election_seat_ids: set[int]) -> bool:
+    """Return whether the winner of a seat leaves a mandate: in the same election, or in another office."""
+    former = mandate.seat
+    if former == seat:
+        return False
+    if former.pk in election_seat_ids:
+        return True
+    are_signing = seat.body.kind in SIGNING_BODY_KINDS and former.body.kind in SIGNING_BODY_KINDS
+    is_related = former.body_id == seat.body_id or (are_signing and former.body.in_use)
+    return bool(seat.office and former.office and is_related)
 
 
 @dataclass(frozen=True)
@@ -200,17 +225,20 @@ class AppointmentPreview:
 
 def preview_proclamation(resolution: Resolution) -> list[AppointmentPreview]:
     """Return what proclaim() would do today."""
-    day = resolution.item.meeting.day
-    holders = Mandate.objects.active(day).filter(kind=Kind.HOLDER).select_related("person", "seat")
+    meeting = resolution.item.meeting
+    assignments = _assign_seats(resolution, meeting.day)
+    term_ends = _get_term_ends(assignments, meeting)
+    seat_ids = {seat.pk for seat in resolution.seats.all()}
+    people = [candidate.person_id for candidate, _ in assignments]
+    holders = list(_get_holders(meeting.day).filter(Q(seat__in=seat_ids) | Q(person__in=people)))
     preview = []
-    for candidate, seat in _assign_seats(resolution, day):
-        holder = holders.filter(seat=seat).first()
-        outgoing = holder.person if holder and holder.person_id != candidate.person_id else None
-        left = _get_former_mandates(resolution, candidate, seat, day)
-        kept = holders.filter(person=candidate.person_id, seat__body=seat.body_id).exclude(seat=seat)
-        kept = kept.exclude(pk__in=left)
-        term_end = _get_term_end(candidate, seat, resolution.item.meeting)
-        preview.append(AppointmentPreview(candidate, seat, outgoing, list(left), list(kept), term_end))
+    for candidate, seat in assignments:
+        held = [row for row in holders if row.person_id == candidate.person_id]
+        outgoing = next((row.person for row in holders if row.seat == seat and row not in held), None)
+        left = [row for row in held if _is_left_for(row, seat, seat_ids)]
+        others = [row for row in held if row.seat != seat and row not in left]
+        kept = [row for row in others if row.seat.body_id == seat.body_id]
+        preview.append(AppointmentPreview(candidate, seat, outgoing, left, kept, term_ends[candidate.pk]))
     return preview
 
 
@@ -222,11 +250,12 @@ def _get_winners(resolution: Resolution) -> list[Candidate]:
 def _assign_seats(resolution: Resolution, day: date) -> list[tuple[Candidate, Seat]]:
     """Pair each winner with a seat. Re-elected holders keep theirs, unless the order of the list decides."""
     by_rank = resolution.item.meeting.rule_set.election_method == ElectionMethod.WINNER
+    current = Mandate.objects.active(day).filter(seat__elections=resolution, kind=Kind.HOLDER)
+    held_seats = [] if by_rank else list(current.values_list("person", "seat"))
     assignments = []
     for post, elected in group_by_post(resolution, _get_winners(resolution)).items():
-        current = Mandate.objects.active(day).filter(seat__in=post.seats, kind=Kind.HOLDER)
-        holders = {} if by_rank else dict(current.values_list("person", "seat"))
         seats_by_id = {seat.pk: seat for seat in post.seats}
+        holders = {person_id: seat_id for person_id, seat_id in held_seats if seat_id in seats_by_id}
         retained_seats = {
             candidate.pk: seats_by_id.pop(holders[candidate.person_id])
             for candidate in elected

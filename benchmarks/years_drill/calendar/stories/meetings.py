@@ -83,7 +83,6 @@ def use_console(drill: Drill, meeting: Meeting) -> None:
     secretary.submit(url("console:text", meeting, texte=first), {"mots": drill.values.sentence()})
     secretary.submit(url("console:interest", meeting), {"membre": present[0], "raison": "Partie au contrat"})
     press(secretary, url("console:note", meeting), {"point": first.item_id, "dit": drill.values.sentence()})
-    secretary.submit(url("console:speaking", meeting, point=first.item_id), {"dit": drill.values.sentence()})
     secretary.submit(
         url("console:count", meeting, scrutin=open_ballot(drill, first, "mains")), button="Unanimité"
     )

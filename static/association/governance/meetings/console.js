@@ -65,8 +65,16 @@ document.body.addEventListener("htmx:afterSettle", ({ detail }) => {
 // The agenda stays in sight far down the roll, so the item that one opens from it may be off screen.
 document.body.addEventListener("htmx:afterSettle", ({ detail }) => {
   const item = live.querySelector(".console-current");
-  if (item && detail.target === live && detail.requestConfig.triggeringEvent?.submitter?.name === "point") {
+  const changesItem = detail.requestConfig.triggeringEvent?.submitter?.name === "point";
+  if (item && detail.target === live && changesItem) {
     item.scrollIntoView({ block: item.offsetHeight < window.innerHeight * 0.8 ? "nearest" : "start" });
+  }
+});
+
+// After a vote, the button of the next text may come under the pointer: a double click must not adopt it too.
+live.addEventListener("click", (event) => {
+  if (event.detail > 1 && event.target.closest("[name=adopter]")) {
+    event.preventDefault();
   }
 });
 

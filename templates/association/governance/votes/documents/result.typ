@@ -48,7 +48,7 @@ Quorum~: #data.quorum.
 #if data.secret [#small[Le détail par collège n’est affiché que s’il préserve le secret du vote.]]
 
 #if data.receipts.len() > 0 [
-  == Reçus des votes par téléphone (#data.receipts.len())
+  == Reçus des votes électroniques (#data.receipts.len())
   #small[Chaque votant y retrouve le sien. Un reçu ne révèle ni l’identité du votant ni son choix.]
   #columns(5, data.receipts.join(linebreak()))
 ]
