@@ -6,6 +6,7 @@ from datetime import date, datetime, timedelta
 from association.governance.meetings.models.approvals import Approval
 from association.governance.meetings.services.approvals import get_approver
 from association.governance.models import AgendaItem, Ballot, Body, Meeting, Participant, Resolution, Seat
+from association.governance.votes.backoffice.item_texts import BlanksForm
 from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.calendar.network import get_representatives, give_address
 from benchmarks.years_drill.calendar.steps import at, choose, find_links, plan_step, press, take_step, url
@@ -118,6 +119,7 @@ def plan_assembly(drill: Drill, day: date) -> None:
 
 def convene_assembly(drill: Drill, day: date) -> None:
     meeting = prepare_meeting(drill, Body.Kind.ASSEMBLY, day)
+    take_step(drill, fill_blanks, meeting)
     take_step(drill, prepare_election, meeting)
     since = drill.now
     _get_secretary(drill).submit(url("meeting:convoquer", meeting))
@@ -126,16 +128,28 @@ def convene_assembly(drill: Drill, day: date) -> None:
     plan_step(drill, at(day, HOUR), hold_assembly, meeting, links)
 
 
+def fill_blanks(drill: Drill, meeting: Meeting) -> None:
+    secretary = _get_secretary(drill)
+    form = BlanksForm(texts=[row for row in Resolution.objects.filter(item__meeting=meeting) if row.blanks])
+    amounts = {field.html_name: "1 200" for _, fields, _ in form.rows for field in fields}
+    secretary.submit(url("meeting:ordre-du-jour", meeting), amounts, button="Compléter les textes")
+
+
 def prepare_election(drill: Drill, meeting: Meeting) -> None:
     """Put the presidency up for election, between two people who hold no office."""
     secretary = _get_secretary(drill)
     seat = choose(drill, Seat.objects.active().filter(office="president").order_by("pk")[:1], "presidency")
-    secretary.submit(url("meeting:ordre-du-jour", meeting), {"new-title": "Élection", "new-kind": "election"})
-    secretary.submit(url("meeting:election", meeting, tous=1), {"seats": seat})
-    election = Resolution.objects.get(item__meeting=meeting, seats=seat)
+    for item in meeting.items.filter(kind="election"):
+        press(secretary, url("meeting:ordre-du-jour", meeting), {"operation": "remove", "item": item})
     people = get_representatives().exclude(to_confirm="identity")
     for person in people.exclude(mandates__seat__office__in=Seat.Office.values)[:2]:
-        secretary.submit(url("resolution:candidat", election), {"person": person})
+        page = secretary.get(url("meeting:election", meeting, instance=seat.body))
+        controls = page.form(field="voters").controls
+        values = {name: None for name in controls if name.endswith("-seats") or "-stands_" in name}
+        if meeting.items.filter(kind="election").exists():
+            values = {}
+        values |= {f"seat{seat.pk}-seats": seat, f"seat{seat.pk}-person": person}
+        secretary.submit(page, values)
 
 
 def _match_convocations(drill: Drill, meeting: Meeting, since: datetime) -> dict[Participant, str]:

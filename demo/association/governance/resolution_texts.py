@@ -62,6 +62,9 @@ USUAL = {
         Text("L’assemblée approuve les comptes de l’exercice {last_year} tels qu’ils lui sont présentés."),
         Text("Elle donne quitus de sa gestion au conseil et met le résultat en réserve."),
     ],
+    "Conventions réglementées": [
+        Text("L’assemblée approuve le rapport sur les conventions réglementées de l’exercice {last_year}.")
+    ],
     "Programme de travail": [
         Text("L’assemblée adopte le programme de travail {next_year}, avec une journée des soins de support.")
     ],
