@@ -233,6 +233,7 @@ registry.register_relations(
         plural="candidatures",
     ),
     MergeRelation("governance.Candidate", "deputy", watched=("deputy",)),
+    MergeRelation("governance.WrittenVote", "voter", watched=("voter",)),
     MergeRelation(
         "governance.Resolution", "owner", watched=("owner",), singular="décision", plural="décisions"
     ),

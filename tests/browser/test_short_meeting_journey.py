@@ -73,7 +73,6 @@ MINUTES = [
     "Résolution n° 4",
     "Le bureau autorise la présidente à signer l’avenant.",
     ADOPTED,
-    "Le point 6 n’a pas fait l’objet d’un résumé.",
     "Clôture",
     "La séance est levée à 19 h.",
     "De tout ce qui précède, il a été dressé le présent procès-verbal.",

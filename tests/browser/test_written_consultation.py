@@ -39,12 +39,12 @@ Résolution n° 1
 Le bureau autorise la signature du bail.
 Majorité requise : plus de la moitié des voix pour et contre.
 Mise aux voix par écrit, la résolution est adoptée à l’unanimité des votants (4 voix pour).
-Pour (4) : Alix Aubert, Alix Blanc, Alix Castan, Alix Durand.
+Pour (4) : Alix Aubert ; Alix Blanc ; Alix Castan ; Alix Durand.
 Résolution n° 2
 Le bureau accepte le devis du déménagement.
 Mise aux voix par écrit, la résolution est rejetée : 1 voix pour, 2 contre, 1 abstention.
 Pour (1) : Alix Aubert.
-Contre (2) : Alix Blanc, Alix Castan.
+Contre (2) : Alix Blanc ; Alix Castan.
 Abstention (1) : Alix Durand.
 Clôture
 De tout ce qui précède, il a été dressé le présent procès-verbal.

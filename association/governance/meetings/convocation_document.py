@@ -67,7 +67,7 @@ def format_participant(participant: Participant) -> str:
     """
     if participant.seat_id is None:
         return str(participant)
-    name = participant.person.formal_name if participant.person else participant.seat.label
+    name = participant.person.formal_name if participant.person else "Siège sans titulaire"
     return f"{name} ({participant.organisation})" if participant.organisation else name
 
 

@@ -9,6 +9,7 @@ from itertools import chain
 from django.db.models import Exists, OuterRef, Q
 
 from association.governance.meetings.convocation_document import format_participant
+from association.governance.meetings.minutes_wording import CAPACITY_WORDS
 from association.governance.meetings.rules.proxies import GivenProxy, RollMember
 from association.governance.meetings.rules.proxy_history import ProxyHistory, TimedValue, get_proxy_history
 from association.governance.meetings.services.officers import get_offices_at_opening
@@ -25,7 +26,7 @@ from association.governance.models import (
     WrittenVote,
 )
 from association.records.names import normalize_for_search
-from cms.core.french import add_article, elide, format_count, french_time
+from cms.core.french import elide, format_count, french_time
 from cms.documents.blocks import Block, make_table
 
 #: An arrival this soon after the opening is not late, unless it missed a vote: the roll is often called then.
@@ -46,7 +47,8 @@ class AttendanceSummary:
             ):
                 line.no_vote_reason = ""
         self.presences = {}
-        for row in Presence.objects.filter(participant__meeting=meeting).select_related("person"):
+        presences = Presence.objects.filter(participant__meeting=meeting)
+        for row in presences.select_related("person", "participant"):
             self.presences.setdefault(row.participant_id, []).append(row)
         self.named = {participant.pk: format_participant(participant) for participant in self.lines}
         self.offices = {} if meeting.body.is_assembly else get_offices_at_opening(meeting)
@@ -129,7 +131,8 @@ class AttendanceSummary:
                 for noun, at in (("arrivée", arrived_at), ("départ", presence.left_at)):
                     if at and since < at < ballot.opened_at:
                         when = f" à {french_time(at)}" if self.has_real_times else ""
-                        movements.append((at, f"{noun} {elide('de', self.named[pk])}{when}"))
+                        attendee = _name_stand_in(presence, self.named[pk]) or self.named[pk]
+                        movements.append((at, f"{noun} {elide('de', attendee)}{when}"))
         movements.sort()
         return f"Avant ce vote : {' ; '.join(text for _, text in movements)}." if movements else ""
 
@@ -173,12 +176,8 @@ class AttendanceSummary:
 
     def get_name_blocks(self) -> Iterator[Block]:
         """Yield the attendance of a small body, as one paragraph of names for each situation."""
-        present = []
         attendees = sorted(self._get_attendees(), key=self._get_rank)
-        for member, representative, times in map(self._get_attendee_row, attendees):
-            deputy = f"que supplée {add_article(representative)}" if representative else ""
-            present.append(", ".join(filter(None, [member, deputy, times])))
-        yield from _list_names("Présent", present)
+        yield from _list_names("Présent", [self._describe_attendee(member) for member in attendees])
         yield from _list_names(
             "Pouvoir", [f"{giver} {elide('à', holder)}" for giver, holder in self.proxies()]
         )
@@ -209,12 +208,37 @@ class AttendanceSummary:
     def _get_attendees(self) -> list[Participant]:
         return [member for member in self.lines if self.has_attended(member) and not member.is_guest]
 
+    def _describe_attendee(self, participant: Participant) -> str:
+        """Name who sat for a seat, and when. A holder who never came is named after the stand-in."""
+        rows = self.presences[participant.pk]
+        member = self._describe_member(participant)
+        if len({row.attendee_name for row in rows}) > 1:
+            return f"{member}, {self._describe_successive_attendees(rows)}"
+        return ", ".join(
+            filter(None, [_name_stand_in(rows[0], member) or member, self._describe_periods(rows)])
+        )
+
     def _get_attendee_row(self, participant: Participant) -> list[str]:
         """Return [member, who sat for it, times if it missed a part of the meeting]."""
         rows = self.presences[participant.pk]
-        people = dict.fromkeys(row.person for row in rows if row.person)
-        if participant.seat_id:  # The seat's holder is already named in the first column.
-            people.pop(participant.person, None)
+        member = self._describe_member(participant)
+        if len({row.attendee_name for row in rows}) > 1:
+            return [member, self._describe_successive_attendees(rows), ""]
+        return [member, _name_attendee(rows[0]), self._describe_periods(rows)]
+
+    def _describe_successive_attendees(self, rows: list[Presence]) -> str:
+        """Return « Mme Martin jusqu’à 19 h, puis M. Petit en suppléance à partir de 19 h »."""
+        turns = [f"{_name_attendee(row)} {self._format_period(row.arrived_at, row.left_at)}" for row in rows]
+        return ", puis ".join(turn.strip() for turn in turns if turn.strip())
+
+    def _describe_periods(self, rows: list[Presence]) -> str:
+        return ", puis ".join(
+            filter(None, [self._format_period(row.arrived_at, row.left_at) for row in rows])
+        )
+
+    def _describe_member(self, participant: Participant) -> str:
+        """Return a member's name and votes, its holder's office, and how it took part."""
+        rows = self.presences[participant.pk]
         details = [self._format_with_weight(participant.pk)]
         if office := self.offices.get(participant.person_id):
             details.append(office.label.lower())
@@ -224,12 +248,7 @@ class AttendanceSummary:
             details.append("à distance")
         if participant.pk in self.written_voter_ids:
             details.append("vote par correspondance valable en son absence")
-        periods = [self._format_period(row.arrived_at, row.left_at) for row in rows]
-        return [
-            ", ".join(filter(None, details)),
-            ", ".join(person.formal_name for person in people),
-            ", puis ".join(filter(None, periods)),
-        ]
+        return ", ".join(details)
 
     def _format_period(self, since: datetime, until: datetime | None) -> str:
         """Return « à partir de 19 h », « jusqu’à 20 h », both, or "" for the whole meeting."""
@@ -291,6 +310,19 @@ class AttendanceSummary:
         """Return a sort key that puts the officers first, in order of office, then the others by name."""
         name = participant.person.last_name if participant.person else ""
         return [*Seat.Office, None].index(self.offices.get(participant.person_id)), normalize_for_search(name)
+
+
+def _name_attendee(presence: Presence) -> str:
+    """Return « Mme Martin », « M. Petit en suppléance » or « Léa Roux (cadre de santé) sur délégation »."""
+    name = presence.delegate or presence.attendee_name
+    return f"{name} {CAPACITY_WORDS.get(presence.capacity, '')}".strip()
+
+
+def _name_stand_in(presence: Presence, member: str) -> str:
+    """Return « M. Petit en suppléance du Dr Martin », or "" if the person convened attended."""
+    if presence.capacity == Presence.Capacity.HOLDER:
+        return ""
+    return f"{_name_attendee(presence)} {elide('de', member)}"
 
 
 def _get_college_name(participant: Participant) -> str:

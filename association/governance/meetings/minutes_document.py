@@ -26,6 +26,7 @@ from association.governance.models import (
     Interest,
     ItemKind,
     Meeting,
+    Officer,
     QuorumRecord,
     Resolution,
     WrittenVote,
@@ -217,12 +218,13 @@ class ProceedingsWriter:
             record.regime: record.explanation for record in records if record.item_id is None
         }
         self.resolution_numbers = count(1)
+        chairs = set(meeting.officers.filter(role=Officer.Role.CHAIR).values_list("name", flat=True))
+        self.only_chair = (meeting.chair or chairs.pop()) if len(chairs) == 1 else ""
 
     def get_blocks(self, parts: list[tuple[str, list[AgendaItem]]]) -> Iterator[Block]:
         """Yield each item under its number on the agenda. An item with nothing to report gets no heading."""
         numbers = count(1)
         undecided = []
-        silent = []
         for heading, items in parts:
             blocks = []
             for item in items:
@@ -231,17 +233,11 @@ class ProceedingsWriter:
                     blocks += [Block("subheading", f"{number}. {item.title}"), *content]
                 elif item.kind in ItemKind.deciding():
                     undecided.append(str(number))
-                else:
-                    silent.append(str(number))
             if blocks:
                 yield from [Block("heading", heading or "Délibérations"), *blocks]
-        for ranks, ending in (
-            (undecided, "pas donné lieu à un vote"),
-            (silent, "pas fait l’objet d’un résumé"),
-        ):
-            if ranks:
-                subject = "Les points {} n’ont" if len(ranks) > 1 else "Le point {} n’a"
-                yield Block("text", f"{subject.format(format_list(ranks))} {ending}.")
+        if undecided:
+            subject = "Les points {} n’ont" if len(undecided) > 1 else "Le point {} n’a"
+            yield Block("text", f"{subject.format(format_list(undecided))} pas donné lieu à un vote.")
 
     def get_fallen_vote_blocks(self) -> Iterator[Block]:
         """Yield the texts that lost votes by correspondence, which may be why a meeting had no quorum."""
@@ -273,7 +269,8 @@ class ProceedingsWriter:
                 label = (
                     "Élection" if resolution.is_election else f"Résolution n° {next(self.resolution_numbers)}"
                 )
-                yield from get_resolution_blocks(resolution, label, partial(self._introduce_ballot, item))
+                introduce = partial(self._introduce_ballot, item)
+                yield from get_resolution_blocks(resolution, label, introduce, only_chair=self.only_chair)
             elif not item.is_confidential:
                 yield Block("text", describe_unvoted_text(resolution))
             yield from self.attendance.get_uncounted_vote_blocks(resolution)
@@ -329,7 +326,8 @@ def _get_resolutions_by_item(meeting: Meeting) -> dict[int, list[Resolution]]:
     by_item = {}
     resolutions = Resolution.objects.filter(item__meeting=meeting).select_related("item__meeting", "college")
     resolutions = resolutions.order_by(F("decided_at").asc(nulls_last=True), "order", "pk")
-    for resolution in resolutions.prefetch_related("ballots", "candidates__person", "written_votes"):
+    relations = ("ballots", "candidates__person", "candidates__deputy", "seats__body", "written_votes")
+    for resolution in resolutions.prefetch_related(*relations):
         is_withdrawn = resolution.state == Resolution.State.WITHDRAWN
         was_announced = (
             resolution.created_at <= meeting.opened_at

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
+from association.governance.bodies.models.statutes import DecisionRule
+from association.governance.meetings.models.participants import Presence
 from association.meetings.schedule import format_long_date
 from cms.core.french import french_date, french_time
 from cms.documents.blocks import Block
@@ -14,6 +17,14 @@ if TYPE_CHECKING:
 
 #: The endings of feminine names of bodies: commission, conférence, cellule, chambre, plénière…
 FEMININE_ENDINGS = ("ion", "ence", "ance", "ule", "bre", "ère", "ée")
+ASSEMBLY_KIND_PATTERN = re.compile(
+    r"\b((extra)?ordinaire( et (extra)?ordinaire)?|mixte|constitutive)\b", re.IGNORECASE
+)
+#: What follows the name of somebody who sits or votes in the place of the person convened.
+CAPACITY_WORDS: dict[str, str] = {
+    Presence.Capacity.DEPUTY: "en suppléance",
+    Presence.Capacity.DELEGATE: "sur délégation",
+}
 CALLERS = {
     "president": "sur convocation de la présidence",
     "board": "sur convocation du conseil d’administration",
@@ -32,8 +43,22 @@ def format_body_complement(body: Body) -> str:
 
 def format_minutes_subject(meeting: Meeting) -> str:
     """Return the end of the title: « du bureau du 12 mars 2026 »."""
-    kind = "de la consultation écrite " if meeting.is_consultation else ""
-    return f"{kind}{format_body_complement(meeting.body)} du {french_date(meeting.starts_at)}"
+    body = format_body_complement(meeting.body)
+    if meeting.is_consultation:
+        body = f"de la consultation écrite {body}"
+    elif meeting.body.is_assembly and not ASSEMBLY_KIND_PATTERN.search(body):
+        body += f" {_get_assembly_kind(meeting)}"
+    return f"{body} du {french_date(meeting.starts_at)}"
+
+
+def _get_assembly_kind(meeting: Meeting) -> str:
+    """Return « ordinaire », « extraordinaire » or both: as in the meeting's title, or else as it decides."""
+    if match := ASSEMBLY_KIND_PATTERN.search(meeting.title):
+        return match[0].lower()
+    regimes = set(meeting.items.deciding().values_list("regime", flat=True))
+    if regimes <= {DecisionRule.Regime.ORDINARY}:
+        return "ordinaire"
+    return "ordinaire et extraordinaire" if DecisionRule.Regime.ORDINARY in regimes else "extraordinaire"
 
 
 def describe_opening(meeting: Meeting) -> str:

@@ -9,6 +9,7 @@ from django.db.models import QuerySet
 from django.http import Http404, HttpResponse
 
 from association.governance.votes.decision_documents import extract_pdf
+from association.governance.votes.election_wording import Nominee
 from association.governance.votes.models import Candidate, Resolution
 from association.governance.votes.result_wording import describe_last_result, redact_candidate_names
 from association.people.models import Person
@@ -46,11 +47,19 @@ def get_erased_candidate_names(resolutions: Iterable[Resolution]) -> list[str]:
     """
     elections = [row for row in resolutions if row.is_election]
     erased = Candidate.objects.filter(resolution__in=elections, person__source=Person.ERASED)
-    keys = {str(key) for key in erased.filter(list_name="").values_list("pk", flat=True)}
+    lists_by_key = {str(key): list_name for key, list_name in erased.values_list("pk", "list_name")}
     results = [
         ballot.result_sheet for row in elections for ballot in row.ballots.all() if ballot.result_sheet
     ]
-    return [name for result in results for key, name in result["options"].items() if key in keys]
+    names = []
+    for result in results:
+        names += [label for key, label in result["options"].items() if lists_by_key.get(key) == ""]
+        for post in result.get("posts", []):
+            for key, name, title, organisation in post["candidates"]:
+                if key in lists_by_key:
+                    nominee = Nominee(name, title, organisation)
+                    names += [str(nominee), nominee.formal_name]
+    return sorted(names, key=len, reverse=True)
 
 
 def serve_decision_extract(body: Body, pk: int) -> HttpResponse:

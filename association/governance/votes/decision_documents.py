@@ -11,6 +11,7 @@ from association.governance.meetings.minutes_wording import (
 )
 from association.governance.meetings.models.meetings import Meeting
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
+from association.governance.votes.election_wording import announce_round
 from association.governance.votes.models import Resolution
 from association.governance.votes.resolution_text import get_resolution_blocks
 from association.governance.votes.result_sheet import are_figures_withheld
@@ -81,15 +82,12 @@ def _get_decision_blocks(resolution: Resolution) -> list[Block]:
 
 
 def _redact_block(block: Block, names: Collection[str]) -> Block:
-    rows = []
-    for row in block.rows:
-        rows.append([redact_candidate_names(names, cell) if isinstance(cell, str) else cell for cell in row])
-    return replace(block, text=redact_candidate_names(names, block.text), rows=rows)
+    lead = redact_candidate_names(names, block.lead)
+    return replace(block, lead=lead, text=redact_candidate_names(names, block.text))
 
 
 def render_result_sheet_pdf(result_sheet: dict) -> bytes:
     """Render the result sheet of a ballot: the electors, the outcome and each step of the count."""
-    is_election = result_sheet["kind"] == "election"
     is_withheld = are_figures_withheld(result_sheet)
     ranking = [
         [option.label, "" if is_withheld else str(option.votes), option.is_elected]
@@ -100,7 +98,7 @@ def render_result_sheet_pdf(result_sheet: dict) -> bytes:
             elector["member"],
             elector["college"],
             elector["voices"],
-            elector["cast_by"],
+            elector.get("voter", elector["cast_by"]).removeprefix("par "),
             _describe_choice(result_sheet, elector),
         ]
         for elector in result_sheet["electors"]
@@ -110,7 +108,7 @@ def render_result_sheet_pdf(result_sheet: dict) -> bytes:
         "about": f"{result_sheet['body']}, {result_sheet['meeting']}",
         "on": result_sheet["day"],
         "outcome": BallotOutcome(result_sheet["outcome"]).label,
-        "votes": "" if is_election or is_withheld else describe_vote_totals(result_sheet),
+        "votes": _describe_votes(result_sheet),
         "ranking": ranking,
         "paper_count": describe_paper_count(result_sheet),
         "steps": describe_count_steps(result_sheet),
@@ -122,6 +120,12 @@ def render_result_sheet_pdf(result_sheet: dict) -> bytes:
         "voters": voters,
     }
     return pdf.compile("association/governance/votes/documents/result.typ", data)
+
+
+def _describe_votes(result_sheet: dict) -> str:
+    if result_sheet["kind"] == "election":
+        return ". ".join(map(str, announce_round(result_sheet)))
+    return "" if are_figures_withheld(result_sheet) else describe_vote_totals(result_sheet)
 
 
 def _describe_choice(result_sheet: dict, elector: dict) -> str:

@@ -8,9 +8,8 @@ from django.urls import reverse
 from django.utils.text import Truncator
 
 from association.governance.bodies.models.bodies import Seat
-from association.governance.bodies.rules.seats import TermEnd
 from association.governance.meetings.models.meetings import AgendaItem
-from association.governance.meetings.models.participants import Participant
+from association.governance.meetings.models.participants import Participant, Presence
 from association.governance.querysets import BallotQuerySet, ResolutionQuerySet, WrittenVoteQuerySet
 from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.rules.model_resolutions import get_blanks
@@ -173,14 +172,6 @@ class Candidate(models.Model):
         return self.entered_name or str(self.person)
 
     @property
-    def term_end(self) -> TermEnd:
-        """The end of the term as proclaimed. It prints as « jusqu’à l’assemblée générale de 2030 »."""
-        is_executive = any(
-            seat.body.is_executive for seat in self.resolution.seats.select_related("body")[:1]
-        )
-        return TermEnd(self.term_end_on, self.term_renewal_year, is_executive)
-
-    @property
     def organisation_name(self) -> str:
         return self.entered_organisation or str(self.organisation or "")
 
@@ -327,6 +318,7 @@ class Elector(models.Model):
 
     Attributes:
         choice: The vote, unless the ballot is secret. A secret ballot only records `voted`, without a time.
+        presence: Who sat for the caster when the vote was cast, unless it is secret or in writing.
         has_declined: At the roll call, the member declined to take part in the vote.
     """
 
@@ -336,6 +328,9 @@ class Elector(models.Model):
     )
     caster = models.ForeignKey(
         Participant, models.CASCADE, related_name="votes_to_cast", verbose_name="vote par"
+    )
+    presence = models.ForeignKey(
+        Presence, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="exprimé par"
     )
     box_index = models.PositiveSmallIntegerField()
     voted = models.BooleanField("a voté", default=False)
@@ -372,6 +367,10 @@ class WrittenVote(models.Model):
     text = models.TextField("texte voté")
     #: As `Elector.choice`: empty for an abstention. It is emptied when the meeting ends or is cancelled.
     choice = models.JSONField("vote")
+    #: The representative who voted. None if staff entered the vote.
+    voter = models.ForeignKey(
+        Person, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="exprimé par"
+    )
     by_staff = models.BooleanField("saisi par le secrétariat", default=False)
     cast_at = models.DateTimeField("voté le", auto_now=True)
 

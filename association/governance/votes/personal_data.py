@@ -92,7 +92,7 @@ declare_table(
     "governance.Elector",
     "Votes à exprimer en séance ; le choix, quand le vote n’est pas secret",
     **ARCHIVE_OPTIONS,
-    person=("participant__person", "caster__person"),
+    person=("participant__person", "caster__person", "presence__person"),
     related=("ballot__resolution__item",),
     export_columns={
         "Vote": lambda row: get_resolution_label(row.ballot),
@@ -105,7 +105,7 @@ declare_table(
     "governance.WrittenVote",
     "Votes exprimés par écrit, lors d’une consultation ou avant une séance",
     **ARCHIVE_OPTIONS,
-    person=("participant__person",),
+    person=("participant__person", "voter"),
     related=("resolution__item",),
     export_columns={"Vote": get_resolution_label, "Voté le": "cast_at"},
 )

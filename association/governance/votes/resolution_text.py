@@ -2,11 +2,14 @@
 
 import re
 from collections.abc import Callable, Iterator
-from datetime import timedelta
+from itertools import groupby
+from operator import attrgetter
 
 from django.utils.text import capfirst
 
-from association.governance.votes.models import Ballot, Resolution
+from association.governance.bodies.rules.seats import TermEnd
+from association.governance.votes.election_wording import announce_round, get_contests
+from association.governance.votes.models import Ballot, Candidate, Resolution
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.result_wording import (
     FIGURES_WITHHELD_MESSAGE,
@@ -16,30 +19,36 @@ from association.governance.votes.result_wording import (
     describe_recorded_votes,
     describe_turnout,
     describe_voting_method,
+    get_round_name,
     is_unanimous,
-    rank_options,
 )
 from association.governance.votes.rules.amendments import describe_changes
 from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.rules.majorities import MajorityBase
-from cms.core.french import add_article, elide, format_count, format_list, french_date, french_time
-from cms.documents.blocks import Block, make_table
+from cms.core.french import add_article, agree, elide, format_list, french_date, french_time
+from cms.documents.blocks import Block
 
-ROUND_NAMES = {1: "Premier tour", 2: "Deuxième tour", 3: "Troisième tour"}
 #: The result sheet identifies the account of a staff member who counted. The minutes only name them.
 ACCOUNT_NUMBER_PATTERN = re.compile(r", compte n°\s\d+")
+SEAT_NUMBER_PATTERN = re.compile(r", Siège \d+")
 
 
 def get_resolution_blocks(
-    resolution: Resolution, label: str, introduce: Callable[[Ballot], str], *, public: bool = False
+    resolution: Resolution,
+    label: str,
+    introduce: Callable[[Ballot], str],
+    *,
+    public: bool = False,
+    only_chair: str = "",
 ) -> Iterator[Block]:
-    """Yield a resolution's text and the result of each ballot. Prefetch `ballots` and `candidates`.
+    """Yield a resolution's text and the result of each ballot. Prefetch its ballots, candidates and seats.
 
     Args:
         label: The words above the text, such as « Résolution n° 2 ».
         introduce: Returns the sentences that precede the result of a ballot, such as its quorum, or "".
         public: Leave out amendments, cancelled ballots, and the names of those who counted, voted or broke
             a tie.
+        only_chair: Who chaired the whole meeting, and so need not be named again for each election.
     """
     text = resolution.text
     if resolution.is_election:
@@ -51,25 +60,25 @@ def get_resolution_blocks(
         yield Block("text", _describe_amendment(resolution))
     for ballot in resolution.ballots.all():
         if ballot.result_sheet and ballot.state != Ballot.State.VOID:
-            yield from _get_ballot_blocks(resolution, ballot, introduce(ballot), public=public)
+            if introduction := introduce(ballot):
+                yield Block("text", introduction)
+            yield from _get_ballot_blocks(resolution, ballot, public=public, only_chair=only_chair)
         elif ballot.state == Ballot.State.VOID and not public:
             yield Block("text", _describe_cancellation(ballot))
     if resolution.state == Resolution.State.PROCLAIMED:
-        yield from _get_proclamation_blocks(resolution)
+        yield from _get_proclamation_blocks(resolution, public=public)
     elif resolution.state == Resolution.State.PREPARED:
-        yield Block("text", "Aucun élu n’est proclamé.")
+        yield Block("text", "Aucun résultat n’est proclamé.")
 
 
 def _get_ballot_blocks(
-    resolution: Resolution, ballot: Ballot, introduction: str, *, public: bool
+    resolution: Resolution, ballot: Ballot, *, public: bool, only_chair: str
 ) -> Iterator[Block]:
-    if introduction:
-        yield Block("text", introduction)
     if resolution.is_election:
-        yield from _get_round_blocks(ballot)
+        yield from _get_round_blocks(resolution, ballot)
     else:
         yield _get_result_block(ballot)
-    if notes := describe_ballot_incidents(ballot, public=public):
+    if notes := describe_ballot_incidents(ballot, public=public, only_chair=only_chair):
         yield Block("text", notes)
     if not public and (votes := describe_recorded_votes(ballot)):
         yield Block("text", "\n".join(votes))
@@ -113,11 +122,10 @@ def _get_result_block(ballot: Ballot) -> Block:
     voted = get_weighted_totals(result_sheet).ballots
     if are_figures_withheld(result_sheet):
         outcome += f" ; {FIGURES_WITHHELD_MESSAGE}"
-    elif is_unanimous(result_sheet) and result_sheet["rule"]["base"] in (
-        MajorityBase.CAST,
-        MajorityBase.BALLOTS,
-    ):
-        outcome += f" à l’unanimité des votants ({voted} voix pour)"
+    elif is_unanimous(result_sheet):
+        counts_absent_members = result_sheet["rule"]["base"] == MajorityBase.MEMBERS
+        base = f", sur les {result_sheet['present']} de tous les membres" if counts_absent_members else ""
+        outcome += f" à l’unanimité des votants ({voted} voix pour{base})"
     else:
         count = describe_count(ballot, is_brief=True)
         outcome += f"{' par' if ballot.outcome == BallotOutcome.ADOPTED else ' :'} {count}"
@@ -132,42 +140,27 @@ def _get_result_block(ballot: Ballot) -> Block:
     return Block("text", turnout, lead=sentence)
 
 
-def _get_round_blocks(ballot: Ballot) -> Iterator[Block]:
-    """Yield a round of an election: how it was held, then a table with every candidate's votes."""
+def _get_round_blocks(election: Resolution, ballot: Ballot) -> Iterator[Block]:
+    """Yield how a round was held, then who is elected, in bold unless the round was held again."""
     result_sheet = ballot.result_sheet
-    withheld = are_figures_withheld(ballot.result_sheet)
-    clauses = [describe_turnout(ballot), *describe_election_details(result_sheet, with_threshold=False)]
-    name = ROUND_NAMES.get(ballot.round, f"Tour {ballot.round}")
-    names = result_sheet["options"]
-    is_list = "method" in result_sheet
-    clauses += [
-        f"pour {format_count(seats, 'siège')}, {format_list([names[key] for key in keys])}"
-        for seats, keys in result_sheet.get("contests", [])
-        if keys
-    ]
-    seats = format_count(result_sheet["seats"], "siège")
-    yield Block("text", f"{name}, pour {seats}, {describe_voting_method(ballot)} : {' ; '.join(clauses)}.")
-    seated = {
-        names[key]: format_list(people) for key, people in result_sheet.get("sitting", {}).items() if people
-    }
-    reasons = {names[key]: f" ({reason})" for key, reason in result_sheet.get("chosen", [])}
-    rows = []
-    for option in rank_options(result_sheet):
-        reason = reasons.get(option.label, "")
-        if not option.is_elected:
-            result = "Non élue" if is_list else "Sans siège"
-        elif option.label in seated:
-            result = f"Élue : {seated[option.label]}{reason}"
-        elif is_list:
-            result = f"Élue{reason}"
-        else:
-            result = f"Siège obtenu{reason}"
-        label = capfirst(option.label) if is_list else option.label
-        rows.append([label, "" if withheld else option.votes, result])
-    yield make_table(["Candidature", "Voix", "Résultat"], rows)
+    clauses = [describe_turnout(ballot), *describe_election_details(result_sheet)]
+    name = get_round_name(ballot)
+    yield Block("text", f"{name}, {describe_voting_method(ballot)} : {' ; '.join(clauses)}.")
+    stands = ballot.state != Ballot.State.REDONE
+    term = _get_shared_term(election) if stands else ""
+    for is_decision, announcements in groupby(announce_round(result_sheet, term), attrgetter("is_decision")):
+        if not (is_decision and stands):
+            yield Block("text", " ".join(f"{announcement}." for announcement in announcements))
+            continue
+        for announcement in announcements:
+            if announcement.names:
+                yield Block("text", lead=f"{announcement.words} :")
+                yield Block("text", " ;\n".join(f"– {name}" for name in announcement.names) + ".")
+            else:
+                yield Block("text", lead=f"{announcement}.")
 
 
-def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
+def describe_ballot_incidents(ballot: Ballot, *, public: bool = False, only_chair: str = "") -> str:
     """Say who counted a ballot, who chaired it or broke a tie, and if it was corrected or held again."""
     result_sheet = ballot.result_sheet
     sentences = []
@@ -175,12 +168,12 @@ def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
         sentences.append(paper_count)
     if not public and (chair := result_sheet.get("chair")):
         side = "pour" if ballot.outcome == BallotOutcome.ADOPTED else "contre"
-        if ballot.resolution.is_election:
-            sentences.append(f"Le scrutin est présidé par {add_article(chair)}.")
-        else:
+        if not ballot.resolution.is_election:
             sentences.append(
                 f"La voix prépondérante est celle {elide('de', chair)}. Elle est {side} le texte."
             )
+        elif chair != only_chair:
+            sentences.append(f"Le scrutin est présidé par {add_article(chair)}.")
     if dissenters := result_sheet.get("dissenters"):
         if public:
             sentences.append("Un autre comptage différait de celui qui a été retenu.")
@@ -199,18 +192,47 @@ def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
     return ACCOUNT_NUMBER_PATTERN.sub("", " ".join(sentences))
 
 
-def _get_proclamation_blocks(resolution: Resolution) -> Iterator[Block]:
-    """Yield the table of the people proclaimed elected, with their seat or office and their term."""
-    start = french_date(resolution.item.meeting.starts_at)
-    rows = []
-    for candidate in resolution.candidates.all():
-        if candidate.elected_to:
-            term = f"À partir du {start}, sans date de fin"
-            if candidate.term_renewal_year:
-                term = f"Du {start} {candidate.term_end}"
-            if candidate.term_end_on:
-                term = f"Du {start} au {french_date(candidate.term_end_on - timedelta(days=1))} inclus"
-            rows.append([str(candidate), candidate.elected_to, term])
-    if rows:
-        yield Block("text", lead="L’élection est proclamée comme suit :")
-        yield make_table(["Nom", "Siège ou fonction", "Mandat"], rows)
+def _get_terms(election: Resolution) -> dict[Candidate, str]:
+    """Return the candidates who were proclaimed elected, each with when their term ends."""
+    is_executive = any(seat.body.is_executive for seat in election.seats.all())
+    return {
+        candidate: str(TermEnd(candidate.term_end_on, candidate.term_renewal_year, is_executive))
+        for candidate in election.candidates.all()
+        if candidate.elected_to
+    }
+
+
+def _get_shared_term(election: Resolution) -> str:
+    terms = set(_get_terms(election).values())
+    return terms.pop() if len(terms) == 1 else ""
+
+
+def _get_proclamation_blocks(election: Resolution, *, public: bool) -> Iterator[Block]:
+    """Yield who declined their seat, the terms that the rounds did not give, and the deputies."""
+    terms = _get_terms(election)
+    sheets = [ballot.result_sheet for ballot in election.ballots.all() if ballot.state == Ballot.State.CLOSED]
+    seated = {pk for sheet in sheets for pk in sheet["seated"]}
+    sentences = [
+        f"{candidate} renonce à son élection."
+        for candidate in election.candidates.all()
+        if candidate.pk in seated and candidate.withdrawn
+    ]
+    sentences.append("Le résultat est proclamé.")
+    start = french_date(election.item.meeting.starts_at)
+    subject = agree(len(terms), "Le mandat court", "Les mandats courent")
+    shared_term = _get_shared_term(election)
+    contests = [contest for sheet in sheets for contest in get_contests(sheet)]
+    if shared_term and any(contest.is_office for contest in contests):
+        sentences.append(f"{subject} à compter du {start}, {shared_term}.")
+    else:
+        sentences.append(f"{subject} à compter du {start}.")
+    if not shared_term:
+        sentences += [f"Celui {elide('de', candidate)} court {term}." for candidate, term in terms.items()]
+    if not all(contest.body for contest in contests):  # Sheets before version 5 do not name the posts.
+        posts = [f"{candidate} ({SEAT_NUMBER_PATTERN.sub('', candidate.elected_to)})" for candidate in terms]
+        sentences.append(f"Fonctions : {' ; '.join(posts)}.")
+    for candidate in terms:
+        if candidate.deputy and not public:
+            deputy = add_article(candidate.deputy.formal_name)
+            sentences.append(f"La suppléance {elide('de', candidate)} est assurée par {deputy}.")
+    yield Block("text", " ".join(sentences))

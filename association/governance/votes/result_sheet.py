@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
@@ -9,20 +10,26 @@ from django.db.models import Prefetch, Sum, prefetch_related_objects
 
 from association.governance.bodies.rules.articles import format_article
 from association.governance.meetings.convocation_document import format_participant
-from association.governance.meetings.models.participants import Participant
+from association.governance.meetings.minutes_wording import CAPACITY_WORDS, format_body_complement
+from association.governance.meetings.models.participants import Participant, Presence
 from association.governance.votes.choices import get_remaining_options
+from association.governance.votes.posts import count_open_seats, group_by_post
 from association.governance.votes.receipts import get_ballot_receipts
 from association.governance.votes.rules.majorities import MajorityBase
 from association.governance.votes.rules.secrecy import get_publishable_tallies
 from association.governance.votes.rules.tallies import AGAINST, FOR, BallotBox, Tally, sum_tallies
+from cms.core.french import add_article, elide
 
 if TYPE_CHECKING:
-    from association.governance.models import Ballot, Meeting, Resolution, RuleSet
+    from association.governance.models import Ballot, Elector, Meeting, Resolution, RuleSet, Seat
+    from association.people.models import Person
 
 
 #: The version of the sheet's format. Increase it when the content changes.
 RESULT_FORMAT_VERSION = 5
 FOR_AGAINST_LABELS = {FOR: "Pour", AGAINST: "Contre"}
+#: The labels of seats that only number them, and so say nothing of what their holders do.
+PLAIN_SEAT_LABEL_PATTERN = re.compile(r"(siège|membre|poste)\b.*", re.IGNORECASE)
 
 
 def build_result_sheet(ballot: Ballot, tallies: Sequence[Tally], others: Sequence[Tally]) -> dict:
@@ -47,7 +54,8 @@ def build_result_sheet(ballot: Ballot, tallies: Sequence[Tally], others: Sequenc
         counted_by_hand = list(zip(ballot.boxes, others, strict=True))
         paper_count = 0
     voter_count = sum(tally.ballots for tally in tallies)
-    return {
+    posts = {"posts": _serialize_posts(resolution)} if resolution.is_election else {}
+    return posts | {
         "version": RESULT_FORMAT_VERSION,
         "body": str(meeting.body),
         "meeting": meeting.title,
@@ -139,11 +147,47 @@ def _get_option_labels(ballot: Ballot) -> dict[str, str]:
     }
 
 
+def _serialize_posts(election: Resolution) -> list[dict]:
+    """Return the posts that have open seats, each with its [key, name, title, organisation] candidates."""
+    candidates = [candidate for option in get_remaining_options(election) for candidate in option.candidates]
+    open_seats = count_open_seats(election)
+    posts = []
+    for post, group in group_by_post(election, candidates).items():
+        if not open_seats[post]:
+            continue
+        posts.append(
+            {
+                "seats": open_seats[post],
+                "body": format_body_complement(post.seats[0].body),
+                "college": _get_shared_value([str(seat.college or "") for seat in post.seats]),
+                "office": _get_shared_value([seat.office for seat in post.seats]),
+                "label": _get_shared_value([_get_officer_label(seat) for seat in post.seats]),
+                "candidates": [
+                    [str(row.pk), str(row), row.person.get_title_display(), row.organisation_name]
+                    for row in group
+                ],
+            }
+        )
+    return posts
+
+
+def _get_shared_value(values: Sequence[str]) -> str:
+    return values[0] if len(set(values)) == 1 else ""
+
+
+def _get_officer_label(seat: Seat) -> str:
+    """Return the name that the network gave to an officer's seat, without its number, or ""."""
+    if not seat.is_officer_seat or PLAIN_SEAT_LABEL_PATTERN.fullmatch(seat.label):
+        return ""
+    return re.sub(r"\s*(n°\s*)?\d+$", "", seat.label)
+
+
 def _serialize_electors(ballot: Ballot) -> list[dict]:
     """Return each elector and who casts its vote, with the choice unless the ballot is secret."""
     roll = _get_participants_by_id(ballot.resolution.item.meeting)
     entries = []
-    for elector in ballot.electors.order_by("pk"):
+    writers = _get_written_voters(ballot)
+    for elector in ballot.electors.select_related("presence__person", "presence__participant").order_by("pk"):
         member = roll[elector.participant_id]
         entry: dict[str, object] = {
             "member": format_participant(member),
@@ -154,8 +198,42 @@ def _serialize_electors(ballot: Ballot) -> list[dict]:
         if not ballot.secret:
             entry["urn"] = elector.box_index
             entry["choice"] = elector.choice if elector.voted else None
+        if elector.voted and not ballot.secret:
+            entry["voter"] = _describe_voter(elector, roll[elector.caster_id], writers)
         entries.append(entry)
     return entries
+
+
+def _get_written_voters(ballot: Ballot) -> dict[int, Person | None]:
+    """Map the ID of each member who voted in writing to who did it, or to None if staff entered the vote."""
+    if ballot.secret or not ballot.written_vote_count:
+        return {}
+    return {
+        vote.participant_id: vote.voter for vote in ballot.resolution.written_votes.select_related("voter")
+    }
+
+
+def _describe_voter(elector: Elector, caster: Participant, writers: dict[int, Person | None]) -> str:
+    """Say who cast a vote, and by what right: « pouvoir au CHU, par Mme Petit en suppléance »."""
+    clauses = []
+    if elector.caster_id != elector.participant_id:
+        clauses.append(f"pouvoir {elide('à', format_participant(caster))}")
+    if presence := elector.presence:
+        clauses.append(_name_voter(presence.attendee_name, presence.capacity, caster))
+    elif elector.participant_id in writers:
+        if writer := writers[elector.participant_id]:
+            capacity = Presence.Capacity.HOLDER if writer.pk == caster.person_id else Presence.Capacity.DEPUTY
+            clauses.append(_name_voter(writer.formal_name, capacity, caster))
+        if not elector.ballot.in_writing:
+            clauses.append("par correspondance")
+    return ", ".join(filter(None, clauses))
+
+
+def _name_voter(name: str, capacity: str, caster: Participant) -> str:
+    """Return « par Mme Petit en suppléance », or "" for the holder of a seat, who gives it its name."""
+    if not name or (caster.seat_id and capacity == Presence.Capacity.HOLDER):
+        return ""
+    return f"par {add_article(name)} {CAPACITY_WORDS.get(capacity, '')}".strip()
 
 
 def _get_participants_by_id(meeting: Meeting) -> dict[int, Participant]:

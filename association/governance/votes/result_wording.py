@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from django.utils.text import capfirst
 
 from association.governance.bodies.rules.shares import RequiredFraction
+from association.governance.votes.election_wording import announce_round
 from association.governance.votes.models import Ballot, Resolution
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.rules.decisions import (
@@ -16,11 +17,19 @@ from association.governance.votes.rules.decisions import (
 from association.governance.votes.rules.majorities import MajorityRule
 from association.governance.votes.rules.seat_allocation import ElectionMethod
 from association.governance.votes.rules.tallies import AGAINST, FOR
-from cms.core.french import add_article, format_count, format_list
+from cms.core.french import add_article, elide, format_count, format_list
 from cms.privacy.mentions import REDACTED_PLACEHOLDER
 
 #: Displayed instead of the figures when they would reveal a secret vote.
 FIGURES_WITHHELD_MESSAGE = "les voix ne sont pas publiées, car leur total révélerait le vote d’un membre"
+ROUND_NAMES = {1: "Premier tour", 2: "Deuxième tour", 3: "Troisième tour"}
+#: Each completes « L’élection a lieu », and takes the majority.
+ELECTION_METHOD_WORDS = {
+    ElectionMethod.PEOPLE: "à la majorité {}",
+    ElectionMethod.WINNER: "au scrutin de liste, à la majorité {}",
+    ElectionMethod.AVERAGE: "au scrutin de liste proportionnel, à la plus forte moyenne",
+    ElectionMethod.REMAINDER: "au scrutin de liste proportionnel, au plus fort reste",
+}
 
 
 def describe_voting_method(ballot: Ballot) -> str:
@@ -67,7 +76,7 @@ def describe_paper_count(result_sheet: dict) -> str:
 
 
 def describe_recorded_votes(ballot: Ballot) -> list[str]:
-    """Return lines such as « Pour (2) : Mme A, M. B. » for a finished recorded vote, else an empty list."""
+    """Return lines such as « Pour (2) : Mme A ; M. B. » for a finished recorded vote, else an empty list."""
     if not (ballot.by_name and ballot.result_sheet):
         return []
     labels: dict[tuple[str, ...] | None, str]
@@ -78,12 +87,20 @@ def describe_recorded_votes(ballot: Ballot) -> list[str]:
         answer = None if elector["choice"] is None else tuple(elector["choice"])
         electors_by_answer[answer].append(elector)
     is_weighted = ballot.total_weight > len(ballot.result_sheet["electors"])
-    name = "{member} ({voices} voix)" if is_weighted else "{member}"
-    return [
-        f"{labels[answer]} ({len(electors)}) : {', '.join(map(name.format_map, electors))}."
-        for answer, electors in electors_by_answer.items()
-        if electors
-    ]
+    lines = []
+    for answer, electors in electors_by_answer.items():
+        if names := [_describe_elector(elector, is_weighted=is_weighted) for elector in electors]:
+            lines.append(f"{labels[answer]} ({len(names)}) : {' ; '.join(names)}.")
+    return lines
+
+
+def _describe_elector(elector: dict, *, is_weighted: bool) -> str:
+    """Return a member, its votes and who cast them: « CHU (3 voix), par Mme Petit en suppléance »."""
+    name = f"{elector['member']} ({elector['voices']} voix)" if is_weighted else elector["member"]
+    voter = elector.get("voter", "")
+    if "voter" not in elector and elector["cast_by"] and elector["choice"] is not None:
+        voter = f"pouvoir {elide('à', elector['cast_by'])}"  # A sheet of before version 5.
+    return f"{name}, {voter}" if voter else name
 
 
 def describe_ballot_result(ballot: Ballot) -> str:
@@ -108,7 +125,9 @@ def describe_count(ballot: Ballot, *, is_brief: bool = False) -> str:
     if casting_vote:
         return f"{votes}, avec la voix prépondérante de la présidence"
     rule = _get_majority_rule(ballot.result_sheet)
-    if ballot.outcome == BallotOutcome.TIED or (is_brief and rule.is_simple):
+    if ballot.outcome == BallotOutcome.TIED or is_unanimous(ballot.result_sheet):
+        return votes
+    if is_brief and rule.is_simple:
         return votes
     totals = get_weighted_totals(ballot.result_sheet)
     threshold = get_majority_threshold(rule, totals, present=ballot.result_sheet["present"])
@@ -116,9 +135,15 @@ def describe_count(ballot: Ballot, *, is_brief: bool = False) -> str:
 
 
 def describe_last_result(resolution: Resolution) -> str:
-    """Describe the result of the last closed ballot, or return "". Prefetch `ballots` to avoid a query."""
+    """Describe the result that stands, round by round, or return "". Prefetch `ballots` to avoid a query."""
     closed = [ballot for ballot in resolution.ballots.all() if ballot.state == Ballot.State.CLOSED]
+    if resolution.is_election and len(closed) > 1:
+        return ". ".join(f"{get_round_name(ballot)}. {describe_ballot_result(ballot)}" for ballot in closed)
     return describe_ballot_result(closed[-1]) if closed else ""
+
+
+def get_round_name(ballot: Ballot) -> str:
+    return ROUND_NAMES.get(ballot.round, f"Tour {ballot.round}")
 
 
 def redact_candidate_names(names: Iterable[str], text: str) -> str:
@@ -186,8 +211,7 @@ def describe_majority_rule(result_sheet: dict) -> str:
         return f"Majorité requise : {rule['words']}{article}."
     method = ElectionMethod(result_sheet.get("method", ElectionMethod.PEOPLE))
     majority = "absolue des suffrages exprimés" if result_sheet["absolute"] else "relative"
-    majority = "" if method in ElectionMethod.proportional() else f", à la majorité {majority}"
-    return f"Le scrutin élit {method.label}{majority}{article}."
+    return f"L’élection a lieu {ELECTION_METHOD_WORDS[method].format(majority)}{article}."
 
 
 def describe_turnout(ballot: Ballot) -> str:
@@ -232,42 +256,21 @@ def rank_options(result_sheet: dict) -> list[OptionResult]:
 
 def _describe_election_result(result_sheet: dict) -> str:
     """Describe who is elected, with every candidate's votes so that a loser can check the count."""
-    names = result_sheet["options"]
-    sitting = result_sheet.get("sitting", {})
-    seated = {names[key]: f" ({format_list(members)})" for key, members in sitting.items() if members}
-    reasons = {names[key]: f", {reason}" for key, reason in result_sheet.get("chosen", [])}
-    elected = []
-    others = []
-    for option in rank_options(result_sheet):
-        count = "" if are_figures_withheld(result_sheet) else f" avec {option.votes} voix"
-        description = f"{option.label}{count}{seated.get(option.label, '')}"
-        if option.is_elected:
-            elected.append(description + reasons.get(option.label, ""))
-        else:
-            others.append(description)
-    won = "Sièges obtenus" if len(elected) > 1 or seated else "Siège obtenu"
-    clauses = [f"{won} : {format_list(elected)}" if elected else "Personne n’est élu"]
-    if others:
-        clauses.append(f"sans siège : {format_list(others)}")
-    return " ; ".join([*clauses, *describe_election_details(result_sheet)])
+    sentences = [str(announcement) for announcement in announce_round(result_sheet)]
+    is_unfilled = result_sheet["outcome"] == BallotOutcome.LEFT
+    if details := describe_election_details(result_sheet, with_threshold=is_unfilled):
+        sentences.append(capfirst(" ; ".join(details)))
+    return ". ".join(sentences)
 
 
 def describe_election_details(result_sheet: dict, *, with_threshold: bool = True) -> list[str]:
-    """Return clauses on the blank votes, the ties, the majority required and the seats left in a round."""
-    names = result_sheet["options"]
-    sitting = result_sheet.get("sitting", {})
+    """Return clauses on the blank votes of a round and on the absolute majority, if one was required."""
+    if are_figures_withheld(result_sheet):
+        return [FIGURES_WITHHELD_MESSAGE]
     clauses = []
-    elected = [option for option in rank_options(result_sheet) if option.is_elected]
     if without := _describe_blank_and_void(result_sheet):
         clauses.append(", ".join(without))
-    if tied := result_sheet["tied"]:
-        clauses.append(f"à égalité : {format_list([names[key] for key in tied])}")
-    if with_threshold and result_sheet["absolute"] and not are_figures_withheld(result_sheet):
-        half = f"plus de la moitié de {get_weighted_totals(result_sheet).valid}"
-        clauses.append(f"il fallait {format_count(result_sheet['needed'], 'voix')} ({half})")
-    filled_seats = sum(len(people) for people in sitting.values()) if sitting else len(elected)
-    if left := result_sheet["seats"] - filled_seats:
-        clauses.append(f"{format_count(left, 'siège')} {'restent' if left > 1 else 'reste'} à pourvoir")
-    if are_figures_withheld(result_sheet):
-        clauses.append(FIGURES_WITHHELD_MESSAGE)
+    if with_threshold and result_sheet["absolute"]:
+        valid = format_count(get_weighted_totals(result_sheet).valid, "suffrage exprimé")
+        clauses.append(f"sur {valid}, la majorité absolue est de {result_sheet['needed']} voix")
     return clauses

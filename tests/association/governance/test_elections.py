@@ -9,7 +9,7 @@ from django.test import Client
 from association.governance.meetings.services import opening_and_closing
 from association.governance.models import Body, ItemKind, Mandate
 from association.governance.votes.election_plan import ElectionPlan
-from association.governance.votes.result_wording import describe_ballot_result
+from association.governance.votes.result_wording import describe_ballot_result, describe_last_result
 from association.governance.votes.rules.tallies import Tally
 from association.governance.votes.services import (
     ballots,
@@ -94,8 +94,8 @@ def test_college_election_gives_mandates_to_winners(meeting):
         Hôpitaux_3=[winner, loser],
         Hôpitaux_4=[other_winner],
     )
-    assert "Sièges obtenus" in describe_ballot_result(ballot)
-    assert "Alix de Hôpitaux 1 (Hôpitaux 1) avec 3 voix" in describe_ballot_result(ballot)
+    assert "Sont élus au conseil d’administration" in describe_ballot_result(ballot)
+    assert "Alix de Hôpitaux 1 (Hôpitaux 1), 3 voix" in describe_ballot_result(ballot)
     assert ballot.electors.count() == 5, "the other college does not vote"
     assert recount(ballot.result_sheet)[1] == []
     mandates = elections.proclaim(resolution=resolution)
@@ -152,9 +152,9 @@ def test_first_round_needs_absolute_majority_and_second_a_plurality(resolution):
         Hôpitaux_4=[third_candidate],
     )
     assert describe_ballot_result(first_round) == (
-        "Personne n’est élu ; sans siège : Alix de Hôpitaux 1 (Hôpitaux 1) avec 2 voix, Alix de "
-        "Hôpitaux 2 (Hôpitaux 2) avec 1 voix et Alix de Hôpitaux 3 (Hôpitaux 3) avec 1 voix ; il "
-        "fallait 3 voix (plus de la moitié de 4) ; 1 siège reste à pourvoir"
+        "Personne n’est élu au conseil d’administration, pour le collège « Hôpitaux ». Ont obtenu : "
+        "Alix de Hôpitaux 1 (Hôpitaux 1), 2 voix ; Alix de Hôpitaux 2 (Hôpitaux 2), 1 voix ; "
+        "Alix de Hôpitaux 3 (Hôpitaux 3), 1 voix. Sur 4 suffrages exprimés, la majorité absolue est de 3 voix"
     )
     with pytest.raises(BusinessRuleError, match="rien à proclamer"):
         elections.proclaim(resolution=resolution)
@@ -163,7 +163,8 @@ def test_first_round_needs_absolute_majority_and_second_a_plurality(resolution):
         resolution, Hôpitaux_1=[leader], Hôpitaux_2=[leader], Hôpitaux_3=[runner_up], Hôpitaux_4=[]
     )
     assert second_round.round == 2
-    assert describe_ballot_result(second_round).startswith("Siège obtenu : Alix de Hôpitaux 1")
+    assert "revient à Alix de Hôpitaux 1" in describe_ballot_result(second_round)
+    assert describe_last_result(resolution).startswith("Premier tour. Personne n’est élu")
     assert recount(second_round.result_sheet)[1] == []
 
 
@@ -171,7 +172,7 @@ def test_settling_tie_for_last_seat_requires_a_reason(resolution, meeting):
     winner, loser = (add_candidate(resolution, f"Hôpitaux {number}") for number in (1, 2))
     type(meeting.rule_set).objects.update(first_round_absolute=False)
     ballot = hold_round(resolution, Hôpitaux_1=[winner], Hôpitaux_2=[loser])
-    assert "à égalité" in describe_ballot_result(ballot)
+    assert "Il y a égalité" in describe_ballot_result(ballot)
     with pytest.raises(BusinessRuleError, match="départage"):
         counting.choose_among_tied(ballot=ballot, candidate=winner, because="")
     counting.choose_among_tied(ballot=ballot, candidate=winner, because="bénéfice de l’âge")
@@ -287,16 +288,18 @@ def test_list_wins_all_seats_after_two_rounds_and_a_tie_break(meeting):
     }
     first_round = hold_round(resolution, **tie, Hôpitaux_5=[])
     assert describe_ballot_result(first_round).replace("\u00a0", " ") == (
-        "Personne n’est élu ; sans siège : liste « Ensemble » avec 2 voix et liste « Renouveau » avec 2 voix"
-        " ; 1 blanc ; il fallait 3 voix (plus de la moitié de 4) ; 2 sièges restent à pourvoir"
+        "La liste « Ensemble » obtient 2 voix et aucun siège. La liste « Renouveau » obtient 2 voix et aucun "
+        "siège. Personne n’est élu au conseil d’administration, pour le collège « Hôpitaux ». Il reste 2 "
+        "sièges à pourvoir. 1 blanc ; sur 4 suffrages exprimés, la majorité absolue est de 3 voix"
     )
     second_round = hold_round(resolution, **tie)
-    assert "à égalité : liste « Ensemble »" in describe_ballot_result(second_round)
+    assert "Il y a égalité entre la liste « Ensemble »" in describe_ballot_result(second_round)
     counting.choose_among_tied(ballot=second_round, candidate=winner, because="moyenne d’âge la plus élevée")
     second_round.refresh_from_db()
     assert describe_ballot_result(second_round).replace("\u00a0", " ") == (
-        "Sièges obtenus : liste « Ensemble » avec 2 voix (Alix de Hôpitaux 1 et Alix de Hôpitaux 2), "
-        "moyenne d’âge la plus élevée ; sans siège : liste « Renouveau » avec 2 voix"
+        "La liste « Ensemble » obtient 2 voix et 2 sièges, après départage (moyenne d’âge la plus élevée). "
+        "La liste « Renouveau » obtient 2 voix et aucun siège. Sont élus au conseil d’administration, pour "
+        "le collège « Hôpitaux » : Alix de Hôpitaux 1 (Hôpitaux 1) ; Alix de Hôpitaux 2 (Hôpitaux 2). 1 blanc"
     )
     assert [recount(ballot.result_sheet)[1] for ballot in (first_round, second_round)] == [[], []]
     elections.proclaim(resolution=resolution)
@@ -325,14 +328,14 @@ def test_lists_share_the_seats_in_proportion(meeting):
         Hôpitaux_3=[ensemble],
         Hôpitaux_4=[renouveau],
     )
-    assert "1 siège reste à pourvoir" in describe_ballot_result(ballot), (
+    assert "Il reste 1 siège à pourvoir" in describe_ballot_result(ballot), (
         "3 / 3 = 1 / 1: the last seat is tied"
     )
     counting.choose_among_tied(ballot=ballot, candidate=renouveau, because="tirage au sort")
     ballot.refresh_from_db()
     result_text = describe_ballot_result(ballot)
-    assert "avec 3 voix (Alix de Hôpitaux 1 et Alix de Hôpitaux 2)" in result_text
-    assert "avec 1 voix (Alix de Hôpitaux 4), tirage au sort" in result_text and "reste" not in result_text
+    assert "obtient 3 voix et 2 sièges" in result_text
+    assert "1 siège, après départage (tirage au sort)" in result_text and "reste" not in result_text
     assert recount(ballot.result_sheet)[1] == []
 
 

@@ -173,12 +173,16 @@ def rerun_contested_election(secretary, meeting):
     """Hold an election, then repeat it because a voter was out of the room. The other list wins."""
     first = open_vote(meeting, ELECTION, secret=True, by_phone=True)
     all_vote(first, meeting, {"Ensemble": ROOM[:4], "Renouveau": ROOM[4:]})
-    assert "Sièges obtenus : liste « Ensemble »" in post(secretary, meeting, "votes", clore=first.pk)
+    assert "La liste « Ensemble » obtient 5 voix et 2 sièges" in post(
+        secretary, meeting, "votes", clore=first.pk
+    )
     second = corrections.repeat_vote(
         ballot=first, because="Libéraux 5 était sorti", secret=True, by_phone=True
     )
     all_vote(second, meeting, {"Ensemble": [ROOM[0], ROOM[2]], "Renouveau": [ROOM[1], *ROOM[3:]]})
-    assert "Sièges obtenus : liste « Renouveau »" in post(secretary, meeting, "votes", clore=second.pk)
+    assert "La liste « Renouveau » obtient 4 voix et 2 sièges" in post(
+        secretary, meeting, "votes", clore=second.pk
+    )
     assert len(elections.proclaim(resolution=second.resolution)) == 2
 
 

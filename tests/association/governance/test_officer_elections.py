@@ -204,7 +204,10 @@ def test_extract_and_minutes_name_the_office_and_the_term_as_voted(meeting):
     hold_round(election, [[stand(election, "Dumas")]] * 5)
     (new_mandate,) = elections.proclaim(resolution=election)
     mandates.end(row=new_mandate, on=today() + timedelta(days=10), reason="resignation")
-    term = f"Noé Dumas Bureau, Trésorerie Du {french_date(today())} jusqu’à l’élection du prochain bureau"
+    term = (
+        "Le poste de trésorier revient à Noé Dumas, par 5 voix. Le résultat est proclamé. Le mandat court à "
+        f"compter du {french_date(today())}, jusqu’à l’élection du prochain bureau."
+    )
     term = " ".join(term.split())
     text = parse_pdf(extract_pdf(Resolution.objects.get())).words
     assert term in text and "Le quorum est atteint" in text

@@ -66,7 +66,7 @@ def test_roll_call_combines_with_phone_votes_and_is_listed_in_minutes(secretary_
     minutes.draft_minutes(meeting=end_meeting(reload_meeting(meeting)))
     text = parse_pdf(secretary_client.get(meeting_action_url(meeting, "minutes")).getvalue()).words
     for expected in (
-        "Pour (3) : Hôpitaux 3, Libéraux 2, Libéraux 3.",
+        "Pour (3) : Hôpitaux 3 ; Libéraux 2 ; Libéraux 3.",
         "Contre (1) : Hôpitaux 1.",
         "Abstention (1) : Hôpitaux 2.",
         "N’ont pas pris part au vote (1) : Libéraux 1.",

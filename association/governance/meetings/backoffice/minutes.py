@@ -131,7 +131,7 @@ class GenerateMinutesView(MeetingActionView):
         "de carence) et deux cadres de signature.",
         "Tant qu’il n’est pas approuvé, vous pouvez le générer à nouveau. Jusqu’à sa signature, il est aussi "
         "téléchargeable au format Word.",
-        "Un point sans résumé ni vote est signalé par son numéro, à la fin des délibérations.",
+        "Un point sans résumé ni vote ne figure que dans l’ordre du jour.",
     ]
 
     @classmethod
@@ -149,6 +149,10 @@ class GenerateMinutesView(MeetingActionView):
         if not (self.object.without_quorum or self.object.get_signers().chair):
             sentences.append(
                 "La présidence de séance n’est pas renseignée : indiquez-la dans « Résumé des débats »."
+            )
+        if not (self.object.is_consultation or self.object.get_signers().secretary):
+            sentences.append(
+                "Le secrétariat de séance n’a pas de nom : indiquez-le dans « Résumé des débats »."
             )
         return sentences
 

@@ -121,7 +121,7 @@ def appoint_officers(
     """Set the chair, secretary and assessors of an open meeting, and return the newly created officers.
 
     Args:
-        secretary: None appoints the user, who is not on the roll.
+        secretary: None appoints the user, who is not on the roll, unless their account has no name.
 
     Raises:
         BusinessRuleError: One of the chosen people has left, or a delegate would chair or take the minutes.
@@ -136,8 +136,8 @@ def appoint_officers(
             "Un délégué peut être scrutateur. Pour la présidence et le secrétariat de séance, choisissez une "
             "autre personne."
         )
-    if secretary is None and user is not None:
-        wanted.append((Role.SECRETARY, None, str(user)))
+    if secretary is None and user is not None and user.get_full_name():
+        wanted.append((Role.SECRETARY, None, user.get_full_name()))
     return _replace_officers(meeting, meeting.officers.filter(until=None), wanted, user)
 
 

@@ -265,7 +265,7 @@ def _close(meeting: Meeting, action: str, user: User | None, at: datetime, **val
     signers = meeting.get_signers()
     if not signers.chair and officers.needs_chair(meeting):
         raise BusinessRuleError(officers.NO_CHAIR_MESSAGE)
-    if user and not signers.secretary:  # Nobody came, so the user signs the record.
+    if user and user.get_full_name() and not signers.secretary:  # Nobody came, so the user signs the record.
         meeting.officers.create(
             role=officers.Role.SECRETARY, name=str(user)[:150], since=cast(datetime, meeting.opened_at)
         )

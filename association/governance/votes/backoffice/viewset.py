@@ -91,7 +91,7 @@ def _get_published_votes(result_sheet: dict) -> dict[str, int]:
 
 def _describe_candidate_result(candidate: Candidate) -> str:
     if candidate.elected:
-        return "Siège obtenu"
+        return {"mme": "Élue", "m": "Élu"}.get(candidate.person.title, "Élu(e)")
     return "Retrait" if candidate.withdrawn else ""
 
 

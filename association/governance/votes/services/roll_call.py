@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import BigIntegerField, QuerySet
+from django.db.models.functions import Coalesce
 
 from association.governance.meetings.services.meeting_state import log_meeting_action
 from association.governance.meetings.services.participants import get_present_participant_ids
@@ -17,6 +18,7 @@ from association.governance.votes.services.roll_call_answers import (
     get_elector_answer,
     notify_recorded_answer,
 )
+from association.governance.votes.services.voting import select_caster_presence
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -67,8 +69,15 @@ def record_roll_call_answer(
     if replaced := electors.filter(voted=True).first():
         data["instead_of"] = get_elector_answer(replaced)
     changed = _get_electors_to_notify(locked_ballot, electors, answer)
+    presence = Coalesce(select_caster_presence(), "presence", output_field=BigIntegerField())
+    if locked_ballot.corrections:  # A recount corrects what was said then, whoever sits now.
+        presence = Coalesce("presence", select_caster_presence(), output_field=BigIntegerField())
     updated_count = electors.update(
-        voted=choice is not None, has_declined=choice is None, choice=choice, by_roll_call=True
+        voted=choice is not None,
+        has_declined=choice is None,
+        choice=choice,
+        by_roll_call=True,
+        presence=presence,
     )
     if not updated_count:
         raise BusinessRuleError("Tous les membres ont déjà été appelés.")

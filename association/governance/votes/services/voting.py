@@ -96,8 +96,9 @@ def cast_phone_vote(
     # Django would work out the default ordering, through four tables, and then not use it.
     open_electors = Elector.objects.filter(pk__in=elector_ids, ballot__state=Ballot.State.OPEN).order_by()
     recorded_choice = None if current_ballot.secret else options
+    presence = None if current_ballot.secret else select_caster_presence()
     updated_count = open_electors.update(
-        voted=True, by_code=by_code, by_roll_call=False, choice=recorded_choice
+        voted=True, by_code=by_code, by_roll_call=False, choice=recorded_choice, presence=presence
     )
     if not updated_count:
         raise BusinessRuleError(BALLOT_CLOSED_MESSAGE)
@@ -109,6 +110,12 @@ def cast_phone_vote(
             for elector in locked_electors
         )
     return receipts
+
+
+def select_caster_presence() -> Subquery:
+    """Return an expression for the ID of the current presence of an elector's caster."""
+    presences = Presence.objects.filter(participant=OuterRef("caster"), left_at=None).order_by()
+    return Subquery(presences.values("pk")[:1])
 
 
 @cache

@@ -94,9 +94,8 @@ def cast_written_votes(
     _check_rate_limit(meeting, participant, via)
     is_change = votes.valid().exists()
     for text, choice in choices.items():
-        votes.update_or_create(
-            resolution=text, defaults={"text": text.text, "choice": choice, "by_staff": by_staff}
-        )
+        values = {"text": text.text, "choice": choice, "by_staff": by_staff, "voter": by}
+        votes.update_or_create(resolution=text, defaults=values)
     if meeting.is_consultation:
         participant.answers.create(kind=Answer.Kind.VOTED, via=via, answered_by=user)
     data = {"participant": participant.pk, "person": by.pk if by else None, "via": via}

@@ -16,7 +16,7 @@
 #if data.kind == "election" [
   #table(
     columns: (1fr, auto, auto),
-    table.header[*Candidat*][*Voix*][*Siège obtenu*],
+    table.header[*Candidature*][*Voix*][*Élue*],
     ..data.ranking.map(((label, votes, chosen)) => (label, number(votes), if chosen [Oui] else [])).flatten(),
   )
 ]
@@ -63,7 +63,7 @@ Quorum~: #data.quorum.
 ] else [
   #table(
     columns: (1.5fr, 1fr, auto, 1.2fr, auto),
-    table.header[*Membre*][*Collège*][*Voix*][*Représenté par*][*Vote*],
+    table.header[*Membre*][*Collège*][*Voix*][*Vote exprimé par*][*Vote*],
     ..data.voters.map(((member, college, voices, by, said)) => (member, college, number(voices), by, said)).flatten(),
   )
 ]
