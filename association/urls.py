@@ -38,6 +38,7 @@ urlpatterns = [
     path("rejoindre-un-groupe/", include("association.groups.join_pages")),
     path("vote/", include("association.governance.votes.voting_code_page")),
     path("seances/prefecture/<str:token>/", OwnDetailsView.as_view(), name="governance_officer_details"),
+    path("seances/delegue/", include("association.governance.meetings.delegate_pages")),
     path("seances/", include("association.governance.meetings.convocation_link")),
     path("seances/", include("association.governance.meetings.approval_pages")),
     path("adherer/", include("association.membership.joining.public.urls")),

@@ -60,6 +60,7 @@ ATTENDANCE_ACTION_LABELS = {
     "governance.end_proxy": "Pouvoir caduc",
     "governance.assign_proxies": "Pouvoirs en blanc confiés",
     "governance.arrive": "Arrivée",
+    "governance.correct_attendee": "Correction du nom de la personne qui siège",
     "governance.leave": "Départ",
     "governance.undo_arrival": "Arrivée annulée",
     "governance.stamp_quorum": "Vérification du quorum",

@@ -9,6 +9,7 @@ MAIL_KIND_LABELS = {
     "new_link": "Nouveau lien pour une séance d’instance",
     "cancelled": "Séance d’instance annulée",
     "deputy_expected": "Suppléant attendu à une séance",
+    "delegate": "Délégué attendu ou libéré pour une séance",
     "proxy_received": "Pouvoir reçu pour une séance",
     "deputy_released": "Suppléant libéré d’une séance",
     "deputy_away": "Suppléant empêché pour une séance",

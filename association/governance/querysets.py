@@ -215,6 +215,11 @@ class AnswerQuerySet(models.QuerySet):
         asked = "participant__meeting__answers_reset_at"
         return self.filter(Q(**{asked: None}) | Q(answered_at__gt=F(asked)))
 
+    def announcing_delegate(self) -> Self:
+        """Keep the answers that announce a delegate, and that are the current answer of a convened member."""
+        later = self.model.objects.filter(participant=OuterRef("participant"), pk__gt=OuterRef("pk"))
+        return self.valid().filter(~Exists(later), kind="delegate", participant__removed_at=None)
+
 
 class ParticipantQuerySet(models.QuerySet):
     def voting(self) -> Self:

@@ -127,6 +127,8 @@ def get_sent_links():
             representative_person,
         ),
         # These links are tied to an e-mail address, not to a person record.
+        "governance_delegate": (governance_data.get_delegate_token(), None),
+        "governance_delegate_vote": (governance_data.get_delegate_token(), None),
         "invoice_page": (InvoiceLink(Invoice.objects.get(subject="En retard")).token, None),
         "invoice_return": (InvoiceReturnLink(Invoice.objects.get(subject="En retard")).token, None),
         "linked_file": (FileLink(FileLink.get_queryset().get()).token, None),
@@ -152,6 +154,7 @@ ELSEWHERE = {
     "governance_document", "governance_documents", "governance_receipts", "confirm_application",
     "withdraw_application", "espace_email_prove", "wagtailadmin_password_reset_confirm", "care_correct",
     "care_withdraw", "sentinel_hand_over", "governance_approval_document", "governance_approval_minutes",
+    "governance_delegate_document",
 }  # fmt: skip
 
 

@@ -6,17 +6,21 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from django import forms
+from django.db import transaction
 
 from association.governance.meetings.services.answers import get_allowed_answers, record_answer
 from association.governance.meetings.services.participants import get_holders_and_deputies
 from association.governance.meetings.services.proxies import get_possible_holders, give_proxy
-from association.governance.models import EX_OFFICIO, Answer, Meeting, Participant, Proxy
+from association.governance.models import EX_OFFICIO, Answer, Delegate, Meeting, Participant, Proxy
 from association.people.models import Person, User
 from cms.core.errors import BusinessRuleError
 
 Kind = Answer.Kind
 #: The value of the holder field for a blank proxy, which goes to the attendee who holds the fewest.
 BLANK_PROXY_VALUE = "blank"
+#: The answers that a representative can give for several members at once. Deputies and proxy holders differ
+#: from one member to another.
+JOINT_KINDS = (Kind.PRESENT, Kind.REMOTE, Kind.DELEGATE, Kind.ABSENT)
 
 
 class HolderField(forms.ModelChoiceField):
@@ -27,7 +31,7 @@ class HolderField(forms.ModelChoiceField):
 
 
 class ConvocationAnswerForm(forms.Form):
-    """A participant's answer, with the deputy or the proxy holder that it requires.
+    """A participant's answer, with the deputy, delegate or proxy holder that it requires.
 
     Any convened member is accepted as a holder, so that the proxy rules can explain a refusal. The deputy
     must be one of the member's own, so that nobody can discover other people's names by trying ids.
@@ -48,6 +52,18 @@ class ConvocationAnswerForm(forms.Form):
         queryset=Person.objects.none(),
         required=False,
         error_messages={"invalid_choice": "Cette personne n’est pas suppléante le jour de la séance."},
+    )
+    delegate_name = forms.CharField(
+        label="Prénom et nom du délégué",
+        help_text="À renseigner si quelqu’un d’autre vient.",
+        required=False,
+    )
+    delegate_function = forms.CharField(label="Fonction du délégué", required=False)
+    delegate_email = forms.EmailField(
+        label="Adresse e-mail du délégué",
+        help_text="Pour lui envoyer un lien, avec lequel lire les documents, signaler sa présence et voter.",
+        required=False,
+        max_length=254,
     )
     holder = HolderField(
         label="Pouvoir donné à",
@@ -72,8 +88,19 @@ class ConvocationAnswerForm(forms.Form):
             self.add_error("holder", "Choisissez à qui vous donnez pouvoir.")
         return data
 
-    def send(self, *, via: str, by: Person | None = None, user: User | None = None) -> Answer | Proxy:
+    @transaction.atomic
+    def send(
+        self,
+        *,
+        via: str,
+        others: Iterable[Participant] = (),
+        by: Person | None = None,
+        user: User | None = None,
+    ) -> Answer | Proxy:
         """Record the answer. While the meeting is open, only a proxy can be recorded.
+
+        Args:
+            others: Other members that give the same answer, if it is one of JOINT_KINDS.
 
         Raises:
             BusinessRuleError: The form is invalid, or the rules refuse the answer.
@@ -93,10 +120,17 @@ class ConvocationAnswerForm(forms.Form):
                 user=user,
             )
         deputy = data["deputy"] if kind == Kind.DEPUTY else None
+        delegate = Delegate(
+            data.get("delegate_name", ""), data.get("delegate_function", ""), data.get("delegate_email", "")
+        )
+        if kind in JOINT_KINDS:
+            for other in others:
+                record_answer(participant=other, kind=kind, delegate=delegate, via=via, by=by, user=user)
         return record_answer(
             participant=self.participant,
             kind=kind,
             deputy=deputy,
+            delegate=delegate,
             holder=holder,
             instruction=data.get("instruction"),
             via=via,
@@ -158,6 +192,8 @@ def get_answer_choices(
             if participant.is_guest or not deputies:
                 continue
             choice.deputies = deputies
+        if kind == Kind.DELEGATE and participant.is_guest:
+            continue
         if kind == Kind.PROXY:
             if participant.is_guest or holds or not participant.has_vote:
                 continue

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from association.governance.meetings.convocation_document import describe_proxy_rules, get_meeting_header_data
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
 from association.governance.meetings.services.badge_codes import make_badge_code
-from association.governance.models import Answer, Meeting, Participant
+from association.governance.models import Answer, Delegate, Meeting, Participant, Presence
 from cms.core.french import french_date
 from cms.documents import pdf
 from cms.documents.qr_codes import qr_code_svg
@@ -51,14 +51,29 @@ def _get_row_data(line: ParticipantLine) -> dict[str, str]:
     holder_name = ""
     if proxy is not None:
         holder_name = proxy.holder.title if proxy.holder else "en blanc"
+    substitute, capacity = _get_substitute(line)
     return {
         "title": line.title,
         "about": line.subtitle,
         "voices": _format_votes(participant),
         "barred": participant.no_vote_reason,
         "proxy": holder_name,
-        "deputy": str(line.expected_attendee) if participant.answer == Answer.Kind.DEPUTY else "",
+        "substitute": substitute,
+        "capacity": capacity,
     }
+
+
+def _get_substitute(line: ParticipantLine) -> tuple[str, str]:
+    """Return the name and the capacity of who sits, or is announced, instead of the holder."""
+    if delegate := _get_delegate(line):
+        return delegate.name, ", ".join(filter(None, [delegate.function, Presence.Capacity.DELEGATE.label]))
+    if line.participant.answer == Answer.Kind.DEPUTY:
+        return str(line.expected_person), Presence.Capacity.DEPUTY.label
+    return "", ""
+
+
+def _get_delegate(line: ParticipantLine) -> Delegate | None:
+    return line.presence.delegate if line.presence else line.delegate
 
 
 def _format_votes(participant: Participant) -> str:
@@ -69,10 +84,13 @@ def _format_votes(participant: Participant) -> str:
 
 def _get_badge_data(line: ParticipantLine) -> dict:
     participant = line.participant
-    person = line.expected_attendee
+    person = line.expected_person
+    name = person.formal_name if person else ""
+    if delegate := _get_delegate(line):
+        name = delegate.name
     code = make_badge_code(participant)
     return {
-        "person": person.formal_name if person else "",
+        "person": name,
         "organisation": str(participant.organisation or ""),
         "detail": line.group if participant.has_vote else f"{line.group} · sans voix",
         "qr": qr_code_svg(code),

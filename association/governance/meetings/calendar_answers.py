@@ -1,5 +1,7 @@
 """The answers given to a convocation from a calendar. They say who comes, and touch no vote and no proxy."""
 
+from contextlib import suppress
+
 from association.governance.meetings.convocation import Convocation
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.answers import record_answer, withdraw_deputy
@@ -16,8 +18,20 @@ from cms.mail.calendar_replies import WITHDRAWN_MESSAGE, CalendarAnswer, registe
 
 
 def record_calendar_answer(answer: CalendarAnswer) -> bool:
-    """Record an acceptance or a refusal, and return whether the answer on file changed."""
+    """Record an acceptance or a refusal, and return whether an answer on file changed.
+
+    Somebody who represents several members has one invitation. Their answer also goes to the other members
+    that can take it.
+    """
     convocation = _lock_convocation(answer)
+    changes = [_record_answer(convocation, answer)]
+    for other in convocation.joint:
+        with suppress(BusinessRuleError):
+            changes.append(_record_answer(other, answer))
+    return any(changes)
+
+
+def _record_answer(convocation: Convocation, answer: CalendarAnswer) -> bool:
     participant = convocation.participant
     person = convocation.person
     latest = convocation.latest_answer
@@ -37,8 +51,9 @@ def record_calendar_answer(answer: CalendarAnswer) -> bool:
         return True
     if not convocation.can_answer:
         raise BusinessRuleError("C’est au titulaire de répondre.")
-    if latest and latest.kind == Answer.Kind.DEPUTY:
-        raise BusinessRuleError("Ce membre a annoncé son suppléant, qui reste attendu.")
+    if latest and latest.kind in (Answer.Kind.DEPUTY, Answer.Kind.DELEGATE):
+        substitute = "un délégué" if latest.delegate else "son suppléant"
+        raise BusinessRuleError(f"Ce membre a annoncé {substitute}, qui reste attendu.")
     if is_declined:
         kind = Answer.Kind.ABSENT
     elif participant.meeting.mode == Meeting.Mode.REMOTE:

@@ -10,6 +10,7 @@ from django.utils.functional import cached_property
 from django.utils.text import capfirst
 
 from association.governance.meetings.answer_form import (
+    JOINT_KINDS,
     AnswerChoice,
     Kind,
     get_answer_choices,
@@ -21,11 +22,15 @@ from association.governance.meetings.rules.meetings import (
     MeetingAction,
 )
 from association.governance.meetings.services.meeting_state import is_action_allowed, is_over
-from association.governance.meetings.services.participants import HolderAndDeputies, get_holders_and_deputies
+from association.governance.meetings.services.participants import (
+    HolderAndDeputies,
+    get_holders_and_deputies,
+    get_other_members,
+)
 from association.governance.models import AgendaItem, Answer, Meeting, Participant, Presence, Proxy
 from association.governance.votes.services.written_votes import is_written_voting_open
 from association.meetings.schedule import format_meeting_place, format_meeting_time
-from cms.core.french import elide, french_time
+from cms.core.french import elide, format_list, french_time
 
 if TYPE_CHECKING:
     from association.people.models import Person
@@ -50,9 +55,11 @@ class Convocation:
     Attributes:
         participant: The member or guest convened.
         person: The reader, who is the participant's representative, a deputy or the guest.
+        is_separate: Whether a reader who represents several members has chosen to act for this one only.
     """
 
-    def __init__(self, participant: Participant, person: Person) -> None:
+    def __init__(self, participant: Participant, person: Person, *, is_separate: bool = False) -> None:
+        self.is_separate = is_separate
         self.participant = participant
         self.person = person
         self.meeting = participant.meeting
@@ -60,6 +67,57 @@ class Convocation:
     @cached_property
     def representatives(self) -> HolderAndDeputies:
         return get_holders_and_deputies(self.meeting, [self.participant])[0]
+
+    @cached_property
+    def others(self) -> list[Convocation]:
+        """Return the reader's convocations to this meeting for other members."""
+        members = get_other_members(self.participant, self.person)
+        return [Convocation(member, self.person, is_separate=True) for member in members]
+
+    @property
+    def with_others(self) -> list[Convocation]:
+        return sorted([self, *self.others], key=lambda convocation: str(convocation.participant))
+
+    @property
+    def joint(self) -> list[Convocation]:
+        """Return the other convocations to which the reader's answer and written votes also apply."""
+        if self.is_separate or not self.can_answer:
+            return []
+        return [other for other in self.others if other.can_answer and not other.current_presence]
+
+    @property
+    def members_display(self) -> str:
+        """Name the organisations that the page acts for, or return an empty string."""
+        members = [convocation.participant.organisation for convocation in (self, *self.joint)]
+        return format_list(sorted(str(member) for member in members if member))
+
+    @property
+    def status(self) -> str:
+        """Describe in a few words where the member stands."""
+        if self.current_presence:
+            return "Présence enregistrée."
+        return self.invalid_answer_message or self.answer_summary or "Sans réponse."
+
+    @property
+    def member_to_check_in(self) -> Participant:
+        """Return the first of the reader's members for which nobody else is expected or present."""
+        for convocation in (self, *self.joint):
+            answer = convocation.valid_answer
+            sends_somebody = answer is not None and answer.kind in (Kind.DEPUTY, Kind.DELEGATE)
+            if not (convocation.proxy or sends_somebody or convocation.current_presence):
+                return convocation.participant
+        return self.participant
+
+    @property
+    def is_check_in_due(self) -> bool:
+        """Return whether the reader has still to check in, for this member or for another."""
+        if self.current_presence is None:
+            return not any(other.is_attending for other in self.others) or self.is_separate
+        return self.member_to_check_in != self.participant
+
+    @property
+    def has_mixed_answers(self) -> bool:
+        return any(other.answer_summary != self.answer_summary for other in self.joint)
 
     @property
     def can_answer(self) -> bool:
@@ -111,11 +169,16 @@ class Convocation:
     @property
     def is_attending(self) -> bool:
         """Return whether the reader is the person attending for the member now."""
-        return self.current_presence is not None and self.current_presence.person in (None, self.person)
+        return self.current_presence is not None and self._is_own(self.current_presence)
+
+    def _is_own(self, presence: Presence) -> bool:
+        return presence.delegate is None and presence.person in (None, self.person)
 
     @property
     def can_vote_by_phone(self) -> bool:
         """Return whether the reader is attending with a vote, on site unless remote voting is allowed."""
+        if not self.is_separate and any(other.can_vote_by_phone for other in self.others):
+            return True
         return (
             self.is_upcoming
             and self.participant.has_vote
@@ -163,9 +226,12 @@ class Convocation:
         ):
             return []
         others = [option for option in self.representatives.deputies if option != self.person]
+        last = None if self.has_mixed_answers else self.valid_answer
         available = get_answer_choices(
-            self.participant, deputies=others, last=self.valid_answer, holds=bool(self.held_proxies)
+            self.participant, deputies=others, last=last, holds=bool(self.held_proxies)
         )
+        if self.joint:
+            available = [option for option in available if option.kind in JOINT_KINDS]
         return [option for option in available if self.is_open_for_answers or option.kind == Kind.PROXY]
 
     @property
@@ -202,6 +268,8 @@ class Convocation:
             return ""
         if self.latest_answer.kind == Kind.DEPUTY:
             return f"Votre suppléant vient : {self.latest_answer.deputy.formal_name}."
+        if self.latest_answer.delegate:
+            return f"{self.latest_answer.delegate} vient à votre place."
         return f"{self.latest_answer.get_kind_display()}."
 
     @property
@@ -227,7 +295,7 @@ class Convocation:
             since = french_time(self.current_presence.arrived_at)
             if self.is_attending:
                 return Headline("success", "Votre présence est enregistrée", f"Depuis {since}.")
-            return Headline("info", "", f"{self.current_presence.person.formal_name} siège depuis {since}.")
+            return Headline("info", "", f"{self.current_presence.attendee_name} siège depuis {since}.")
         if meeting.state == State.OPEN:
             proxy_note = f" {self.answer_summary}" if self.proxy else ""
             return Headline(
@@ -240,6 +308,8 @@ class Convocation:
     def _get_answer_headline(self) -> Headline | None:
         if not self.can_answer:
             return self._get_deputy_headline()
+        if self.has_mixed_answers:
+            return None
         if self.invalid_answer_message:
             return Headline("warning", "Votre réponse est de nouveau attendue", self.invalid_answer_message)
         if self.answer_summary:
@@ -263,7 +333,7 @@ class Convocation:
             return Headline(
                 "info", "", f"C’est {elide('à', self.representatives.holder.formal_name)} de voter."
             )
-        if self.latest_answer:
+        if self.latest_answer and not self.has_mixed_answers:
             return Headline(
                 "success", "Votre vote est enregistré", "Vous pouvez le modifier jusqu’à la clôture."
             )
@@ -276,9 +346,9 @@ class Convocation:
             if self.proxy and self.proxy.holder:
                 return f"Vous aviez donné pouvoir {elide('à', get_name_and_details(self.proxy.holder).name)}."
             return "Vous n’y avez pas participé."
-        if presence.person in (None, self.person):
+        if self._is_own(presence):
             return "Vous y avez participé."
-        return f"{presence.person.formal_name} y siégeait."
+        return f"{presence.attendee_name} y siégeait."
 
     def _get_deputy_headline(self) -> Headline:
         holder = self.representatives.holder.formal_name

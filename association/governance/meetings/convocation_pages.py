@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING
 
 from django.contrib import messages
 from django.core.files.storage import storages
-from django.http import Http404, QueryDict
+from django.db import transaction
+from django.http import Http404, HttpRequest, QueryDict
 from django.shortcuts import redirect
 from django.utils.text import slugify
 from django.views.generic import TemplateView
@@ -20,7 +21,8 @@ from association.governance.meetings.answer_form import BLANK_PROXY_VALUE, Convo
 from association.governance.meetings.convocation import MEETING_DAY_PASSED_MESSAGE, Convocation
 from association.governance.meetings.services import answers, arrival_code, attendance, proxies
 from association.governance.meetings.services.document_bundles import get_bundle_path
-from association.governance.models import Answer, Meeting, Participant
+from association.governance.meetings.services.participants import get_other_members
+from association.governance.models import Answer, Delegate, Meeting, Participant
 from association.governance.votes.services.candidacies import get_open_posts, set_own_candidacy
 from association.governance.votes.services.written_votes import cast_written_votes, is_written_voting_open
 from association.governance.votes.written_vote_form import WrittenVoteForm
@@ -30,6 +32,7 @@ from cms.backoffice.private_files import NO_STORE_HEADERS, stored_file_response
 from cms.backoffice.uploaded_documents import document_response
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide
+from cms.core.primary_keys import parse_pk
 from cms.mail.calendar import make_download_response
 from cms.security.rate_limits import is_rate_limited
 
@@ -37,16 +40,49 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
+def clean_self_check_in(request: HttpRequest, meeting: Meeting, *, rate_limit_key: str) -> bool:
+    """Check a submitted check-in form, and return whether the person attends remotely.
+
+    The code shown in the room proves that they attend.
+
+    Raises:
+        BusinessRuleError: The code is wrong or was tried too often, or the meeting cannot be attended so.
+    """
+    if is_rate_limited(request, "arrival_code", key=rate_limit_key):
+        raise BusinessRuleError("Trop de tentatives. Attendez dix minutes, ou émargez à l’accueil.")
+    if not arrival_code.is_arrival_code(meeting, request.POST.get("code", "")):
+        raise BusinessRuleError("Code incorrect. Saisissez le code affiché sur l’écran de la salle.")
+    remote = meeting.mode == Meeting.Mode.REMOTE or request.POST.get("where") == "remote"
+    if remote and meeting.mode == Meeting.Mode.ON_SITE:
+        raise BusinessRuleError("Cette séance se tient sur place.")
+    return remote
+
+
 class BaseConvocationView(TemplateView):
     """The convocation page.
 
     The POST field "operation" selects a handler in `action_handlers`, which returns an optional success
-    message or raises BusinessRuleError.
+    message or raises BusinessRuleError. A reader who represents several members acts for all of them, or for
+    the one that the query parameter "membre" names.
     """
 
     participant: Participant
     person: Person
     refused = ""
+    is_separate = False
+
+    def dispatch(self, request, *args, **kwargs):
+        if member_id := parse_pk(request.GET.get("membre")):
+            members = [self.participant, *get_other_members(self.participant, self.person)]
+            chosen = next((member for member in members if member.pk == member_id), None)
+            if chosen is None:
+                raise Http404
+            self.participant = chosen
+            self.is_separate = True
+        return super().dispatch(request, *args, **kwargs)
+
+    def get_convocation(self) -> Convocation:
+        return Convocation(self.participant, self.person, is_separate=self.is_separate)
 
     def post(self, request, *args, **kwargs):
         handler = self.action_handlers.get(request.POST.get("operation", "answer"))
@@ -64,7 +100,7 @@ class BaseConvocationView(TemplateView):
         return redirect(self.get_page_url())
 
     def get_context_data(self, **kwargs):
-        convocation = Convocation(self.participant, self.person)
+        convocation = self.get_convocation()
         meeting = self.participant.meeting
         context = super().get_context_data(**kwargs) | convocation.context()
         agenda = get_agenda_materials(
@@ -75,12 +111,23 @@ class BaseConvocationView(TemplateView):
             "refused": self.refused,
             "tried": self.request.POST.get("kind", ""),
             "checked_holders": lambda: self.get_checked_holders(convocation),
+            "delegate": lambda: self.get_shown_delegate(convocation),
             "agenda": agenda,
             "bundle_url": self.get_page_url("documents") if bundle_path else "",
             "written_vote": self.get_written_vote_form(convocation),
             "open_posts": get_open_posts(self.participant, self.person),
             "calendar": self.get_page_url("calendar"),
         }
+
+    def get_shown_delegate(self, convocation: Convocation) -> Delegate:
+        """Return the values of the delegate's fields: as submitted, or else from the current answer."""
+        data = self.request.POST
+        answer = convocation.valid_answer
+        if answer and answer.delegate and "delegate_name" not in data:
+            return answer.delegate
+        return Delegate(
+            data.get("delegate_name", ""), data.get("delegate_function", ""), data.get("delegate_email", "")
+        )
 
     def get_checked_holders(self, convocation: Convocation) -> set[str]:
         """Return the values of the holder field to check: as submitted, or else from the current proxy."""
@@ -100,13 +147,16 @@ class BaseConvocationView(TemplateView):
 
     def answer(self, data: QueryDict) -> None:
         """Record the answer. There is no success message, because the next page shows the answer."""
-        convocation = Convocation(self.participant, self.person)
+        convocation = self.get_convocation()
         if not convocation.can_answer:
             raise BusinessRuleError(
                 f"C’est {elide('à', convocation.representatives.holder.formal_name)} de répondre."
             )
         ConvocationAnswerForm(data, participant=self.participant).send(
-            via=self.via, by=self.person, user=self.user
+            via=self.via,
+            others=[other.participant for other in convocation.joint],
+            by=self.person,
+            user=self.user,
         )
 
     def get_written_vote_form(self, convocation: Convocation) -> WrittenVoteForm | None:
@@ -115,10 +165,12 @@ class BaseConvocationView(TemplateView):
         data = self.request.POST if self.request.POST.get("operation") == "vote_in_writing" else None
         return WrittenVoteForm(data, meeting=self.participant.meeting, voter=self.participant)
 
+    @transaction.atomic
     def vote_in_writing(self, data: QueryDict) -> str | None:
         """Record the reader's written votes. The page of a consultation confirms them in its banner."""
         meeting = self.participant.meeting
-        form = self.get_written_vote_form(Convocation(self.participant, self.person))
+        convocation = self.get_convocation()
+        form = self.get_written_vote_form(convocation)
         if form is None:
             is_open = is_written_voting_open(meeting)
             raise BusinessRuleError(
@@ -128,13 +180,15 @@ class BaseConvocationView(TemplateView):
             raise BusinessRuleError(
                 "Il manque un choix, ou un texte vient d’être modifié : votez sur chacun."
             )
-        cast_written_votes(
-            participant=self.participant,
-            choices=form.get_choices(),
-            via=self.via,
-            by=self.person,
-            user=self.user,
-        )
+        others = [other.participant for other in convocation.joint if other.can_vote_in_writing]
+        for participant in (self.participant, *others):
+            cast_written_votes(
+                participant=participant,
+                choices=form.get_choices(),
+                via=self.via,
+                by=self.person,
+                user=self.user,
+            )
         return None if meeting.is_consultation else "Votre vote par correspondance est enregistré."
 
     def withdraw(self, data: QueryDict) -> str:
@@ -167,7 +221,7 @@ class BaseConvocationView(TemplateView):
         return "Vous avez refusé ce pouvoir."
 
     def arrive(self, data: QueryDict) -> None:
-        """Check the reader in. The code shown in the room proves that they attend, on site or remotely."""
+        """Check the reader in, for all the members that expect them."""
         meeting = self.participant.meeting
         if not Convocation(self.participant, self.person).is_check_in_open:
             raise BusinessRuleError(
@@ -175,15 +229,12 @@ class BaseConvocationView(TemplateView):
             )
         # The key includes `via` because a link can be forwarded.
         rate_limit_key = f"{self.participant.pk}:{self.person.pk}:{self.via}"
-        if is_rate_limited(self.request, "arrival_code", key=rate_limit_key):
-            raise BusinessRuleError("Trop de tentatives. Attendez dix minutes, ou émargez à l’accueil.")
-        if not arrival_code.is_arrival_code(meeting, data.get("code", "")):
-            raise BusinessRuleError("Code incorrect. Saisissez le code affiché sur l’écran de la salle.")
-        remote = meeting.mode == Meeting.Mode.REMOTE or data.get("where") == "remote"
-        if remote and meeting.mode == Meeting.Mode.ON_SITE:
-            raise BusinessRuleError("Cette séance se tient sur place.")
-        attendance.record_arrival(
-            participant=self.participant, person=self.person, remote=remote, user=self.user
+        remote = clean_self_check_in(self.request, meeting, rate_limit_key=rate_limit_key)
+        attendance.check_in(
+            participant=self.get_convocation().member_to_check_in,
+            attendee=self.person,
+            remote=remote,
+            user=self.user,
         )
 
     action_handlers = {

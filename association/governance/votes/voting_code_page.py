@@ -10,6 +10,7 @@ from django.urls import path, reverse
 from django.utils.cache import add_never_cache_headers
 from django.utils.functional import cached_property
 
+from association.governance.meetings.services.participants import get_attendee_presences
 from association.governance.models import Participant
 from association.governance.votes.espace import get_participants_represented_now
 from association.governance.votes.receipts_page import ReceiptsPage
@@ -51,14 +52,10 @@ class VotingCodePage(VotingPage):
 
     @cached_property
     def casters(self) -> list[Participant]:
-        """Return the participant that the code belongs to, provided that it is checked in."""
+        """Return the participant of the code if it is checked in, and the other members of its attendee."""
         if not self.code:
             return []
-        return list(
-            Participant.objects.with_presence()
-            .filter(pk=self.code.participant_id, is_present=True)
-            .order_by()
-        )
+        return [presence.participant for presence in get_attendee_presences(self.code.participant_id)]
 
     def post(self, request, *args, **kwargs):
         if "code" not in request.POST:

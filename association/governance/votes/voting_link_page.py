@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from association.governance.meetings.services.meeting_emails import ConvocationLink
+from association.governance.meetings.services.participants import can_represent
 from association.governance.models import Participant, Presence
 from association.governance.votes.voting_pages import VotingPage, cached_until_write
 from cms.links.views import PersonalLinkMixin
@@ -35,14 +36,16 @@ class VotingLink(ConvocationLink):
 
 
 def get_attendee_ids(meeting_id: int) -> dict[int, int | None]:
-    """Map the ID of each participant who is present to that of the person who attends for it."""
-    presences = Presence.objects.filter(participant__meeting=meeting_id, left_at=None).order_by()
+    """Map the ID of each participant who is present to that of the person on file who attends for it."""
+    presences = Presence.objects.filter(
+        participant__meeting=meeting_id, left_at=None, delegate_name=""
+    ).order_by()
     # A presence that names nobody is that of the holder.
     return dict(presences.values_list("participant", Coalesce("person", "participant__person")))
 
 
 class VotingLinkPage(PersonalLinkMixin, VotingPage):
-    """The voting page for the recipient of a convocation, while they attend for its participant."""
+    """The voting page for the recipient of a convocation, while they attend for a participant."""
 
     template_name = "association/governance/votes/voting.html"
     link_class = VotingLink
@@ -51,11 +54,16 @@ class VotingLinkPage(PersonalLinkMixin, VotingPage):
 
     @cached_property
     def casters(self) -> list[Participant]:
-        """Return the participant of the link, unless nobody or somebody else is attending for it."""
+        """Return the participants for which the recipient of the link is attending."""
         meeting_id = self.participant.meeting_id
         attendees = cached_until_write(f"attendees {meeting_id}", partial(get_attendee_ids, meeting_id))
-        is_attending = attendees.get(self.participant.pk) == self.personal_link.person.pk
-        return [self.participant] if is_attending else []
+        person = self.personal_link.person
+        attended_ids = {pk for pk, person_id in attendees.items() if person_id == person.pk}
+        casters = [self.participant] if self.participant.pk in attended_ids else []
+        if other_ids := attended_ids - {self.participant.pk}:
+            others = VotingLink.get_queryset().filter(pk__in=other_ids)
+            casters += [other for other in others if can_represent(other, person)]
+        return casters
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

@@ -305,7 +305,7 @@ def test_representative_of_two_members_is_told_of_a_cancellation_once(draft_meet
     Representative.objects.update(person=Representative.objects.earliest("pk").person)
     convocation.convene(meeting=meeting)
     convocation.cancel(meeting=meeting, reason="Grève des trains")
-    assert (len(sent("convocation")), len(sent("cancelled"))) == (2, 1)
+    assert (len(sent("convocation")), len(sent("cancelled"))) == (1, 1)
 
 
 def test_secretary_records_answer_given_by_phone(meeting_of_four, secretary_client):

@@ -136,10 +136,10 @@ def test_a_body_without_rules_is_offered_its_first_version(secretary_client, ass
     assert [rule.regime for rule in draft.decision_rules.all()] == ["ordinary"]
 
 
-def test_proposed_rules_are_set_by_twelve_questions_and_keep_an_unusual_share(secretary_client, assembly):
+def test_proposed_rules_are_set_by_a_few_questions_and_keep_an_unusual_share(secretary_client, assembly):
     rules = assembly.rule_sets.get()
     rules.decision_rules.filter(regime="dissolution").update(quorum_numerator=3, quorum_denominator=7)
-    assert secretary_client.get(at("modifier", rules)).text.count("bo-usual") == 12
+    assert secretary_client.get(at("modifier", rules)).text.count("bo-usual") == 13
     data = draft_form_data(secretary_client, rules, **{"ordinary-quorum": "la moitié plus un"})
     page = get_html(secretary_client.post(at("modifier", rules), data, follow=True))
     assert "la moitié plus un" in page and "3/7" in page and "Comparez-les" not in page

@@ -72,14 +72,14 @@ def test_room_code_checks_member_in_and_voids_their_proxy(client, meeting):
     assert "Je suis dans la salle" in get_html(client.get(path))
 
 
-def test_giving_ending_or_declining_a_proxy_by_link_sends_no_warning(client, meeting):
+def test_giving_ending_or_declining_a_proxy_by_link_sends_only_a_receipt(client, meeting):
     path = get_convocation_link(meeting, "Hôpitaux 1")
     participant = get_participant(meeting, "Hôpitaux 1")
     client.post(path, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
     client.post(path, {"kind": "present"})
     proxy = proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 3"), holder=participant, via="staff")
     client.post(path, {"operation": "decline", "proxy": proxy.pk})
-    assert not warnings_to(participant.person)
+    assert warnings_to(participant.person) == ["Un pouvoir est donné"]
 
 
 def test_only_staff_can_change_proxy_after_change_limit(client, meeting, monkeypatch):

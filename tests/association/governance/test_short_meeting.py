@@ -7,7 +7,13 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from association.governance.meetings.minutes_document import build_minutes
-from association.governance.meetings.services import agendas, attendance, convocation, opening_and_closing
+from association.governance.meetings.services import (
+    agendas,
+    attendance,
+    convocation,
+    opening_and_closing,
+    proxies,
+)
 from association.governance.models import Ballot, Body, Meeting, Presence, Resolution, RuleSet, Seat
 from association.governance.votes.rules.tallies import AGAINST
 from tests import factories
@@ -188,3 +194,10 @@ def test_minutes_of_meeting_entered_afterwards_give_no_time_of_data_entry(meetin
     text = " ".join(block.text for block in build_minutes(meeting).blocks)
     assert "Le quorum est atteint" in text
     assert not [words for words in ("pas atteint", "à partir de", "est levée") if words in text]
+
+
+def test_everybody_present_leaves_a_proxy_as_it_is(meeting, load):
+    giver = meeting.participants.get(person__last_name="Roux")
+    proxies.give_proxy(giver=giver, holder=meeting.participants.get(person__last_name="Petit"), via="staff")
+    page = get_page_text(load()("everybody"))
+    assert "(3 sur 4)" in page and "pouvoir à" in page and "Tous présents" not in page

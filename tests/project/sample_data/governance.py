@@ -8,6 +8,7 @@ from association.governance.bodies.services.proposed_bodies import create_defaul
 from association.governance.bodies.services.statutes import draft_rules
 from association.governance.meetings.models.participants import Participant, Proxy
 from association.governance.meetings.services.approvals import ApprovalLink
+from association.governance.meetings.services.delegates import DelegateLink
 from association.governance.meetings.services.document_bundles import build_document_bundles
 from association.governance.meetings.services.meeting_emails import ConvocationLink, MinutesLink
 from association.governance.models import (
@@ -42,6 +43,7 @@ def populate(canary):
     for state in State:
         create_meeting(board, state)
     create_assembly()
+    create_delegate()
     for state, subject in ((State.DRAFT, "agenda"), (State.DRAFTED, "minutes")):
         get_meeting(state).approvals.create(
             subject=subject, person=get_convened_participant().person, requested_at=factories.now()
@@ -153,6 +155,18 @@ def create_assembly():
     assembly_meeting.participants.create(organisation=Membership.objects.active().first().organisation)
 
 
+def create_delegate():
+    """Create a convened general assembly to which a member sends a delegate."""
+    meeting = create_meeting(Body.objects.get(kind=Body.Kind.ASSEMBLY), State.DRAFT)
+    Meeting.objects.filter(pk=meeting.pk).update(state=State.CONVENED, convened_at=factories.now())
+    member = meeting.participants.create(
+        organisation=Membership.objects.active().first().organisation, invited_at=factories.now()
+    )
+    member.answers.create(
+        kind="delegate", via="staff", delegate_name="Sacha Délégué", delegate_email="delegue@exemple.invalid"
+    )
+
+
 def create_votes(meeting):
     """Create the votes of an open meeting: a resolution being counted and an election with a result."""
     item = meeting.items.create(title="Budget", kind="decision", audience="everyone")
@@ -207,6 +221,15 @@ def get_convocation_token():
     return ConvocationLink(participant, participant.person).token
 
 
+def get_delegate_token():
+    return DelegateLink(DelegateLink.get_queryset().get()).token
+
+
+def get_delegate_document():
+    meeting = DelegateLink.get_queryset().get().participant.meeting
+    return meeting.items.get(audience="body").documents.get()
+
+
 def get_approval_token(state=State.DRAFT):
     return ApprovalLink(get_meeting(state).approvals.get()).token
 
@@ -235,6 +258,8 @@ def get_held_mandate():
 #: Maps (URL prefix, parameter) to a value, for tests/project/sample_urls.py.
 URL_PARAMETERS = {
     ("/seances/", "token"): get_convocation_token,
+    ("/seances/delegue/", "token"): get_delegate_token,
+    ("/seances/delegue/", "pk"): lambda: get_delegate_document().pk,
     ("/seances/presidence/", "token"): get_approval_token,
     ("/seances/presidence/", "pk"): lambda: get_document(State.DRAFT).pk,
     ("/seances/presidence/<str:token>/proces-verbal/", "token"): lambda: get_approval_token(State.DRAFTED),

@@ -39,7 +39,7 @@ SHARES = [
         (1, 2, True), (3, 5), (2, 3), (2, 3, True), (3, 4), (3, 4, True), (4, 5), (9, 10), (1, 1),
     )
 ]  # fmt: skip
-#: The twelve fields that usual statutes need, by HTML name. The others are shown on request.
+#: The fields that usual statutes need, by HTML name. The others are shown on request.
 USUAL_FIELDS = {
     "notice_days",
     "ordinary-quorum",
@@ -51,6 +51,7 @@ USUAL_FIELDS = {
     "extraordinary-majority",
     "proxy_cap",
     "proxies_same_college",
+    "allows_delegates",
     "casting_vote",
     "remote",
 }
@@ -74,7 +75,9 @@ DECISION_RULES = [
     ),
     (["majority", "majority_base"], "majority_article"),
 ]
-PROXY_RULES = [(["proxy_cap", "proxies_same_college", "blank_proxies"], "proxies_article")]
+PROXY_RULES = [
+    (["proxy_cap", "proxies_same_college", "blank_proxies", "allows_delegates"], "proxies_article")
+]
 VOTING_RULES = [
     (["voices"], "weights_article"),
     (["types"], ""),
@@ -241,6 +244,8 @@ class DraftRuleSetForm(RuleForm):
         self.initial["remote"] = RemoteParticipation.from_rules(
             attendance=instance.remote_attendance, voting=instance.remote_voting
         ).value
+        if not instance.body.is_assembly:
+            del self.fields["allows_delegates"]
         self.colleges = [college for college in colleges if college.in_use]
         for college in self.colleges:
             self.fields[f"voices_{college.pk}"] = forms.IntegerField(

@@ -26,6 +26,7 @@ CLAUSE_LABELS = {
     "majority": "Majorité",
     "proxies": "Pouvoirs",
     "blank": "Pouvoirs en blanc",
+    "delegates": "Délégués",
     "voices": "Nombre de voix",
     "casting": "Partage des voix",
     "secret": "Scrutin secret",
@@ -113,7 +114,7 @@ def build_chapters(statutes: Statutes) -> list[StatutesChapter]:
             (_describe_notice(rules), _describe_callers(rules), _describe_patient_slot(statutes)),
         ),
         *(_build_decision_chapter(rule) for rule in statutes.decisions),
-        StatutesChapter("proxies", "Pouvoirs", _describe_proxies(rules)),
+        StatutesChapter("proxies", "Pouvoirs", _describe_proxies(rules) + _describe_delegates(statutes)),
         StatutesChapter(
             "voting",
             "Vote",
@@ -254,6 +255,16 @@ def _describe_proxies(rules: RuleSet) -> tuple[Clause, ...]:
         ),
         Clause("blank", blank, article),
     )
+
+
+def _describe_delegates(statutes: Statutes) -> tuple[Clause, ...]:
+    if not statutes.is_assembly:
+        return ()
+    if statutes.rules.allows_delegates:
+        text = "Un membre peut envoyer un délégué de son choix, nommé pour une seule séance."
+    else:
+        text = "Seuls le représentant d’un membre et ses suppléants peuvent siéger pour lui."
+    return (Clause("delegates", text, statutes.rules.proxies_article),)
 
 
 def _describe_vote_weights(statutes: Statutes) -> Clause:

@@ -13,6 +13,7 @@ from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.models import Answer, Participant
 
 Kind = Answer.Kind
+DELEGATE_FIELDS = ("delegate_name", "delegate_function", "delegate_email")
 BLANK_PROXY_LABEL = "En blanc : attribué au membre présent qui en détient le moins"
 
 
@@ -32,6 +33,9 @@ class RecordAnswerForm(ConvocationAnswerForm):
         self.fields["deputy"].initial = deputies[0].pk if len(deputies) == 1 else None
         if Kind.DEPUTY not in choices:
             del self.fields["deputy"]
+        if Kind.DELEGATE not in choices:
+            for name in DELEGATE_FIELDS:
+                del self.fields[name]
         if proxy := choices.get(Kind.PROXY):
             holder_choices: list[tuple[int | str, str]] = [("", "Choisir un membre")]
             for group in proxy.holder_groups:
@@ -55,7 +59,7 @@ class RecordConvocationAnswerView(MeetingActionView):
     consequences = [
         "La réponse est horodatée et indiquée comme saisie par le secrétariat. Seule la dernière réponse "
         "est prise en compte.",
-        "Le suppléant ou le mandataire est prévenu par e-mail.",
+        "Le suppléant, le délégué ou le mandataire est prévenu par e-mail.",
     ]
 
     @cached_property
@@ -73,6 +77,7 @@ class RecordConvocationAnswerView(MeetingActionView):
         initial = {"kind": last.kind, "holder": None}
         if proxy:
             initial["holder"] = proxy.holder_id or BLANK_PROXY_VALUE
+        initial |= {name: getattr(last, name) for name in DELEGATE_FIELDS}
         if last.deputy_id:
             initial["deputy"] = last.deputy_id
         return initial

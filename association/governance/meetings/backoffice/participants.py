@@ -32,6 +32,7 @@ ANSWER_TOTAL_LABELS = {
     "present": "Présence confirmée",
     "remote": "À distance",
     "deputy": "Suppléés",
+    "delegate": "Délégué annoncé",
     "proxy": "Pouvoir donné",
     "absent": "Excusés",
     "": "Sans réponse",
@@ -126,8 +127,8 @@ class ParticipantSections:
         if not line.answer:
             return ""
         label = answer.get_kind_display()
-        if answer.deputy:
-            return f"{label} : {answer.deputy}"
+        if substitute := answer.deputy or answer.delegate:
+            return f"{label} : {substitute}"
         if proxy and line.answer == Answer.Kind.PROXY:
             if proxy.holder_id:
                 return f"{label} {elide('à', self.named[proxy.holder_id])}"
@@ -163,7 +164,7 @@ class ParticipantSections:
                     [
                         _format_datetime(answer.answered_at),
                         self.named[answer.participant_id],
-                        f"{answer.get_kind_display()}{f' ({answer.deputy})' if answer.deputy else ''}",
+                        _format_answer(answer),
                         _format_source(answer, answer.answered_by),
                     ]
                     for answer in self.answers
@@ -201,6 +202,11 @@ class ParticipantSections:
         return TableSection(
             "Pouvoirs", ["Donné par", "Donné à", "Date", "Origine", "Statut"], rows, tab="Participants"
         )
+
+
+def _format_answer(answer: Answer) -> str:
+    substitute = answer.deputy or answer.delegate_name
+    return f"{answer.get_kind_display()} ({substitute})" if substitute else answer.get_kind_display()
 
 
 def _format_total(lines: list[Participant]) -> str:

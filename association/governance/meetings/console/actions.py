@@ -10,7 +10,11 @@ from django.views.generic import View
 
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.console.pages import ConsoleMixin, ConsoleView, get_search_context
-from association.governance.meetings.console.participants import ParticipantLine, search_participants
+from association.governance.meetings.console.participants import (
+    ParticipantLine,
+    get_line_of_single_attendee,
+    search_participants,
+)
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import (
     attendance,
@@ -21,7 +25,7 @@ from association.governance.meetings.services import (
     quorum,
 )
 from association.governance.meetings.services.meeting_state import is_action_allowed
-from association.governance.models import AgendaItem, Meeting
+from association.governance.models import AgendaItem, Answer, Delegate, Meeting, Participant
 from association.people.models import Person
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide, format_count, format_list, french_time
@@ -40,6 +44,10 @@ class ConsoleActionView(ConsoleMixin, View):
     clears_side_panel = False
     #: The id of the participant who was just checked in, for the undo button.
     undoable = None
+    #: Whether to offer to name a delegate instead of the person who was just checked in.
+    offers_delegate = False
+    #: Whether to offer a voting code to the delegate who was just checked in, and who has no link.
+    offers_code = False
     #: Whether to ask who chairs, because the meeting is about to open or its chair has left.
     needs_chair = False
     #: The search context to choose from, when the typed text did not lead to a check-in.
@@ -72,6 +80,8 @@ class ConsoleActionView(ConsoleMixin, View):
             "message": message,
             "level": level,
             "undoable": self.undoable,
+            "offers_delegate": self.offers_delegate,
+            "offers_code": self.offers_code,
             "needs_chair": self.needs_chair,
             "error": "",
             "changes_desk": done or self.search_results is not None,
@@ -148,8 +158,14 @@ class RecordPresenceView(ConsoleActionView):
         matches = search_participants(self.roll, query)
         if len(matches) == 1:
             (line, named_person) = matches[0]
-            if line.presence or named_person or line.is_attendee_known:
-                return self.arrive(line, named_person or line.expected_attendee)
+            if line.presence or named_person:
+                return self.arrive(line, named_person)
+            # The representative said that they would not come, so this is probably somebody else.
+            is_doubtful = line.can_send_delegate and line.participant.answer == Answer.Kind.ABSENT
+            if line.is_attendee_known and not is_doubtful:
+                return self.arrive(line, line.expected_attendee)
+        elif single := get_line_of_single_attendee(matches):
+            return self.arrive(*single)
         return self.choose()
 
     def choose(self) -> str:
@@ -157,15 +173,20 @@ class RecordPresenceView(ConsoleActionView):
         self.search_results = get_search_context(self.roll, self.request.POST)
         return ""
 
-    def arrive(self, line: ParticipantLine, person: Person | None) -> str:
+    def arrive(self, line: ParticipantLine, person: Person | Delegate | None) -> str:
         if line.presence:
             since = french_time(line.presence.arrived_at)
             return f"{line.title} est déjà dans la salle depuis {since}."
         user = self.request.user
         is_remote = self.is_remote
-        attendance.record_arrival(participant=line.participant, person=person, remote=is_remote, user=user)
+        presences = attendance.check_in(
+            participant=line.participant, attendee=person, remote=is_remote, user=user
+        )
         self.undoable = line.pk
-        message = f"{line.title} : arrivée enregistrée"
+        self.offers_delegate = line.can_send_delegate and not isinstance(person, Delegate)
+        self.offers_code = isinstance(person, Delegate) and not person.email and line.participant.has_vote
+        members = [presence.participant for presence in presences]
+        message = f"{self.format_titles(members)} : arrivée enregistrée"
         if is_remote:
             message += ", à distance"
         message += f", {person} siège." if person and str(person) != line.title else "."
@@ -177,26 +198,32 @@ class RecordPresenceView(ConsoleActionView):
     def leave(self, line: ParticipantLine) -> str:
         """Record a departure, and report the proxies that stop counting and whether the chair left."""
         chair = officers.get_current_chair(self.meeting)
-        if not attendance.record_departure(participant=line.participant, user=self.request.user):
+        members = attendance.check_out(participant=line.participant, user=self.request.user)
+        if not members:
             return f"{line.title} n’est pas dans la salle."
-        message = f"{line.title} : départ enregistré."
+        message = f"{self.format_titles(members)} : départ enregistré."
         giver_names = [
-            proxy.giver.title for proxy in self.roll.proxies if proxy.counted and proxy.holder is line
+            proxy.giver.title
+            for proxy in self.roll.proxies
+            if proxy.counted and proxy.holder.participant in members
         ]
         if giver_names:
             number = format_count(len(giver_names), "pouvoir")
             verb_suffix = "nt" if len(giver_names) > 1 else ""
             message += f" {number} ne compte{verb_suffix} plus : {format_list(giver_names)}."
             message += " L’onglet « Pouvoirs » permet de changer de mandataire."
-        if chair and chair.presence.participant_id == line.pk:
+        if chair and chair.presence.participant in members:
             self.needs_chair = True
             message += f" {chair} présidait : indiquez qui préside désormais."
         return message
 
     def undo(self, line: ParticipantLine) -> str:
-        if attendance.undo_arrival(participant=line.participant, user=self.request.user):
-            return f"{line.title} : arrivée annulée."
+        if members := attendance.undo_check_in(participant=line.participant, user=self.request.user):
+            return f"{self.format_titles(members)} : arrivée annulée."
         return f"{line.title} n’est pas dans la salle."
+
+    def format_titles(self, members: list[Participant]) -> str:
+        return format_list([self.get_line(str(member.pk)).title for member in members])
 
 
 class RunMeetingView(ConsoleActionView):

@@ -1,4 +1,4 @@
-"""The form views of the console: paper proxies and closing the meeting.
+"""The form views of the console: delegates, paper proxies and closing the meeting.
 
 Each form opens in the desk, the panel next to the live state. Without JavaScript, it is a page of its own.
 """
@@ -18,9 +18,9 @@ from association.governance.bodies.rules.articles import format_article
 from association.governance.meetings.console.actions import ConsoleActionView
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.console.pages import BaseConsolePageView
-from association.governance.meetings.services import opening_and_closing, proxies
+from association.governance.meetings.services import attendance, opening_and_closing, proxies
 from association.governance.meetings.services.meeting_state import is_left_open
-from association.governance.models import Answer, ItemKind, Participant
+from association.governance.models import Answer, Delegate, ItemKind, Participant
 from cms.core.cleaners import normalize_text
 from cms.core.date_input import normalize_time_input
 from cms.core.errors import BusinessRuleError, check_length
@@ -77,6 +77,52 @@ class ConsoleFormView(ConsoleActionView, BaseConsolePageView):
             return super().respond_with_page(message, level)
         self.error = message
         return TemplateResponse(self.request, self.get_template_names(), self.get_context_data())
+
+
+class NameDelegateView(ConsoleFormView):
+    """The form that checks in somebody who is not on file, or corrects the name of who sits for a member."""
+
+    page_title = "Quelqu’un d’autre vient"
+    form_template = "association/governance/meetings/backoffice/console/delegate.html"
+    not_found_message = "Cherchez d’abord le membre que cette personne représente."
+
+    @cached_property
+    def subject(self) -> Participant | None:
+        participants = self.meeting.participants.with_names()
+        return participants.filter(pk=parse_pk(self.request.GET.get("membre")), is_guest=False).first()
+
+    def get_context_data(self, **kwargs):
+        presence = self.subject.presences.filter(left_at=None).first()
+        data = self.request.POST
+        return super().get_context_data(**kwargs) | {
+            "member": self.subject,
+            "presence": presence,
+            "name": data.get("nom", presence.delegate_name if presence else ""),
+            "function": data.get("fonction", presence.delegate_function if presence else ""),
+            "distance": self.is_remote,
+        }
+
+    def perform(self) -> str:
+        data = self.request.POST
+        user = self.request.user
+        delegate = Delegate(data.get("nom", ""), data.get("fonction", ""))
+        if "corriger" in data:
+            attendance.correct_attendee(participant=self.subject, delegate=delegate, user=user)
+            return f"{self.subject} : le nom est corrigé, {delegate} siège."
+        had_proxy = self.subject.given_proxies.filter(ended_at=None).exists()
+        presence, *_ = attendance.check_in(
+            participant=self.subject, attendee=delegate, remote=self.is_remote, user=user
+        )
+        if not (presence.delegate and presence.delegate.is_named(delegate.name)):
+            raise BusinessRuleError(
+                f"{self.subject} est déjà dans la salle : {presence.attendee_name} siège."
+            )
+        self.undoable = self.subject.pk
+        message = f"{self.subject} : arrivée enregistrée, {presence.delegate} siège."
+        if had_proxy:
+            message += " Son pouvoir ne compte plus."
+        self.offers_code = self.subject.has_vote
+        return message
 
 
 class RecordProxyView(ConsoleFormView):

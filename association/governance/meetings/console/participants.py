@@ -6,12 +6,13 @@ from dataclasses import dataclass, field
 
 from association.governance.meetings.rules.proxies import GivenProxy, UncountedReason, partition_proxies
 from association.governance.meetings.rules.quorum import ATTENDING_ANSWERS
+from association.governance.meetings.services.delegates import get_delegate_answers
 from association.governance.meetings.services.participants import (
     HolderAndDeputies,
     get_representatives_by_participant,
 )
 from association.governance.meetings.services.quorum import AttendanceSnapshot, get_attendance_snapshot
-from association.governance.models import EX_OFFICIO, GUESTS, Answer, Meeting, Participant, Presence
+from association.governance.models import EX_OFFICIO, GUESTS, Answer, Delegate, Meeting, Participant, Presence
 from association.people.models import Person
 from association.records.names import normalize_for_search
 
@@ -53,6 +54,7 @@ class ParticipantLine:
         past_presences: Its presences that have ended.
         proxy: The proxy that it has given.
         held_proxy_count: The number of proxies that it holds and that count.
+        delegate: The delegate that its answer announces.
     """
 
     participant: Participant
@@ -61,6 +63,7 @@ class ParticipantLine:
     past_presences: list[Presence] = field(default_factory=list)
     proxy: ProxyStatus | None = None
     held_proxy_count: int = 0
+    delegate: Delegate | None = None
 
     @property
     def pk(self) -> int:
@@ -110,8 +113,13 @@ class ParticipantLine:
         return self.will_attend and self.presence is None and not self.past_presences
 
     @property
-    def expected_attendee(self) -> Person | None:
-        """Return the default attendee: the announced deputy, or else the holder, or else the first deputy."""
+    def expected_attendee(self) -> Person | Delegate | None:
+        """Return the default attendee: the announced delegate, or else the person expected."""
+        return self.delegate or self.expected_person
+
+    @property
+    def expected_person(self) -> Person | None:
+        """Return the announced deputy, or else the holder, or else the first deputy."""
         announced = next(
             (
                 deputy
@@ -125,7 +133,13 @@ class ParticipantLine:
     @property
     def is_attendee_known(self) -> bool:
         """Return whether it is known who attends for the member."""
-        return len(self.representatives.everybody) < 2 or self.is_awaited
+        if self.is_awaited:
+            return True
+        return len(self.representatives.everybody) < 2 and self.delegate is None
+
+    @property
+    def can_send_delegate(self) -> bool:
+        return not self.participant.is_guest and self.participant.meeting.rule_set.takes_delegates
 
     @property
     def possible_attendees(self) -> list[tuple[Person, str]]:
@@ -133,13 +147,17 @@ class ParticipantLine:
         people = [(deputy, "suppléant") for deputy in self.representatives.deputies]
         if holder := self.representatives.holder:
             people.insert(0, (holder, "invité" if self.participant.is_guest else "titulaire"))
-        return sorted(people, key=lambda pair: pair[0] != self.expected_attendee)
+        return sorted(people, key=lambda pair: pair[0] != self.expected_person)
 
     @property
     def search_text(self) -> str:
         """Return the normalised text that searches are matched against."""
         organisation = self.participant.organisation
         texts = [person.search_text for person in self.representatives.everybody]
+        if self.delegate:
+            texts.append(normalize_for_search(self.delegate.name))
+        if self.presence:
+            texts.append(normalize_for_search(self.presence.delegate_name))
         return " ".join(
             [normalize_for_search(self.title), organisation.search_text if organisation else "", *texts]
         )
@@ -169,6 +187,9 @@ def load_participants(meeting: Meeting) -> ParticipantList:
             line.past_presences.append(presence)
         elif line:
             line.presence = presence
+    for answer in get_delegate_answers(meeting) if meeting.rule_set.takes_delegates else ():
+        if line := lines.get(answer.participant_id):
+            line.delegate = answer.delegate
     snapshot = get_attendance_snapshot(meeting)
     proxies = _attach_proxies(meeting, lines, snapshot)
     return ParticipantList(list(lines.values()), proxies, snapshot)
@@ -199,11 +220,13 @@ def _attach_proxies(
     return statuses
 
 
-def search_participants(roll: ParticipantList, query: str) -> list[tuple[ParticipantLine, Person | None]]:
+def search_participants(
+    roll: ParticipantList, query: str
+) -> list[tuple[ParticipantLine, Person | Delegate | None]]:
     """Search participants by word prefix, ignoring accents. A unique match on a full name is returned alone.
 
     Returns:
-        Pairs of (line, the person that the query names, or None).
+        Pairs of (line, the person or delegate that the query names, or None).
     """
     words = normalize_for_search(query).split()
     if not words:
@@ -216,14 +239,34 @@ def search_participants(roll: ParticipantList, query: str) -> list[tuple[Partici
     ]
 
 
-def _get_matching_person(line: ParticipantLine, words: list[str]) -> Person | None:
+def _get_matching_person(line: ParticipantLine, words: list[str]) -> Person | Delegate | None:
     organisation = line.participant.organisation
     if organisation and _matches_prefixes(words, organisation.search_text):
         return None
-    people = [
+    people: list[Person | Delegate] = [
         person for person in line.representatives.everybody if _matches_prefixes(words, person.search_text)
     ]
+    if line.delegate and _matches_prefixes(words, normalize_for_search(line.delegate.name)):
+        people.append(line.delegate)
     return people[0] if len(people) == 1 else None
+
+
+def get_line_of_single_attendee(
+    matches: list[tuple[ParticipantLine, Person | Delegate | None]],
+) -> tuple[ParticipantLine, Person | Delegate] | None:
+    """Return a member that expects the attendee, if a search names the same one for several members."""
+    attendees = {attendee for _, attendee in matches}
+    if len(attendees) != 1:
+        return None
+    attendee = attendees.pop()
+    if attendee is None:
+        return None
+    is_delegate = isinstance(attendee, Delegate)
+    if is_delegate and len({line.participant.person_id for line, _ in matches}) > 1:
+        return None
+    expecting = [line for line, _ in matches if line.expected_attendee == attendee and not line.proxy]
+    expecting.sort(key=lambda line: line.presence is not None)
+    return (expecting[0], attendee) if expecting else None
 
 
 def _matches_prefixes(words: list[str], text: str) -> bool:

@@ -16,7 +16,7 @@ from association.governance.meetings.console.short_meeting_form import (
 )
 from association.governance.meetings.services import attendance, minutes, officers, opening_and_closing
 from association.governance.meetings.services.meeting_state import is_left_open, lock_meeting
-from association.governance.models import Meeting, Presence, Resolution
+from association.governance.models import Delegate, Meeting, Presence, Resolution
 from association.governance.votes.services import resolutions
 from association.governance.votes.services.show_of_hands import record_show_of_hands
 from cms.core.errors import BusinessRuleError
@@ -77,7 +77,7 @@ class ShortMeetingView(BaseConsolePageView):
                 " ".join(form.non_field_errors()) or "Corrigez les champs signalés ci-dessous."
             )
         for row in form.attendance:
-            self.save_attendance(row, is_forced=action == "everybody")
+            self.save_attendance(row, is_forced=action == "everybody" and not row.line.proxy)
         self.save_officers(opens=action == "open")
         self.save_notes()
         texts = {
@@ -121,14 +121,20 @@ class ShortMeetingView(BaseConsolePageView):
             person = people.get(form.get_value(row.attendee), person)
         is_remote = form.get_value(row.remote) if row.remote else self.meeting.mode == Meeting.Mode.REMOTE
         if presence := line.presence:
-            is_same = (presence.person, presence.remote) == (person, is_remote)
+            if presence.delegate and not form.is_changed(row.attendee):
+                person = presence.delegate
+            is_same = (presence.person or presence.delegate, presence.remote) == (person, is_remote)
             if is_present and (is_same or not form.is_changed(row.attendee, row.remote)):
                 return
             if line.pk in attendance.get_undoable_arrivals(self.meeting):
                 attendance.undo_arrival(participant=line.participant, user=user)
             else:
                 attendance.record_departure(participant=line.participant, user=user)
-        if is_present:
+        if is_present and isinstance(person, Delegate):
+            attendance.record_arrival(
+                participant=line.participant, delegate=person, remote=is_remote, user=user
+            )
+        elif is_present:
             attendance.record_arrival(
                 participant=line.participant, person=person, remote=is_remote, user=user
             )

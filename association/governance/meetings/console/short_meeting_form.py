@@ -35,6 +35,11 @@ class AttendanceRow:
     meeting: Meeting
 
     @property
+    def is_left_to_tick(self) -> bool:
+        """Whether « Tous présents » would check the participant in. It leaves a proxy as it is."""
+        return not (self.line.presence or self.line.proxy)
+
+    @property
     def can_give_proxy(self) -> bool:
         is_absent_voter = not self.line.presence and self.line.participant.has_vote
         return is_absent_voter and self.meeting.rule_set.proxy_cap > 0
@@ -95,6 +100,10 @@ class ShortMeetingForm(forms.Form):
         )
         self.items = [self._add_item(item) for item in live_meeting.items]
 
+    @property
+    def has_rows_to_tick(self) -> bool:
+        return any(row.is_left_to_tick for row in self.attendance)
+
     def _add(self, name: str, field_class: type[forms.Field], **options) -> forms.BoundField:
         self.fields[name] = field_class(required=False, **options)
         return self[name]
@@ -104,13 +113,13 @@ class ShortMeetingForm(forms.Form):
         attendee = None
         remote = None
         present = self._add(f"present_{line.pk}", forms.BooleanField, initial=presence is not None)
-        if len(line.possible_attendees) > 1:
+        if len(line.possible_attendees) > 1 and not line.delegate:
             attendee = self._add(
                 f"attendee_{line.pk}",
                 forms.ChoiceField,
                 label=line.title,
                 choices=[(person.pk, f"{person}, {role}") for person, role in line.possible_attendees],
-                initial=presence.person_id if presence else line.expected_attendee.pk,
+                initial=presence.person_id if presence else line.expected_person.pk,
             )
         if self.meeting.mode == Meeting.Mode.MIXED:
             is_remote = presence.remote if presence else line.participant.answer == Answer.Kind.REMOTE
@@ -121,7 +130,7 @@ class ShortMeetingForm(forms.Form):
         """Add the chair and the secretary. They are chosen by participant, who may not be checked in yet."""
         names = {}
         for line in lines:
-            attendee = line.presence.person if line.presence else None
+            attendee = (line.presence.person or line.presence.delegate) if line.presence else None
             names[line.pk] = str(attendee or line.title)
         participant_ids = {line.presence.pk: line.pk for line in lines if line.presence}
         is_running = live_meeting.is_running

@@ -29,6 +29,7 @@ CONSOLE_ROUTES = {
     "search": ("recherche/", pages.ParticipantSearchView),
     "presence": ("presences/", actions.RecordPresenceView),
     "action": ("actes/", actions.RunMeetingView),
+    "delegate": ("delegue/", forms.NameDelegateView),
     "proxy": ("pouvoir/", forms.RecordProxyView),
     "officers": ("presidence/", officers.MeetingOfficersView),
     "note": ("note/", note_autosave.AutosaveNoteView),

@@ -9,7 +9,8 @@ class EmailBatch(models.Model):
     """A batch of e-mails of one kind about a meeting, with its progress.
 
     Attributes:
-        recipients: A list of [participant id, person id], emptied once all the e-mails are queued.
+        recipients: A list of [participant id, person id, ids of their other participants…], emptied once all
+            the e-mails are queued.
     """
 
     meeting = models.ForeignKey(Meeting, models.CASCADE, related_name="email_batches", verbose_name="séance")

@@ -8,6 +8,7 @@ from django.db import transaction
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import proxies
+from association.governance.meetings.services.delegates import clean_delegate, notify_delegates
 from association.governance.meetings.services.meeting_emails import (
     get_rate_limit_start,
     notify_deputy,
@@ -15,8 +16,9 @@ from association.governance.meetings.services.meeting_emails import (
 )
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.meetings.services.participants import get_holders_and_deputies
+from association.governance.meetings.services.vote_warnings import notify_vote_activity
 from association.governance.meetings.services.withdrawn_invitations import withdraw_invitations
-from association.governance.models import Answer, Meeting, Participant, Proxy
+from association.governance.models import Answer, Delegate, Meeting, Participant, Proxy
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -34,6 +36,7 @@ def record_answer(
     participant: Participant,
     kind: str,
     deputy: Person | None = None,
+    delegate: Delegate | None = None,
     holder: Participant | None = None,
     instruction: str | None = None,
     via: str,
@@ -43,11 +46,12 @@ def record_answer(
     """Record a participant's answer. Repeating the latest answer returns it without adding a row.
 
     Any answer other than PROXY revokes the proxy given; ABSENT also declines the proxies received. The people
-    affected get an e-mail: the deputy, the holder, those they replace, and the givers.
+    affected get an e-mail: the deputy or delegate, the holder, those they replace, and the givers.
 
     Args:
         kind: An Answer.Kind.
         deputy: For DEPUTY, the person who attends instead of the holder.
+        delegate: For DELEGATE, who attends for this meeting only.
         holder: For PROXY, the participant who receives it. None gives a blank proxy.
         instruction: For PROXY, how the holder should vote.
         via: An Answer.Via.
@@ -60,6 +64,7 @@ def record_answer(
     meeting = lock_meeting(participant.meeting, MeetingAction.ANSWER)
     participant = meeting.participants.with_names().get(pk=participant.pk)
     _check_answer(meeting, participant, kind, deputy)
+    delegate = clean_delegate(participant, delegate) if kind == Kind.DELEGATE else None
     active_proxy = participant.given_proxies.filter(ended_at=None).first()
     revokes_proxy = active_proxy is not None and kind != Kind.PROXY
     # Each channel has its own count, so that abuse of a forwarded link does not block « Mon espace ».
@@ -75,21 +80,37 @@ def record_answer(
     elif active_proxy:
         proxies.end_proxy_locked(meeting, participant, Proxy.EndReason.REVOKED, user, by)
     deputy_id = deputy.pk if deputy else None
-    if last and last.kind == kind and last.deputy_id == deputy_id and proxy == active_proxy:
+    content = (kind, deputy_id, delegate)
+    if last and (last.kind, last.deputy_id, last.delegate) == content and proxy == active_proxy:
         return last
     if kind == Kind.ABSENT:
         proxies.decline_proxies_locked(meeting, participant.held_proxies.all(), user)
-    answer = Answer.objects.create(
-        participant=participant, kind=kind, deputy=deputy, via=via, answered_by=user
-    )
+    answer = Answer(participant=participant, kind=kind, deputy=deputy, via=via, answered_by=user)
+    if delegate:
+        answer.delegate_name = delegate.name
+        answer.delegate_function = delegate.function
+        answer.delegate_email = delegate.email
+    answer.save()
     log_meeting_action(
         meeting, "governance.answer", user, data={"participant": participant.pk, "answer": answer.pk}
     )
-    if deputy:
-        notify_deputy(answer, "deputy_expected", deputy)
-    if last and last.kind == Kind.DEPUTY and last.deputy != deputy:
-        notify_deputy(answer, "deputy_released", last.deputy)
+    _notify_of_substitutes(meeting, answer, last, by)
     return answer
+
+
+def _notify_of_substitutes(meeting: Meeting, answer: Answer, last: Answer | None, by: Person | None) -> None:
+    """E-mail the deputy or delegate that an answer announces, and the one that it releases."""
+    if answer.deputy:
+        notify_deputy(answer, "deputy_expected", answer.deputy)
+    if last and last.kind == Kind.DEPUTY and last.deputy != answer.deputy:
+        notify_deputy(answer, "deputy_released", last.deputy)
+    if delegate := answer.delegate:
+        notify_delegates(meeting, [answer], "expected")
+        notify_vote_activity(
+            answer.participant, by, f"delegate{answer.pk}", is_receipt=True, delegate=delegate
+        )
+    if last and last.delegate_email != answer.delegate_email:
+        notify_delegates(meeting, [last], "released")
 
 
 @transaction.atomic
@@ -125,7 +146,9 @@ def withdraw_deputy(
 
 def get_allowed_answers(meeting: Meeting) -> list[Answer.Kind]:
     """Return the kinds of answer that the mode (on site, remote) and the rules of a meeting allow."""
-    excluded = {Kind.VOTED, Kind.DELEGATE}
+    excluded = {Kind.VOTED}
+    if not meeting.rule_set.takes_delegates:
+        excluded.add(Kind.DELEGATE)
     if meeting.mode == Meeting.Mode.ON_SITE or not meeting.rule_set.remote_attendance:
         excluded.add(Kind.REMOTE)
     if meeting.mode == Meeting.Mode.REMOTE:

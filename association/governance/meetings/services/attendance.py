@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import datetime, timedelta
+from hashlib import sha256
 from typing import TYPE_CHECKING, TypedDict
 
 from django.db import transaction
@@ -11,14 +12,26 @@ from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import officers, proxies
+from association.governance.meetings.services.delegates import clean_delegate, get_delegate_answers
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.meetings.services.participants import (
     can_represent,
     check_seat_unchanged,
     check_single_seat,
+    get_attendee_presences,
+    get_other_members,
 )
 from association.governance.meetings.services.vote_warnings import notify_vote_activity
-from association.governance.models import Elector, Meeting, Officer, Participant, Presence, Proxy
+from association.governance.models import (
+    Answer,
+    Delegate,
+    Elector,
+    Meeting,
+    Officer,
+    Participant,
+    Presence,
+    Proxy,
+)
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide
 
@@ -27,10 +40,72 @@ if TYPE_CHECKING:
 
     from association.people.models import Person, User
 
+#: The arrivals of one attendee that are this close were recorded by the same check-in.
+SAME_CHECK_IN_WINDOW = timedelta(seconds=5)
+
+
+@transaction.atomic
+def check_in(
+    *,
+    participant: Participant,
+    attendee: Person | Delegate | None,
+    remote: bool = False,
+    user: User | None = None,
+) -> list[Presence]:
+    """Check somebody in for a participant, and for the other members that expect them.
+
+    A member that gave a proxy, announced somebody else or is already present is left as it is.
+
+    Returns:
+        The presences, that of `participant` first.
+
+    Raises:
+        BusinessRuleError: As for `record_arrival()`.
+    """
+    meeting = lock_meeting(participant.meeting, MeetingAction.CHECK_IN)
+    if current := participant.presences.filter(left_at=None).first():
+        return [current]
+    if not isinstance(attendee, Delegate):
+        presence = record_arrival(participant=participant, person=attendee, remote=remote, user=user)
+        others = _get_members_expecting(participant, presence.person) if presence.person else []
+        arrivals = [
+            record_arrival(participant=other, person=presence.person, remote=remote, user=user)
+            for other in _keep_unrepresented(meeting, others)
+        ]
+        return [presence, *arrivals]
+    presence = record_arrival(participant=participant, delegate=attendee, remote=remote, user=user)
+    answers = get_delegate_answers(meeting).filter(participant__person=participant.person_id or 0)
+    others = [answer.participant for answer in answers if attendee.is_named(answer.delegate_name)]
+    arrivals = [
+        record_arrival(participant=other, delegate=attendee, remote=remote, user=user)
+        for other in _keep_unrepresented(meeting, others)
+    ]
+    return [presence, *arrivals]
+
+
+def _get_members_expecting(participant: Participant, person: Person) -> list[Participant]:
+    others = get_other_members(participant, person)
+    return [
+        other
+        for other in others
+        if other.answer not in (Answer.Kind.DEPUTY, Answer.Kind.DELEGATE) or other.answer_deputy == person.pk
+    ]
+
+
+def _keep_unrepresented(meeting: Meeting, members: list[Participant]) -> list[Participant]:
+    """Keep the members for which nobody is present or holds a proxy."""
+    rows = meeting.participants.filter(pk__in=[member.pk for member in members])
+    return list(rows.with_presence().with_proxy().filter(is_present=False, has_given_proxy=False))
+
 
 @transaction.atomic
 def record_arrival(
-    *, participant: Participant, person: Person | None = None, remote: bool = False, user: User | None = None
+    *,
+    participant: Participant,
+    person: Person | None = None,
+    delegate: Delegate | None = None,
+    remote: bool = False,
+    user: User | None = None,
 ) -> Presence:
     """Check a participant in and return its Presence, or the existing one if it is already checked in.
 
@@ -38,11 +113,12 @@ def record_arrival(
 
     Args:
         person: Who attends for the participant. Defaults to the holder.
+        delegate: Who attends instead of a person on file.
 
     Raises:
         BusinessRuleError: It is too early (MAX_EARLY_OPENING), the meeting is over or cancelled, the person
             may not represent this member or already counts for another seat, or the statutes do not allow
-            remote attendance.
+            remote attendance or delegates.
     """
     meeting = lock_meeting(participant.meeting, MeetingAction.CHECK_IN)
     now = timezone.now()
@@ -54,20 +130,99 @@ def record_arrival(
     if remote and not meeting.rule_set.remote_attendance:
         raise BusinessRuleError("Les statuts n’autorisent pas la participation à distance.")
     check_seat_unchanged(participant)
-    person = person or participant.person
+    person = None if delegate else person or participant.person
     if person is not None and not can_represent(participant, person):
         raise BusinessRuleError(f"{person} ne peut pas siéger {elide('pour', participant)}.")
     check_single_seat(participant, person)
-    presence = Presence.objects.create(
+    presence = Presence(
         participant=participant, person=person, remote=remote, arrived_at=now, recorded_by=user
     )
+    if delegate:
+        _name_delegate(presence, delegate)
+    presence.save()
     proxies.end_proxy_locked(meeting, participant, Proxy.EndReason.GIVER_CAME, user, person)
     log_meeting_action(
         meeting, "governance.arrive", user, data={"presence": presence.pk, "participant": participant.pk}
     )
     if person:
         notify_vote_activity(participant, person, f"sits{person.pk}", sits=person.formal_name)
+    if delegate:
+        _notify_of_unannounced_delegate(presence)
     return presence
+
+
+@transaction.atomic
+def correct_attendee(*, participant: Participant, delegate: Delegate, user: User | None = None) -> None:
+    """Correct a delegate's name, or name the delegate who came when somebody on file was checked in.
+
+    The time of arrival is kept.
+
+    Raises:
+        BusinessRuleError: Nobody is present for the member, the statutes allow no delegate, or the person on
+            file has voted or is an officer of the meeting.
+    """
+    meeting = lock_meeting(participant.meeting, MeetingAction.CHECK_IN)
+    current = _get_current_presences(meeting).filter(participant=participant).first()
+    if current is None:
+        raise BusinessRuleError(f"{participant} n’est pas dans la salle.")
+    if current.person and (current.has_voted or current.roles.exists()):
+        raise BusinessRuleError(
+            f"{current.person} a pris part à la séance : enregistrez son départ, puis l’arrivée de la "
+            "personne qui prend sa place."
+        )
+    presences = get_attendee_presences(participant) if current.delegate else [current]
+    for presence in presences:
+        _name_delegate(presence, delegate)
+        presence.save(update_fields=["person", "delegate_name", "delegate_function"])
+        presence.roles.update(name=presence.delegate_name)
+        data = {"presence": presence.pk, "participant": presence.participant_id}
+        log_meeting_action(meeting, "governance.correct_attendee", user, data=data)
+        _notify_of_unannounced_delegate(presence)
+
+
+def _name_delegate(presence: Presence, delegate: Delegate) -> None:
+    delegate = clean_delegate(presence.participant, delegate)
+    presence.person = None
+    presence.delegate_name = delegate.name
+    presence.delegate_function = delegate.function
+
+
+def _notify_of_unannounced_delegate(presence: Presence) -> None:
+    participant = presence.participant
+    answer = participant.answers.announcing_delegate().first()
+    if answer and answer.delegate and answer.delegate.is_named(presence.delegate_name):
+        return
+    name_hash = sha256(presence.delegate_name.encode()).hexdigest()[:8]
+    notify_vote_activity(participant, None, f"sits{name_hash}", sits=str(presence.delegate))
+
+
+@transaction.atomic
+def check_out(*, participant: Participant, user: User | None = None) -> list[Participant]:
+    """Check out whoever attends for a participant, and return all the members that they attended for."""
+    lock_meeting(participant.meeting, MeetingAction.CHECK_IN)
+    members = [presence.participant for presence in get_attendee_presences(participant)]
+    for member in members:
+        record_departure(participant=member, user=user)
+    return members
+
+
+@transaction.atomic
+def undo_check_in(*, participant: Participant, user: User | None = None) -> list[Participant]:
+    """Undo an arrival and those recorded with it for the same attendee, and return their members.
+
+    Raises:
+        BusinessRuleError: As for `undo_arrival()`.
+    """
+    lock_meeting(participant.meeting, MeetingAction.CHECK_IN)
+    presences = get_attendee_presences(participant)
+    members = [
+        presence.participant
+        for presence in presences
+        if abs(presence.arrived_at - presences[0].arrived_at) < SAME_CHECK_IN_WINDOW
+    ]
+    for member in members:
+        undo_arrival(participant=member, user=user)
+    return members
 
 
 @transaction.atomic

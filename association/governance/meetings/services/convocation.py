@@ -19,6 +19,7 @@ from association.governance.meetings.rules.meetings import (
     get_convener_error,
     is_short_notice,
 )
+from association.governance.meetings.services.delegates import get_delegate_answers, notify_delegates
 from association.governance.meetings.services.document_bundles import build_document_bundles
 from association.governance.meetings.services.email_batches import send_convocations, send_emails
 from association.governance.meetings.services.meeting_emails import (
@@ -297,6 +298,7 @@ def cancel(*, meeting: Meeting, reason: str, user: User | None = None) -> Notifi
     if not convened:
         return NotificationResult(meeting)
     Proxy.objects.filter(giver__meeting=meeting).update(instruction="")
+    notify_delegates(meeting, get_delegate_answers(meeting), "cancelled")
     return send_emails(meeting, "cancelled", everybody, occasion="once")
 
 

@@ -17,6 +17,7 @@ from association.governance.meetings.services.meeting_emails import (
     get_meeting_recipients,
     load_participant_and_person,
     make_email_sender,
+    merge_recipients,
 )
 from association.governance.models import EmailBatch, Meeting, Participant
 from association.meetings.emails import NotificationResult
@@ -24,7 +25,7 @@ from cms.ops.jobs.recovery import resumable
 
 #: Up to this many e-mails are queued during the request, which takes about a second.
 MAX_INLINE_EMAILS = 20
-#: These e-mails are the same for each seat or member that a person stands for, so one is enough.
+#: These e-mails are the same for each seat that a person stands for, so one is enough.
 KINDS_WITHOUT_LINK = ("cancelled", "consultation_result")
 #: A batch that has made no progress for this long is assumed to have lost its worker.
 STALLED_AFTER = timedelta(minutes=2)
@@ -35,12 +36,15 @@ def send_emails(
 ) -> NotificationResult:
     """Queue an e-mail of one kind, such as "convocation", for each recipient who has an address.
 
+    Somebody who represents several members gets one e-mail for all of them.
+
     Args:
         occasion: Part of the deduplication key: the same kind and occasion reach a recipient only once.
         **context: Extra template variables, which must be JSON-serialisable.
     """
     # The former holder of a seat that awaits an update of the roll is no longer to be told anything.
     to = [row for row in to if row.person or not (row.participant.seat_id and row.participant.person_id)]
+    to = merge_recipients(to)
     if kind in KINDS_WITHOUT_LINK:
         to = list({row.person or row.participant: row for row in to}.values())
     reachable = [recipient for recipient in to if recipient.email]
@@ -54,7 +58,11 @@ def send_emails(
         for recipient in reachable:
             write(recipient)
         return result
-    keys = [[recipient.participant.pk, recipient.person.pk] for recipient in reachable if recipient.person]
+    keys = [
+        [recipient.participant.pk, recipient.person.pk, *(other.pk for other in recipient.others)]
+        for recipient in reachable
+        if recipient.person
+    ]
     batch = EmailBatch.objects.create(
         meeting=meeting, kind=kind, occasion=str(occasion), context=context, recipients=keys, total=len(keys)
     )
@@ -83,8 +91,12 @@ def process_email_batch(key: int) -> None:
         return
     write = make_email_sender(batch.meeting, batch.kind, occasion=batch.occasion, **batch.context)
     for position, keys in enumerate(batch.recipients[batch.queued_count :], start=batch.queued_count + 1):
-        if pair := load_participant_and_person(keys[0], keys[1], batch.kind):
-            write(Recipient(*pair))
+        participant_id, person_id, *other_ids = keys
+        pairs = [
+            load_participant_and_person(pk, person_id, batch.kind) for pk in (participant_id, *other_ids)
+        ]
+        for recipient in merge_recipients(Recipient(*pair) for pair in pairs if pair):
+            write(recipient)
         EmailBatch.objects.filter(pk=key).update(queued_count=position, last_progress_at=timezone.now())
     EmailBatch.objects.filter(pk=key).update(recipients=[])
 

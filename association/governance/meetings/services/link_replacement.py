@@ -8,6 +8,11 @@ from django.db import transaction
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import meeting_emails
+from association.governance.meetings.services.delegates import (
+    DelegateLink,
+    get_delegate_answers,
+    notify_delegates,
+)
 from association.governance.meetings.services.meeting_state import (
     check_action_allowed,
     lock_meeting,
@@ -32,7 +37,7 @@ def check_has_links(meeting: Meeting) -> None:
 def replace_links(*, meeting: Meeting, participant: Participant, user: User | None = None) -> Meeting:
     """Revoke the meeting links of a participant's representatives, and e-mail them new ones.
 
-    They get a new link for every member they receive e-mails for. What was done with the old links is not
+    Its delegate gets a new link too. What was done with the old links is not
     undone. Once the minutes are sent, the links to the minutes are the ones replaced.
 
     Raises:
@@ -54,7 +59,12 @@ def replace_links(*, meeting: Meeting, participant: Participant, user: User | No
     data = {"participant": participant.pk, "people": [person.pk for person in people]}
     entry = log_meeting_action(meeting, "governance.replace_links", user, data=data)
     write_to = meeting_emails.make_email_sender(meeting, kind, occasion=entry.pk)
-    for recipient in recipients:
-        if recipient.person in people and recipient.email and recipient.participant.invited_at:
+    convened = [recipient for recipient in recipients if recipient.participant.invited_at]
+    for recipient in meeting_emails.merge_recipients(convened):
+        if recipient.person in people and recipient.email:
             write_to(recipient)
+    if not meeting.minutes_sent_at:
+        for answer in get_delegate_answers(meeting).filter(participant=participant):
+            DelegateLink.revoke(answer)
+            notify_delegates(meeting, [answer], "expected", occasion=entry.pk)
     return meeting

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
-from typing import cast
+from typing import Any, Self, cast
 
 from django.db.models import QuerySet, prefetch_related_objects
 
@@ -22,6 +22,7 @@ from association.organisations.models import Organisation
 from association.people.models import Person
 from association.people.organisation_links import send_copies
 from cms.core import merged_records
+from cms.core.french import format_list
 from cms.links.tokens import RevocableLink
 from cms.mail.calendar import ParticipationStatus
 from cms.mail.invitations import Invitation
@@ -48,6 +49,12 @@ class Recipient:
 
     participant: Participant
     person: Person | None
+    #: The other members for which the person gets the same e-mail. See `merge_recipients()`.
+    others: tuple[Participant, ...] = ()
+
+    @property
+    def participants(self) -> list[Participant]:
+        return [self.participant, *self.others]
 
     @property
     def email(self) -> str | None:
@@ -60,6 +67,19 @@ class Recipient:
         if participant.seat_id or participant.is_guest:
             return None
         return participant.organisation
+
+
+def merge_recipients(recipients: Iterable[Recipient]) -> list[Recipient]:
+    """Return one recipient for each person who represents several members, a voting member first."""
+    groups: dict[object, list[Recipient]] = {}
+    for recipient in recipients:
+        is_mergeable = recipient.person is not None and recipient.represented_member is not None
+        groups.setdefault(recipient.person if is_mergeable else object(), []).append(recipient)
+    merged = []
+    for group in groups.values():
+        first, *others = sorted(group, key=lambda recipient: not recipient.participant.has_vote)
+        merged.append(replace(first, others=tuple(other.participant for other in others)))
+    return merged
 
 
 def get_meeting_recipients(meeting: Meeting, lines: Iterable[Participant] | None = None) -> list[Recipient]:
@@ -100,7 +120,41 @@ def get_expected_recipients(meeting: Meeting) -> list[Recipient]:
     return [*get_meeting_recipients(meeting), *get_expected_deputies(meeting)]
 
 
-class ConvocationLink(RevocableLink[Participant]):
+class RepresentativeLink(RevocableLink[Participant]):
+    """The base of the links sent to a representative, who may get one link for several members.
+
+    Such a link lasts while they represent any of these members.
+    """
+
+    #: The IDs of the other participants that the link is sent for.
+    other_ids: tuple[int, ...] = ()
+
+    def get_data(self) -> object:
+        return list(self.other_ids) or None
+
+    def get_allowed_recipients(self) -> list[Person]:
+        participants = [self.target, *self._get_other_targets()]
+        return [person for participant in participants for person in get_representatives(participant)]
+
+    def get_revocation_target_id(self) -> int:
+        return self.target.meeting_id
+
+    @classmethod
+    def load_payload(cls, payload: list[Any]) -> Self | None:
+        link = super().load_payload(payload)
+        if link is None or not link.data:
+            return link
+        for participant in (link.target, *link._get_other_targets()):
+            if can_represent(participant, cast(Person, link.person)):
+                link.target = participant
+                return link
+        return None
+
+    def _get_other_targets(self) -> list[Participant]:
+        return list(self.get_queryset().filter(pk__in=self.data or ()))
+
+
+class ConvocationLink(RepresentativeLink):
     """The personal link of a participant's representative, valid until the meeting's last day.
 
     It is revoked for a whole meeting: `ConvocationLink.revoke(meeting, people)`.
@@ -114,17 +168,11 @@ class ConvocationLink(RevocableLink[Participant]):
         participants = Participant.objects.with_names().exclude(invited_at=None)
         return participants.select_related("meeting__body", "meeting__rule_set")
 
-    def get_allowed_recipients(self) -> QuerySet[Person]:
-        return get_representatives(self.target)
-
-    def get_revocation_target_id(self) -> int:
-        return self.target.meeting_id
-
     def is_valid(self) -> bool:
         return not is_over(self.target.meeting)
 
 
-class MinutesLink(RevocableLink[Participant]):
+class MinutesLink(RepresentativeLink):
     """The personal link with which a member's representative downloads the minutes of a meeting."""
 
     purpose = "governance.minutes"
@@ -134,12 +182,6 @@ class MinutesLink(RevocableLink[Participant]):
     @classmethod
     def get_queryset(cls) -> QuerySet[Participant]:
         return ConvocationLink.get_queryset().filter(is_guest=False)
-
-    def get_allowed_recipients(self) -> QuerySet[Person]:
-        return get_representatives(self.target)
-
-    def get_revocation_target_id(self) -> int:
-        return self.target.meeting_id
 
 
 def load_participant_and_person(
@@ -178,29 +220,37 @@ def make_email_sender(
     def write_to(recipient: Recipient) -> None:
         person = cast(Person, recipient.person)
         link = link_class(recipient.participant, person)
+        link.other_ids = tuple(other.pk for other in recipient.others)
+        participant_ids = "+".join(str(participant.pk) for participant in recipient.participants)
         is_tracked = kind in (*KINDS_WITH_PDF, "new_link", "consultation")
         personal = {"person": person, "participant": recipient.participant}
+        several_members = (
+            format_list([str(member) for member in recipient.participants]) if recipient.others else ""
+        )
         message = queue_email(
             kind=f"governance.{kind}",
             to=cast(str, recipient.email),
             template=template,
-            context=common | personal | {"link": link.url},
+            context=common | personal | {"link": link.url, "several_members": several_members},
             recipient=person,
             related_record=recipient.participant if is_tracked else None,
             attachments=attachments,
             invitation=make_invitation(recipient) if make_invitation else None,
-            key=f"{get_message_key_prefix(meeting)}{kind}:{recipient.participant.pk}:{person.pk}:{occasion}",
+            key=f"{get_message_key_prefix(meeting)}{kind}:{participant_ids}:{person.pk}:{occasion}",
         )
-        if kind in COPIED_KINDS and recipient.represented_member:
+        if kind not in COPIED_KINDS or not recipient.represented_member:
+            return
+        for member in recipient.participants:
+            # The link of the minutes only opens their PDF. The other one votes.
+            copied_link = MinutesLink(member, person).url if kind == "minutes" else ""
             send_copies(
                 message,
-                organisation=recipient.represented_member,
+                organisation=cast(Organisation, member.organisation),
                 template=template,
-                # The link of the minutes only opens their PDF. The other one votes.
-                context=common | personal | {"link": link.url if kind == "minutes" else ""},
+                context=common | personal | {"participant": member, "link": copied_link},
                 addressee=person.formal_name,
                 attachments=attachments,
-                key=f"governance.{kind}:{recipient.participant.pk}:{occasion}",
+                key=f"governance.{kind}:{member.pk}:{occasion}",
             )
 
     return write_to

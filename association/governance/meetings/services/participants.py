@@ -280,5 +280,24 @@ def get_representatives(participant: Participant) -> QuerySet[Person]:
     return Person.objects.filter(pk__in=rows.values("person"))
 
 
+def get_other_members(participant: Participant, person: Person) -> list[Participant]:
+    """Return the other members for which a person is asked to come to the same assembly, `with_answer()`."""
+    if participant.seat_id or participant.is_guest:
+        return []
+    others = participant.meeting.participants.convening(person).filter(is_guest=False)
+    return list(others.exclude(pk=participant.pk).with_names())
+
+
+def get_attendee_presences(participant: Participant | int) -> list[Presence]:
+    """Return the current presence of a participant, then those of its attendee for other members."""
+    presences = Presence.objects.filter(left_at=None).select_related("participant")
+    own = presences.filter(participant=participant).first()
+    if own is None:
+        return []
+    others = presences.filter(participant__meeting=own.participant.meeting_id, person=own.person_id)
+    others = others.exclude(pk=own.pk)
+    return [own, *(other for other in others if other.attendee_key == own.attendee_key)]
+
+
 def can_represent(participant: Participant, person: Person) -> bool:
     return get_representatives(participant).filter(pk=person.pk).exists()

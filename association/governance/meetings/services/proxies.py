@@ -136,7 +136,7 @@ def give_proxy_locked(
         recorded_by=user,
     )
     log_meeting_action(meeting, "governance.give_proxy", user, data={"proxy": proxy.pk})
-    notify_vote_activity(giver, by, f"given{proxy.pk}", given=proxy)
+    notify_vote_activity(giver, by, f"given{proxy.pk}", is_receipt=True, given=proxy)
     _notify_holder(meeting, proxy, "proxy_received")
     return proxy
 

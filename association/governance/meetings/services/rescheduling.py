@@ -15,6 +15,7 @@ from association.governance.meetings.services.convocation import (
     get_location_problems,
     raise_blocking_problems,
 )
+from association.governance.meetings.services.delegates import get_delegate_answers, notify_delegates
 from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import (
     get_expected_deputies,
@@ -61,6 +62,7 @@ def move_meeting(
     if another_day:
         meeting.short_notice_reason = clean_short_notice_reason(meeting, short_notice_reason)
     deputies = get_expected_deputies(meeting)
+    delegate_answers = list(get_delegate_answers(meeting))
     must_answer_again = another_day or ("mode" in changes and meeting.mode != Meeting.Mode.MIXED)
     if must_answer_again:
         _reset_answers(meeting)
@@ -71,6 +73,9 @@ def move_meeting(
     log_meeting_action(meeting, "governance.move_meeting", user, changes=changes)
     if not news:
         return NotificationResult(meeting)
+    notify_delegates(
+        meeting, delegate_answers, "released" if must_answer_again else "moved", occasion=meeting.sequence
+    )
     context = {"changes": news, "again": must_answer_again}
     expected = get_expected_recipients(meeting)
     result = send_emails(meeting, "meeting_changed", expected, occasion=meeting.sequence, **context)

@@ -32,6 +32,7 @@ EMPTY_EVENT_CONTEXT = dict.fromkeys(
         "reworded",
         "ends",
         "sits",
+        "delegate",
         "withdraws_from",
         "changed_member",
         "renamed",
@@ -70,21 +71,25 @@ def notify_of_renamed_holders(meeting: Meeting) -> None:
             )
 
 
-def notify_vote_activity(participant: Participant, by: Person | None, occasion: str, **what: object) -> None:
+def notify_vote_activity(
+    participant: Participant, by: Person | None, occasion: str, *, is_receipt: bool = False, **what: object
+) -> None:
     """Notify the people convened for a participant that somebody else used or changed its vote.
 
     Args:
         by: The person who acted, or who was already notified; None for staff. Nothing is sent to their
             current address.
         occasion: Identifies the event, so that each address gets one e-mail about it.
+        is_receipt: Whether to write to the person who acted as well.
         what: One of these: the proxy that is `given`, is `reworded` or `ends`; the name of the person who
             `sits`; the agenda item that the participant `withdraws_from`; the participant whose right to vote
             changed (`changed_member`); the new name of a `renamed` proxy holder; the roll-call answer
             (`called`), as {resolution, member, answer, corrected}; the `receipt` of a written vote, as
-            {member, at, via, is_change, texts}.
+            {member, at, via, is_change, texts}; the `delegate` who is announced.
     """
     insider_ids = _get_insider_ids(participant) if what.keys() & CONFIDENTIAL_EVENTS else None
-    for email, person in _get_emails_to_notify(participant, but=by.pk if by else None).items():
+    skipped_id = by.pk if by and not is_receipt else None
+    for email, person in _get_emails_to_notify(participant, but=skipped_id).items():
         email_hash = hash_declarant_email(email)[:16]
         # After a record was taken back from somebody, a former address may be theirs, so it gets no names.
         is_former = email != _get_current_email(person)
@@ -100,7 +105,7 @@ def notify_vote_activity(participant: Participant, by: Person | None, occasion: 
             kind="governance.acted_for_you",
             to=email,
             template=template,
-            context=context | {"participant": participant, "by": by},
+            context=context | {"participant": participant, "by": by, "is_own_action": person == by},
             recipient=person,
             key=f"{key_prefix}acted_for_you:{participant.pk}:{email_hash}:{occasion}",
         )
@@ -147,18 +152,20 @@ def _get_convocation_emails(participant: Participant) -> defaultdict[int | None,
     """Map person IDs to the addresses they were convened at, for a participant and those merged into it."""
     prefix = get_message_key_prefix(participant.meeting)
     is_merged = bool(participant.organisation and merged_records.get_merged_pks(participant.organisation))
-    participant_part = "" if is_merged else f"{participant.pk}:"
-    key_filters = [Q(key__startswith=f"{prefix}{kind}:{participant_part}") for kind in KINDS_WITH_ANSWER_LINK]
+    key_filters = [Q(key__startswith=f"{prefix}{kind}:") for kind in KINDS_WITH_ANSWER_LINK]
     sent = get_meeting_messages(participant.meeting).filter(reduce(or_, key_filters))
+    if not is_merged:
+        sent = sent.filter(key__regex=f"[:+]{participant.pk}[:+]")
     existing_ids = (
         set(participant.meeting.participants.values_list("pk", flat=True)) if is_merged else {participant.pk}
     )
     emails = defaultdict(set)
     for key, person, address in sent.values_list("key", "recipient_id", "address"):
-        original_id = int(cast(str, key).removeprefix(prefix).split(":")[1])
-        current_id: int | None = original_id
-        if original_id not in existing_ids:
-            current_id = merged_records.get_successor_pk(Participant, original_id)
-        if current_id == participant.pk:
-            emails[person].add(address)
+        original_ids = cast(str, key).removeprefix(prefix).split(":")[1].split("+")
+        for original_id in map(int, original_ids):
+            current_id: int | None = original_id
+            if is_merged and original_id not in existing_ids:
+                current_id = merged_records.get_successor_pk(Participant, original_id)
+            if current_id == participant.pk:
+                emails[person].add(address)
     return emails

@@ -331,7 +331,8 @@ def get_live_electors(ballot: Ballot) -> QuerySet[Elector]:
 
 def _may_be_one_voter(ballot: Ballot, casters: Collection[int]) -> bool:
     """Return whether one person may have cast all these participants' votes, since one can hold two seats."""
-    seats = set(get_attendees_since_opening(ballot, casters))
+    presences = Presence.objects.filter(participant__in=casters).exclude(left_at__lt=ballot.opened_at)
+    seats = {(row.participant_id, row.attendee_key) for row in presences.select_related("participant")}
     seats_by_person = Counter(person for _, person in seats)
     return len(casters) == 1 or len(casters) in seats_by_person.values()
 

@@ -22,7 +22,7 @@
     table.header[*Membre*][*Représentant*][*Voix*][*Donne pouvoir à*][*Signature*],
     ..rows.map(row => (
       strong(row.title),
-      if row.deputy != "" [#row.deputy #text(size: 8.5pt, fill: soft)[(suppléant)]] else [#row.about],
+      if row.substitute != "" [#row.substitute #text(size: 8.5pt, fill: soft)[(#row.capacity)]] else [#row.about],
       [#row.voices],
       [#row.proxy],
       if row.barred != "" { text(size: 8pt, fill: soft)[Ne vote pas] } else [],

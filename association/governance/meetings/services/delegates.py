@@ -1,0 +1,97 @@
+"""Delegates: people whom a member names for one meeting, and who get no record and no other right."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Literal
+
+from django.db.models import QuerySet
+
+from association.governance.meetings.services.meeting_emails import (
+    get_meeting_email_context,
+    get_message_key_prefix,
+)
+from association.governance.meetings.services.meeting_state import is_over
+from association.governance.models import Answer, Delegate, Meeting, Participant
+from cms.core.cleaners import normalize_text
+from cms.core.errors import BusinessRuleError, check_length
+from cms.links.tokens import RevocableLink
+from cms.mail.services import queue_email
+
+MAX_NAME_LENGTH = 100
+
+
+class DelegateLink(RevocableLink[Answer]):
+    """The link with which an announced delegate reads, checks in and votes. A new answer ends it."""
+
+    purpose = "governance.delegate"
+    url_name = "governance_delegate"
+
+    @classmethod
+    def get_queryset(cls) -> QuerySet[Answer]:
+        answers = Answer.objects.announcing_delegate().exclude(delegate_email="")
+        return answers.select_related(
+            "participant__organisation", "participant__meeting__body", "participant__meeting__rule_set"
+        )
+
+    def get_recipient(self) -> str:
+        return self.target.delegate_email
+
+    def is_valid(self) -> bool:
+        meeting = self.target.participant.meeting
+        return meeting.rule_set.takes_delegates and not is_over(meeting)
+
+
+def clean_delegate(participant: Participant, delegate: Delegate | None) -> Delegate:
+    """Return the delegate of a member, with tidy spaces.
+
+    Raises:
+        BusinessRuleError: The statutes allow no delegate, the participant is a guest, or there is no name.
+    """
+    if participant.is_guest or not participant.meeting.rule_set.takes_delegates:
+        raise BusinessRuleError("Les règles de cette séance ne permettent pas d’envoyer un délégué.")
+    if delegate is None or not _clean_text(delegate.name):
+        raise BusinessRuleError("Indiquez le prénom et le nom de la personne qui vient.")
+    return Delegate(_clean_text(delegate.name), _clean_text(delegate.function), delegate.email.lower())
+
+
+def _clean_text(text: str) -> str:
+    return check_length(" ".join(normalize_text(text).split()), MAX_NAME_LENGTH)
+
+
+def get_delegate_answers(meeting: Meeting) -> QuerySet[Answer]:
+    """Return the current answers of a meeting that announce a delegate."""
+    return Answer.objects.announcing_delegate().filter(participant__meeting=meeting)
+
+
+def get_delegated_members(answer: Answer) -> list[Participant]:
+    """Return the member of an answer, then those for which its representative announced the same delegate."""
+    participant = answer.participant
+    others = get_delegate_answers(participant.meeting).exclude(pk=answer.pk)
+    others = others.filter(
+        participant__person=participant.person_id or 0,
+        delegate_name=answer.delegate_name,
+        delegate_email=answer.delegate_email,
+    )
+    return [participant, *(other.participant for other in others.select_related("participant__organisation"))]
+
+
+def notify_delegates(
+    meeting: Meeting,
+    answers: Iterable[Answer],
+    event: Literal["expected", "moved", "released", "cancelled"],
+    *,
+    occasion: str | int = "",
+) -> None:
+    """E-mail the delegates of some answers, if they have an address. Those still expected get their link."""
+    for answer in answers:
+        if not answer.delegate_email:
+            continue
+        link = DelegateLink(answer).url if event in ("expected", "moved") else ""
+        queue_email(
+            kind="governance.delegate",
+            to=answer.delegate_email,
+            template="association/governance/meetings/emails/delegate.html",
+            context=get_meeting_email_context(meeting) | {"answer": answer, "event": event, "link": link},
+            key=f"{get_message_key_prefix(meeting)}delegate:{answer.pk}:{event}:{occasion}",
+        )
