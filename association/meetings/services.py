@@ -11,6 +11,11 @@ from django.utils import timezone
 from association.meetings.models import BaseMeeting
 from cms.core.errors import BusinessRuleError, check_length
 
+NOBODY_TO_REMIND_MESSAGE = "Tout le monde a répondu : il n’y a personne à relancer."
+ALREADY_REMINDED_MESSAGE = (
+    "Une relance a déjà été envoyée aujourd’hui. Vous pourrez en envoyer une autre demain."
+)
+
 
 def validate_meeting(meeting: BaseMeeting, *, allow_past: bool = False) -> None:
     """Refuse a meeting that has no title, ends before it starts or, unless `allow_past`, has started."""
@@ -35,9 +40,9 @@ def get_location_errors(meeting: BaseMeeting) -> list[str]:
 def get_reminder_error(meeting: BaseMeeting, unanswered: Sized) -> str | None:
     """Return why no reminder can be sent now to the invitees who have not answered, or None."""
     if not unanswered:
-        return "Tout le monde a répondu : il n’y a personne à relancer."
+        return NOBODY_TO_REMIND_MESSAGE
     if meeting.reminded_on == timezone.localdate():
-        return "Une relance a déjà été envoyée aujourd’hui. Vous pourrez en envoyer une autre demain."
+        return ALREADY_REMINDED_MESSAGE
     return None
 
 

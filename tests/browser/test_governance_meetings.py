@@ -41,7 +41,7 @@ def test_meeting_screens_are_accessible(open_page_as_role, assert_accessible):
         (draft, "ordre-du-jour"),
         (draft, "convoquer"),
         (convened, "inspect"),
-        (held, "notes"),
+        (held, "proces-verbal"),
     ):
         page.goto(meeting_action_url(meeting, screen))
         for details in page.locator("details").all()[:2]:

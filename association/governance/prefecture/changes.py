@@ -65,9 +65,14 @@ def get_pending_changes() -> list[Change]:
         for change in {*_get_officer_changes(since), *_get_statutes_changes(since)}
         if since <= change.day <= today() and change.key not in declared
     )
-    if changes and NetworkSettings.objects.exclude(legal_form__iregex="association|1901|^$").exists():
+    if changes and not is_association():
         return []
     return changes
+
+
+def is_association() -> bool:
+    """Return whether the network is an association, as it is taken to be if its legal form is blank."""
+    return not NetworkSettings.objects.exclude(legal_form__iregex="association|1901|^$").exists()
 
 
 def _get_officer_changes(since: date) -> Iterator[Change]:

@@ -11,6 +11,7 @@ from association.governance.meetings.services import (
     convocation,
     opening_and_closing,
     proxies,
+    second_call,
 )
 from association.governance.models import Meeting
 from association.governance.votes.services.consultations import close_consultation
@@ -130,8 +131,12 @@ def test_main_button_is_the_next_step(secretary_client):
         return secretary_client.get(meeting.get_backoffice_url()).context["primary_action"]["label"]
 
     meeting = create_assembly(per_college=1)
+    assert get_main_label() == "Relancer"
+    meeting = start_meeting(meeting)
     assert get_main_label() == "Tenir la séance"
-    opening_and_closing.close_without_quorum(meeting=start_meeting(meeting))
+    opening_and_closing.close_without_quorum(meeting=meeting)
+    assert get_main_label() == "Convoquer une seconde fois"
+    second_call.plan_second_call(meeting=meeting, starts_at=meeting.starts_at + timedelta(days=40))
     assert get_main_label() == "Établir le procès-verbal"
     secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
     assert get_main_label() == "Faire signer le procès-verbal"

@@ -75,7 +75,7 @@ def held(**changes):
 
 def notes(client, meeting, **notes_by_title):
     """Return the POST data of the notes form, with these texts by item title."""
-    form = client.get(meeting_action_url(meeting, "notes")).context["form"]
+    form = client.get(meeting_action_url(meeting, "proces-verbal")).context["form"]
     data = {name: form[name].value() or "" for name in form.fields}
     for item in meeting.items.all():
         if item.title in notes_by_title:
@@ -102,7 +102,10 @@ def test_minutes_list_attendees_discussion_and_signatories(meeting, secretary_cl
     item = meeting.items.get(title="Rapport moral")
     data = notes(secretary_client, meeting, **{"Rapport moral": "Quarante-deux réunions en un an."})
     assert data["chair"] == "Alix de Hôpitaux 1"
-    secretary_client.post(meeting_action_url(meeting, "notes"), data | {"secretary": "Paul Petit"})
+    secretary_client.post(
+        meeting_action_url(meeting, "proces-verbal"), data | {"secretary": "Paul Petit", "later": "1"}
+    )
+    assert not reload_meeting(meeting).minutes
     item.refresh_from_db()
     assert item.notes == "Quarante-deux réunions en un an."
     secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
@@ -126,7 +129,7 @@ def test_word_minutes_match_pdf_and_use_built_in_styles(secretary_client):
 
     meeting = held()
     secretary_client.post(
-        meeting_action_url(meeting, "notes"),
+        meeting_action_url(meeting, "proces-verbal"),
         notes(secretary_client, meeting, **{"Rapport moral": "Adopté.\nMerci."}),
     )
     secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
@@ -189,7 +192,7 @@ def test_patient_associations_notes_cannot_be_emptied(meeting, secretary_client)
     item = meeting.items.get(kind="patients")
     emptied = notes(secretary_client, meeting) | {f"said_{item.pk}": ""}
     assert "indiquez qui a pris la parole" in get_html(
-        secretary_client.post(meeting_action_url(meeting, "notes"), emptied)
+        secretary_client.post(meeting_action_url(meeting, "proces-verbal"), emptied)
     )
     item.refresh_from_db()
     assert item.notes == "Personne n’a demandé la parole."
@@ -227,18 +230,18 @@ def test_secretary_previews_minutes_as_draft_until_they_are_issued(meeting, secr
 
 def test_concurrent_edits_do_not_silently_overwrite_each_other(meeting, secretary_client):
     item = meeting.items.get(title="Rapport moral")
-    data = read_form(secretary_client.get(meeting_action_url(meeting, "notes"))) | {
+    data = read_form(secretary_client.get(meeting_action_url(meeting, "proces-verbal"))) | {
         f"said_{item.pk}": "Mon texte"
     }
     opening_and_closing.save_item_notes(
         item=item, notes="Le sien", user=factories.UserFactory(first_name="Léa", last_name="Roux")
     )
-    page = secretary_client.post(meeting_action_url(meeting, "notes"), data)
+    page = secretary_client.post(meeting_action_url(meeting, "proces-verbal"), data)
     assert "Version enregistrée par Léa Roux" in get_html(page)
     assert "Le sien" in get_html(page) and "Mon texte" in get_html(page)
     item.refresh_from_db()
     assert item.notes == "Le sien"
-    secretary_client.post(meeting_action_url(meeting, "notes"), answer_conflicts(page, "submitted"))
+    secretary_client.post(meeting_action_url(meeting, "proces-verbal"), answer_conflicts(page, "submitted"))
     item.refresh_from_db()
     assert item.notes == "Mon texte"
 
@@ -247,7 +250,7 @@ def test_correcting_notes_regenerates_minutes_until_approval(meeting, secretary_
     secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
     assert "Adopté." not in read_minutes(secretary_client, meeting)
     secretary_client.post(
-        meeting_action_url(meeting, "notes"),
+        meeting_action_url(meeting, "proces-verbal"),
         notes(secretary_client, meeting, **{"Budget et cotisations": "Adopté."}),
     )
     assert "Adopté." in read_minutes(secretary_client, meeting)
@@ -260,7 +263,7 @@ def test_correcting_notes_regenerates_minutes_until_approval(meeting, secretary_
     assert "Procès-verbal approuvé le" in read_minutes(secretary_client, meeting)
     assert get_action_labels(secretary_client, meeting) == ["Envoyer le procès-verbal"]
     assert "plus modifiable" in get_html(
-        secretary_client.get(meeting_action_url(meeting, "notes"), follow=True)
+        secretary_client.get(meeting_action_url(meeting, "proces-verbal"), follow=True)
     )
     assert secretary_client.get(meeting_action_url(meeting, "minutes_in_word")).status_code == 404
 

@@ -29,7 +29,7 @@ def test_past_meeting_enters_the_register_with_its_signed_minutes(secretary_clie
     meeting = create_assembly(per_college=1, convened=False, in_days=-2)
     assert not meeting.items.exists()
     assert get_action_labels(secretary_client, meeting)[0] == "Joindre le procès-verbal signé"
-    url = meeting_action_url(meeting, "enregistrer")
+    url = meeting_action_url(meeting, "exemplaire-signe")
     data = {"on": f"{timezone.localdate():%d/%m/%Y}"}
     assert list(secretary_client.post(url, data).context["form"].errors) == ["signed"]
     for _ in range(2):

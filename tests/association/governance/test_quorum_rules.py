@@ -7,10 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.governance.bodies.rules.shares import RequiredFraction
-from association.governance.meetings.backoffice.detail import describe_quorum_record
 from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember
 from association.governance.meetings.rules.quorum import QuorumRule, compute_quorum, explain_quorum
-from association.governance.models import QuorumRecord
 from tests.association.governance import quorum_oracle
 
 QUARTER = QuorumRule(RequiredFraction(1, 4), article="article 12")
@@ -163,11 +161,3 @@ def test_written_consultation_is_explained_by_who_took_part():
     rule = QuorumRule(RequiredFraction(1, 4), is_consultation=True)
     result = compute_quorum([RollMember(1, "H")], {1}, [], rule=rule, proxies=TWO)
     assert "1 a pris part au vote" in explain_quorum(result, rule=rule, names=NAMES)
-
-
-def test_detail_page_names_the_college_that_falls_short():
-    colleges = [["Hôpitaux", 3, 1, 2, 8], ["Libéraux", 0, 1, 2, 4]]
-    count = QuorumRecord(regime="ordinary", reached=False, colleges=colleges, explanation="sur 12 membres")
-    assert describe_quorum_record(count, "d’après les réponses").endswith(
-        "quorum non atteint dans le collège « Libéraux ».\nSur 12 membres."
-    )

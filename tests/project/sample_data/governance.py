@@ -281,7 +281,6 @@ URL_PARAMETERS = {
     ("/admin/meeting/remplacer-un-lien/", "pk"): lambda: get_meeting(State.CONVENED).pk,
     ("/admin/meeting/reponse/", "pk"): lambda: get_meeting(State.CONVENED).pk,
     ("/admin/meeting/reponse/", "line"): lambda: get_convened_participant().pk,
-    ("/admin/meeting/notes/", "pk"): lambda: get_meeting(State.OPEN).pk,
     ("/admin/meeting/proces-verbal/", "pk"): lambda: get_meeting(State.CLOSED).pk,
     ("/admin/meeting/proces-verbal/<int:pk>/word/", "pk"): lambda: get_meeting(State.DRAFTED).pk,
     ("/admin/meeting/seconde/", "pk"): lambda: get_meeting(State.CLOSED).pk,

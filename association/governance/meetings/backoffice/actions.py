@@ -11,7 +11,7 @@ from wagtail.admin.widgets.button import Button
 
 from association.governance.meetings.backoffice import forms
 from association.governance.meetings.rules.meetings import MeetingAction
-from association.governance.meetings.services import agendas, convocation, past_meetings
+from association.governance.meetings.services import agendas, convocation
 from association.governance.meetings.services.meeting_emails import Recipient, get_expected_recipients
 from association.governance.meetings.services.meeting_state import check_action_allowed
 from association.governance.models import EX_OFFICIO, GUESTS, Body, Meeting
@@ -146,22 +146,6 @@ class EditMeetingView(MeetingActionView):
 
     def perform(self, data):
         return agendas.update_draft_meeting(meeting=self.object, user=self.request.user, **data)
-
-
-class RecordPastMeetingView(MeetingActionView):
-    slug = "enregistrer"
-    label = "Joindre le procès-verbal signé"
-    icon = "upload"
-    guard = staticmethod(past_meetings.check_can_record)
-    is_primary = True
-    form_class = forms.PastMeetingForm
-    service = staticmethod(past_meetings.record_past_meeting)
-    success_message = "la séance est inscrite au registre."
-    consequences = [
-        "La séance est inscrite au registre avec ce procès-verbal, qui fait foi des présences et des "
-        "décisions. Elle ne sera plus modifiable.",
-        "Les membres de l’instance pourront le lire dans Mon espace. Aucun e-mail n’est envoyé.",
-    ]
 
 
 class InviteGuestView(NotifyParticipantsView):

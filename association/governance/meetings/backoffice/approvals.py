@@ -8,10 +8,15 @@ from association.governance.meetings.backoffice.actions import (
     NotifyParticipantsView,
     State,
 )
-from association.governance.meetings.backoffice.forms import SignedMinutesForm, SignMinutesForm
+from association.governance.meetings.backoffice.forms import (
+    PastMeetingForm,
+    SignedMinutesForm,
+    SignMinutesForm,
+)
 from association.governance.meetings.minutes_document import build_minutes
 from association.governance.meetings.rules.meetings import MeetingAction
-from association.governance.meetings.services import approvals, minutes, minutes_distribution
+from association.governance.meetings.services import approvals, minutes, minutes_distribution, past_meetings
+from association.governance.meetings.services.meeting_state import check_action_allowed
 from association.governance.meetings.services.minutes_approval import get_minutes_left_by_vote
 from association.governance.models import Approval, Meeting
 from association.people.models import Person
@@ -20,10 +25,6 @@ from cms.core.errors import get_refusal
 from cms.core.french import add_article, elide, french_date
 
 Subject = Approval.Subject
-NEXT_STEPS_MESSAGE = (
-    "Faites signer le procès-verbal, en ligne ou sur papier : il entrera au registre une fois signé, et "
-    "approuvé par la séance suivante."
-)
 VOTED_MESSAGE = (
     "Un vote a approuvé ce procès-verbal : il entrera au registre dès qu’il sera signé. Pour l’y inscrire "
     "sans attendre, cliquez sur « Approuver le procès-verbal »."
@@ -38,8 +39,7 @@ def get_approval_notices(meeting: Meeting) -> list[Notice]:
     if meeting.state == State.DRAFTED and (refusal := get_refusal(approvals.check_signable_online, meeting)):
         return [Notice(refusal)]
     rows = meeting.approvals.filter(subject__in=subjects).select_related("person")
-    is_unsigned = meeting.state == State.DRAFTED and not (meeting.signed_hash or meeting.minutes_approved_on)
-    return list(map(_make_notice, rows)) or ([Notice(NEXT_STEPS_MESSAGE, "info")] if is_unsigned else [])
+    return list(map(_make_notice, rows))
 
 
 def get_vote_notices(meeting: Meeting) -> list[Notice]:
@@ -135,13 +135,12 @@ class SignAsSecretaryView(MeetingActionView):
 
 
 class AttachSignedMinutesView(MeetingActionView):
+    """The upload of minutes signed on paper. For a meeting that was never opened, it records the meeting."""
+
     slug = "exemplaire-signe"
-    label = "Joindre l’exemplaire signé sur papier"
+    label = "Joindre le procès-verbal signé"
     icon = "upload"
-    meeting_action = MeetingAction.APPROVE_MINUTES
-    form_class = SignedMinutesForm
-    service = staticmethod(minutes.attach_signed_minutes)
-    success_message = "l’exemplaire signé est enregistré."
+    success_message = "le procès-verbal signé est enregistré."
     consequences = [
         "Ce fichier devient le procès-verbal que lisent les membres. Il ne pourra plus être signé en ligne.",
         "Si un vote a déjà approuvé le procès-verbal, vérifiez que c’est le même texte : le premier "
@@ -149,6 +148,35 @@ class AttachSignedMinutesView(MeetingActionView):
         "Si un autre fichier est déjà signé, il est conservé et celui-ci devient une nouvelle version, à "
         "faire approuver. Les membres qui ont reçu le procès-verbal sont prévenus par e-mail.",
     ]
+
+    @classmethod
+    def guard(cls, meeting: Meeting) -> None:
+        if meeting.state in (State.DRAFT, State.CONVENED):
+            past_meetings.check_can_record(meeting)
+        else:
+            check_action_allowed(meeting, MeetingAction.APPROVE_MINUTES)
+
+    @property
+    def records_meeting(self) -> bool:
+        return self.object.state != State.DRAFTED
+
+    def get_form_class(self):
+        return PastMeetingForm if self.records_meeting else SignedMinutesForm
+
+    def get_consequences(self):
+        if not self.records_meeting:
+            return super().get_consequences()
+        return [
+            "La séance est inscrite au registre avec ce procès-verbal, qui fait foi des présences et des "
+            "décisions. Elle ne sera plus modifiable.",
+            "Les membres de l’instance pourront le lire dans Mon espace. Aucun e-mail n’est envoyé.",
+        ]
+
+    def perform(self, data):
+        if not self.records_meeting:
+            return minutes.attach_signed_minutes(meeting=self.object, user=self.request.user, **data)
+        self.success_message = "la séance est inscrite au registre."
+        return past_meetings.record_past_meeting(meeting=self.object, user=self.request.user, **data)
 
 
 class SendMinutesView(NotifyParticipantsView):

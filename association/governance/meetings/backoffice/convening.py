@@ -1,8 +1,11 @@
 """The actions that convene, remind or reschedule. Each page lists the recipients before sending anything."""
 
+from collections.abc import Iterable
 from datetime import timedelta
 
 from django.forms import BooleanField
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.html import conditional_escape
@@ -11,14 +14,40 @@ from wagtail.admin import messages
 
 from association.governance.meetings.backoffice import forms
 from association.governance.meetings.backoffice.actions import MeetingActionView, NotifyParticipantsView
-from association.governance.meetings.rules.meetings import MeetingAction, get_convocation_deadline
+from association.governance.meetings.rules.meetings import (
+    ConvocationProblem,
+    MeetingAction,
+    Remedy,
+    get_convocation_deadline,
+)
 from association.governance.meetings.services import convocation, rescheduling, roll_updates
 from association.governance.meetings.services.meeting_emails import get_meeting_recipients
 from association.governance.meetings.services.participants import get_roll_to_convene
+from association.governance.models import Meeting
 from association.meetings.backoffice import BaseRemindView, RecipientListView
+from association.meetings.models import BaseMeeting
 from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
+from association.membership.models import College
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
+from cms.backoffice.views.inspection import Notice
+from cms.core.errors import get_refusal
 from cms.core.french import french_date
+from cms.core.primary_keys import parse_pk
+
+
+def make_problem_notices(meeting: Meeting, problems: Iterable[ConvocationProblem]) -> list[Notice]:
+    """Return a notice for each problem of a convocation, with a link to where it is corrected."""
+    urls = {
+        Remedy.AGENDA: reverse("meeting:ordre-du-jour", args=[meeting.pk]),
+        Remedy.MEETING: reverse("meeting:modifier", args=[meeting.pk]),
+        Remedy.RULES: meeting.rule_set.get_backoffice_url(),
+        Remedy.MEMBERS: meeting.body.get_backoffice_url(),
+    }
+    notices = []
+    for problem in problems:
+        tone = "error" if problem.blocking else "warning"
+        notices.append(Notice(problem.text, tone, (problem.remedy.label, urls[problem.remedy])))
+    return notices
 
 
 class ParticipantListView(RecipientListView, NotifyParticipantsView):
@@ -33,6 +62,10 @@ class ParticipantListView(RecipientListView, NotifyParticipantsView):
     @property
     def is_blocked(self) -> bool:
         return any(remark.blocking for remark in self.remarks)
+
+    @property
+    def notices(self) -> list[Notice]:
+        return make_problem_notices(self.object, self.remarks)
 
     @property
     def can_send(self) -> bool:
@@ -206,12 +239,31 @@ class UpdateParticipantsView(ParticipantListView):
 
 
 class RemindParticipantsView(BaseRemindView, ParticipantListView):
+    """The reminder to those who have not answered. `?college=` limits it to one college."""
+
     meeting_action = MeetingAction.REMIND
     service = staticmethod(convocation.send_meeting_reminders)
 
     @cached_property
+    def college(self) -> College | None:
+        if "college" not in self.request.GET:
+            return None
+        return get_object_or_404(College, pk=parse_pk(self.request.GET["college"]))
+
+    @cached_property
+    def error(self) -> str:
+        return get_refusal(convocation.get_participants_to_remind, self.object, self.college)
+
+    @cached_property
     def recipients(self):
-        return get_meeting_recipients(self.object, convocation.get_participants_without_answer(self.object))
+        participants = [] if self.error else convocation.get_participants_to_remind(self.object, self.college)
+        return get_meeting_recipients(self.object, participants)
+
+    def get_page_subtitle(self) -> str:
+        return f"{self.object} · {self.college}" if self.college else str(self.object)
+
+    def perform(self, data: dict) -> BaseMeeting:
+        return super().perform(data | {"college": self.college})
 
 
 class RescheduleMeetingView(NotifyParticipantsView):

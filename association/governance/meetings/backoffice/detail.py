@@ -1,47 +1,93 @@
 """The detail page of a meeting in the back office: state, what is missing, agenda and participants."""
 
 from datetime import date, timedelta
+from typing import Any
 
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.html import format_html_join
 from django.utils.safestring import mark_safe
-from django.utils.text import capfirst
-from wagtail.admin.widgets.button import HeaderButton
+from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.governance.meetings.backoffice.agenda import format_agenda_duration
 from association.governance.meetings.backoffice.approvals import get_approval_notices, get_vote_notices
-from association.governance.meetings.backoffice.convening import UpdateParticipantsView
+from association.governance.meetings.backoffice.convening import (
+    RemindParticipantsView,
+    UpdateParticipantsView,
+    make_problem_notices,
+)
 from association.governance.meetings.backoffice.participants import ParticipantSections
+from association.governance.meetings.backoffice.quorum_bars import (
+    QuorumSection,
+    build_expected_sections,
+    build_recorded_sections,
+)
+from association.governance.meetings.backoffice.steps import (
+    MeetingSteps,
+    get_next_step,
+    has_decisions_to_declare,
+)
 from association.governance.meetings.convocation_document import format_item_kind, get_agenda_parts
-from association.governance.meetings.rules.meetings import get_convocation_deadline
 from association.governance.meetings.services.convocation import STARTED_MESSAGE, get_convocation_problems
 from association.governance.meetings.services.meeting_state import is_left_open
 from association.governance.meetings.services.minutes import check_minutes_unsigned
 from association.governance.meetings.services.officers import describe_assessors, describe_chairs
-from association.governance.meetings.services.quorum import build_quorum_records, get_expected_quorums
 from association.governance.meetings.services.roll_updates import describe_pending_changes
-from association.governance.models import AgendaItem, Meeting, QuorumRecord, Resolution
+from association.governance.models import AgendaItem, Meeting, Resolution
 from association.governance.status_tones import (
     get_resolution_tone,
 )
 from association.governance.votes.result_wording import describe_last_result
-from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
+from association.meetings.schedule import format_meeting_place, format_meeting_time
 from cms.backoffice.display import Tone, display_value, link_to_record, status_tag
 from cms.backoffice.views.inspection import (
-    FieldsSection,
     Notice,
     RecordInspectView,
     TableSection,
 )
 from cms.core.errors import get_refusal
-from cms.core.french import format_list, french_date, french_time
+from cms.core.french import french_date, french_time
 
 State = Meeting.State
 
 
 class MeetingInspectView(RecordInspectView):
+    page_title = "Séance"
+
+    def get_template_names(self) -> list[str]:
+        return ["association/governance/meetings/backoffice/meeting.html"]
+
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
+        *parents, current = super().get_breadcrumbs_items()
+        return [*parents, current | {"label": str(self.object.body)}]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        """Add the steps of the meeting, and make the next one its main button."""
+        context = super().get_context_data(**kwargs)
+        actions = [action for action in (context["primary_action"], *context["other_actions"]) if action]
+        steps = MeetingSteps(self.object, self.roll.lines, actions).build()
+        next_step = get_next_step(steps)
+        if next_step:
+            context["primary_action"] = next_step.action
+            context["other_actions"] = [action for action in actions if action is not next_step.action]
+        return context | {"steps": steps, "next_step": next_step}
+
+    @property
+    def header_more_buttons(self):
+        buttons = super().header_more_buttons
+        can_declare = self.request.user.has_perm("governance.add_prefecturedeclaration")
+        if can_declare and self.object.state in State.held() and has_decisions_to_declare(self.object):
+            url = reverse("prefecturedeclaration:add")
+            buttons.append(Button("Déclarer en préfecture", url=url, icon_name="doc-full", priority=0))
+        return buttons
+
+    def get_quorum_sections(self) -> list[QuorumSection]:
+        if self.object.state != State.CONVENED:
+            return build_recorded_sections(self.object)
+        can_remind = RemindParticipantsView.is_available(self.request.user, self.object)
+        return build_expected_sections(self.object, can_remind=can_remind)
+
     @cached_property
     def roll(self):
         return ParticipantSections(self.object, self.request.user)
@@ -127,8 +173,6 @@ class MeetingInspectView(RecordInspectView):
             else:
                 next_step = "les points restés sans décision peuvent être repris lors d’une seconde séance"
             return [Notice(f"Le quorum n’était pas atteint : {next_step}.")]
-        if meeting.state == State.CLOSED:
-            return [Notice("Le procès-verbal n’est pas encore établi.", "info")]
         return []
 
     def get_draft_notices(self) -> list[Notice]:
@@ -141,23 +185,7 @@ class MeetingInspectView(RecordInspectView):
             ]
         if self.object.starts_at <= timezone.now():
             return [Notice(STARTED_MESSAGE)]
-        problems = get_convocation_problems(self.object)
-        blocked = any(remark.blocking for remark in problems)
-        deadline = get_convocation_deadline(self.object.day, self.object.rule_set.notice_days)
-        if deadline < timezone.localdate():
-            message = "Cette séance sera convoquée en urgence : la date limite de convocation était le"
-        elif blocked:
-            message = "Cette séance ne peut pas encore être convoquée. Date limite de convocation :"
-        elif problems:
-            message = (
-                "Cette séance peut être convoquée, mais elle est incomplète. Date limite de convocation :"
-            )
-        else:
-            message = "La convocation est prête à être envoyée. Date limite de convocation :"
-        return [
-            Notice(f"{message} {format_long_date(deadline)}.", "info"),
-            *(Notice(remark.text, "error" if remark.blocking else "warning") for remark in problems),
-        ]
+        return make_problem_notices(self.object, get_convocation_problems(self.object))
 
     def get_sections(self):
         if self.object.is_recorded_afterwards:
@@ -167,6 +195,7 @@ class MeetingInspectView(RecordInspectView):
             return [summary, agenda] if agenda.rows else [summary]
         roll = self.roll
         sections = [
+            *self.get_quorum_sections(),
             self.build_fields_section(
                 "Séance",
                 [
@@ -176,12 +205,10 @@ class MeetingInspectView(RecordInspectView):
                     ("Visioconférence", "link"),
                     "called_by",
                     "rule_set",
-                    ("Quorum", _describe_quorum),
                     ("Seconde convocation de", "first_call"),
                     ("Convoquée une seconde fois", "second_call"),
                 ],
             ),
-            FieldsSection("Réponses", roll.totals()),
             self.build_fields_section(
                 "Déroulement",
                 [
@@ -269,39 +296,11 @@ class MeetingInspectView(RecordInspectView):
         )
 
 
-def _describe_quorum(meeting: Meeting) -> str:
-    """Return the quorum of each part of a meeting: expected from the answers, or as it was last checked."""
-    if meeting.state == State.CONVENED:
-        when = "d’après les réponses"
-        counts = build_quorum_records(meeting, get_expected_quorums(meeting))
-    else:
-        when = "à la dernière vérification"
-        counts = meeting.quorum_records.all()
-    latest = {count.regime: count for count in counts}.values()
-    return display_value("\n".join(describe_quorum_record(count, when) for count in latest))
-
-
 def _get_convocation_date(meeting: Meeting) -> date | None:
     """Return when a meeting was convened, without the time if that was done outside the site."""
     if meeting.outside_convocation:
         return timezone.localdate(meeting.convened_at)
     return meeting.convened_at
-
-
-def describe_quorum_record(count: QuorumRecord, when: str) -> str:
-    """Return whether a quorum is reached and which colleges fall short, then the count that shows it."""
-    short = [
-        f"« {name} »"
-        for name, present, represented, required, _ in count.colleges
-        if present + represented < required
-    ]
-    noun = "les collèges" if len(short) > 1 else "le collège"
-    where = f" dans {noun} {format_list(short)}" if short else ""
-    clauses = capfirst(count.explanation).replace("; ", ";\n")
-    return (
-        f"{count.get_regime_display()}, {when} : quorum {'' if count.reached else 'non '}atteint{where}.\n"
-        f"{clauses}."
-    )
 
 
 def _render_replaced_minutes(meeting: Meeting) -> str:

@@ -1,8 +1,10 @@
 """The actions after a meeting: write notes, generate and approve the minutes, or call a second meeting."""
 
+from dataclasses import asdict
 from datetime import date
 
 from django import forms
+from django.db import transaction
 from django.utils import timezone
 from django.utils.functional import cached_property
 
@@ -15,13 +17,13 @@ from association.governance.meetings.services.officers import get_chair_names
 from association.governance.models import AgendaItem, ItemKind
 from association.governance.register import services
 from association.meetings.schedule import format_long_date, make_datetime_range
+from cms.core.errors import get_refusal
 from cms.core.french import format_list
 
 PATIENT_SLOT_HELP_TEXT = "Indiquez qui a pris la parole, ou que personne ne l’a demandée."
 DRAFT_VISIBLE_WARNING = (
     "Il est aussitôt visible par les membres dans Mon espace, avec la mention « projet » jusqu’à sa "
-    "signature. Pour le relire avant eux, téléchargez « Projet de procès-verbal » sur la page de la "
-    "séance."
+    "signature."
 )
 CORRECTION_WARNING = (
     "Une modification crée une nouvelle version, à faire signer. La version signée est conservée, et les "
@@ -64,44 +66,73 @@ class AgendaNotesForm(forms.Form):
             return CONFIDENTIAL_HELP_TEXT
         return PATIENT_SLOT_HELP_TEXT if item.kind == ItemKind.PATIENTS else ""
 
+    def clean(self):
+        """Keep the current value of a field that was not submitted, rather than erase it."""
+        for field in self:
+            if field.html_name not in self.data:
+                self.cleaned_data[field.name] = field.initial
+
     def notes(self) -> dict[int, str]:
         """Return the text of each item, by its ID."""
         return {item.pk: self.cleaned_data[f"said_{item.pk}"].replace("\r\n", "\n") for item in self.items}
 
 
-class EditAgendaNotesView(MeetingActionView):
-    slug = "notes"
-    label = "Résumé des débats"
-    icon = "edit"
-    button_label = "Enregistrer"
-    guard = staticmethod(minutes.check_takes_notes)
-    form_class = AgendaNotesForm
-    template_name = "association/governance/meetings/backoffice/notes.html"
-    success_message = "les notes sont enregistrées."
+class GenerateMinutesView(MeetingActionView):
+    """The page on which the notes and the signers are completed, and the minutes generated from them."""
+
+    slug = "proces-verbal"
+    label = "Établir le procès-verbal"
+    icon = "doc-full"
+    meeting_action = MeetingAction.DRAFT_MINUTES
+    template_name = "association/governance/meetings/backoffice/minutes.html"
+    success_message = "le procès-verbal est établi. Vous pouvez le faire signer."
     edits_record = True
 
+    @classmethod
+    def is_next_step(cls, meeting):
+        return meeting.state == State.CLOSED
+
+    @property
+    def takes_notes(self) -> bool:
+        """Whether there were debates, unlike in a consultation or a meeting without a quorum."""
+        return not get_refusal(minutes.check_takes_notes, self.object)
+
+    @property
+    def can_save_for_later(self) -> bool:
+        return self.takes_notes and self.object.state == State.CLOSED
+
+    def get_form_class(self):
+        return AgendaNotesForm if self.takes_notes else forms.Form
+
     def get_form_kwargs(self):
-        return super().get_form_kwargs() | {
-            "items": list(self.object.items.all()),
-            "chairs": get_chair_names(self.object),
-        }
+        kwargs = super().get_form_kwargs()
+        if not self.takes_notes:
+            return kwargs
+        return kwargs | {"items": list(self.object.items.all()), "chairs": get_chair_names(self.object)}
 
     def get_initial(self):
-        signers = self.object.get_signers()
-        return {"chair": signers.chair, "secretary": signers.secretary}
+        return asdict(self.object.get_signers())
 
     def get_consequences(self):
-        sentences = ["Ces textes sont repris dans le procès-verbal. N’indiquez aucune donnée de patient."]
-        if self.object.state == State.DRAFTED:
-            sentences.append("Le procès-verbal est déjà établi : il sera mis à jour avec vos modifications.")
-        if self.object.signed_hash:
+        meeting = self.object
+        sentences = [
+            "Le procès-verbal reprend les présents et les pouvoirs, le quorum, les résumés et les votes (ou "
+            "le constat de carence). Vous pouvez le corriger ici tant qu’il n’est pas au registre."
+        ]
+        if meeting.state == State.CLOSED:
+            sentences.append(DRAFT_VISIBLE_WARNING)
+        if minutes.has_outdated_signature(meeting):
+            sentences.append(OUTDATED_SIGNATURE_WARNING)
+        elif meeting.signed_hash:
             sentences.append(f"Il est signé. {CORRECTION_WARNING}")
-        if self.object.minutes_approved_on:
+        if meeting.minutes_approved_on:
             sentences.append(VOTED_WARNING)
         return sentences
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
+        if not self.takes_notes:
+            return context
         form = context["form"]
         parts = []
         for heading, items in get_agenda_parts(self.object):
@@ -109,52 +140,24 @@ class EditAgendaNotesView(MeetingActionView):
             parts.append((heading, fields))
         return context | {"parts": parts}
 
+    @transaction.atomic
     def perform(self, data):
-        return minutes.save_minutes_notes(
-            meeting=self.object,
-            notes=self.form.notes(),
-            chair=data["chair"],
-            secretary=data["secretary"],
-            user=self.request.user,
-        )
-
-
-class GenerateMinutesView(MeetingActionView):
-    slug = "proces-verbal"
-    label = "Établir le procès-verbal"
-    icon = "doc-full"
-    meeting_action = MeetingAction.DRAFT_MINUTES
-    service = staticmethod(minutes.draft_minutes)
-    success_message = "le procès-verbal est établi. Vous pouvez le faire signer."
-    consequences = [
-        "Le PDF généré contient les présents et les pouvoirs, le quorum, les délibérations (ou le constat "
-        "de carence) et deux cadres de signature.",
-        "Tant qu’il n’est pas approuvé, vous pouvez le générer à nouveau. Jusqu’à sa signature, il est aussi "
-        "téléchargeable au format Word.",
-        "Un point sans résumé ni vote ne figure que dans l’ordre du jour.",
-    ]
-
-    @classmethod
-    def is_next_step(cls, meeting):
-        return meeting.state == State.CLOSED
-
-    def get_consequences(self):
-        sentences = list(self.consequences)
-        if self.object.state == State.CLOSED:
-            sentences.append(DRAFT_VISIBLE_WARNING)
-        if minutes.has_outdated_signature(self.object):
-            sentences.append(OUTDATED_SIGNATURE_WARNING)
-        if self.object.minutes_approved_on:
-            sentences.append(VOTED_WARNING)
-        if not (self.object.without_quorum or self.object.get_signers().chair):
-            sentences.append(
-                "La présidence de séance n’est pas renseignée : indiquez-la dans « Résumé des débats »."
+        meeting = self.object
+        user = self.request.user
+        if self.takes_notes:
+            meeting = minutes.save_minutes_notes(
+                meeting=meeting,
+                notes=self.form.notes(),
+                chair=data["chair"],
+                secretary=data["secretary"],
+                user=user,
             )
-        if not (self.object.is_consultation or self.object.get_signers().secretary):
-            sentences.append(
-                "Le secrétariat de séance n’a pas de nom : indiquez-le dans « Résumé des débats »."
-            )
-        return sentences
+        if "later" in self.request.POST:
+            self.success_message = "les notes sont enregistrées."
+            return meeting
+        if meeting.minutes_hash != self.object.minutes_hash:  # Saving the notes has generated it again.
+            return meeting
+        return minutes.draft_minutes(meeting=meeting, user=user)
 
 
 class ApproveMinutesView(MeetingActionView):

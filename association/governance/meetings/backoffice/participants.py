@@ -27,16 +27,6 @@ if TYPE_CHECKING:
 
 #: The e-mail states that need a manual check.
 STATES_TO_CHECK = (State.UNCERTAIN, State.REJECTED)
-#: The label of the total for each kind of answer.
-ANSWER_TOTAL_LABELS = {
-    "present": "Présence confirmée",
-    "remote": "À distance",
-    "deputy": "Suppléés",
-    "delegate": "Délégué annoncé",
-    "proxy": "Pouvoir donné",
-    "absent": "Excusés",
-    "": "Sans réponse",
-}
 
 
 def _format_college_or_seat(participant: Participant) -> str:
@@ -81,14 +71,6 @@ class ParticipantSections:
     def named(self) -> dict[int, str]:
         """Return the display names by participant id."""
         return {participant.pk: format_participant(participant) for participant in self.lines}
-
-    def totals(self) -> list[tuple[str, str]]:
-        """Return the totals by kind of answer, with how many have no vote and are left out of the quorum."""
-        invited = [line for line in self.lines if line.invited_at and not line.removed_at]
-        groups = {"Convoqués": invited}
-        for answer, label in ANSWER_TOTAL_LABELS.items():
-            groups[label] = [line for line in invited if line.answer == answer]
-        return [(label, _format_total(lines)) for label, lines in groups.items() if lines]
 
     def listing(self) -> TableSection:
         can_record = self.meeting.state == Meeting.State.CONVENED and self.user.has_perm(
@@ -207,11 +189,6 @@ class ParticipantSections:
 def _format_answer(answer: Answer) -> str:
     substitute = answer.deputy or answer.delegate_name
     return f"{answer.get_kind_display()} ({substitute})" if substitute else answer.get_kind_display()
-
-
-def _format_total(lines: list[Participant]) -> str:
-    without_vote = sum(bool(line.is_guest or line.no_vote_reason) for line in lines)
-    return f"{len(lines)}, dont {without_vote} sans droit de vote" if without_vote else str(len(lines))
 
 
 def _format_voting_right(participant: Participant) -> str:

@@ -141,7 +141,7 @@ class MeetingViewSet(RecordViewSet):
     form_fields = []
     transitions = (
         CallBoardView,
-        actions.RecordPastMeetingView,
+        approvals.AttachSignedMinutesView,
         convening.ConveneMeetingView,
         consultations.CloseConsultationView,
         EditAgendaView,
@@ -150,11 +150,9 @@ class MeetingViewSet(RecordViewSet):
         consultations.ExtendConsultationView,
         PrepareElectionView,
         approvals.RequestSignatureView,
-        minutes.EditAgendaNotesView,
         minutes.GenerateMinutesView,
         minutes.ApproveMinutesView,
         approvals.SignAsSecretaryView,
-        approvals.AttachSignedMinutesView,
         approvals.SendMinutesView,
         minutes.SecondCallView,
         approvals.RequestAgendaApprovalView,

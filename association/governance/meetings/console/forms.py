@@ -10,9 +10,11 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 from django.http import HttpResponse
+from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 from django.utils.dateparse import parse_time
 from django.utils.functional import cached_property
+from wagtail.admin import messages
 
 from association.governance.bodies.rules.articles import format_article
 from association.governance.meetings.console.actions import ConsoleActionView
@@ -202,6 +204,13 @@ class CloseMeetingView(ConsoleFormView):
         if level == "error":
             return super().render_fragment(message, level)
         return HttpResponse(headers={"HX-Redirect": self.respond_with_page(message, level).url})
+
+    def respond_with_page(self, message: str, level: str) -> HttpResponse:
+        """Go on to the page of the closed meeting, which shows what comes next."""
+        if level == "error":
+            return super().respond_with_page(message, level)
+        messages.success(self.request, message)
+        return redirect(self.meeting.get_backoffice_url())
 
     @transaction.atomic
     def perform(self) -> str:

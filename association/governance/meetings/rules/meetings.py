@@ -178,12 +178,22 @@ def get_action_error(
     return None
 
 
+class Remedy(TextChoices):
+    """Where a problem with a convocation is corrected, with the label of the link that leads there."""
+
+    AGENDA = "agenda", "Compléter l’ordre du jour"
+    MEETING = "meeting", "Modifier la séance"
+    RULES = "rules", "Voir les règles"
+    MEMBERS = "members", "Voir la composition"
+
+
 @dataclass(frozen=True)
 class ConvocationProblem:
     """A problem with a convocation, which prevents sending it if `blocking` is true."""
 
     text: str
     blocking: bool
+    remedy: Remedy = Remedy.AGENDA
 
 
 class ConvocationRules(Protocol):
@@ -246,6 +256,7 @@ def get_agenda_and_notice_problems(
                 f"Reportez la séance au {earliest:%d/%m/%Y}, ou indiquez le motif de l’urgence en "
                 "convoquant.",
                 blocking=False,
+                remedy=Remedy.MEETING,
             )
         )
     missing_titles = [item.title for item in agenda if item.expects_documents and not item.document_count]

@@ -15,6 +15,7 @@ from association.governance.meetings.convocation_document import make_convocatio
 from association.governance.meetings.rules.meetings import (
     ConvocationProblem,
     MeetingAction,
+    Remedy,
     get_agenda_and_notice_problems,
     get_convener_error,
     is_short_notice,
@@ -51,7 +52,12 @@ from association.governance.models import (
     WrittenVote,
 )
 from association.meetings.emails import NotificationResult, get_calendar_event
-from association.meetings.services import get_location_errors, record_cancellation, record_reminder
+from association.meetings.services import (
+    ALREADY_REMINDED_MESSAGE,
+    NOBODY_TO_REMIND_MESSAGE,
+    get_location_errors,
+    record_cancellation,
+)
 from association.people.models import Person, User
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
@@ -59,6 +65,7 @@ from cms.mail.calendar import FILE_NAME, MEDIA_TYPE, build_calendar
 from cms.mail.services import AttachmentFile, queue_email
 
 if TYPE_CHECKING:
+    from association.membership.models import College
     from association.organisations.models import Organisation
 
 STARTED_MESSAGE = (
@@ -87,7 +94,7 @@ def get_convocation_problems(
         *_get_vote_problems(meeting),
     ]
     if not roll:
-        problems.append(ConvocationProblem(_explain_empty_roll(meeting), blocking=True))
+        problems.append(ConvocationProblem(_explain_empty_roll(meeting), blocking=True, remedy=Remedy.MEMBERS))
     problems += get_agenda_and_notice_problems(
         on=meeting.day,
         sent_on=timezone.localdate(),
@@ -95,16 +102,20 @@ def get_convocation_problems(
         agenda=list(meeting.items.with_document_count()),
     )
     if meeting.starts_at <= timezone.now():
-        problems.append(ConvocationProblem(STARTED_MESSAGE, blocking=True))
+        problems.append(ConvocationProblem(STARTED_MESSAGE, blocking=True, remedy=Remedy.MEETING))
     return sorted(problems, key=lambda problem: not problem.blocking)
 
 
 def get_location_problems(meeting: Meeting) -> list[ConvocationProblem]:
     """Return the problems, all blocking, with the place, video link or mode of a meeting."""
-    errors = get_location_errors(meeting)
+    problems = [
+        ConvocationProblem(text, blocking=True, remedy=Remedy.MEETING)
+        for text in get_location_errors(meeting)
+    ]
     if meeting.mode != Meeting.Mode.ON_SITE and not meeting.rule_set.remote_attendance:
-        errors.append(f"Les statuts n’autorisent pas la participation à distance. {CHANGE_REMOTE_RULE_HINT}")
-    return [ConvocationProblem(text, blocking=True) for text in errors]
+        text = f"Les statuts n’autorisent pas la participation à distance. {CHANGE_REMOTE_RULE_HINT}"
+        problems.append(ConvocationProblem(text, blocking=True, remedy=Remedy.RULES))
+    return problems
 
 
 def get_convocation_recipients(meeting: Meeting, roll: list[Participant]) -> list[Recipient]:
@@ -253,15 +264,23 @@ def invite_guest(
 
 
 @transaction.atomic
-def send_meeting_reminders(*, meeting: Meeting, user: User | None = None) -> NotificationResult:
-    """E-mail a reminder to the participants who have not answered or voted, at most once a day.
+def send_meeting_reminders(
+    *, meeting: Meeting, college: College | None = None, user: User | None = None
+) -> NotificationResult:
+    """E-mail a reminder to the participants who have not answered or voted, each at most once a day.
+
+    Args:
+        college: The only college to remind. By default everybody is.
 
     Raises:
-        BusinessRuleError: Everybody has answered, a reminder was sent today, or the meeting is already open.
+        BusinessRuleError: They have all answered or been reminded today, or the meeting is already open.
     """
     meeting = lock_meeting(meeting, MeetingAction.REMIND)
-    unanswered = get_participants_without_answer(meeting)
-    record_reminder(meeting, unanswered)
+    unanswered = get_participants_to_remind(meeting, college)
+    meeting.reminded_on = timezone.localdate()
+    meeting.save(update_fields=["reminded_on", "updated_at"])
+    reminded = Participant.objects.filter(pk__in=[participant.pk for participant in unanswered])
+    reminded.update(reminded_on=meeting.reminded_on)
     result = send_emails(
         meeting,
         "consultation" if meeting.is_consultation else "reminder",
@@ -271,6 +290,24 @@ def send_meeting_reminders(*, meeting: Meeting, user: User | None = None) -> Not
     )
     log_meeting_action(meeting, "governance.remind", user, data={"written": result.queued_count})
     return result
+
+
+def get_participants_to_remind(meeting: Meeting, college: College | None = None) -> list[Participant]:
+    """Return those who have not answered and were not reminded today, in one college or in all.
+
+    Raises:
+        BusinessRuleError: There is nobody to remind.
+    """
+    unanswered = get_participants_without_answer(meeting)
+    if college:
+        unanswered = [participant for participant in unanswered if participant.college_id == college.pk]
+    if not unanswered:
+        raise BusinessRuleError(NOBODY_TO_REMIND_MESSAGE)
+    today = timezone.localdate()
+    to_remind = [participant for participant in unanswered if participant.reminded_on != today]
+    if not to_remind:
+        raise BusinessRuleError(ALREADY_REMINDED_MESSAGE)
+    return to_remind
 
 
 def get_participants_without_answer(meeting: Meeting) -> list[Participant]:
@@ -364,7 +401,7 @@ def _get_second_call_problems(meeting: Meeting) -> list[ConvocationProblem]:
     earliest = get_earliest_day_after_first_call(meeting)
     if meeting.day >= earliest:
         return []
-    return [ConvocationProblem(get_too_early_message(earliest), blocking=True)]
+    return [ConvocationProblem(get_too_early_message(earliest), blocking=True, remedy=Remedy.MEETING)]
 
 
 def _get_convener_problems(meeting: Meeting, roll: list[Participant]) -> list[ConvocationProblem]:
@@ -376,4 +413,4 @@ def _get_convener_problems(meeting: Meeting, roll: list[Participant]) -> list[Co
     if not error:
         return []
     article = format_article_reference(rules.callers_article)
-    return [ConvocationProblem(f"{error[:-1]}{article}.", blocking=True)]
+    return [ConvocationProblem(f"{error[:-1]}{article}.", blocking=True, remedy=Remedy.MEETING)]

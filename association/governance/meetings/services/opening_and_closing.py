@@ -133,7 +133,7 @@ def save_item_notes(
     if original_notes is not None and (meeting.signed_hash or meeting.minutes_approved_on):
         raise BusinessRuleError(
             "Le procès-verbal est signé ou approuvé : modifiez-le depuis la fiche de la séance, dans "
-            "« Résumé des débats »."
+            "« Établir le procès-verbal »."
         )
     needs_notes = row.kind == ItemKind.PATIENTS and meeting.rule_set.speaking_slot
     if not notes and needs_notes and meeting.state != Meeting.State.OPEN:

@@ -76,6 +76,8 @@ class QuorumStatus:
     explanation: str
     #: The name and the count of each college, in college order.
     colleges: list[tuple[str, QuorumCount]]
+    #: The key of each of `colleges`.
+    college_ids: list[Hashable]
 
     @property
     def reached(self) -> bool:
@@ -282,6 +284,7 @@ def _build_quorum_status(
         quorum=result,
         explanation=explain_quorum(result, rule=quorum_rule, names=names),
         colleges=[(names[pk], result.colleges[pk]) for pk in college_ids],
+        college_ids=college_ids,
     )
 
 
