@@ -1,32 +1,16 @@
-"""The data of the convocation PDF, and shared document helpers."""
+"""What the documents of a meeting share: their header, the agenda and the names of the members."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.utils import timezone
-
 from association.governance.bodies.rules.wording import format_article_reference
 from association.governance.meetings.rules.meetings import ItemKind
-from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
+from association.meetings.schedule import format_meeting_place, format_meeting_time
 from cms.core.french import format_count, french_date
-from cms.documents import pdf
-from cms.mail.services import AttachmentFile
 
 if TYPE_CHECKING:
     from association.governance.models import AgendaItem, Meeting, Participant, RuleSet
-
-
-def make_convocation_attachment(meeting: Meeting) -> AttachmentFile:
-    """Return the convocation PDF as an e-mail attachment. It is the same for all recipients."""
-    return AttachmentFile("convocation.pdf", "application/pdf", render_convocation_pdf(meeting))
-
-
-def render_convocation_pdf(meeting: Meeting) -> bytes:
-    """Render the convocation as a PDF. The meeting may still be a draft."""
-    return pdf.compile(
-        "association/governance/meetings/documents/convocation.typ", _get_convocation_data(meeting)
-    )
 
 
 def get_meeting_header_data(meeting: Meeting) -> dict[str, str]:
@@ -69,44 +53,6 @@ def format_participant(participant: Participant) -> str:
         return str(participant)
     name = participant.person.formal_name if participant.person else "Siège sans titulaire"
     return f"{name} ({participant.organisation})" if participant.organisation else name
-
-
-def _get_convocation_data(meeting: Meeting) -> dict:
-    rules = meeting.rule_set
-    return get_meeting_header_data(meeting) | {
-        "link": meeting.link,
-        "sent_on": timezone.localdate(),
-        "second_call": _describe_second_call(meeting),
-        "urgency": meeting.short_notice_reason,
-        "note": meeting.convocation_note,
-        "agenda": [
-            [heading, [_get_item_data(item) for item in rows]]
-            for heading, rows in get_agenda_parts(meeting, with_documents=True)
-        ],
-        "called_by": meeting.get_called_by_display(),
-        "proxies": describe_proxy_rules(rules),
-        "proxy_form": rules.proxy_cap > 0,
-        "is_assembly": meeting.body.is_assembly,
-    }
-
-
-def _get_item_data(item: AgendaItem) -> dict:
-    """Return an item's template data, without confidential document titles: guests get the same PDF."""
-    return {
-        "title": item.title,
-        "about": ", ".join(filter(None, [format_item_kind(item), f"{item.minutes} min"])),
-        "papers": [
-            "un document remis en séance" if item.is_confidential else document.title
-            for document in item.documents.all()
-        ],
-    }
-
-
-def _describe_second_call(meeting: Meeting) -> str:
-    if meeting.first_call is None:
-        return ""
-    first = format_long_date(meeting.first_call.starts_at)
-    return f"Seconde convocation : le quorum n’était pas atteint le {first}."
 
 
 def describe_proxy_rules(rules: RuleSet) -> str:

@@ -13,6 +13,12 @@ def get_sample_context() -> dict[str, object]:
         "body": "Conseil d’administration",
         "meeting": Meeting(title="Séance ordinaire"),
         "participant": {"has_vote": True, "organisation": SAMPLE_ORGANISATION},
+        "letter": {
+            "invitation": "J’ai l’honneur de vous convoquer à la réunion du conseil d’administration.",
+            "urgency": "",
+            "signer_name": "Mme Dominique Exemple",
+            "signer_office": "Présidente",
+        },
         "link": settings.SITE_URL,
         "items": [{"title": "Budget"}, {"title": "Questions diverses"}],
     }

@@ -11,8 +11,8 @@ from django.utils import timezone
 
 from association.governance.meetings.convocation_document import (
     get_meeting_header_data,
-    render_convocation_pdf,
 )
+from association.governance.meetings.convocation_letter import render_convocation_pdf
 from association.governance.meetings.services import convocation, proxies
 from association.governance.meetings.services.document_bundles import (
     BUNDLE_STORAGE_FOLDER,

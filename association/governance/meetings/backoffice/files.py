@@ -5,7 +5,7 @@ from django.shortcuts import get_object_or_404
 from django.utils.text import slugify
 from django.views.generic import View
 
-from association.governance.meetings.convocation_document import render_convocation_pdf
+from association.governance.meetings.convocation_letter import render_convocation_pdf
 from association.governance.meetings.minutes_document import render_minutes_docx, render_minutes_pdf
 from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.meetings.services.minutes import check_minutes_unsigned

@@ -4,6 +4,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from wagtail.admin.widgets import AdminTimeInput
 
+from association.governance.meetings.convocation_letter import propose_signer
 from association.governance.meetings.services.convocation import needs_short_notice_reason
 from association.governance.models import Body, Meeting
 from association.meetings.forms import MeetingScheduleForm
@@ -48,6 +49,16 @@ class RescheduleForm(MeetingScheduleForm):
 
 
 class ConvocationForm(forms.Form):
+    signer_name = forms.CharField(
+        label="Qui signe la convocation ?", max_length=150, help_text="Par exemple « Dr Anne Martin »."
+    )
+    signer_office = forms.CharField(
+        label="En qualité de",
+        max_length=100,
+        required=False,
+        help_text="« Présidente », « Président », « Vice-présidente »… À défaut, la lettre est signée « Pour la "
+        "présidence ».",
+    )
     short_notice_reason = forms.CharField(
         label="Motif de l’urgence",
         max_length=300,
@@ -58,11 +69,14 @@ class ConvocationForm(forms.Form):
         max_length=1000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
-        help_text="Facultatif. Il figure en tête de l’e-mail et sur la convocation.",
+        help_text="Facultatif. Il figure dans la lettre et dans l’e-mail, avant l’ordre du jour.",
     )
 
     def __init__(self, *args, meeting, **kwargs):
         super().__init__(*args, **kwargs)
+        signer = propose_signer(meeting)
+        self.initial |= {"signer_name": signer.name, "signer_office": signer.office}
+        self.fields["signer_name"].required = not signer.name
         if not needs_short_notice_reason(meeting):
             del self.fields["short_notice_reason"]
 

@@ -11,7 +11,12 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.governance.bodies.rules.wording import format_article_reference
-from association.governance.meetings.convocation_document import make_convocation_attachment
+from association.governance.meetings.convocation_letter import (
+    Signer,
+    get_letter_wording,
+    make_convocation_attachment,
+    propose_signer,
+)
 from association.governance.meetings.rules.meetings import (
     ConvocationProblem,
     MeetingAction,
@@ -149,13 +154,20 @@ def clean_short_notice_reason(meeting: Meeting, reason: str, sent_on: date | Non
 
 @transaction.atomic
 def convene(
-    *, meeting: Meeting, note: str = "", short_notice_reason: str = "", user: User | None = None
+    *,
+    meeting: Meeting,
+    note: str = "",
+    short_notice_reason: str = "",
+    signer_name: str = "",
+    signer_office: str = "",
+    user: User | None = None,
 ) -> NotificationResult:
     """Save the roll and e-mail the convocation, once, to each participant and guest.
 
     Args:
         note: A short message included in the convocation.
         short_notice_reason: Why the meeting is urgent. It is required if the notice is short.
+        signer_name: Who signs the letter, as `signer_office`. By default it is the president.
 
     Raises:
         BusinessRuleError: There are blocking problems, or the meeting is not a draft.
@@ -164,8 +176,18 @@ def convene(
     raise_blocking_problems(get_convocation_problems(meeting))
     reason = clean_short_notice_reason(meeting, short_notice_reason)
     fix_roll(meeting)
-    values = {"convened_at": timezone.now(), "convocation_note": note.strip(), "short_notice_reason": reason}
-    change_state(meeting, MeetingAction.CONVENE, "governance.convene", user=user, **values)
+    signer = Signer(signer_name, signer_office) if signer_name else propose_signer(meeting)
+    change_state(
+        meeting,
+        MeetingAction.CONVENE,
+        "governance.convene",
+        user=user,
+        convened_at=timezone.now(),
+        convocation_note=note.strip(),
+        short_notice_reason=reason,
+        signer_name=signer.name[:150],
+        signer_office=signer.office,
+    )
     result = send_convocations(meeting)
     transaction.on_commit(build_document_bundles.enqueue)
     return result
@@ -207,11 +229,19 @@ def record_outside_convocation(
 
 
 def send_convocation_preview(
-    *, meeting: Meeting, user: User, note: str = "", short_notice_reason: str = ""
+    *,
+    meeting: Meeting,
+    user: User,
+    note: str = "",
+    short_notice_reason: str = "",
+    signer_name: str = "",
+    signer_office: str = "",
 ) -> str:
     """E-mail a preview of the convocation to the user only, and return their e-mail address."""
     meeting.convocation_note = note.strip()
     meeting.short_notice_reason = short_notice_reason
+    meeting.signer_name = signer_name
+    meeting.signer_office = signer_office
     # A meeting request would put the draft in the user's calendar.
     calendar_file = AttachmentFile(FILE_NAME, MEDIA_TYPE, build_calendar([get_calendar_event(meeting)]))
     queue_email(
@@ -222,6 +252,7 @@ def send_convocation_preview(
         | {
             "person": Person(first_name=user.first_name, last_name=user.last_name),
             "participant": Participant(meeting=meeting),
+            "letter": get_letter_wording(meeting),
             "link": settings.SITE_URL + meeting.get_backoffice_url(),
         },
         attachments=[calendar_file, make_convocation_attachment(meeting)],

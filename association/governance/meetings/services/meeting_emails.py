@@ -9,7 +9,7 @@ from typing import Any, Self, cast
 
 from django.db.models import QuerySet, prefetch_related_objects
 
-from association.governance.meetings.convocation_document import make_convocation_attachment
+from association.governance.meetings.convocation_letter import get_letter_wording, make_convocation_attachment
 from association.governance.meetings.services.meeting_state import is_over
 from association.governance.meetings.services.participants import (
     can_represent,
@@ -211,6 +211,8 @@ def make_email_sender(
     attachments = []
     if kind in KINDS_WITH_PDF:
         attachments.append(make_convocation_attachment(meeting))
+    if kind == "convocation":
+        context["letter"] = get_letter_wording(meeting)
     if kind == "consultation":
         context["texts"] = [resolution.text for resolution in meeting.items.get().resolutions.all()]
     common = get_meeting_email_context(meeting) | context
