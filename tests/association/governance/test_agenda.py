@@ -72,14 +72,18 @@ def test_patients_slot_is_required_only_where_the_rules_say_so(secretary_client,
     rule = "le temps de parole des associations de patients"
     assert f"L’ordre du jour ne prévoit pas {rule}" in page
     assert "La convocation ne peut pas être envoyée" in page
-    refused = get_html(secretary_client.post(meeting_action_url(board, "convoquer")))
+    refused = get_html(
+        secretary_client.post(meeting_action_url(board, "convoquer"), {"signer_name": "Anne Roux"})
+    )
     assert "ne prévoit pas le temps de parole des associations de patients" in refused
     assert not Message.objects.exists()
     assert Meeting.objects.get().state == "draft"
 
     post_agenda_action(secretary_client, board, "speaking")
     assert "la séance est convoquée" in get_html(
-        secretary_client.post(meeting_action_url(board, "convoquer"), follow=True)
+        secretary_client.post(
+            meeting_action_url(board, "convoquer"), {"signer_name": "Anne Roux"}, follow=True
+        )
     )
     assert Message.objects.get().address == "anne@nord.invalid"
 
@@ -117,7 +121,7 @@ def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(se
     page = get_html(secretary_client.get(meeting.get_backoffice_url()))
     assert timezone.localtime(meeting.starts_at).hour == 18
     assert "Parole des associations de patients" in page
-    assert "Cette séance sera convoquée en urgence" in page
+    assert "En urgence" in page
     assert "Indiquez le lieu de la séance" in page
     assert "Le délai de convocation est de 8 jours" in page
     assert "Personne ne siège" in page

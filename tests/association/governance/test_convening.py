@@ -47,6 +47,7 @@ from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 LINK = Answer.Via.LINK
+SIGNER = {"signer_name": "Dr Anne Martin"}
 
 
 def sent(kind):
@@ -84,11 +85,13 @@ def test_preview_lists_recipients_and_members_who_cannot_vote(secretary_client):
     ):
         assert expected in page, expected
     assert not Message.objects.exists()
-    result_page = get_html(secretary_client.post(meeting_action_url(meeting, "convoquer"), follow=True))
+    result_page = get_html(
+        secretary_client.post(meeting_action_url(meeting, "convoquer"), SIGNER, follow=True)
+    )
     assert "à prévenir autrement : Alix de Cabinet Muet" in result_page
     assert len(sent("convocation")) == 6
     assert "mais pas encore ouverte" in get_html(
-        secretary_client.post(meeting_action_url(meeting, "convoquer"), follow=True)
+        secretary_client.post(meeting_action_url(meeting, "convoquer"), SIGNER, follow=True)
     )
     assert Message.objects.count() == 6, "a second click sends nothing"
 
@@ -100,7 +103,7 @@ def draft_meeting():
 
 def test_secretary_previews_convocation_with_custom_message(draft_meeting, secretary_client):
     meeting = draft_meeting
-    note = {"note": "Un buffet suit la séance."}
+    note = SIGNER | {"note": "Un buffet suit la séance."}
     page = get_html(secretary_client.post(meeting_action_url(meeting, "convoquer"), note | {"copy": "1"}))
     assert "e-mail de test est adressé à" in page and "Un buffet suit la séance.</textarea>" in page
     copy = Message.objects.get()
@@ -124,7 +127,7 @@ def test_worker_sends_each_convocation_once_even_after_a_crash(secretary_client,
     monkeypatch.setattr(email_batches, "MAX_INLINE_EMAILS", 3)
     meeting = create_assembly(per_college=3, convened=False)
     assert "la séance est convoquée" in get_html(
-        secretary_client.post(meeting_action_url(meeting, "convoquer"), follow=True)
+        secretary_client.post(meeting_action_url(meeting, "convoquer"), SIGNER, follow=True)
     )
     assert not Message.objects.exists(), "nobody waits for them"
     with monkeypatch.context() as patch:
@@ -380,9 +383,7 @@ def test_meeting_is_not_ready_without_resolution_text_or_candidate(draft_meeting
         item=election, seats=[create_seat(Body.objects.get(kind="board"))]
     )
     resolutions.add_candidate(resolution=election_resolution, person=factories.create_person())
-    assert "La convocation est prête à être envoyée. Date limite de convocation" in get_meeting_detail(
-        secretary_client, meeting
-    )
+    assert convocation.get_convocation_problems(meeting) == []
 
 
 def test_bounced_convocation_is_shown_beside_its_member(staff_client):

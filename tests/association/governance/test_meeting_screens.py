@@ -114,8 +114,8 @@ def test_each_state_offers_its_own_actions(secretary_client):
     ]
     convocation.convene(meeting=meeting)
     assert get_action_labels(secretary_client, meeting) == [
-        "Ordre du jour",
         "Relancer",
+        "Ordre du jour",
         "Préparer l’élection",
         "Changer la date ou le lieu",
         "Ajouter un invité",

@@ -305,8 +305,8 @@ def test_missing_quorum_produces_record_and_suggests_earliest_second_call(secret
     appoint_chair(meeting, "Hôpitaux 1")
     opening_and_closing.close_without_quorum(meeting=meeting)
     assert get_action_labels(secretary_client, meeting) == [
-        "Établir le procès-verbal",
         "Convoquer une seconde fois",
+        "Établir le procès-verbal",
     ]
     secretary_client.post(meeting_action_url(meeting, "proces-verbal"))
     text = read_minutes(secretary_client, meeting)
@@ -323,7 +323,7 @@ def test_missing_quorum_produces_record_and_suggests_earliest_second_call(secret
     )
     assert "la seconde séance est préparée" in get_html(response)
     second = Meeting.objects.get(first_call=meeting)
-    secretary_client.post(meeting_action_url(second, "convoquer"))
+    secretary_client.post(meeting_action_url(second, "convoquer"), {"signer_name": "Anne Roux"})
     assert reload_meeting(second).state == "convened"
     assert "Convoquer une seconde fois" not in get_action_labels(secretary_client, meeting)
     assert "Convoquée une seconde fois" in get_meeting_detail(secretary_client, meeting)
@@ -350,12 +350,12 @@ def test_printed_convocation_has_agenda_and_proxy_form_if_allowed(secretary_clie
         meeting=meeting, title="Siège social", kind="decision", regime="extraordinary", minutes=20
     )
     text = parse_pdf(secretary_client.get(meeting_action_url(meeting, "convocation")).content).words
-    assert "Décisions extraordinaires 1. Siège social – Décision, 20 min" in text
-    assert "Je soussigné(e)" in text and "Bon pour pouvoir" in text
+    assert "Décisions extraordinaires 1. Siège social (vote)" in text
+    assert "Je donne pouvoir" in text and "Bon pour pouvoir" in text
     meeting.rule_set.proxy_cap = 0
     meeting.rule_set.save()
     text = parse_pdf(secretary_client.get(meeting_action_url(meeting, "convocation")).content).words
-    assert "n’autorisent pas les pouvoirs" in text and "soussigné" not in text
+    assert "n’autorisent pas les pouvoirs" in text and "Je donne pouvoir" not in text
 
 
 def test_board_minutes_omit_irrelevant_content(secretary_client):

@@ -72,7 +72,7 @@ def test_short_notice_needs_a_reason_which_the_convocation_gives(secretary_clien
     url = meeting_action_url(meeting, "convoquer")
     reason = "Réponse attendue par l’ARS"
     assert "Motif de l’urgence" in get_html(secretary_client.get(url))
-    secretary_client.post(url, {"short_notice_reason": reason})
+    secretary_client.post(url, {"short_notice_reason": reason, "signer_name": "Dr Anne Martin"})
     assert reload_meeting(meeting).short_notice_reason == reason
     assert reason in Message.objects.first().text
     assert reason in parse_pdf(secretary_client.get(meeting_action_url(meeting, "convocation")).content).words

@@ -56,8 +56,7 @@ class ConvocationForm(forms.Form):
         label="En qualité de",
         max_length=100,
         required=False,
-        help_text="« Présidente », « Président », « Vice-présidente »… À défaut, la lettre est signée « Pour la "
-        "présidence ».",
+        help_text="« Présidente », « Président »… À défaut, la lettre est signée « Pour la présidence ».",
     )
     short_notice_reason = forms.CharField(
         label="Motif de l’urgence",

@@ -78,7 +78,7 @@ def build_expected_sections(meeting: Meeting, *, can_remind: bool) -> list[Quoru
     """Return, for each part of a convened meeting, the replies and the quorum that they would give."""
     attendance = get_attendance_snapshot(meeting)
     answers = get_latest_answers(meeting)
-    statuses = get_expected_quorums(meeting)
+    statuses = get_expected_quorums(meeting, attendance)
     reminder_url = reverse("meeting:relancer", args=[meeting.pk]) if can_remind else ""
     sections = []
     for status in statuses:

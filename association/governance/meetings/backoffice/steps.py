@@ -34,19 +34,19 @@ class Step:
     Attributes:
         detail: Where it stands, in a few words.
         action: What the user can do about it now, if anything.
-        is_waiting: Whether it depends on other people, so that a later step can be taken meanwhile.
+        can_wait: Whether a later step comes first, because this one depends on others or its time has passed.
     """
 
     label: str
     detail: str
     is_done: bool
     action: ActionButton | None = None
-    is_waiting: bool = False
+    can_wait: bool = False
 
 
 def get_next_step(steps: Iterable[Step]) -> Step | None:
     """Return the first step that the user can take now."""
-    return next((step for step in steps if step.action and not (step.is_done or step.is_waiting)), None)
+    return next((step for step in steps if step.action and not (step.is_done or step.can_wait)), None)
 
 
 class MeetingSteps:
@@ -65,6 +65,7 @@ class MeetingSteps:
         self.invited = [
             row for row in participants if row.invited_at and not (row.removed_at or row.is_guest)
         ]
+        self.item_kinds = list(meeting.items.values_list("kind", flat=True))
         self.actions = {action["url"]: action for action in actions}
         self.is_held = meeting.state in State.held()
         self.has_begun = bool(meeting.opened_at) or meeting.starts_at <= timezone.now()
@@ -93,19 +94,20 @@ class MeetingSteps:
         return next((self.actions[url] for url in urls if url in self.actions), None)
 
     def agenda(self) -> Step:
-        count = self.meeting.items.count()
+        count = len(self.item_kinds)
         detail = format_count(count, "point") if count else "À rédiger"
-        return Step("Ordre du jour", detail, count > 0, self.get_action("ordre-du-jour"))
+        action = self.get_action("ordre-du-jour")
+        return Step("Ordre du jour", detail, count > 0, action, can_wait=self.meeting.is_past_end_time)
 
     def election(self) -> Step | None:
-        if not self.meeting.items.filter(kind=ItemKind.ELECTION).exists():
+        if ItemKind.ELECTION not in self.item_kinds:
             return None
         elections = Resolution.objects.filter(item__meeting=self.meeting, kind=Resolution.Kind.ELECTION)
         elections = elections.exclude(state=Resolution.State.WITHDRAWN)
         action = self.get_action("election")
         if not elections.exists():
             detail = "Non tenue" if self.is_held else "À préparer"
-            return Step("Élection", detail, False, action, is_waiting=self.has_begun)
+            return Step("Élection", detail, False, action, can_wait=self.has_begun)
         count = elections.filter(candidates__withdrawn=False).count()
         detail = format_count(count, "candidature") if count else "Aucune candidature"
         return Step("Élection", detail, True, action)
@@ -113,7 +115,7 @@ class MeetingSteps:
     def convocation(self) -> Step:
         meeting = self.meeting
         if meeting.convened_at:
-            return Step("Convocation", f"Envoyée le {french_date(meeting.convened_at, 'j F')}", True)
+            return Step("Convocation", f"Faite le {french_date(meeting.convened_at, 'j F')}", True)
         if meeting.is_past_end_time:
             return Step("Convocation", "Non envoyée", False)
         if self.has_begun:
@@ -143,7 +145,7 @@ class MeetingSteps:
             return Step("Séance", "Sans quorum" if meeting.without_quorum else f"Tenue le {day}", True)
         detail = "En cours" if meeting.opened_at else f"Le {day}"
         action = self.actions.get(meeting.get_run_url())
-        return Step("Séance", detail, False, action, is_waiting=self.is_missed)
+        return Step("Séance", detail, False, action, can_wait=self.is_missed)
 
     @property
     def is_missed(self) -> bool:
@@ -183,7 +185,7 @@ class MeetingSteps:
         requests = meeting.approvals.filter(subject__in=SIGNATURE_SUBJECTS, approved_at=None, comment="")
         own_signature = self.get_action("signer")
         if requests.exists():
-            return Step("Signatures", "Demandées", False, own_signature, is_waiting=not own_signature)
+            return Step("Signatures", "Demandées", False, own_signature, can_wait=not own_signature)
         action = self.get_action("faire-signer", "signer", "exemplaire-signe")
         return Step("Signatures", f"{len(unsigned)} à recueillir", False, action)
 

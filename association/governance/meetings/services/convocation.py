@@ -99,7 +99,9 @@ def get_convocation_problems(
         *_get_vote_problems(meeting),
     ]
     if not roll:
-        problems.append(ConvocationProblem(_explain_empty_roll(meeting), blocking=True, remedy=Remedy.MEMBERS))
+        problems.append(
+            ConvocationProblem(_explain_empty_roll(meeting), blocking=True, remedy=Remedy.MEMBERS)
+        )
     problems += get_agenda_and_notice_problems(
         on=meeting.day,
         sent_on=timezone.localdate(),

@@ -176,9 +176,13 @@ def is_quorum_expected(meeting: Meeting) -> bool:
     return all(part.reached for part in get_expected_quorums(meeting))
 
 
-def get_expected_quorums(meeting: Meeting) -> list[QuorumStatus]:
-    """Return the quorum that each part of a meeting would have if everybody did as they answered."""
-    now = get_attendance_snapshot(meeting)
+def get_expected_quorums(meeting: Meeting, now: AttendanceSnapshot | None = None) -> list[QuorumStatus]:
+    """Return the quorum that each part of a meeting would have if everybody did as they answered.
+
+    Args:
+        now: The attendance snapshot, if the caller already has it.
+    """
+    now = now or get_attendance_snapshot(meeting)
     coming = {key for key, kind in get_latest_answers(meeting).items() if kind in ATTENDING_ANSWERS}
     present = now.present | (coming & now.roll.keys())
     holders = choose_blank_proxy_holders(now.roll, present, now.given, meeting.rule_set.proxy_rule)
