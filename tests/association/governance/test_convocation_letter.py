@@ -79,7 +79,7 @@ def test_only_the_college_that_falls_short_is_reminded():
     (section,) = build_expected_sections(meeting, can_remind=True)
     rows = {row.bar.title: row for row in section.rows}
     figures = {part.label: part.weight for part in rows["Ensemble"].bar.parts}
-    assert figures == {"Sur place": 1, "Représentés": 1, "Absents": 1, "Sans réponse": 5}
+    assert figures == {"Sur place": 1, "Représentés": 1, "Excusés": 1, "Sans réponse": 5}
     assert not rows["Hôpitaux"].reminder_url
     assert rows["Libéraux"].reminder_url.endswith(f"?college={absentee.college_id}")
 

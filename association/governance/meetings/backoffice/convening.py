@@ -39,6 +39,7 @@ def make_problem_notices(meeting: Meeting, problems: Iterable[ConvocationProblem
     """Return a notice for each problem of a convocation, with a link to where it is corrected."""
     urls = {
         Remedy.AGENDA: reverse("meeting:ordre-du-jour", args=[meeting.pk]),
+        Remedy.ELECTION: reverse("meeting:election", args=[meeting.pk]),
         Remedy.MEETING: reverse("meeting:modifier", args=[meeting.pk]),
         Remedy.RULES: meeting.rule_set.get_backoffice_url(),
         Remedy.MEMBERS: meeting.body.get_backoffice_url(),

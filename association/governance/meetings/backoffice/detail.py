@@ -205,6 +205,7 @@ class MeetingInspectView(RecordInspectView):
                     ("Visioconférence", "link"),
                     "called_by",
                     "rule_set",
+                    ("À l’issue de", "after_assembly"),
                     ("Seconde convocation de", "first_call"),
                     ("Convoquée une seconde fois", "second_call"),
                 ],

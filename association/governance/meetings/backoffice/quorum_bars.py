@@ -20,6 +20,7 @@ from association.governance.meetings.services.quorum import (
 from association.governance.models import Answer, Meeting, QuorumRecord
 from cms.backoffice.bars import BarPart, SummaryBar
 from cms.backoffice.display import Tone, status_tag
+from cms.core.french import format_count
 
 WHOLE = "Ensemble"
 ON_SITE = "Sur place"
@@ -27,6 +28,7 @@ OTHERWISE = "À distance ou remplacés"
 PRESENT = "Présents"
 REPRESENTED = "Représentés"
 UNCOUNTED = "Pouvoirs en attente"
+EXCUSED = "Excusés"
 ABSENT = "Absents"
 SILENT = "Sans réponse"
 #: The parts of a bar in their order: those that count towards the quorum come first.
@@ -36,7 +38,8 @@ TONES = {
     OTHERWISE: "success-light",
     REPRESENTED: Tone.INFO,
     UNCOUNTED: Tone.WARNING,
-    ABSENT: Tone.DANGER,
+    EXCUSED: Tone.DANGER,
+    ABSENT: Tone.NEUTRAL,
     SILENT: Tone.NEUTRAL,
 }
 
@@ -46,12 +49,14 @@ class QuorumRow:
     """The bar of a college, or of the whole body.
 
     Attributes:
+        entitled: What the whole bar stands for: « 12 membres » or « 57 voix ».
         missing: How many members or votes it lacks to reach its own quorum.
         reminder_url: The page that reminds its silent members, if it falls short.
     """
 
     bar: SummaryBar
     count: QuorumCount
+    entitled: str
     missing: int
     reminder_url: str = ""
 
@@ -65,8 +70,6 @@ class QuorumSection:
     reached: bool
     rows: list[QuorumRow]
     explanation: str
-    #: What the figures count: « voix » or « membres ».
-    unit: str
     template_name = "association/governance/meetings/backoffice/quorum_bars.html"
 
     @property
@@ -90,7 +93,6 @@ def build_expected_sections(meeting: Meeting, *, can_remind: bool) -> list[Quoru
                 reached=status.reached,
                 rows=_build_expected_rows(status, replies, reminder_url),
                 explanation=capfirst(status.explanation),
-                unit="voix" if status.quorum.by_weight else "membres",
             )
         )
     return sections
@@ -105,9 +107,8 @@ def build_recorded_sections(meeting: Meeting) -> list[QuorumSection]:
             heading=f"Présences : {record.get_regime_display().lower()}" if len(records) > 1 else "Présences",
             verdict=f"Quorum {'atteint' if record.reached else 'non atteint'} à la dernière vérification",
             reached=record.reached,
-            rows=_build_recorded_rows(record),
+            rows=_build_recorded_rows(record, by_weight=record.regime in weighted),
             explanation=capfirst(record.explanation),
-            unit="voix" if record.regime in weighted else "membres",
         )
         for record in records
     ]
@@ -126,7 +127,7 @@ def _count_replies(
         if answer in ATTENDING_ANSWERS:
             counter[OTHERWISE] += 0 if answer == Answer.Kind.PRESENT else weight
         elif member.key not in accounted_for:
-            counter[ABSENT if answer else SILENT] += weight
+            counter[EXCUSED if answer else SILENT] += weight
     return replies
 
 
@@ -134,15 +135,16 @@ def _build_expected_rows(
     status: QuorumStatus, replies: Mapping[Hashable, Counter[str]], reminder_url: str
 ) -> list[QuorumRow]:
     whole = status.quorum.whole
+    by_weight = status.quorum.by_weight
     all_replies = sum(replies.values(), Counter())
-    first_row = _build_row(WHOLE, whole, _split_replies(whole, all_replies))
+    first_row = _build_row(WHOLE, whole, _split_replies(whole, all_replies), by_weight=by_weight)
     if reminder_url and all_replies[SILENT] and not whole.reached:
         first_row = replace(first_row, reminder_url=reminder_url)
     rows = [first_row]
     if len(status.colleges) < 2:
         return rows
     for college_id, (name, count) in zip(status.college_ids, status.colleges, strict=True):
-        row = _build_row(name, count, _split_replies(count, replies[college_id]))
+        row = _build_row(name, count, _split_replies(count, replies[college_id]), by_weight=by_weight)
         is_below_share = count.counted * whole.entitled < whole.required * count.entitled
         falls_short = row.missing > 0 or (is_below_share and not whole.reached)
         if reminder_url and college_id and falls_short and replies[college_id][SILENT]:
@@ -156,13 +158,13 @@ def _split_replies(count: QuorumCount, replies: Counter[str]) -> dict[str, int]:
         ON_SITE: count.present - replies[OTHERWISE],
         OTHERWISE: replies[OTHERWISE],
         REPRESENTED: count.represented,
-        UNCOUNTED: count.entitled - count.counted - replies[ABSENT] - replies[SILENT],
-        ABSENT: replies[ABSENT],
+        UNCOUNTED: count.entitled - count.counted - replies[EXCUSED] - replies[SILENT],
+        EXCUSED: replies[EXCUSED],
         SILENT: replies[SILENT],
     }
 
 
-def _build_recorded_rows(record: QuorumRecord) -> list[QuorumRow]:
+def _build_recorded_rows(record: QuorumRecord, *, by_weight: bool) -> list[QuorumRow]:
     counts = [(WHOLE, QuorumCount(record.present, record.represented, record.required, record.entitled))]
     if len(record.colleges) > 1:
         counts += [(name, QuorumCount(*figures)) for name, *figures in record.colleges]
@@ -170,15 +172,16 @@ def _build_recorded_rows(record: QuorumRecord) -> list[QuorumRow]:
     for name, count in counts:
         absent = count.entitled - count.counted
         figures = {PRESENT: count.present, REPRESENTED: count.represented, ABSENT: absent}
-        rows.append(_build_row(name, count, figures))
+        rows.append(_build_row(name, count, figures, by_weight=by_weight))
     return rows
 
 
-def _build_row(name: str, count: QuorumCount, figures: Mapping[str, int]) -> QuorumRow:
+def _build_row(name: str, count: QuorumCount, figures: Mapping[str, int], *, by_weight: bool) -> QuorumRow:
     parts = [
         BarPart(label, str(figure), figure, tone=TONES[label])
         for label, figure in figures.items()
         if figure > 0
     ]
+    entitled = format_count(count.entitled, "voix" if by_weight else "membre")
     missing = max(count.required - count.counted, 0)
-    return QuorumRow(SummaryBar(name, parts, threshold=count.required), count, missing)
+    return QuorumRow(SummaryBar(name, parts, threshold=count.required), count, entitled, missing)

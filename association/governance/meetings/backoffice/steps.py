@@ -15,7 +15,14 @@ from association.governance.meetings.services.minutes_approval import (
     SIGNATURE_SUBJECTS,
     get_unsigned_subjects,
 )
-from association.governance.models import ItemKind, Meeting, Participant, PrefectureDeclaration, Resolution
+from association.governance.models import (
+    Body,
+    ItemKind,
+    Meeting,
+    Participant,
+    PrefectureDeclaration,
+    Resolution,
+)
 from association.governance.prefecture.changes import (
     STATUTES_AMENDMENT,
     get_pending_changes,
@@ -82,6 +89,7 @@ class MeetingSteps:
             self.replies(),
             self.sitting(),
             self.second_call(),
+            self.officers(),
             self.minutes(),
             self.signatures(),
             self.prefecture(),
@@ -97,6 +105,8 @@ class MeetingSteps:
         count = len(self.item_kinds)
         detail = format_count(count, "point") if count else "À rédiger"
         action = self.get_action("ordre-du-jour")
+        if count:
+            action = _relabel(action, "Compléter")
         return Step("Ordre du jour", detail, count > 0, action, can_wait=self.meeting.is_past_end_time)
 
     def election(self) -> Step | None:
@@ -110,7 +120,7 @@ class MeetingSteps:
             return Step("Élection", detail, False, action, can_wait=self.has_begun)
         count = elections.filter(candidates__withdrawn=False).count()
         detail = format_count(count, "candidature") if count else "Aucune candidature"
-        return Step("Élection", detail, True, action)
+        return Step("Élection", detail, True, _relabel(action, "Candidats"))
 
     def convocation(self) -> Step:
         meeting = self.meeting
@@ -162,6 +172,20 @@ class MeetingSteps:
             return Step("Seconde convocation", "Préparée", True)
         return Step("Seconde convocation", "À préparer", False, self.get_action("seconde"))
 
+    def officers(self) -> Step | None:
+        """Return the election of the officers by the board that an assembly elects."""
+        if not self.meeting.body.is_assembly or ItemKind.ELECTION not in self.item_kinds:
+            return None
+        if not self.is_held:
+            elections = Resolution.objects.filter(
+                item__meeting=self.meeting, seats__body__kind=Body.Kind.BOARD
+            )
+            return Step("Bureau", "", False) if elections.exists() else None
+        if self.meeting.board_meetings.exclude(closed_at=None).exists():
+            return Step("Bureau", "Conseil réuni", True)
+        action = self.get_action("bureau")
+        return Step("Bureau", "À élire", False, action) if action else None
+
     def minutes(self) -> Step:
         meeting = self.meeting
         if not self.is_held:
@@ -169,8 +193,7 @@ class MeetingSteps:
         action = self.get_action("proces-verbal")
         if not meeting.minutes:
             return Step("Procès-verbal", "À établir", False, action)
-        if action:
-            action = action | {"label": "Corriger"}
+        action = _relabel(action, "Corriger")
         return Step("Procès-verbal", "Approuvé" if meeting.minutes_approved_on else "Établi", True, action)
 
     def signatures(self) -> Step:
@@ -201,6 +224,11 @@ class MeetingSteps:
             return Step("Préfecture", f"Déclaré le {french_date(declaration.declared_on, 'j F')}", True)
         detail = f"Au plus tard le {french_date(pending[0].due_on, 'j F')}" if pending else "À déclarer"
         return Step("Préfecture", detail, False, self.actions.get(reverse("prefecturedeclaration:add")))
+
+
+def _relabel(action: ActionButton | None, label: str) -> ActionButton | None:
+    """Return an action under the label that suits a step which is already done."""
+    return {**action, "label": label} if action else None
 
 
 def has_decisions_to_declare(meeting: Meeting) -> bool:

@@ -182,6 +182,7 @@ class Remedy(TextChoices):
     """Where a problem with a convocation is corrected, with the label of the link that leads there."""
 
     AGENDA = "agenda", "Compléter l’ordre du jour"
+    ELECTION = "election", "Préparer l’élection"
     MEETING = "meeting", "Modifier la séance"
     RULES = "rules", "Voir les règles"
     MEMBERS = "members", "Voir la composition"

@@ -421,7 +421,8 @@ def _get_vote_problems(meeting: Meeting) -> list[ConvocationProblem]:
             # The page on which a smaller body meets proposes this text by itself.
             items = items.exclude(pk__in=[item.pk for item in items if get_proposed_text(item)])
         if titles := ", ".join(f"« {item} »" for item in items):
-            problems.append(ConvocationProblem(f"{message} : {titles}.", blocking=False))
+            remedy = Remedy.ELECTION if kind == ItemKind.ELECTION else Remedy.AGENDA
+            problems.append(ConvocationProblem(f"{message} : {titles}.", blocking=False, remedy=remedy))
     if blanks := ", ".join(blank for resolution in resolutions for blank in resolution.blanks):
         problems.append(ConvocationProblem(f"À compléter dans l’ordre du jour : {blanks}.", blocking=False))
     return problems

@@ -25,6 +25,8 @@
   },
 )
 
+#set par(spacing: 1.1em)
+
 Madame, Monsieur,
 
 #lines(data.opening)
@@ -71,8 +73,8 @@ ci-après. Ce lien donne aussi accès aux documents.
 #data.proxies
 
 #if has-election [
-  Les sièges à pourvoir et les candidatures déjà reçues figurent en annexe. Pour vous présenter, faites-le savoir
-  avant la séance, par le même lien ou par le coupon.
+  Les sièges à pourvoir et les candidatures déjà reçues figurent en annexe. Vous pouvez présenter la vôtre
+  #if data.is_assembly [par le même lien ou] au moyen du coupon.
 ]
 
 #block(breakable: false, width: 100%)[
