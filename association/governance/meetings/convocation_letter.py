@@ -20,6 +20,7 @@ from association.governance.meetings.minutes_wording import format_body_compleme
 from association.governance.meetings.services.quorum import get_applicable_decision_rules
 from association.governance.models import AgendaItem, Candidate, ItemKind, Meeting, Resolution
 from association.governance.votes.posts import group_by_post
+from association.governance.votes.rules.seat_allocation import ElectionMethod
 from association.meetings.schedule import format_long_date, format_meeting_time
 from association.organisations.towns import get_official_town_name
 from association.people.models import Person
@@ -110,6 +111,7 @@ def _get_letter_data(meeting: Meeting) -> dict:
         "today": timezone.localdate(),
         "mode": meeting.mode,
         "is_assembly": meeting.body.is_assembly,
+        "takes_candidacies_by_link": rules.election_method == ElectionMethod.PEOPLE,
         "takes_delegates": rules.takes_delegates,
         "takes_written_votes": rules.advance_voting,
         "proxy_form": rules.proxy_cap > 0,

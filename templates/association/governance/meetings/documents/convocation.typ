@@ -74,7 +74,7 @@ ci-après. Ce lien donne aussi accès aux documents.
 
 #if has-election [
   Les sièges à pourvoir et les candidatures déjà reçues figurent en annexe. Vous pouvez présenter la vôtre
-  #if data.is_assembly [par le même lien ou] au moyen du coupon.
+  #if data.takes_candidacies_by_link [par le même lien ou] au moyen du coupon.
 ]
 
 #block(breakable: false, width: 100%)[
