@@ -194,7 +194,11 @@ def sign_as_secretary(*, meeting: Meeting, content_hash: str, user: User) -> Mee
     meeting = lock_meeting(meeting)
     check_staff_can_sign(meeting)
     if str(user) != meeting.secretary:
-        raise BusinessRuleError(f"C’est {elide('à', meeting.secretary)} de signer, depuis son compte.")
+        raise BusinessRuleError(
+            f"C’est {elide('à', meeting.secretary)} de signer, depuis son compte. Si vous avez assuré le "
+            "secrétariat de séance, corrigez ce nom dans « Résumé des débats ». Sinon, vous pouvez joindre "
+            "l’exemplaire signé sur papier."
+        )
     meeting.approvals.filter(subject=Subject.SECRETARY).delete()
     approval = Approval(meeting=meeting, subject=Subject.SECRETARY, requested_at=timezone.now())
     _record_approval(approval, f"{meeting.secretary[:130]} (équipe du réseau)", content_hash, user)
