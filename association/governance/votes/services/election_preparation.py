@@ -82,16 +82,11 @@ def add_election_item(*, meeting: Meeting, body: Body, user: User | None = None)
 
 
 @transaction.atomic
-def prepare_usual_election(
-    *, item: AgendaItem, every_office: bool = False, user: User | None = None
-) -> list[Resolution]:
+def prepare_usual_election(*, item: AgendaItem, user: User | None = None) -> list[Resolution]:
     """Put the seats that are due to the election under an item, with the outgoing members as candidates.
 
     The title of the item says which body is elected (see `get_elected_body()`). An executive board without
     seats gets the four usual offices. Nothing changes if the election is already prepared.
-
-    Args:
-        every_office: Renew all the officers, even those whose term is not over.
     """
     lock_meeting(item.meeting, MeetingAction.PREPARE_VOTE)
     body = get_elected_body(item)
@@ -103,8 +98,6 @@ def prepare_usual_election(
     changes = {}
     proposed: set[Person] = set()
     for post in plan.posts:
-        if every_office and post.seat.is_officer_seat:
-            post.selected = [place.seat for place in post.places]
         # Candidates who stand on lists are entered with their list.
         outgoing = [] if plan.has_lists else plan.get_outgoing(post)
         added = [nominee for nominee in outgoing if nominee.person not in proposed]
