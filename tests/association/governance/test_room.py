@@ -56,8 +56,8 @@ def prepare_elections(meeting, *, seats, candidates):
     return elections
 
 
-def test_one_click_adopts_the_text_of_the_next_item_once(meeting, secretary_client):
-    following = meeting.items.filter(order__gt=meeting.current_item.order).first()
+def test_one_click_adopts_the_next_text_once_and_takes_up_its_item(meeting, secretary_client):
+    following = meeting.items.filter(order__gt=meeting.current_item.order).last()
     meeting.items.filter(pk=following.pk).update(kind=ItemKind.DECISION)
     following.refresh_from_db()
     create_resolution(meeting)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from django.db.models import Max
+from django.db.models import Max, Q
 from django.utils import timezone
 from django.utils.functional import cached_property
 
@@ -20,7 +20,7 @@ from association.governance.meetings.services import attendance, officers
 from association.governance.meetings.services.meeting_state import is_action_allowed, is_over
 from association.governance.meetings.services.quorum import QuorumStatus, get_current_quorums
 from association.governance.meetings.services.roll_updates import describe_pending_changes
-from association.governance.models import AgendaItem, ItemKind, Meeting, Officer, Seat
+from association.governance.models import AgendaItem, ItemKind, Meeting, Officer, Resolution, Seat
 from association.governance.votes.console.votes import ItemVotes, count_cast_votes
 from cms.backoffice.bars import BarPart, SummaryBar
 from cms.backoffice.display import link_to_record
@@ -270,13 +270,18 @@ class LiveMeeting:
 
     @cached_property
     def next_votes(self) -> ItemVotes | None:
-        """Return the votes that the next item awaits, once the current one has nothing left to vote on."""
-        if not (self.is_running and self.next_item and self.next_item.kind in ItemKind.deciding()):
+        """Return the votes of the first later item that awaits any, once the current one has none left."""
+        if not (self.is_running and self.next_item):
             return None
         if self.votes and not self.votes.is_settled:
             return None
-        votes = ItemVotes(self.next_item)
-        return None if votes.is_settled else votes
+        later_items = self.items[self.items.index(self.next_item) :]
+        can_be_voted = Q(kind=Resolution.Kind.TEXT) | Q(candidates__withdrawn=False)
+        waiting = Resolution.objects.filter(
+            can_be_voted, item__in=later_items, state=Resolution.State.PREPARED
+        )
+        item_ids = set(waiting.values_list("item", flat=True))
+        return next((ItemVotes(item) for item in later_items if item.pk in item_ids), None)
 
     @property
     def silent_patient_slots(self) -> list[AgendaItem]:

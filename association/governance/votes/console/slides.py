@@ -26,6 +26,9 @@ from cms.core.french import format_count, format_list
 
 #: A panel with more lines than this spreads them over several columns.
 MAX_LINES_PER_COLUMN = 7
+#: With more panels, or more lines in one of several panels, the letters are smaller.
+MAX_PANELS = 5
+MAX_LARGE_LINES = 5
 
 
 @dataclass(frozen=True)
@@ -80,7 +83,11 @@ class Slide:
     @property
     def is_crowded(self) -> bool:
         """Whether the panels need two rows or a long list, and therefore smaller letters."""
-        return len(self.panels) > 5 or any(panel.is_long for panel in self.panels)
+        if len(self.panels) == 1:
+            return self.panels[0].is_long
+        return len(self.panels) > MAX_PANELS or any(
+            len(panel.lines) > MAX_LARGE_LINES for panel in self.panels
+        )
 
     @property
     def notes(self) -> list[str]:
