@@ -424,7 +424,8 @@ def _get_vote_problems(meeting: Meeting) -> list[ConvocationProblem]:
             remedy = Remedy.ELECTION if kind == ItemKind.ELECTION else Remedy.AGENDA
             problems.append(ConvocationProblem(f"{message} : {titles}.", blocking=False, remedy=remedy))
     if blanks := ", ".join(blank for resolution in resolutions for blank in resolution.blanks):
-        problems.append(ConvocationProblem(f"À compléter dans l’ordre du jour : {blanks}.", blocking=False))
+        message = f"À compléter dans l’ordre du jour : {blanks}."
+        problems.append(ConvocationProblem(message, blocking=False, remedy=Remedy.AGENDA))
     return problems
 
 

@@ -117,8 +117,9 @@ class PostForm(forms.Form):
         self.fields["standing"].initial = " ".join(map(str, standing))
         self.fields["organisation"].choices = [("", "Choisir"), *self.organisations.items()]
         self._set_seat_fields()
+        is_untouched = post.election is None or not post.election.candidates.exists()
         for rank, (pk, nominee) in enumerate((self.listed | self.others).items(), start=1):
-            is_ticked = pk in standing if post.election else pk in self.outgoing
+            is_ticked = pk in self.outgoing if is_untouched else pk in standing
             self.fields[f"stands_{pk}"] = forms.BooleanField(
                 label=str(self.candidates.get(pk, nominee.person)), required=False, initial=is_ticked
             )
