@@ -196,8 +196,8 @@ def sign_as_secretary(*, meeting: Meeting, content_hash: str, user: User) -> Mee
     if str(user) != meeting.secretary:
         raise BusinessRuleError(
             f"C’est {elide('à', meeting.secretary)} de signer, depuis son compte. Si vous avez assuré le "
-            "secrétariat de séance, corrigez ce nom dans « Résumé des débats ». Sinon, vous pouvez joindre "
-            "l’exemplaire signé sur papier."
+            "secrétariat de séance, corrigez ce nom dans « Établir le procès-verbal ». Sinon, vous pouvez "
+            "joindre l’exemplaire signé sur papier."
         )
     meeting.approvals.filter(subject=Subject.SECRETARY).delete()
     approval = Approval(meeting=meeting, subject=Subject.SECRETARY, requested_at=timezone.now())
