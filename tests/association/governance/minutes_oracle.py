@@ -1,4 +1,4 @@
-"""Recomputes the quorums and the results of a meeting from the French text of its minutes alone.
+"""Recomputes the quorums, results and elections of a meeting from the French text of its minutes alone.
 
 It imports nothing of the product. As for any reader, the last quorum and majority stated apply.
 """
@@ -11,6 +11,11 @@ SHARES = {"un quart": Fraction(1, 4), "la moitié": Fraction(1, 2), "deux tiers"
 SHARE = f"({'|'.join(SHARES)})"
 COLLEGE_COUNT = r"(\d+) sur (\d+), il en faut (\d+)"
 ANSWERS = {"Pour": "for", "Contre": "against", "Abstention": "blank", "N’ont pas pris part au vote": "none"}
+#: Every candidate has this first name, and is known by the last name that follows it.
+CANDIDATE = r"Candide (\w+)(?: \([^)]*\))?"
+CONTEST_START = (
+    r"(?=Sont élue?s|Personne n’est élu|(?:Mme|M\.) Candide [^.:;]*? est élu|(?:La|Le|Un) [^.:]*? revient)"
+)
 
 
 @dataclass(frozen=True)
@@ -34,6 +39,8 @@ class Text:
     all_members: int = 0
     #: The answer and the number of votes of each member, in a recorded vote.
     named: dict[str, tuple[str, int]] = field(default_factory=dict)
+    #: What follows each member's name there: who cast its vote.
+    voters: dict[str, str] = field(default_factory=dict)
     casting_vote: str = ""
     printed_as_adopted: bool = False
     #: The members whose vote by correspondence fell.
@@ -52,6 +59,74 @@ class Text:
             return self.casting_vote == "for"
         share = SHARES[re.search(SHARE, self.majority)[1]]
         return totals["for"] >= max(1, get_minimum(share, base, self.majority.startswith("plus")))
+
+
+@dataclass
+class Contest:
+    """The candidates for one post in a round. `votes` is empty if the figures are withheld."""
+
+    seats: int
+    votes: dict[str, int]
+    printed_as_elected: set[str]
+    #: The winners who are said to have been chosen among tied candidates.
+    chosen: set[str]
+
+    def get_elected(self, needed):
+        """Return who has enough votes, and no more rivals as well placed than there are other seats."""
+        eligible = {name: votes for name, votes in self.votes.items() if votes >= needed}
+        elected = set()
+        for name, votes in eligible.items():
+            ahead = sum(other > votes for other in eligible.values())
+            level = sum(other == votes for other in eligible.values())
+            if ahead + level <= self.seats or (name in self.chosen and ahead < self.seats):
+                elected.add(name)
+        return elected
+
+
+def read_contests(words):
+    """Return the contests of the sentences that announce a round, in the minutes or on a screen."""
+    contests = []
+    for part in re.split(CONTEST_START, words)[1:]:
+        announcement = re.split(r"Ne sont pas|N’est pas|N’obtient|Ont obtenu|A obtenu| contre |Il y a", part)[
+            0
+        ]
+        winners = re.findall(CANDIDATE, announcement)
+        votes = dict(re.findall(rf"{CANDIDATE}, (\d+) voix", part))
+        votes |= {name: number for number, name in re.findall(rf"(\d+) (?:à|au) (?:\S+ )?{CANDIDATE}", part)}
+        if match := re.search(r"par (\d+) voix", announcement):
+            votes[winners[0]] = match[1]
+        chosen = re.findall(rf"{CANDIDATE}, \d+ voix, après départage", part)
+        if len(winners) == 1 and "après départage" in part:
+            chosen = winners
+        seats = max(len(winners) + find_number(r"Il reste (\d+)", part), 1)
+        numbers = {name: int(number) for name, number in votes.items()}
+        contests.append(Contest(seats, numbers, set(winners), set(chosen)))
+    return contests
+
+
+@dataclass
+class Round:
+    """A round of an election: the paragraph on its turnout, then the sentences of its result."""
+
+    quorum: Quorum
+    is_absolute: bool
+    turnout: str
+    words: str = ""
+
+    @property
+    def is_withheld(self):
+        return "ne sont pas publiées" in self.turnout
+
+    @property
+    def valid(self):
+        voters = find_number(r"(\d+) votants? ", self.turnout)
+        cast = find_number(r"votants? \((\d+) voix", self.turnout, voters)
+        return cast - find_number(r"(\d+) blanc", self.turnout) - find_number(r"(\d+) nul", self.turnout)
+
+    def get_elected(self):
+        needed = self.valid // 2 + 1 if self.is_absolute else 1
+        assert needed == find_number(r"majorité absolue est de (\d+)", self.turnout, 1), self.turnout
+        return {name for contest in read_contests(self.words) for name in contest.get_elected(needed)}
 
 
 def get_minimum(share, whole, is_strict):
@@ -73,6 +148,7 @@ class Minutes:
     Attributes:
         quorums: Every quorum stated, in order.
         texts: By mark.
+        rounds: Those of the election, of which there is at most one.
         set_aside: The members whose written votes were set aside by an update of the roll.
         in_writing: The members listed as having voted in writing.
         came: Those of them who attended, and whose written vote only counts while they are away.
@@ -82,6 +158,8 @@ class Minutes:
     def __init__(self, lines):
         self.quorums = []
         self.texts = {}
+        self.rounds = []
+        self.is_absolute = False
         self.set_aside = []
         self.in_writing = []
         self.came = []
@@ -97,6 +175,15 @@ class Minutes:
             self._read_names(line)
             if re.search(r"la résolution est (adoptée|rejetée)", line):
                 self._read_result(line)
+            self._read_round(line)
+
+    def _read_round(self, line):
+        if match := re.search(r"L’élection a lieu à la majorité (\w+)", line):
+            self.is_absolute = match[1] == "absolue"
+        if re.match(r"\w+ tour, ", line):
+            self.rounds.append(Round(self.quorums[-1], self.is_absolute, line))
+        elif self.rounds and re.search(r"Candide|Sont élu|Personne n’est élu|Il reste", line):
+            self.rounds[-1].words += f" {line}"
 
     def _read_conditions(self, line):
         if match := re.search(r"quorum (est|n’est pas) atteint : (.*?)(\. [A-Z]|\.$)", line):
@@ -135,12 +222,15 @@ class Minutes:
             self.set_aside += split_names(match[1])
         if match := re.search(r"^(?:Vote par correspondance|Votants?) \(\d+\) : (.*)\.$", line):
             self.in_writing += split_names(match[1])
-        self.came += re.findall(r"(?:^|[:;] )([^,:;]+),[^;:]*? valable en son absence", line)
+        for name in re.findall(r"(?:^|[:;] )([^,:;]+),[^;:]*? valable en son absence", line):
+            self.came.append(re.sub(r".* en suppléance d(e |’)", "", name))
         if match := re.search(r"par correspondance.* pas comptés? : (.*)\.$", line):
             self.text.fallen += split_names(match[1])
         if match := re.search(rf"^({'|'.join(ANSWERS)}) \(\d+\) : (.*)\.$", line):
-            for entry in match[2].split(", "):
+            for words in match[2].split(" ; "):
+                entry, _, voter = words.partition(", ")
                 name = re.sub(r" \(\d+ voix\)", "", entry)
+                self.text.voters[name] = voter
                 self.text.named[name] = (ANSWERS[match[1]], find_number(r"\((\d+) voix", entry, 1))
         if match := re.search(r"La voix prépondérante est celle .* Elle est (pour|contre) le texte", line):
             self.text.casting_vote = ANSWERS[match[1].capitalize()]
@@ -166,4 +256,5 @@ class Minutes:
         cast = sum(text.totals.values())
         electors = find_number(r"Participation : .* sur (\d+)", line, cast)
         text.electorate = find_number(r"Participation : .* sur \d+ \((\d+) voix", line, electors)
-        text.all_members = find_number(r"il en fallait \d+ \(.*? de (\d+)\)", line)
+        stated = find_number(r"sur les (\d+) de tous les membres", line)
+        text.all_members = find_number(r"il en fallait \d+ \(.*? de (\d+)\)", line, stated)

@@ -1,31 +1,39 @@
 """Plays a random meeting or consultation through the services, noting what was cast and what was shown."""
 
+from collections import Counter
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
 from itertools import count
 
+from django.db import transaction
 from django.utils import timezone
 
 from association.governance.bodies.services import statutes
 from association.governance.meetings.console.live_state import LiveMeeting
+from association.governance.meetings.models.participants import Delegate
 from association.governance.meetings.services import (
     agendas,
     attendance,
     convocation,
+    officers,
     opening_and_closing,
+    participants,
     proxies,
     second_call,
 )
 from association.governance.meetings.services.roll_updates import update_roll
-from association.governance.models import Mandate, Meeting, Resolution, RuleSet
+from association.governance.models import Mandate, Meeting, Resolution, RuleSet, Seat
 from association.governance.votes.backoffice.consultations import MeetingOrConsultationView
+from association.governance.votes.posts import count_open_seats, group_by_post
+from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.rules.majorities import MajorityBase
-from association.governance.votes.rules.tallies import AGAINST, FOR
+from association.governance.votes.rules.tallies import AGAINST, FOR, tally_choices
 from association.governance.votes.services import (
     ballots,
     consultations,
     counting,
+    elections,
     resolutions,
     roll_call,
     voting,
@@ -39,6 +47,29 @@ from tests.association.governance import factories as governance_factories
 from tests.association.governance.vote_helpers import build_hand_count
 
 CHOICES = {"for": [FOR], "against": [AGAINST], "blank": []}
+ROLL_CALL_ANSWERS = {"for": "pour", "against": "contre", "blank": "abstention"}
+
+
+@dataclass(frozen=True)
+class Attendee:
+    """Who sits for a member: its "holder", a "deputy" or a "delegate"."""
+
+    name: str
+    capacity: str
+
+
+@dataclass
+class Round:
+    """A round of an election as it was played. Candidates are known by their last name."""
+
+    votes: Counter[str] = field(default_factory=Counter)
+    #: The votes of the ballots that name somebody.
+    valid: int = 0
+    #: The open seats of the post that each candidate stands for.
+    seats: dict[str, int] = field(default_factory=dict)
+    elected: set[str] = field(default_factory=set)
+    #: The result, as the screen gave it.
+    result: str = ""
 
 
 @dataclass
@@ -53,6 +84,9 @@ class Vote:
     present: set[str] = field(default_factory=set)
     #: The answers given in the meeting, by member.
     cast: dict[str, str] = field(default_factory=dict)
+    #: Who gave each of these answers, and the member for which they sat.
+    voters: dict[str, tuple[Attendee, str]] = field(default_factory=dict)
+    #: The member for which the chair sits.
     chair: str = ""
 
 
@@ -64,17 +98,22 @@ class RandomMeeting:
     """A meeting whose members and secretary act at random. An action that is refused is simply not done.
 
     Attributes:
+        is_tight: Whether its votes are recorded and tie, while the chair has a proxy and a casting vote.
         written: The last written answer of each member, by text ID and then by name.
         votes: By text ID.
+        rounds: Those of the election.
+        attendees: Who sat last for each member, by participant ID.
         shown: The last explanation of the quorum that the screen gave.
     """
 
-    def __init__(self, body, random, clock, tellers):
+    def __init__(self, body, random, clock, teller, candidates):
         self.body = body
+        self.candidates = candidates
         self.random = random
         self.clock = clock
-        self.tellers = tellers
+        self.teller = teller
         self.numbers = count(1)
+        self.is_tight = random.random() < 0.5
         self.draw_rules(body.rule_sets.get())
 
     @property
@@ -85,6 +124,8 @@ class RandomMeeting:
         self.convened = meeting
         self.written = {}
         self.votes = {}
+        self.rounds = []
+        self.attendees = {}
         self.shown = ""
 
     def get_members(self):
@@ -92,7 +133,7 @@ class RandomMeeting:
 
     def get_texts(self):
         texts = Resolution.objects.filter(item__meeting=self.convened, state=Resolution.State.PREPARED)
-        return list(texts.order_by("item__order", "order"))
+        return list(texts.filter(kind=Resolution.Kind.TEXT).order_by("item__order", "order"))
 
     def pick(self, rows):
         if not rows:
@@ -112,13 +153,16 @@ class RandomMeeting:
         choice = self.random.choice
         RuleSet.objects.filter(pk=rule_set.pk).update(
             advance_voting=True,
-            casting_vote=choice([True, True, True, False]),
+            casting_vote=self.is_tight or choice([True, True, False]),
+            first_round_absolute=choice([True, False]),
             proxy_cap=choice([1, 2]),
             proxies_same_college=False,
         )
         usual = (1, 2, True, MajorityBase.CAST)
         other = (*choice([(1, 2, True), (2, 3, False)]), choice(MajorityBase.values))
-        numerator, denominator, strict, base = choice([usual, other])
+        numerator, denominator, strict, base = (
+            usual if self.is_tight else choice([usual, other, other, other])
+        )
         rule_set.decision_rules.update(
             quorum_numerator=1,
             quorum_denominator=choice([2, 4]),
@@ -149,7 +193,7 @@ class RandomMeeting:
         member = self.pick(self.get_members())
         today = factories.today()
         if member.seat_id:
-            mandates = Mandate.objects.filter(person=member.person, end_on=None, start_on__lt=today)
+            mandates = Mandate.objects.filter(seat=member.seat_id, end_on=None, start_on__lt=today)
             if not mandates.update(end_on=today, end_reason=Mandate.EndReason.OTHER):
                 raise BusinessRuleError("Ce mandat est fini, ou vient de commencer.")
         else:
@@ -181,8 +225,35 @@ class RandomMeeting:
         members = self.get_members()
         proxies.give_proxy(giver=self.pick(members), holder=self.pick(members), via="staff")
 
+    def give_proxy_to_chair(self):
+        chair = self.pick(list(filter(None, [officers.get_current_chair(self.meeting)])))
+        absent = [member for member in self.get_members() if member.pk not in self.attendees]
+        proxies.give_proxy(giver=self.pick(absent), holder=chair.presence.participant, via="staff")
+
     def arrive(self):
-        attendance.record_arrival(participant=self.pick(self.get_members()))
+        self.check_in(self.pick(self.get_members()))
+
+    def check_in(self, member):
+        """Have a member's holder, its deputy or a delegate arrive, unless somebody sits for it."""
+        if member.presences.filter(left_at=None).exists():
+            return
+        capacity = self.random.choice(["holder", "holder", "deputy", "delegate"])
+        if capacity == "delegate" and self.body.is_assembly:
+            name = f"Dominique Envoi {next(self.numbers)}"
+            attendance.record_arrival(participant=member, delegate=Delegate(name))
+        else:
+            deputies = participants.get_representatives(member).exclude(pk=member.person_id)
+            deputy = deputies.first() if capacity == "deputy" else None
+            attendance.record_arrival(participant=member, person=deputy)
+            name = (deputy or member.person).formal_name
+            capacity = "deputy" if deputy else "holder"
+        self.attendees[member.pk] = Attendee(name, capacity)
+
+    def hand_over(self, member):
+        """Have whoever sits for a member leave, and somebody take their place or come back."""
+        with suppress(BusinessRuleError), transaction.atomic():
+            attendance.record_departure(participant=member)
+            self.check_in(member)
 
     def leave(self):
         attendance.record_departure(participant=self.pick(self.get_members()))
@@ -225,14 +296,30 @@ class RandomMeeting:
             self.votes = {text.pk: Vote(self.shown, weights=weights, chair=chair) for text in texts}
 
     def convene(self):
-        """Convene a meeting on two items, of which the first has two texts."""
+        """Convene a meeting on an item with two texts, then on a third text or on an election."""
         meeting = governance_factories.create_draft_meeting(self.body)
         meeting.items.exclude(kind="patients").delete()
-        for title, marks in {"Budget": ["T1", "T2"], "Bail": ["T3"]}.items():
-            item = agendas.add_item(meeting=meeting, title=title, kind="decision")
-            resolutions.prepare_resolutions(item=item, texts=[f"Texte {mark}." for mark in marks])
+        item = agendas.add_item(meeting=meeting, title="Budget", kind="decision")
+        resolutions.prepare_resolutions(item=item, texts=["Texte T1.", "Texte T2."])
+        if self.random.random() < 0.25:
+            item = agendas.add_item(meeting=meeting, title="Bail", kind="decision")
+            resolutions.prepare_resolutions(item=item, texts=["Texte T3."])
+        else:
+            self.prepare_election(agendas.add_item(meeting=meeting, title="Conseil", kind="election"))
         convocation.convene(meeting=meeting)
         self.begin(meeting)
+
+    def prepare_election(self, item):
+        """Prepare the election of some seats of the board: those of a college, or else its offices."""
+        seats = list(Seat.objects.filter(body__kind="board").order_by("pk"))
+        seats = self.random.sample(seats, self.random.randint(1, len(seats)))
+        voters = self.random.choice(["statutes", "body"])
+        election = resolutions.prepare_election(item=item, seats=seats, voters=voters, text="Scrutin E1")
+        for person in self.random.sample(self.candidates, self.random.randint(2, len(self.candidates))):
+            organisation = person.affiliations.get().organisation
+            resolutions.add_candidate(
+                resolution=election, person=person, organisation=organisation, seat=self.pick(seats)
+            )
 
     def call_again(self):
         """Convene a second meeting if the first lacked its quorum, and return whether it did."""
@@ -257,10 +344,14 @@ class RandomMeeting:
         moves = [self.arrive, self.arrive, self.leave, self.give_proxy, self.amend]
         for item in self.meeting.items.deciding():
             opening_and_closing.start_agenda_item(item=item)
-            for _ in item.resolutions.all():
+            for resolution in item.resolutions.all():
                 self.happen(3, *moves, *moves, self.withdraw, *self.changes)
                 governance_factories.ensure_chair(self.meeting)
-                if texts := [text for text in self.get_texts() if text.item == item]:
+                if self.is_tight:
+                    self.happen(1, self.give_proxy_to_chair)
+                if resolution.is_election:
+                    self.elect(resolution)
+                elif texts := [text for text in self.get_texts() if text.item == item]:
                     text = self.pick(texts)
                     self.put_to_vote(text, is_next=text == texts[0])
         governance_factories.ensure_chair(self.meeting)
@@ -275,8 +366,8 @@ class RandomMeeting:
         quorum = ballots.preview_ballot(console.meeting, text).quorum
         if is_next:
             assert console.quorums[0] == quorum, "The console’s tile is the quorum of the next text."
-        secret = self.random.random() < 0.3
-        by_phone = self.random.random() < 0.5
+        secret = not self.is_tight and self.random.random() < 0.4
+        by_phone = self.is_tight or self.random.random() < 0.4
         try:
             ballot = ballots.open_ballot(resolution=text, secret=secret, by_phone=by_phone)
         except BusinessRuleError as error:
@@ -295,28 +386,102 @@ class RandomMeeting:
             (status,) = [row for row in LiveMeeting(self.meeting).votes.questions if row.resolution == text]
         vote.result = status.results[-1][1]
 
+    def draw_answers(self, ballot, electors, vote):
+        """Return the answer of each elector who takes part. In a tight vote, the chair opposes her giver."""
+        must_all_vote = ballot.secret and ballot.by_phone
+        voters = [
+            row
+            for rank, row in enumerate(electors)
+            if must_all_vote or not rank or self.random.random() > 0.1
+        ]
+        if not self.is_tight:
+            return {elector: self.draw_answer() for elector in voters}
+        answers = {}
+        written = ballot.electors.filter(voted=True).values_list("choice", "participant__vote_weight")
+        lead = sum((choice.count(FOR) - choice.count(AGAINST)) * weight for choice, weight in written)
+        for elector in sorted(voters, key=lambda elector: get_name(elector.caster) != vote.chair):
+            is_for = lead < 0 if lead else self.random.random() < 0.5
+            answers[elector] = "for" if is_for else "against"
+            weight = elector.participant.vote_weight
+            lead += weight if is_for else -weight
+        if abs(lead) == weight:
+            answers[elector] = "blank"
+        return answers
+
     def count_votes(self, ballot, vote):
-        """Have the electors vote, while the roll may change, then count. A few take no part."""
+        """Have the electors vote, while the roll and who sits may change, then count. A few take no part."""
         by_hand = [[] for _ in ballot.boxes]
-        for rank, elector in enumerate(ballot.electors.filter(voted=False).order_by("pk")):
-            if rank and not (ballot.secret and ballot.by_phone) and self.random.random() < 0.1:
-                continue
-            answer = vote.cast[get_name(elector.participant)] = self.draw_answer()
-            if ballot.by_phone:
+        electors = ballot.electors.filter(voted=False).select_related("participant", "caster").order_by("pk")
+        for elector, answer in self.draw_answers(ballot, electors, vote).items():
+            name = get_name(elector.participant)
+            may_hand_over = ballot.by_name and get_name(elector.caster) != vote.chair
+            if may_hand_over and self.random.random() < 0.2:
+                self.hand_over(elector.caster)
+            vote.cast[name] = answer
+            vote.voters[name] = (self.attendees[elector.caster_id], get_name(elector.caster))
+            if ballot.by_name and self.random.random() < 0.2:
+                roll_call.record_roll_call_answer(
+                    ballot=ballot, answer=ROLL_CALL_ANSWERS[answer], elector=elector.pk
+                )
+            elif ballot.by_phone:
                 voting.cast_phone_vote(
                     ballot=ballot,
                     casters=[elector.caster],
                     electors=[elector.pk],
                     choice=CHOICES[answer],
-                    idempotency_token=f"{ballot.pk}:{rank}",
+                    idempotency_token=f"{ballot.pk}:{elector.pk}",
                 )
             else:
                 by_hand[elector.box_index].append(answer)
+            if may_hand_over and self.random.random() < 0.2:
+                self.hand_over(elector.caster)
         self.happen(2, self.arrive, self.leave, self.resign, self.update_roll)
         if ballot.by_name:
             roll_call.end_roll_call(ballot=ballot)
             return
         if ballot.by_phone:
             ballots.close_phone_voting(ballot=ballot)
-        tallies = [build_hand_count(*map(answers.count, CHOICES)) for answers in by_hand]
-        counting.enter_count(ballot=ballot, tallies=tallies, user=self.tellers[0])
+        self.enter_count(ballot, [build_hand_count(*map(answers.count, CHOICES)) for answers in by_hand])
+
+    def enter_count(self, ballot, tallies):
+        return counting.enter_count(ballot=ballot, tallies=tallies, user=self.teller)
+
+    def elect(self, election):
+        """Hold up to two rounds on paper, then proclaim the winners."""
+        for _ in range(2):
+            try:
+                ballot = ballots.open_ballot(resolution=election, secret=True)
+            except BusinessRuleError:
+                break
+            self.rounds.append(self.count_round(election, ballot))
+        try:
+            elections.proclaim(resolution=election)
+        except BusinessRuleError:  # Nobody is elected, or the winners’ organisation is no longer a member.
+            for winner in election.candidates.filter(elected=True):
+                resolutions.withdraw_candidate(candidate=winner)
+
+    def count_round(self, election, ballot):
+        played = Round()
+        candidates = election.candidates.filter(pk__in=ballot.options).select_related("person")
+        open_seats = count_open_seats(election)
+        groups = group_by_post(election, list(candidates))
+        played.seats = {
+            row.person.last_name: open_seats[post] for post, rows in groups.items() for row in rows
+        }
+        papers = [[] for _ in ballot.boxes]
+        for elector in ballot.electors.select_related("participant"):
+            named = []
+            for post, rows in groups.items():
+                most = min(open_seats[post], len(rows))
+                named += self.random.sample(rows, self.random.choice([most, most, most // 2]))
+            papers[elector.box_index].append([str(candidate.pk) for candidate in named])
+            played.valid += elector.participant.vote_weight if named else 0
+            for candidate in named:
+                played.votes[candidate.person.last_name] += elector.participant.vote_weight
+        ballot = self.enter_count(ballot, [tally_choices(choices) for choices in papers])
+        if (tied := ballot.result_sheet["tied"]) and self.random.random() < 0.5:
+            counting.choose_among_tied(ballot=ballot, candidate=candidates.get(pk=tied[-1]), because="âge")
+            ballot.refresh_from_db()
+        played.elected = set(candidates.filter(elected=True).values_list("person__last_name", flat=True))
+        played.result = describe_ballot_result(ballot)
+        return played

@@ -1,5 +1,7 @@
 """Whatever changes in the middle, the minutes suffice to recompute the decision that was announced."""
 
+import re
+
 import pytest
 import time_machine
 from django.db import transaction
@@ -7,11 +9,13 @@ from django.utils import timezone
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
-from association.governance.models import Body, Resolution
+from association.governance.models import Body, Mandate, Resolution
+from association.membership.models import College
+from association.organisations.models import Organisation
 from tests import factories
 from tests.association.governance import factories as governance_factories
 from tests.association.governance.minutes_helpers import get_lines
-from tests.association.governance.minutes_oracle import Minutes, Quorum
+from tests.association.governance.minutes_oracle import Minutes, Quorum, read_contests
 from tests.association.governance.random_meetings import CHOICES, RandomMeeting
 from tests.association.governance.test_written_votes import create_bureau
 
@@ -19,7 +23,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def create_body(kind):
-    """Create a bureau of six, or an assembly of five hospitals and five practices."""
+    """Create a bureau of six, or an assembly of five hospitals and five practices. Each has a deputy."""
     if kind == "bureau":
         body = create_bureau()
         for number, name in enumerate(("Escande", "Fabre"), start=4):
@@ -27,12 +31,33 @@ def create_body(kind):
                 governance_factories.create_seat(body, f"Siège {number}", order=number),
                 factories.create_person(last_name=name),
             )
+        for seat in body.seats.all():
+            deputy = factories.create_person(last_name=f"Second {seat.order}")
+            governance_factories.create_mandate(seat, deputy, kind=Mandate.Kind.DEPUTY)
         return body
     body = governance_factories.create_bodies()[Body.Kind.ASSEMBLY]
     for college in map(governance_factories.create_college, ("Hôpitaux", "Libéraux")):
         for number in range(1, 6):
-            governance_factories.create_member(college, f"{college.name} {number}")
+            member = governance_factories.create_member(college, f"{college.name} {number}")
+            governance_factories.create_deputy(member, f"Second{member.pk}")
     return body
+
+
+def create_candidates(body):
+    """Create the seats of the board that a body elects, and return four people who may stand for them."""
+    board = Body.objects.get(kind=Body.Kind.BOARD)
+    college = College.objects.filter(name="Hôpitaux").first()
+    offices = ["", "", ""] if body.is_assembly else ["treasurer", "vice_president", "vice_president"]
+    for number, office in enumerate(offices, start=1):
+        governance_factories.create_seat(board, f"Siège {number}", college, office=office)
+    organisation = Organisation.objects.filter(name="Hôpitaux 1").first() or factories.OrganisationFactory()
+    people = [
+        factories.create_person(title=title, first_name="Candide", last_name=name)
+        for title, name in (("mme", "Garnier"), ("m", "Huet"), ("dr", "Imbert"), ("", "Joly"))
+    ]
+    for person in people:
+        factories.create_affiliation(person, organisation)
+    return people
 
 
 def read_quorum(explanation):
@@ -48,13 +73,18 @@ def check_minutes(played):
     meeting = played.meeting
     lines = get_lines(meeting)
     print(*lines, sep="\n")  # noqa: T201 (pytest shows the minutes of a failure)
+    assert not re.search(r"Siège \d|@", " ".join(lines))
     minutes = Minutes(lines)
     records = meeting.quorum_records.order_by("pk")
     assert minutes.quorums[0] == get_recorded_quorum(records.first())
     if meeting.without_quorum:
         last = get_recorded_quorum(records.last())
         assert minutes.quorums[-1] == read_quorum(played.shown) == last and not last.reached
-    for resolution in Resolution.objects.filter(item__meeting=meeting):
+    for printed, held in zip(minutes.rounds, played.rounds, strict=True):
+        check_round(printed, held)
+    for attendee in played.attendees.values():
+        assert any(attendee.name in line for line in lines)
+    for resolution in Resolution.objects.filter(item__meeting=meeting, kind=Resolution.Kind.TEXT):
         text = minutes.texts.get(resolution.text[6:8])
         written = played.written.get(resolution.pk, {})
         written = {name: answer for name, answer in written.items() if not (text and name in text.fallen)}
@@ -72,6 +102,29 @@ def check_minutes(played):
             assert not (text and text.is_voted)
             if unopened := set(written) - set(minutes.set_aside):
                 assert minutes.drops_unopened_votes and unopened <= {*minutes.in_writing, *minutes.came}
+
+
+def check_round(printed, held):
+    contests = read_contests(printed.words)
+    assert printed.quorum.reached
+    assert contests == read_contests(" ".join(held.result.split()))
+    assert {name for contest in contests for name in contest.printed_as_elected} == held.elected
+    if not printed.is_withheld:
+        votes = {
+            name: (number, contest.seats) for contest in contests for name, number in contest.votes.items()
+        }
+        assert votes == {name: (held.votes[name], seats) for name, seats in held.seats.items()}
+        assert printed.valid == held.valid
+        assert printed.get_elected() == held.elected
+
+
+def check_voter(words, member, attendee, sits_for):
+    """Check that a recorded vote names the person who cast it, and by what right."""
+    assert attendee.name in (words or member)
+    assert ("en suppléance" in words) == (attendee.capacity == "deputy")
+    assert ("sur délégation" in words) == (attendee.capacity == "delegate")
+    assert words.startswith("pouvoir ") == (sits_for != member)
+    assert sits_for == member or sits_for in words.partition(", ")[0]
 
 
 def get_answers_to_count(minutes, vote, written):
@@ -104,7 +157,17 @@ def check_result(text, vote, answers, resolution):
         voters = {name: entry for name, entry in text.named.items() if entry[0] != "none"}
         assert voters == {name: (answer, vote.weights[name]) for name, answer in answers.items()}
         assert sum(weight for _, weight in text.named.values()) == text.electorate
-        assert not text.casting_vote or text.casting_vote == answers[vote.chair]
+        for name, (attendee, sits_for) in vote.voters.items():
+            check_voter(text.voters[name], name, attendee, sits_for)
+        is_simple = text.majority.startswith("plus de la moitié des voix pour et contre")
+        if (
+            resolution.item.meeting.rule_set.casting_vote
+            and is_simple
+            and totals["for"] == totals["against"] > 0
+        ):
+            assert text.casting_vote == answers.get(vote.chair, "").replace("blank", "")
+        else:
+            assert not text.casting_vote
     is_adopted = text.is_adopted(totals)
     assert is_adopted == text.printed_as_adopted == (resolution.state == Resolution.State.ADOPTED)
     assert not vote.result or vote.result.startswith("Adoptée" if is_adopted else "Rejetée")
@@ -125,17 +188,20 @@ def play_consultation(played):
 
 
 @pytest.mark.parametrize("kind", ["bureau", "assembly"])
-@pytest.mark.parametrize("play", [play_meeting, play_consultation])
-def test_minutes_suffice_to_recompute_what_the_screen_announced(play, kind):
+@pytest.mark.parametrize(
+    ("play", "cost"), [(play_meeting, 6), (play_consultation, 4)], ids=["meeting", "consultation"]
+)
+def test_minutes_suffice_to_recompute_what_the_screen_announced(play, cost, kind):
     body = create_body(kind)
-    tellers = [factories.UserFactory(), factories.UserFactory()]
+    candidates = create_candidates(body)
+    teller = factories.UserFactory()
 
     # A seed gives fuller meetings than drawn values do, and there is nothing to gain from shrinking it.
-    @settings(max_examples=settings.default.max_examples // 4, phases=[Phase.generate])
+    @settings(max_examples=settings.default.max_examples // cost, phases=[Phase.generate])
     @given(st.randoms(use_true_random=True))
     def run(random):
         with time_machine.travel(timezone.now()) as clock, transaction.atomic():
-            play(RandomMeeting(body, random, clock, tellers))
+            play(RandomMeeting(body, random, clock, teller, candidates))
             transaction.set_rollback(True)
 
     run()

@@ -293,7 +293,7 @@ def test_list_wins_all_seats_after_two_rounds_and_a_tie_break(meeting):
         "sièges à pourvoir. 1 blanc ; sur 4 suffrages exprimés, la majorité absolue est de 3 voix"
     )
     second_round = hold_round(resolution, **tie)
-    assert "Il y a égalité entre la liste « Ensemble »" in describe_ballot_result(second_round)
+    assert "Il y a égalité entre la liste « Ensemble »" in describe_ballot_result(second_round)
     counting.choose_among_tied(ballot=second_round, candidate=winner, because="moyenne d’âge la plus élevée")
     second_round.refresh_from_db()
     assert describe_ballot_result(second_round).replace("\u00a0", " ") == (

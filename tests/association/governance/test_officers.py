@@ -6,7 +6,7 @@ import pytest
 
 from association.governance.meetings.minutes_document import render_minutes_pdf
 from association.governance.meetings.services import attendance, convocation, minutes, opening_and_closing
-from association.governance.meetings.services.officers import describe_chairs
+from association.governance.meetings.services.officers import appoint_officers, describe_chairs
 from association.governance.models import Body, Officer, Resolution, Seat
 from association.governance.votes.resolution_text import describe_ballot_incidents
 from cms.core.errors import BusinessRuleError
@@ -19,6 +19,7 @@ from tests.association.governance.factories import (
     create_mandate,
     create_seat,
     end_meeting,
+    get_first_arrived,
     move_start_to_now,
     reload_meeting,
     start_meeting,
@@ -199,3 +200,10 @@ def test_opening_without_quorum_shows_warning(secretary_client, meeting):
         )
     )
     assert "La séance est ouverte. Le quorum n’est pas atteint pour les décisions ordinaires." in page
+
+
+def test_account_without_a_name_is_not_made_secretary_under_its_address(meeting):
+    arrive(meeting, "Adam", "Petit")
+    user = factories.UserFactory(first_name="", last_name="")
+    appoint_officers(meeting=start_meeting(meeting), chair=get_first_arrived(meeting), user=user)
+    assert reload_meeting(meeting).get_signers().secretary == ""

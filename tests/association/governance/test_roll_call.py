@@ -6,6 +6,8 @@ import pytest
 from django_tasks_db.models import DBTaskResult
 
 from association.governance.meetings.services import attendance, minutes, proxies
+from association.governance.models import Delegate
+from association.governance.votes.result_wording import describe_recorded_votes
 from association.governance.votes.rules.tallies import AGAINST
 from association.governance.votes.services import ballots, corrections, counting, roll_call
 from association.governance.votes.services.roll_call_answers import notify_proxy_givers
@@ -14,7 +16,13 @@ from cms.core.models import AuditEntry
 from tests import factories
 from tests.association.governance.backoffice_helpers import meeting_action_url
 from tests.association.governance.console_helpers import HTMX, console_url, get_page_text
-from tests.association.governance.factories import end_meeting, get_participant, reload_meeting
+from tests.association.governance.factories import (
+    create_deputy,
+    end_meeting,
+    ensure_chair,
+    get_participant,
+    reload_meeting,
+)
 from tests.association.governance.recount import recount
 from tests.association.governance.vote_helpers import (
     build_hand_count,
@@ -215,3 +223,24 @@ def test_end_roll_call_is_refused_for_secret_ballot():
     )
     with pytest.raises(BusinessRuleError, match="appel nominal"):
         roll_call.end_roll_call(ballot=ballot)
+
+
+def test_recorded_vote_names_who_sat_when_it_was_cast():
+    meeting = create_open_assembly(per_college=3, present=["Libéraux 1", "Libéraux 2"])
+    first, second, third = (get_participant(meeting, f"Hôpitaux {number}") for number in (1, 2, 3))
+    attendance.record_arrival(participant=first)
+    attendance.record_arrival(participant=second, delegate=Delegate("Léa Roux"))
+    proxies.give_proxy(giver=third, holder=first, via="staff")
+    ensure_chair(meeting)
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
+    cast_member_vote(ballot, meeting, "Hôpitaux 1", AGAINST)
+    attendance.record_departure(participant=first)
+    attendance.record_arrival(participant=first, person=create_deputy(first.organisation))
+    for member in (second, third):
+        elector = ballot.electors.get(participant=member)
+        roll_call.record_roll_call_answer(ballot=ballot, answer="pour", elector=elector.pk)
+    assert describe_recorded_votes(roll_call.end_roll_call(ballot=ballot))[:2] == [
+        "Pour (2) : Hôpitaux 2, par Léa Roux sur délégation ; "
+        "Hôpitaux 3, pouvoir aux Hôpitaux 1, par Claude Second en suppléance.",
+        "Contre (1) : Hôpitaux 1, par Alix de Hôpitaux 1.",
+    ]
