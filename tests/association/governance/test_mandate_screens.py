@@ -63,12 +63,12 @@ def test_new_site_gets_bodies_and_seats_then_asks_mandates_and_rules(secretary_c
     assert patients.seats.filter(has_vote=False).count() == 6
     assert RuleSet.objects.filter(remote_attendance=True, remote_voting=True).count() == 3
 
-    term = {"start_on": "01/04/2024", "origin": "election"}
+    term = {"start_on": "21/01/2024", "origin": "election"}  # Before the membership on file.
     url = secretary_client.post(url, term | {f"{hospitals.seats.first().pk}-organisation": director.pk})[
         "Location"
     ]
     form = secretary_client.get(url).context["form"]
-    assert form.initial == {"start_on": ELECTED, "renewal_year": 2027}, "those of the board"
+    assert form.initial == {"start_on": date(2024, 1, 21), "renewal_year": 2027}, "those of the board"
     assert [seat.label for seat in form.lines] == Seat.Office.labels
     presidency = Seat.objects.get(office="president")
     url = secretary_client.post(url, term | {f"{presidency.pk}-director": Mandate.objects.get().pk})[

@@ -21,7 +21,7 @@ from association.people.models.reference import GENERAL_PRACTICE_CODES
 from association.records.term_services import TermService
 from association.records.terms import TermConflict
 from cms.core import audit
-from cms.core.dated import has_ended
+from cms.core.dated import has_ended, today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide
 
@@ -101,10 +101,25 @@ class MandateService(TermService[Mandate, Seat]):
         if row.renewal_year and row.renewal_year < row.start_on.year and not row.end_on:
             raise BusinessRuleError("L’année du renouvellement ne peut pas précéder le début du mandat.")
         if row.pk is None or "organisation" in changed:
-            validate_seat_college(row.seat, row.organisation, row.start_on)
+            validate_seat_college(row.seat, row.organisation, _get_membership_day(row))
         if row.pk is None or "person" in changed:
             validate_seat_holder(row.seat, row.person, row.organisation)
         super()._validate(row, changed)
+
+
+def _get_membership_day(row: Mandate) -> date:
+    """Return the day on which the organisation of a mandate must be in the seat's college.
+
+    It is the first day, except for a running mandate that is older than the membership on file: a network
+    that starts using the site often enters its members without their history.
+    """
+    if (
+        row.organisation
+        and row.is_active()
+        and not row.organisation.memberships.active(row.start_on).exists()
+    ):
+        return today()
+    return row.start_on
 
 
 def validate_seat_dates(seat: Seat, start_on: date, end_on: date | None) -> None:

@@ -102,7 +102,7 @@ class ShortMeetingView(BaseConsolePageView):
             messages.success(self.request, "Le procès-verbal est établi.")
             return self.meeting.get_backoffice_url()
         if action == "open":
-            return f"{path}#quorum"
+            return self.continue_after_opening()
         messages.success(self.request, "Les modifications sont enregistrées.")
         return path
 
@@ -227,6 +227,13 @@ class ShortMeetingView(BaseConsolePageView):
             resolution=resolution, against=against or 0, abstentions=abstentions or 0, user=self.request.user
         )
         return f"{self.request.path}#point-{row.item.pk}"
+
+    def continue_after_opening(self) -> str:
+        """Return where to go on. A board that meets after an assembly goes straight to its election."""
+        if not self.meeting.after_assembly_id:
+            return f"{self.request.path}#quorum"
+        opening_and_closing.start_agenda_item(item=self.meeting.items.get(), user=self.request.user)
+        return reverse("console:console", args=[self.meeting.pk])
 
     def close(self) -> str:
         """Close the meeting. Ask first if a decision is left, the quorum is lacking or the end is unknown."""
