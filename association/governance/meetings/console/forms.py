@@ -19,7 +19,7 @@ from wagtail.admin import messages
 from association.governance.bodies.rules.articles import format_article
 from association.governance.meetings.console.actions import ConsoleActionView
 from association.governance.meetings.console.live_state import LiveMeeting
-from association.governance.meetings.console.pages import BaseConsolePageView
+from association.governance.meetings.console.pages import SHORT_MEETING_TAB, BaseConsolePageView
 from association.governance.meetings.services import attendance, opening_and_closing, proxies
 from association.governance.meetings.services.meeting_state import is_left_open
 from association.governance.models import Answer, Delegate, ItemKind, Participant
@@ -206,8 +206,8 @@ class CloseMeetingView(ConsoleFormView):
         return HttpResponse(headers={"HX-Redirect": self.respond_with_page(message, level).url})
 
     def respond_with_page(self, message: str, level: str) -> HttpResponse:
-        """Go on to the page of the closed meeting, which shows what comes next."""
-        if level == "error":
+        """Go on to the page of the closed meeting, which shows what comes next, as a one-page meeting does."""
+        if level == "error" or self.selected_tab == SHORT_MEETING_TAB:
             return super().respond_with_page(message, level)
         messages.success(self.request, message)
         return redirect(self.meeting.get_backoffice_url())
