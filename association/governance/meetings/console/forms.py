@@ -206,7 +206,7 @@ class CloseMeetingView(ConsoleFormView):
         return HttpResponse(headers={"HX-Redirect": self.respond_with_page(message, level).url})
 
     def respond_with_page(self, message: str, level: str) -> HttpResponse:
-        """Go on to the page of the closed meeting, which shows what comes next, as a one-page meeting does."""
+        """Go on to the page of the closed meeting, or back to the one-page meeting."""
         if level == "error" or self.selected_tab == SHORT_MEETING_TAB:
             return super().respond_with_page(message, level)
         messages.success(self.request, message)
