@@ -235,7 +235,7 @@ def test_resignation_is_minuted_once_and_only_if_a_vote_follows_it(board, later_
     for _ in range(later_votes):
         vote_on_a_text(meeting)
     noted = reload_meeting(end_meeting(meeting)).later_changes
-    assert noted.count("Alix Adam quitte") == noted.count("À partir du point") == bool(later_votes)
+    assert noted.count("Alix Adam ne siège plus") == noted.count("À partir du point") == bool(later_votes)
 
 
 @pytest.mark.parametrize(
