@@ -193,7 +193,7 @@ def create_register_entry(meeting, canary):
         item = meeting.items.create(title="Décision", kind="decision", audience=audience)
         decided = item.resolutions.create(text=text, state="adopted")
         closed = _ballot(decided, state="closed", outcome="adopted")
-        closed.result_sheet = build_result_sheet(closed, [Tally(2, 0, 0, {"for": 2})], [Tally()], []) | {
+        closed.result_sheet = build_result_sheet(closed, [Tally(2, 0, 0, {"for": 2})], [Tally()]) | {
             "outcome": "adopted"
         }
         closed.save()

@@ -12,7 +12,11 @@ from wagtail.admin.widgets.button import Button
 from association.governance.meetings.backoffice import forms
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import agendas, convocation
-from association.governance.meetings.services.meeting_emails import Recipient, get_expected_recipients
+from association.governance.meetings.services.meeting_emails import (
+    Recipient,
+    get_expected_recipients,
+    merge_recipients,
+)
 from association.governance.meetings.services.meeting_state import check_action_allowed
 from association.governance.models import EX_OFFICIO, GUESTS, Body, Meeting
 from association.governance.votes.services.usual_votes import plan_meeting_with_votes
@@ -21,7 +25,7 @@ from association.membership.models import College
 from association.people.organisation_links import get_copy_addresses
 from cms.backoffice import detail_buttons
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.core.french import format_count
+from cms.core.french import format_count, format_list
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -61,7 +65,7 @@ class NotifyParticipantsView(NotifyInviteesView, MeetingActionView):
         colleges = dict(College.objects.values_list("pk", "name"))
         members = [recipient.represented_member for recipient in self.recipients]
         prefetch_related_objects([member for member in members if member], "contacts")
-        return [_make_addressee(recipient, colleges) for recipient in self.recipients]
+        return [_make_addressee(recipient, colleges) for recipient in merge_recipients(self.recipients)]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
@@ -81,9 +85,12 @@ def _make_addressee(recipient: Recipient, colleges: dict[int, str]) -> Addressee
     heading = GUESTS if participant.is_guest else colleges.get(participant.college_id, EX_OFFICIO)
     if person is None:
         return Addressee(str(participant), "personne ne représente ce membre", "", "", heading)
-    member = "" if str(participant) == str(person) else str(participant)
-    organisation = recipient.represented_member
-    copies = get_copy_addresses(organisation, recipient.email) if organisation and recipient.email else []
+    names = format_list(str(row) for row in recipient.participants)
+    member = "" if names == str(person) else names
+    copies: list[str] = []
+    if recipient.represented_member and recipient.email:
+        for row in recipient.participants:
+            copies += get_copy_addresses(row.organisation, recipient.email)
     return Addressee(str(person), member, recipient.email, person.phone, heading, tuple(copies))
 
 
