@@ -3,6 +3,11 @@
 from django.db import migrations, models
 
 
+def keep_existing_rules(apps, schema_editor):
+    """Rules that were entered before this question existed do not allow delegates."""
+    apps.get_model("governance", "RuleSet").objects.update(allows_delegates=False)
+
+
 class Migration(migrations.Migration):
 
     dependencies = [
@@ -45,4 +50,5 @@ class Migration(migrations.Migration):
             name='kind',
             field=models.CharField(choices=[('present', 'Je viens'), ('remote', 'Je participe à distance'), ('deputy', 'Mon suppléant vient'), ('delegate', 'Quelqu’un d’autre vient'), ('proxy', 'Je donne pouvoir'), ('absent', 'Je ne viens pas'), ('voted', 'J’ai voté')], max_length=8, verbose_name='réponse'),
         ),
+        migrations.RunPython(keep_existing_rules, migrations.RunPython.noop),
     ]

@@ -211,7 +211,7 @@ class Ballot(models.Model):
     )
     round = models.PositiveSmallIntegerField("tour", default=1)
     secret = models.BooleanField("scrutin secret", default=False)
-    by_phone = models.BooleanField("vote par téléphone", default=False)
+    by_phone = models.BooleanField("vote électronique", default=False)
     state = models.CharField("statut", max_length=8, choices=State, default=State.OPEN)
     #: A list of [name, votes per elector, number of electors] (see `BallotBox`), frozen at opening.
     box_data = models.JSONField("urnes", default=list)
@@ -234,7 +234,7 @@ class Ballot(models.Model):
     is_count_contested = models.BooleanField("dépouillement contesté", default=False)
     #: The "tallies" and "receipts" of the secret votes by phone, with which a paper count can be corrected.
     #: They are kept only if the result and the tally sheet give them by subtraction, until the meeting ends.
-    phone_count = models.JSONField("total des votes par téléphone", default=dict)
+    phone_count = models.JSONField("total des votes électroniques", default=dict)
     #: Why the ballot was cancelled or held again.
     void_reason = models.CharField("motif d’annulation", max_length=300, blank=True)
     opened_by = account_field(verbose_name=None)
