@@ -82,7 +82,7 @@ def get_seat_state(seat: Seat, on: date | None = None) -> SeatState:
         is_affiliated=invalid_mandate is None,
         is_due=holder is not None and holder.is_due(on),
     )
-    if status == SeatStatus.ORPHANED:
+    if invalid_mandate and status == SeatStatus.ORPHANED:
         explanation = _explain_invalid_mandate(invalid_mandate)
     else:
         explanation = _explain_status(seat, holder, on)
@@ -139,6 +139,6 @@ def _explain_status(seat: Seat, holder: Mandate | None, on: date) -> str:
         return f"{coming[-1].person} à partir du {french_date(coming[-1].start_on)}"
     if not holders:
         return "jamais pourvu"
-    last = max(holders, key=lambda row: row.end_on)
+    last = max(holders, key=lambda row: row.end_on or date.max)
     reason = f" ({last.get_end_reason_display().lower()})" if last.term.ended_early else ""
     return f"depuis le {french_date(last.end_on)}{reason}"

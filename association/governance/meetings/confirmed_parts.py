@@ -12,7 +12,7 @@ from association.organisations.models import Organisation
 from cms.core.french import french_date
 
 
-def get_participations(organisation_id: Any) -> QuerySet[Participant]:
+def get_participations(organisation_id: Any) -> QuerySet[Any]:
     """Return the entries of an organisation on the rolls of the meetings that were held.
 
     Args:

@@ -264,13 +264,14 @@ class Convocation:
             if holder is None:
                 return "Vous donnez pouvoir en blanc."
             return f"Vous donnez pouvoir {elide('à', get_name_and_details(holder).name)}."
-        if self.valid_answer is None:
+        answer = self.latest_answer
+        if answer is None or self.valid_answer is None:
             return ""
-        if self.latest_answer.kind == Kind.DEPUTY:
-            return f"Votre suppléant vient : {self.latest_answer.deputy.formal_name}."
-        if self.latest_answer.delegate:
-            return f"{self.latest_answer.delegate} vient à votre place."
-        return f"{self.latest_answer.get_kind_display()}."
+        if answer.kind == Kind.DEPUTY and answer.deputy:
+            return f"Votre suppléant vient : {answer.deputy.formal_name}."
+        if answer.delegate:
+            return f"{answer.delegate} vient à votre place."
+        return f"{answer.get_kind_display()}."
 
     @property
     def headline(self) -> Headline | None:

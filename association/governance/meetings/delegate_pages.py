@@ -47,7 +47,8 @@ class DelegateLinkMixin(PersonalLinkMixin):
         """Return the current presences of the delegate. Somebody else may be sitting for the member."""
         presences = Presence.objects.filter(participant__in=self.members, left_at=None)
         presences = presences.exclude(delegate_name="").select_related("participant")
-        return [row for row in presences if self.answer.delegate.is_named(row.delegate_name)]
+        delegate = self.answer.delegate
+        return [row for row in presences if delegate and delegate.is_named(row.delegate_name)]
 
     def get_page_url(self, suffix: str = "", *args: int) -> str:
         return reverse(f"governance_delegate{suffix}", args=[self.kwargs["token"], *args])

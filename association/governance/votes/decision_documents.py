@@ -1,6 +1,6 @@
 """PDF files of a decision: its extract, and the detailed result of a vote."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
 
@@ -70,7 +70,7 @@ def _describe_certification(meeting: Meeting) -> str:
     )
 
 
-def _get_decision_blocks(resolution: Resolution) -> list[Block]:
+def _get_decision_blocks(resolution: Resolution) -> Iterator[Block]:
     return get_resolution_blocks(
         resolution,
         resolution.get_kind_display(),

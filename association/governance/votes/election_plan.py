@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from typing import Any
 
+from django.db.models import QuerySet
 from django.utils.functional import cached_property
 
 from association.governance.bodies.rules.seats import SeatStatus
@@ -182,15 +184,15 @@ class ElectionPlan:
         return posts or [PlannedPost("open", name_college_post(None), Seat(body=self.body))]
 
     @cached_property
-    def members(self) -> list[Membership]:
-        """Return the memberships on the day of the meeting, each with its `college_id`."""
+    def members(self) -> dict[Organisation, int | None]:
+        """Map the members on the day of the meeting to the IDs of their colleges."""
         day = self.meeting.day
-        rows = Membership.objects.active(day).with_college(day).select_related("organisation")
-        return list(rows.order_by("organisation__search_text"))
+        rows: QuerySet[Any] = Membership.objects.active(day).with_college(day).select_related("organisation")
+        return {row.organisation: row.college_id for row in rows.order_by("organisation__search_text")}
 
     def get_organisations(self, post: PlannedPost) -> list[Organisation]:
         """Return the members that a candidate for a post may represent."""
-        return [row.organisation for row in self.members if post.seat.college_id in (None, row.college_id)]
+        return [member for member, college in self.members.items() if post.seat.college_id in (None, college)]
 
     @cached_property
     def _representatives(self) -> list[Nominee]:

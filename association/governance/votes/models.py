@@ -241,6 +241,11 @@ class Ballot(models.Model):
     opened_at = models.DateTimeField("ouvert à")
     closed_at = models.DateTimeField("clos à", null=True, blank=True)
 
+    #: Annotated by `with_turnout()`.
+    elector_count: int
+    voted_count: int
+    pending_count: int
+
     objects = BallotQuerySet.as_manager()
 
     class Meta:

@@ -7,7 +7,7 @@ from association.governance.bodies.seat_status import SeatState, get_seat_states
 from association.governance.models import Body, Mandate, Meeting, Seat
 
 #: For each kind of body, the other bodies whose seats it usually elects, besides its own.
-BODIES_ELECTED_BY = {
+BODIES_ELECTED_BY: dict[str, tuple[str, ...]] = {
     Body.Kind.ASSEMBLY: (Body.Kind.BOARD, Body.Kind.SCIENTIFIC_COUNCIL, Body.Kind.PATIENTS_COMMITTEE),
     Body.Kind.BOARD: (Body.Kind.EXECUTIVE_BOARD,),
 }

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import Any, Self
+from typing import Any, Self, cast
 
 from django.db.models import QuerySet
 from django.db.models.functions import Coalesce
@@ -14,6 +14,7 @@ from association.governance.meetings.services.meeting_emails import ConvocationL
 from association.governance.meetings.services.participants import can_represent
 from association.governance.models import Participant, Presence
 from association.governance.votes.voting_pages import VotingPage, cached_until_write
+from association.people.models import Person
 from cms.links.views import PersonalLinkMixin
 
 
@@ -57,7 +58,7 @@ class VotingLinkPage(PersonalLinkMixin, VotingPage):
         """Return the participants for which the recipient of the link is attending."""
         meeting_id = self.participant.meeting_id
         attendees = cached_until_write(f"attendees {meeting_id}", partial(get_attendee_ids, meeting_id))
-        person = self.personal_link.person
+        person = cast(Person, self.personal_link.person)
         attended_ids = {pk for pk, person_id in attendees.items() if person_id == person.pk}
         casters = [self.participant] if self.participant.pk in attended_ids else []
         if other_ids := attended_ids - {self.participant.pk}:

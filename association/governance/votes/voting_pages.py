@@ -18,7 +18,7 @@ from django.views.generic import TemplateView
 
 from association.governance.meetings.convocation_document import format_participant
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
-from association.governance.models import AgendaItem, Ballot, Elector, Officer, Proxy
+from association.governance.models import AgendaItem, Ballot, Elector, Officer, Participant, Proxy
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.count_entry import CountEntry
 from association.governance.votes.posts import count_open_seats, group_by_post
@@ -128,14 +128,16 @@ class OpenBallot:
 
 
 class VotingPage(TemplateView):
-    """The base view for voting by phone.
-
-    Subclasses identify the user and provide `casters`, the participants they attend for now.
-    """
+    """The base view for voting by phone. Subclasses identify the user."""
 
     refused = ""
     #: Whether the user is identified by a voting code handed out at check-in.
     by_code = False
+
+    @cached_property
+    def casters(self) -> list[Participant]:
+        """Return the participants that the user attends for now."""
+        raise NotImplementedError
 
     def get(self, request, *args, **kwargs):
         """Answer a poll with 204 No Content if nothing has changed, and htmx with only what it replaces."""
@@ -189,7 +191,8 @@ class VotingPage(TemplateView):
         if self.teller is None:
             raise BusinessRuleError("Aucun dépouillement n’attend votre confirmation.")
         agrees = data.get("reponse") == "confirmer"
-        paper_counts.answer_counts(teller=self.teller, counts_hash=data["depouillement"], agrees=agrees)
+        counts_hash = data.get("depouillement", "")
+        paper_counts.answer_counts(teller=self.teller, counts_hash=counts_hash, agrees=agrees)
 
     @cached_property
     def teller(self) -> Officer | None:

@@ -1,5 +1,7 @@
 """Colleges: the classes into which the statutes divide the members for voting."""
 
+from typing import Any
+
 from django.db import models
 from django.utils.text import slugify
 
@@ -32,7 +34,7 @@ class College(models.Model):
     def __str__(self) -> str:
         return self.name
 
-    def save(self, *args, **kwargs) -> None:
+    def save(self, *args: Any, **kwargs: Any) -> None:
         self.slug = self.slug or self._make_slug()
         super().save(*args, **kwargs)
 

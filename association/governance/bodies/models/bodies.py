@@ -130,6 +130,8 @@ class Seat(Dated):
 
     #: Prefetched by `with_people()`.
     active_mandates: list[Mandate]
+    #: Prefetched by `with_history()`.
+    history: list[Mandate]
 
     objects: ClassVar = SeatQuerySet.as_manager()
 
@@ -234,6 +236,11 @@ class Mandate(Dated):
     renewal_year = models.PositiveSmallIntegerField("année du renouvellement", null=True, blank=True)
     end_reason = models.CharField("motif de fin", max_length=12, choices=EndReason, blank=True)
     updated_at = models.DateTimeField("modifié le", auto_now=True)
+
+    #: Annotated by `with_organisation_link()`.
+    is_affiliated: bool
+    #: Annotated by `with_board_departure()`.
+    has_left_board: bool
 
     objects: ClassVar = MandateQuerySet.as_manager()
 

@@ -90,7 +90,8 @@ def _make_addressee(recipient: Recipient, colleges: dict[int, str]) -> Addressee
     copies: list[str] = []
     if recipient.represented_member and recipient.email:
         for row in recipient.participants:
-            copies += get_copy_addresses(row.organisation, recipient.email)
+            if row.organisation:
+                copies += get_copy_addresses(row.organisation, recipient.email)
     return Addressee(str(person), member, recipient.email, person.phone, heading, tuple(copies))
 
 

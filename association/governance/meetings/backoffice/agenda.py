@@ -289,7 +289,8 @@ class EditAgendaView(MeetingActionView):
         item = self.get_posted_item()
         form = AgendaDocumentsForm(self.request.POST, self.request.FILES, prefix=f"paper-{item.pk}")
         if not form.is_valid():
-            return self.redisplay(form)
+            self.redisplay(form)
+            return None
         for title, upload in form.cleaned_data["files"]:
             agenda_documents.add_document(item=item, title=title, upload=upload, user=self.request.user)
         return f"point-{item.pk}"

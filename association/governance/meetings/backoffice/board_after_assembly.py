@@ -4,6 +4,7 @@ from django.urls import reverse
 
 from association.governance.meetings.backoffice.actions import MeetingActionView
 from association.governance.meetings.services import board_after_assembly
+from association.governance.models import Meeting
 
 
 class CallBoardView(MeetingActionView):
@@ -21,7 +22,9 @@ class CallBoardView(MeetingActionView):
         "Ses membres restés jusqu’à la fin de l’assemblée sont notés présents. Vous pourrez le corriger.",
     ]
 
-    guard = staticmethod(board_after_assembly.check_board_can_meet)
+    @classmethod
+    def guard(cls, meeting: Meeting) -> None:
+        board_after_assembly.check_board_can_meet(meeting)
 
     def perform(self, data):
         return board_after_assembly.call_board_after_assembly(assembly=self.object, user=self.request.user)

@@ -106,7 +106,7 @@ class ParticipantSections:
 
     def describe_answer(self, line: Participant, answer: Answer | None, proxy: Proxy | None) -> str:
         """Describe an answer (« Je donne pouvoir au CHU de Nîmes »). It is empty if it no longer counts."""
-        if not line.answer:
+        if answer is None or not line.answer:
             return ""
         label = answer.get_kind_display()
         if substitute := answer.deputy or answer.delegate:

@@ -27,6 +27,7 @@ from association.governance.meetings.services import (
 from association.governance.meetings.services.meeting_state import is_action_allowed
 from association.governance.models import AgendaItem, Answer, Delegate, Meeting, Participant
 from association.people.models import Person
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide, format_count, format_list, french_time
 from cms.core.primary_keys import get_submitted_record, parse_pk
@@ -39,11 +40,12 @@ class ConsoleActionView(ConsoleMixin, View):
     request gets the refreshed live fragment. Any other request goes back to the console page.
     """
 
+    request: AuthenticatedRequest
     http_method_names = ["post"]
     #: Whether a successful action clears the desk, the panel that holds the search results or the open form.
     clears_side_panel = False
     #: The id of the participant who was just checked in, for the undo button.
-    undoable = None
+    undoable: int | None = None
     #: Whether to offer to name a delegate instead of the person who was just checked in.
     offers_delegate = False
     #: Whether to offer a voting code to the delegate who was just checked in, and who has no link.
@@ -205,14 +207,14 @@ class RecordPresenceView(ConsoleActionView):
         giver_names = [
             proxy.giver.title
             for proxy in self.roll.proxies
-            if proxy.counted and proxy.holder.participant in members
+            if proxy.counted and proxy.holder and proxy.holder.participant in members
         ]
         if giver_names:
             number = format_count(len(giver_names), "pouvoir")
             verb_suffix = "nt" if len(giver_names) > 1 else ""
             message += f" {number} ne compte{verb_suffix} plus : {format_list(giver_names)}."
             message += " L’onglet « Pouvoirs » permet de changer de mandataire."
-        if chair and chair.presence.participant in members:
+        if chair and chair.presence and chair.presence.participant in members:
             self.needs_chair = True
             message += f" {chair} présidait : indiquez qui préside désormais."
         return message

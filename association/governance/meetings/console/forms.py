@@ -6,7 +6,7 @@ Each form opens in the desk, the panel next to the live state. Without JavaScrip
 from __future__ import annotations
 
 from datetime import time
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Generic, TypeVar, cast
 
 from django.db import transaction
 from django.http import HttpResponse
@@ -22,7 +22,8 @@ from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.console.pages import SHORT_MEETING_TAB, BaseConsolePageView
 from association.governance.meetings.services import attendance, opening_and_closing, proxies
 from association.governance.meetings.services.meeting_state import is_left_open
-from association.governance.models import Answer, Delegate, ItemKind, Participant
+from association.governance.models import AgendaItem, Answer, Delegate, ItemKind, Participant
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.cleaners import normalize_text
 from cms.core.date_input import normalize_time_input
 from cms.core.errors import BusinessRuleError, check_length
@@ -32,27 +33,41 @@ from cms.core.primary_keys import parse_pk
 if TYPE_CHECKING:
     from association.governance.meetings.console.participants import ParticipantLine, ParticipantList
 
+Subject = TypeVar("Subject")
 
-class ConsoleFormView(ConsoleActionView, BaseConsolePageView):
+
+class ConsoleFormView(ConsoleActionView, BaseConsolePageView, Generic[Subject]):
     """The base view of a console form. GET shows it, and POST performs the action.
 
     If the action is refused, the form stays on screen with the user's input.
     """
 
+    request: AuthenticatedRequest
     http_method_names = ["get", "head", "post"]
     clears_side_panel = True
     form_template = ""
     error = ""
-    #: The object named in the URL (a participant, an item), or None if this meeting has no such object.
-    subject = True
+    #: What the form is about, as `find_subject()` returned it.
+    subject: Subject
     not_found_message = ""
     #: Whether a refusal renders the form again, as it must to show both texts of an edit conflict.
     shows_errors_in_form = False
 
     def dispatch(self, request, *args, **kwargs):
-        if self.user_has_permission(self.permission_required) and self.subject is None:
-            return super().respond_with_page(self.not_found_message, "warning")
+        if self.user_has_permission(self.permission_required):
+            self.subject = self.find_subject()
+            if self.subject is None:
+                return super().respond_with_page(self.not_found_message, "warning")
         return super().dispatch(request, *args, **kwargs)
+
+    def find_subject(self) -> Subject | None:
+        """Return the object named in the URL, or None if this meeting has none. By default, the meeting."""
+        return cast(Subject, self.meeting)
+
+    def find_item(self) -> AgendaItem | None:
+        """Return the agenda item whose ID is in `?point=`, if this meeting has it."""
+        pk = parse_pk(self.request.GET.get("point"))
+        return None if pk is None else self.meeting.items.filter(pk=pk).first()
 
     def get_template_names(self):
         if self.is_htmx:
@@ -81,15 +96,14 @@ class ConsoleFormView(ConsoleActionView, BaseConsolePageView):
         return TemplateResponse(self.request, self.get_template_names(), self.get_context_data())
 
 
-class NameDelegateView(ConsoleFormView):
+class NameDelegateView(ConsoleFormView[Participant]):
     """The form that checks in somebody who is not on file, or corrects the name of who sits for a member."""
 
     page_title = "Quelqu’un d’autre vient"
     form_template = "association/governance/meetings/backoffice/console/delegate.html"
     not_found_message = "Cherchez d’abord le membre que cette personne représente."
 
-    @cached_property
-    def subject(self) -> Participant | None:
+    def find_subject(self) -> Participant | None:
         participants = self.meeting.participants.with_names()
         return participants.filter(pk=parse_pk(self.request.GET.get("membre")), is_guest=False).first()
 
@@ -127,15 +141,14 @@ class NameDelegateView(ConsoleFormView):
         return message
 
 
-class RecordProxyView(ConsoleFormView):
+class RecordProxyView(ConsoleFormView[Participant]):
     """The form that records a proxy received on paper, or revokes one recorded by mistake."""
 
     page_title = "Pouvoir remis sur papier"
     form_template = "association/governance/meetings/backoffice/console/proxy.html"
     not_found_message = "Cherchez d’abord le membre qui donne pouvoir."
 
-    @cached_property
-    def subject(self) -> Participant | None:
+    def find_subject(self) -> Participant | None:
         participants = self.meeting.participants.with_names()
         return participants.filter(pk=parse_pk(self.request.GET.get("membre"))).first()
 

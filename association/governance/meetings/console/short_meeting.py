@@ -19,6 +19,7 @@ from association.governance.meetings.services.meeting_state import is_left_open,
 from association.governance.models import Delegate, Meeting, Presence, Resolution
 from association.governance.votes.services import resolutions
 from association.governance.votes.services.show_of_hands import record_show_of_hands
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.errors import BusinessRuleError
 from cms.core.primary_keys import get_submitted_record, parse_pk
 from cms.forms.concurrent_edits import merge_edits, track_edits
@@ -31,6 +32,7 @@ class ShortMeetingView(BaseConsolePageView):
     conflicts of interest) is left to the console.
     """
 
+    request: AuthenticatedRequest
     page_title = "Tenir la séance"
     template_name = "association/governance/meetings/backoffice/console/short_meeting.html"
 
@@ -130,11 +132,13 @@ class ShortMeetingView(BaseConsolePageView):
                 attendance.undo_arrival(participant=line.participant, user=user)
             else:
                 attendance.record_departure(participant=line.participant, user=user)
-        if is_present and isinstance(person, Delegate):
+        if not is_present:
+            return
+        if isinstance(person, Delegate):
             attendance.record_arrival(
                 participant=line.participant, delegate=person, remote=is_remote, user=user
             )
-        elif is_present:
+        else:
             attendance.record_arrival(
                 participant=line.participant, person=person, remote=is_remote, user=user
             )
@@ -150,16 +154,21 @@ class ShortMeetingView(BaseConsolePageView):
             return
         chair = self.get_officer(live_meeting, data.get("chair"), live_meeting.proposed_chair)
         secretary = self.get_officer(live_meeting, data.get("secretary"), live_meeting.proposed_secretary)
-        roles = {"meeting": self.meeting, "chair": chair, "secretary": secretary, "user": user}
         if opens:
             if live_meeting.is_check_in_open and not live_meeting.present:
                 raise BusinessRuleError("Cochez d’abord les personnes présentes.")
-            self.meeting = opening_and_closing.open_meeting(**roles)
+            self.meeting = opening_and_closing.open_meeting(
+                meeting=self.meeting, chair=chair, secretary=secretary, user=user
+            )
         elif chair is None:
             raise BusinessRuleError(officers.NO_CHAIR_MESSAGE)
         else:
-            assessors = [officer.presence for officer in live_meeting.officers["assessor"]]
-            officers.appoint_officers(assessors=assessors, **roles)
+            assessors = [
+                officer.presence for officer in live_meeting.officers["assessor"] if officer.presence
+            ]
+            officers.appoint_officers(
+                meeting=self.meeting, chair=chair, secretary=secretary, assessors=assessors, user=user
+            )
 
     @staticmethod
     def get_officer(live_meeting: LiveMeeting, choice: str | None, default_id: int | None) -> Presence | None:

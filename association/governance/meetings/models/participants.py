@@ -72,6 +72,9 @@ class Participant(models.Model):
 
     #: Set by `get_possible_holders()`.
     is_attending: bool
+    #: Annotated by `with_answer()`.
+    answer: str | None
+    answer_deputy: int | None
 
     objects = ParticipantQuerySet.as_manager()
 

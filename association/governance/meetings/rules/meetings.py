@@ -47,7 +47,7 @@ class ItemKind(TextChoices):
     OTHER_BUSINESS = "other", "Questions diverses"
 
     @classmethod
-    def deciding(cls) -> frozenset[Self]:
+    def deciding(cls) -> frozenset[str]:
         """Return the kinds of agenda item that need a quorum."""
         return frozenset({cls.DECISION, cls.ELECTION})
 

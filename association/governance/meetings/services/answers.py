@@ -102,7 +102,7 @@ def _notify_of_substitutes(meeting: Meeting, answer: Answer, last: Answer | None
     """E-mail the deputy or delegate that an answer announces, and the one that it releases."""
     if answer.deputy:
         notify_deputy(answer, "deputy_expected", answer.deputy)
-    if last and last.kind == Kind.DEPUTY and last.deputy != answer.deputy:
+    if last and last.kind == Kind.DEPUTY and last.deputy and last.deputy != answer.deputy:
         notify_deputy(answer, "deputy_released", last.deputy)
     if delegate := answer.delegate:
         notify_delegates(meeting, [answer], "expected")

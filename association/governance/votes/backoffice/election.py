@@ -64,7 +64,7 @@ class PrepareElectionView(MeetingActionView):
     @cached_property
     def item(self) -> AgendaItem:
         """Return the requested item, else the current or the first election, else an unsaved item."""
-        by_pk = {item.pk: item for item in self.items}
+        by_pk: dict[int | None, AgendaItem] = {item.pk: item for item in self.items}
         chosen = by_pk.get(parse_pk(self.request.GET.get("point"))) or by_pk.get(self.object.current_item_id)
         return chosen or next(iter(self.items), AgendaItem(meeting=self.object, kind=ItemKind.ELECTION))
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.forms import BoundField
@@ -101,7 +101,8 @@ class PostForm(forms.Form):
         can_add_people: bool,
         **kwargs: Any,
     ) -> None:
-        super().__init__(*args, prefix=post.key, **kwargs)
+        super().__init__(*args, **kwargs)
+        self.prefix = post.key
         self.plan = plan
         self.post = post
         self.candidates = {row.person_id: row for row in post.candidates}
@@ -115,7 +116,8 @@ class PostForm(forms.Form):
         self.others = {pk: row for pk, row in self.eligible.items() if pk not in self.listed}
         self.organisations = {row.pk: row for row in plan.get_organisations(post)}
         self.fields["standing"].initial = " ".join(map(str, standing))
-        self.fields["organisation"].choices = [("", "Choisir"), *self.organisations.items()]
+        organisation = cast(forms.ChoiceField, self.fields["organisation"])
+        organisation.choices = [("", "Choisir"), *self.organisations.items()]
         self._set_seat_fields()
         is_untouched = post.election is None or not post.election.candidates.exists()
         for rank, (pk, nominee) in enumerate((self.listed | self.others).items(), start=1):
@@ -143,9 +145,10 @@ class PostForm(forms.Form):
                 self.fields["new_seat_count"].initial = 1
             return
         del self.fields["new_seat_count"]
-        self.fields["seats"].choices = [(place.seat.pk, describe_place(place)) for place in post.places]
-        self.fields["seats"].initial = [seat.pk for seat in post.selected]
-        self.fields["seats"].disabled = post.is_voted
+        seats = cast(forms.ChoiceField, self.fields["seats"])
+        seats.choices = [(place.seat.pk, describe_place(place)) for place in post.places]
+        seats.initial = [seat.pk for seat in post.selected]
+        seats.disabled = post.is_voted
 
     def _add_list_fields(self, nominee: Nominee, rank: int | None) -> None:
         pk = nominee.person.pk

@@ -37,8 +37,10 @@ class ItemTextsForm(forms.Form):
 class BlanksForm(forms.Form):
     """A field for each blank of some texts, and a checkbox to withdraw each text instead."""
 
+    prefix = "blanks"
+
     def __init__(self, *args: Any, texts: Sequence[Resolution], **kwargs: Any) -> None:
-        super().__init__(*args, prefix="blanks", **kwargs)
+        super().__init__(*args, **kwargs)
         self.texts = texts
         for text in texts:
             for name, blank in self._get_blank_names(text).items():

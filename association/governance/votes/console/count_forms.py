@@ -29,8 +29,7 @@ class BallotConsoleView(ConsoleFormView):
 
     not_found_message = "Ce vote ne fait pas partie de cette séance."
 
-    @cached_property
-    def subject(self):
+    def find_subject(self):
         try:
             return get_submitted_ballot(self.meeting, self.request.GET.get("scrutin"))
         except BusinessRuleError:

@@ -13,7 +13,6 @@ from cms.backoffice.fields import LastDayField
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
-from cms.core.primary_keys import parse_pk
 
 #: The name of the field that gives every winner's term the same last day.
 EVERYBODY = "fin"
@@ -62,16 +61,15 @@ class BreakTieView(BallotConsoleView):
         return f"{capfirst(chosen.ballot_label)} : siège obtenu ({reason.strip()})."
 
 
-class ProclaimElectionView(ConsoleFormView):
+class ProclaimElectionView(ConsoleFormView[AgendaItem]):
     """The form that proclaims the elections of the item in `?point=`, showing who joins and who leaves."""
 
     page_title = "Proclamer les élus"
     form_template = "association/governance/votes/backoffice/console/proclaim.html"
     not_found_message = "Cette élection ne fait pas partie de cette séance."
 
-    @cached_property
-    def subject(self) -> AgendaItem | None:
-        return self.meeting.items.filter(pk=parse_pk(self.request.GET.get("point"))).first()
+    def find_subject(self) -> AgendaItem | None:
+        return self.find_item()
 
     @cached_property
     def votes(self) -> ItemVotes:

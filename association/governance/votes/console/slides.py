@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from operator import attrgetter
 
 from django.utils.text import capfirst
 
@@ -92,7 +93,7 @@ class Slide:
     @property
     def notes(self) -> list[str]:
         """Who counted paper ballots and who voted with a code, so that nobody can act in their name."""
-        notes = []
+        notes: list[str] = []
         if not any(ballot.running for ballot in self.ballots):
             notes += filter(None, map(describe_paper_ballots, self.ballots))
         if not self.is_voting_open and (names := get_voters_by_code(self.ballots)):
@@ -110,11 +111,11 @@ def build_slide(votes: ItemVotes) -> Slide | None:
         if votes.is_settled and any(row.resolution.state == Resolution.State.PROCLAIMED for row in voted):
             return _build_body_slide(votes)
         return _build_election_slide(votes) if voted or not votes.item.is_confidential else None
-    if running := next((question for question in voted if question.running), None):
-        panel = Panel(turnout=_get_turnout(running.last))
-        return Slide("text", "Vote en cours", running.resolution.text, [panel], [running.last])
-    if voted:
-        return _build_result_slide(max((row.last for row in voted), key=lambda ballot: ballot.closed_at))
+    if running := next((question.running for question in voted if question.running), None):
+        panel = Panel(turnout=_get_turnout(running))
+        return Slide("text", "Vote en cours", running.resolution.text, [panel], [running])
+    if closed := [question.last for question in voted if question.last]:
+        return _build_result_slide(max(closed, key=attrgetter("closed_at")))
     return None
 
 
@@ -162,7 +163,7 @@ def _build_election_slide(votes: ItemVotes) -> Slide:
     panels = []
     for election in votes.elections:
         if election.last and not running:
-            panels += _get_result_panels(election)
+            panels += _get_result_panels(election, election.last)
         else:
             panels += _get_candidate_panels(election)
     label = "Résultats" if ballots else "Candidatures"
@@ -201,9 +202,9 @@ def _get_candidate_panels(election: ResolutionStatus) -> list[Panel]:
     return panels or [Panel(_get_title(election), notes=["Aucune candidature"])]
 
 
-def _get_result_panels(election: ResolutionStatus) -> list[Panel]:
+def _get_result_panels(election: ResolutionStatus, ballot: Ballot) -> list[Panel]:
     """Show the last round, below the winners of the earlier ones."""
-    sheet = election.last.result_sheet
+    sheet = ballot.result_sheet
     tally = get_weighted_totals(sheet)
     panels = []
     for title, options in _group_options(election, election.candidates).items():
@@ -220,12 +221,11 @@ def _get_result_panels(election: ResolutionStatus) -> list[Panel]:
                 lines.append(Line(label, is_elected=is_elected))
         panels.append(Panel(title, lines))
     if panels:
-        panels[-1].notes.extend(_get_election_notes(election))
+        panels[-1].notes.extend(_get_election_notes(election, ballot))
     return panels
 
 
-def _get_election_notes(election: ResolutionStatus) -> list[str]:
-    ballot = election.last
+def _get_election_notes(election: ResolutionStatus, ballot: Ballot) -> list[str]:
     sheet = ballot.result_sheet
     notes = [f"Tour {ballot.round}"] if ballot.round > 1 else []
     if are_figures_withheld(sheet):

@@ -15,6 +15,7 @@ from association.governance.models import AgendaItem, Ballot, ItemKind, Particip
 from association.governance.votes.console.votes import ItemVotes
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.services import ballots, corrections, interests, resolutions, voting_codes
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.french import elide, format_count
@@ -23,13 +24,12 @@ from cms.forms.concurrent_edits import merge_edits, track_edits
 from cms.forms.views import EditLockMixin
 
 
-class CurrentItemFormView(ConsoleFormView):
+class CurrentItemFormView(ConsoleFormView[AgendaItem]):
     """Base class for console forms about the agenda item under discussion."""
 
     not_found_message = "Abordez d’abord un point de l’ordre du jour."
 
-    @cached_property
-    def subject(self) -> AgendaItem | None:
+    def find_subject(self) -> AgendaItem | None:
         return self.meeting.current_item
 
     def get_context_data(self, **kwargs):
@@ -46,12 +46,12 @@ class ResolutionTextView(EditLockMixin, CurrentItemFormView):
     Under an item that was not announced as a decision, it also asks for a reason, for the minutes.
     """
 
+    request: AuthenticatedRequest
     page_title = "Texte mis aux voix"
     form_template = "association/governance/votes/backoffice/console/text.html"
     shows_errors_in_form = True
 
-    @cached_property
-    def subject(self) -> AgendaItem | None:
+    def find_subject(self) -> AgendaItem | None:
         return self.resolution.item if self.resolution else self.meeting.current_item
 
     @property
@@ -131,7 +131,7 @@ class ConflictOfInterestView(CurrentItemFormView):
         return f"{participant} se retire de ce point : ce membre ne vote ni en son nom ni par procuration."
 
 
-class OpenBallotView(ConsoleFormView):
+class OpenBallotView(ConsoleFormView[list[Resolution]]):
     """The form that opens a vote by show of hands, by roll call, on paper or electronically.
 
     `?texte=` is the ID of the resolution to vote on, `?point=` that of an item whose elections are opened
@@ -149,15 +149,14 @@ class OpenBallotView(ConsoleFormView):
         "secret": (True, True),
     }
 
-    @cached_property
-    def subject(self) -> list[Resolution] | None:
+    def find_subject(self) -> list[Resolution] | None:
         rows = Resolution.objects.select_related("item__meeting", "college").filter(
             item__meeting=self.meeting
         )
         if self.contested:
             return [rows.get(pk=self.contested.resolution_id)]
         if "point" in self.request.GET:
-            item = self.meeting.items.filter(pk=parse_pk(self.request.GET["point"])).first()
+            item = self.find_item()
             elections = ItemVotes(item).elections_to_open if item else []
             return elections or None
         return list(rows.filter(pk=parse_pk(self.request.GET.get("texte")))) or None
@@ -195,12 +194,17 @@ class OpenBallotView(ConsoleFormView):
         if method is None:
             raise BusinessRuleError("Choisissez le mode de vote.")
         secret, by_phone = method
-        options = {"secret": secret, "by_phone": by_phone, "user": self.request.user}
+        user = self.request.user
         if self.contested:
             reason = normalize_text(self.request.POST.get("motif", ""))
-            opened = [corrections.repeat_vote(ballot=self.contested, because=reason, **options)]
+            ballot = corrections.repeat_vote(
+                ballot=self.contested, because=reason, secret=secret, by_phone=by_phone, user=user
+            )
+            opened = [ballot]
         else:
-            opened = ballots.open_ballots(resolutions=self.get_chosen_resolutions(), **options)
+            opened = ballots.open_ballots(
+                resolutions=self.get_chosen_resolutions(), secret=secret, by_phone=by_phone, user=user
+            )
         voters = Participant.objects.filter(elector_entries__ballot__in=opened).distinct().count()
         message = f"Le vote est ouvert : {format_count(voters, 'votant')}"
         if by_phone:
@@ -219,15 +223,14 @@ class OpenBallotView(ConsoleFormView):
         return chosen
 
 
-class IssueVotingCodeView(ConsoleFormView):
+class IssueVotingCodeView(ConsoleFormView[Participant]):
     """The form that issues a voting code to an attendee without an account. The code is shown only once."""
 
     page_title = "Code de vote"
     form_template = "association/governance/votes/backoffice/console/code.html"
     not_found_message = "Cherchez d’abord le membre dans la salle."
 
-    @cached_property
-    def subject(self) -> Participant | None:
+    def find_subject(self) -> Participant | None:
         participants = self.meeting.participants.with_names()
         return participants.filter(pk=parse_pk(self.request.GET.get("membre")), is_guest=False).first()
 
