@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 from typing import Any
 
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -54,6 +55,10 @@ State = Meeting.State
 
 class MeetingInspectView(RecordInspectView):
     page_title = "Séance"
+
+    def get_object_queryset(self) -> QuerySet[Meeting]:
+        """Load the officers once, because each step and action about signatures asks who signs."""
+        return super().get_object_queryset().prefetch_related("officers")
 
     def get_template_names(self) -> list[str]:
         return ["association/governance/meetings/backoffice/meeting.html"]
