@@ -124,9 +124,22 @@ class Round:
         return cast - find_number(r"(\d+) blanc", self.turnout) - find_number(r"(\d+) nul", self.turnout)
 
     def get_elected(self):
-        needed = self.valid // 2 + 1 if self.is_absolute else 1
-        assert needed == find_number(r"majorité absolue est de (\d+)", self.turnout, 1), self.turnout
-        return {name for contest in read_contests(self.words) for name in contest.get_elected(needed)}
+        contests = read_contests(self.words)
+        standing = [contest for contest in contests if contest.votes]
+        bases = [
+            sum(contest.votes.values()) if contest.seats == 1 and len(contests) > 1 else self.valid
+            for contest in standing
+        ]
+        minimums = [base // 2 + 1 if self.is_absolute else 1 for base in bases]
+        if by_post := re.findall(r"de (\d+) voix pour [^(]*\((\d+) suffrage", self.turnout):
+            expected = [(needed, base) for needed, base in zip(minimums, bases, strict=True) if base]
+            assert [(int(needed), int(base)) for needed, base in by_post] == expected, self.turnout
+        else:
+            assert set(minimums) <= {find_number(r"majorité absolue est de (\d+)", self.turnout, 1)}, (
+                self.turnout
+            )
+        rows = zip(standing, minimums, strict=True)
+        return {name for contest, needed in rows for name in contest.get_elected(needed)}
 
 
 def get_minimum(share, whole, is_strict):

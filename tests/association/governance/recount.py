@@ -75,7 +75,15 @@ def check_election(result_sheet: dict, votes: Counter[str], valid: int, steps: l
         same = allocate_list_seats(result_sheet, votes, needed) == result_sheet["won"]
         return [] if same else ["les sièges des listes ne sont pas ceux que donnent les voix"]
     winners = set()
-    for seats, options in result_sheet.get("contests", [(result_sheet["seats"], result_sheet["options"])]):
+    contests = result_sheet.get("contests", [(result_sheet["seats"], result_sheet["options"])])
+    is_by_contest = result_sheet["version"] >= 6 and result_sheet["absolute"] and len(contests) > 1
+    for index, (seats, options) in enumerate(contests):
+        if is_by_contest:
+            expressed = sum(votes[key] for key in options) if seats == 1 else valid
+            needed = expressed // 2 + 1
+            steps.append(f"  Poste {index + 1} : {needed} voix au moins sur {expressed}")
+            if result_sheet["majorities"][index] != {"valid": expressed, "needed": needed}:
+                return ["la majorité absolue d’un poste n’est pas celle que donnent les voix"]
         eligible = [key for key in options if votes[key] >= needed]
         winners |= {key for key in eligible if sum(votes[other] >= votes[key] for other in eligible) <= seats}
     return (

@@ -11,8 +11,11 @@ from association.governance.bodies.services.mandates import mandates
 from association.governance.meetings.minutes_document import render_minutes_pdf
 from association.governance.meetings.services import agendas, attendance, convocation, opening_and_closing
 from association.governance.models import Body, Resolution, RuleSet, Seat
-from association.governance.votes.decision_documents import extract_pdf
+from association.governance.votes.console.slides import build_slide
+from association.governance.votes.console.votes import ItemVotes
+from association.governance.votes.decision_documents import extract_pdf, render_result_sheet_pdf
 from association.governance.votes.posts import get_posts
+from association.governance.votes.result_wording import describe_election_details
 from association.governance.votes.rules.tallies import Tally
 from association.governance.votes.services import ballots, counting, elections, resolutions, voting
 from association.governance.votes.voting_pages import VotingPage
@@ -33,6 +36,7 @@ from tests.association.governance.factories import (
     start_meeting,
 )
 from tests.association.governance.recount import recount
+from tests.association.governance.vote_helpers import create_open_assembly
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
@@ -143,6 +147,39 @@ def test_each_office_of_a_ballot_is_counted_separately(meeting):
     adam, blanc = (stand(election, name, "Secrétariat") for name in ("Adam", "Blanc"))
     hold_round(election, [[adam, dumas], [adam], [adam], [blanc], [blanc]])
     assert proclaim(election) == {"Secrétariat": "Adam", "Trésorerie": "Dumas"}
+
+
+def test_blank_for_one_office_is_not_a_vote_expressed_for_it():
+    assembly = create_open_assembly(colleges=("Hôpitaux",), per_college=11)
+    assembly.current_item.kind = "election"
+    assembly.current_item.save()
+    bureau = Body.objects.get(kind=Body.Kind.EXECUTIVE_BOARD)
+    seats = [create_seat(bureau, "Présidence", office="president")]
+    seats += [create_seat(bureau, f"Membre {number}") for number in (1, 2)]
+    election = resolutions.prepare_election(item=assembly.current_item, seats=seats)
+    roux, petit, adam, even = (
+        resolutions.add_candidate(
+            resolution=election, person=row.person, organisation=row.organisation, seat=seat
+        )
+        for row, seat in zip(assembly.participants.all(), [seats[0], *seats], strict=False)
+    )
+    ballot = hold_round(election, [[roux, even]] * 5 + [[petit, adam]] * 2 + [[adam]] * 4)
+    sheet = ballot.result_sheet
+    assert sheet["seated"] == [roux.pk, adam.pk]
+    assert (
+        "la majorité absolue est de 4 voix pour la présidence (7 suffrages exprimés) et de 6 voix pour les "
+        "sièges de membre du bureau (11 suffrages exprimés)."
+    ) in parse_pdf(extract_pdf(Resolution.objects.get(pk=election.pk))).words
+    assert "Pour la présidence, il faut 4 voix" in parse_pdf(render_result_sheet_pdf(sheet)).words
+    screen = build_slide(ItemVotes(assembly.current_item)).panels
+    assert [panel.notes[1].split()[-2] for panel in screen] == ["4", "6"]
+
+    earlier = sheet | {"version": 5, "elected": [str(adam.pk)], "seated": [adam.pk]}
+    del earlier["majorities"]
+    assert recount(earlier)[1] == []
+    assert describe_election_details(earlier) == [
+        "sur 11 suffrages exprimés, la majorité absolue est de 6 voix"
+    ]
 
 
 def test_count_with_more_votes_for_an_office_than_ballots_is_refused(meeting):
