@@ -292,7 +292,7 @@ def test_list_wins_all_seats_after_two_rounds_and_a_tie_break(meeting):
         "siège. Personne n’est élu au conseil d’administration, pour le collège « Hôpitaux ». Il reste 2 "
         "sièges à pourvoir. 1 blanc ; sur 4 suffrages exprimés, la majorité absolue est de 3 voix"
     )
-    second_round = hold_round(resolution, **tie)
+    second_round = hold_round(resolution, **tie, Hôpitaux_5=[])
     assert "Il y a égalité entre la liste « Ensemble »" in describe_ballot_result(second_round)
     counting.choose_among_tied(ballot=second_round, candidate=winner, because="moyenne d’âge la plus élevée")
     second_round.refresh_from_db()
