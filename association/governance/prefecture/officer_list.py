@@ -2,23 +2,18 @@
 
 from dataclasses import dataclass
 
+from django.utils.text import capfirst
+
 from association.governance.bodies.signatories import OFFICE_ORDER
-from association.governance.meetings.minutes_wording import format_body_complement
-from association.governance.models import Mandate, OfficerDetails, Seat
+from association.governance.models import Body, Mandate, OfficerDetails
 from association.governance.prefecture.changes import get_officer_mandates
+from association.governance.votes.election_wording import OFFICE_WORDS
 from association.people.models import Person
 from cms.core.dated import active_on_q
 
 DETAIL_FIELDS = ("profession", "nationality", "home_address")
 #: The address book lists these roles among the professions, but they are not what a person does for a living.
 VOLUNTEER_ROLE_CODES = ("patient-partenaire", "representant-association")
-#: The masculine and feminine titles of those who hold each office.
-TITLES = {
-    Seat.Office.PRESIDENT: ("Président", "Présidente"),
-    Seat.Office.VICE_PRESIDENT: ("Vice-président", "Vice-présidente"),
-    Seat.Office.SECRETARY: ("Secrétaire", "Secrétaire"),
-    Seat.Office.TREASURER: ("Trésorier", "Trésorière"),
-}
 
 
 @dataclass
@@ -40,7 +35,7 @@ def get_officers() -> list[ListedOfficer]:
     ranks = [*OFFICE_ORDER, ""]
     officers: dict[int, ListedOfficer] = {}
     for mandate in sorted(
-        mandates.prefetch_related("person__professions"),
+        mandates.prefetch_related("person__professions", "person__emails"),
         key=lambda mandate: (ranks.index(mandate.seat.office), mandate.person.search_text),
     ):
         person = mandate.person
@@ -53,9 +48,9 @@ def get_officers() -> list[ListedOfficer]:
 
 
 def _describe_function(mandate: Mandate) -> str:
-    if not mandate.seat.office:
-        return f"Membre {format_body_complement(mandate.seat.body)}"
-    if not mandate.person.gender:
-        return mandate.seat.get_office_display()
-    masculine, feminine = TITLES[Seat.Office(mandate.seat.office)]
-    return feminine if mandate.person.gender == Person.Gender.WOMAN else masculine
+    seat = mandate.seat
+    title = mandate.person.get_title_display()
+    if not seat.office:
+        return "Membre du conseil" if seat.body.kind == Body.Kind.BOARD else "Membre du bureau"
+    words = OFFICE_WORDS[seat.office]
+    return capfirst({"M.": words.masculine, "Mme": words.feminine}.get(title, seat.get_office_display()))

@@ -10,7 +10,7 @@ from django.utils.functional import cached_property
 
 from association.governance.bodies.rules.seats import SeatStatus
 from association.governance.bodies.seat_status import SeatState, get_seat_states
-from association.governance.bodies.services.mandates import validate_seat_college, validate_seat_holder
+from association.governance.bodies.services.mandates import validate_seat_holder
 from association.governance.bodies.signatories import SIGNING_BODY_KINDS
 from association.governance.models import AgendaItem, Ballot, Body, Candidate, Mandate, Resolution, Seat
 from association.governance.votes.posts import get_post_key, group_by_post, group_seats, name_college_post
@@ -109,7 +109,11 @@ class ElectionPlan:
         if self.item.pk is None:
             return []
         rows = self.item.resolutions.filter(state=Resolution.State.PREPARED, seats__body=self.body)
-        return list(rows.distinct().select_related("college").prefetch_related("ballots"))
+        return list(
+            rows.distinct()
+            .select_related("college")
+            .prefetch_related("ballots", "seats__college", "seats__body")
+        )
 
     @cached_property
     def places(self) -> dict[Seat, SeatState]:
@@ -245,10 +249,10 @@ class ElectionPlan:
             return False
         if mandate.person.departed_on or not mandate.is_affiliated:
             return False
-        return not (
-            get_refusal(validate_seat_college, seat, mandate.organisation, self.meeting.day)
-            or get_refusal(validate_seat_holder, seat, mandate.person, mandate.organisation)
-        )
+        colleges = {row.organisation_id: row.college_id for row in self.members}
+        if seat.college_id and colleges.get(mandate.organisation_id) != seat.college_id:
+            return False
+        return not get_refusal(validate_seat_holder, seat, mandate.person, mandate.organisation)
 
 
 def get_outgoing_mandate(place: SeatState) -> Mandate | None:

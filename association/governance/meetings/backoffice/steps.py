@@ -42,6 +42,7 @@ class Step:
         detail: Where it stands, in a few words.
         action: What the user can do about it now, if anything.
         can_wait: Whether a later step comes first, because this one depends on others or its time has passed.
+        document_url: The PDF that the step produced, if any.
     """
 
     label: str
@@ -49,6 +50,7 @@ class Step:
     is_done: bool
     action: ActionButton | None = None
     can_wait: bool = False
+    document_url: str = ""
 
 
 def get_next_step(steps: Iterable[Step]) -> Step | None:
@@ -125,7 +127,9 @@ class MeetingSteps:
     def convocation(self) -> Step:
         meeting = self.meeting
         if meeting.convened_at:
-            return Step("Convocation", f"Faite le {french_date(meeting.convened_at, 'j F')}", True)
+            detail = f"Faite le {french_date(meeting.convened_at, 'j F')}"
+            url = "" if meeting.outside_convocation else reverse("meeting:convocation", args=[meeting.pk])
+            return Step("Convocation", detail, True, document_url=url)
         if meeting.is_past_end_time:
             return Step("Convocation", "Non envoyée", False)
         if self.has_begun:
@@ -194,7 +198,9 @@ class MeetingSteps:
         if not meeting.minutes:
             return Step("Procès-verbal", "À établir", False, action)
         action = _relabel(action, "Corriger")
-        return Step("Procès-verbal", "Approuvé" if meeting.minutes_approved_on else "Établi", True, action)
+        detail = "Approuvé" if meeting.minutes_approved_on else "Établi"
+        url = reverse("meeting:minutes", args=[meeting.pk])
+        return Step("Procès-verbal", detail, True, action, document_url=url)
 
     def signatures(self) -> Step:
         meeting = self.meeting

@@ -191,10 +191,8 @@ class PostForm(forms.Form):
         if not post.selected:
             return "aucun siège à pourvoir"
         words = [f"{format_count(len(post.selected), 'siège')} à pourvoir"]
-        if post.election:
-            words.append(
-                format_count(len(post.candidates), "candidat") if post.candidates else "aucun candidat"
-            )
+        if post.candidates:
+            words.append(format_count(len(post.candidates), "candidat"))
         if post.seat.for_general_practitioner:
             words.append("médecins généralistes seulement")
         if post.seat.is_officer_seat and post.seat.college:

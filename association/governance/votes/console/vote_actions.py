@@ -21,9 +21,10 @@ REOPENED_MESSAGE = "Le vote électronique est rouvert."
 
 def describe_remaining_voters(number: int, verb: str) -> str:
     remain = "restent" if number > 1 else "reste"
+    pronoun = "les" if number > 1 else "le"
     return (
         f"Le vote électronique est clos. {format_count(number, 'votant')} {remain} : "
-        f"{verb}-les, ou rouvrez le vote."
+        f"{verb}-{pronoun}, ou rouvrez le vote."
     )
 
 

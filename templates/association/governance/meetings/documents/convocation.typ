@@ -87,8 +87,7 @@ ci-après. Ce lien donne aussi accès aux documents.
   ]
 ]
 
-// The annexes start on a page of their own, unless the letter has already run over.
-#context if here().page() == 1 { pagebreak(weak: true) }
+#pagebreak(weak: true)
 
 #if data.texts.len() > 0 [
   == Résolutions soumises au vote
