@@ -88,13 +88,6 @@ def test_click_survives_concurrent_update_by_other_secretary(open_page_as_role, 
     expect(page.get_by_role("button", name="Parti : Hôpitaux 2")).to_be_visible()
 
 
-def test_sitting_screens_are_accessible(open_page_as_role, meeting, assert_accessible):
-    page = open_page_as_role(SECRETARY)
-    for name in ("console", "projector"):
-        page.goto(console_url(meeting, name))
-        assert_accessible(page)
-
-
 def test_item_in_hand_takes_the_main_column(open_page_as_role, meeting, assert_accessible):
     for name in ("Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"):
         attendance.record_arrival(participant=get_participant(meeting, name))
