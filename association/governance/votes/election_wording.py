@@ -156,6 +156,52 @@ class Announcement:
         return f"{self.words} : {' ; '.join(self.names)}" if self.names else self.words
 
 
+@dataclass(frozen=True)
+class ContestMajority:
+    """The absolute majority of one post in a round.
+
+    Attributes:
+        post: Its name after « pour »: « la présidence ».
+        keys: Those of its candidates.
+        valid: The votes expressed, of which `needed` is the absolute majority.
+    """
+
+    post: str
+    keys: Sequence[str]
+    valid: int
+    needed: int
+
+
+def get_contest_majorities(result_sheet: dict) -> list[ContestMajority]:
+    """Return the majority of each post that got votes, or nothing if one majority holds for the whole round.
+
+    Sheets before version 6 always have a single majority.
+    """
+    if "majorities" not in result_sheet:
+        return []
+    names = _name_posts(get_contests(result_sheet))
+    rows = zip(names, result_sheet["contests"], result_sheet["majorities"], strict=True)
+    majorities = [ContestMajority(name, keys, **figures) for name, (_, keys), figures in rows if keys]
+    valid = get_weighted_totals(result_sheet).valid
+    if all(majority.valid == valid for majority in majorities):
+        return []
+    return [majority for majority in majorities if majority.valid]
+
+
+def _name_posts(contests: Sequence[Contest]) -> Iterator[str]:
+    """Yield « la présidence » or « les sièges du collège « X » » for each contest."""
+    subjects = [contest.subject for contest in contests]
+    for contest in contests:
+        college = f"du collège « {contest.college} »" if contest.college else ""
+        if not contest.is_office:
+            seats = agree(contest.seats, "le siège", "les sièges")
+            yield f"{seats} {college}" if college else f"{seats} de membre {contest.body}".strip()
+        elif college and subjects.count(contest.subject) > 1:
+            yield f"{contest.subject} {college}"
+        else:
+            yield contest.subject
+
+
 def get_contests(result_sheet: dict) -> list[Contest]:
     """Return the posts that were open in a round, with the result of each candidate."""
     if "posts" not in result_sheet:

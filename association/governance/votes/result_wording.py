@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from django.utils.text import capfirst
 
 from association.governance.bodies.rules.shares import RequiredFraction
-from association.governance.votes.election_wording import announce_round
+from association.governance.votes.election_wording import announce_round, get_contest_majorities
 from association.governance.votes.models import Ballot, Resolution
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.rules.decisions import (
@@ -188,11 +188,18 @@ def describe_count_steps(result_sheet: dict) -> list[str]:
         return [capfirst(FIGURES_WITHHELD_MESSAGE)]
     tally = get_weighted_totals(result_sheet)
     if result_sheet["kind"] == "election":
+        seats = f"{format_count(result_sheet['seats'], 'siège')} à pourvoir"
+        if minimums := [
+            f"Pour {majority.post}, il faut {majority.needed} voix : la majorité absolue de "
+            f"{_format_valid_votes(majority.valid)}"
+            for majority in get_contest_majorities(result_sheet)
+        ]:
+            return [seats, *minimums]
         minimum = f"Il faut {format_count(result_sheet['needed'], 'voix')} pour être élu"
         reason = (
             f", plus de la moitié des {tally.valid} suffrages exprimés" if result_sheet["absolute"] else ""
         )
-        return [f"{format_count(result_sheet['seats'], 'siège')} à pourvoir", minimum + reason]
+        return [seats, minimum + reason]
     return explain_majority(_get_majority_rule(result_sheet), tally, present=result_sheet["present"])
 
 
@@ -271,6 +278,20 @@ def describe_election_details(result_sheet: dict, *, with_threshold: bool = True
     if without := _describe_blank_and_void(result_sheet):
         clauses.append(", ".join(without))
     if with_threshold and result_sheet["absolute"]:
-        valid = format_count(get_weighted_totals(result_sheet).valid, "suffrage exprimé")
-        clauses.append(f"sur {valid}, la majorité absolue est de {result_sheet['needed']} voix")
+        clauses.append(_describe_absolute_majority(result_sheet))
     return clauses
+
+
+def _describe_absolute_majority(result_sheet: dict) -> str:
+    """State the absolute majority of a round, or that of each post if they got different numbers of votes."""
+    if minimums := [
+        f"de {majority.needed} voix pour {majority.post} ({_format_valid_votes(majority.valid)})"
+        for majority in get_contest_majorities(result_sheet)
+    ]:
+        return f"la majorité absolue est {format_list(minimums)}"
+    valid = _format_valid_votes(get_weighted_totals(result_sheet).valid)
+    return f"sur {valid}, la majorité absolue est de {result_sheet['needed']} voix"
+
+
+def _format_valid_votes(number: int) -> str:
+    return format_count(number, "suffrage exprimé")

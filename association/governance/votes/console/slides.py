@@ -11,6 +11,7 @@ from association.governance.meetings.console.live_state import make_bar
 from association.governance.models import Ballot, Candidate, Mandate, Resolution, Seat
 from association.governance.votes.choices import BallotOption, build_ballot_options
 from association.governance.votes.console.votes import ItemVotes, ResolutionStatus, get_voters_by_code
+from association.governance.votes.election_wording import get_contest_majorities
 from association.governance.votes.posts import are_offices
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.result_wording import (
@@ -206,8 +207,11 @@ def _get_result_panels(election: ResolutionStatus, ballot: Ballot) -> list[Panel
     """Show the last round, below the winners of the earlier ones."""
     sheet = ballot.result_sheet
     tally = get_weighted_totals(sheet)
+    majorities = {key: majority for majority in get_contest_majorities(sheet) for key in majority.keys}
     panels = []
     for title, options in _group_options(election, election.candidates).items():
+        majority = next((majorities[option.key] for option in options if option.key in majorities), None)
+        valid = majority.valid if majority else tally.valid
         lines = []
         options.sort(key=lambda option: (not option.candidates[0].elected, -tally.get_votes(option.key)))
         for option in options:
@@ -216,10 +220,13 @@ def _get_result_panels(election: ResolutionStatus, ballot: Ballot) -> list[Panel
             if option.key in sheet["options"] and not are_figures_withheld(sheet):
                 tone = "success" if is_elected else "info"
                 votes = tally.get_votes(option.key)
-                lines.append(_make_line(label, votes, tally.valid, tone, is_elected=is_elected))
+                lines.append(_make_line(label, votes, valid, tone, is_elected=is_elected))
             else:
                 lines.append(Line(label, is_elected=is_elected))
-        panels.append(Panel(title, lines))
+        notes = []
+        if majority:
+            notes = [format_count(valid, "suffrage exprimé"), f"Majorité absolue : {majority.needed} voix"]
+        panels.append(Panel(title, lines, notes=notes))
     if panels:
         panels[-1].notes.extend(_get_election_notes(election, ballot))
     return panels
@@ -235,7 +242,7 @@ def _get_election_notes(election: ResolutionStatus, ballot: Ballot) -> list[str]
         if tally.blank + tally.void:
             name = "Blancs et nuls" if ballot.secret else "Abstentions"
             notes.append(f"{name} : {tally.blank + tally.void}")
-        if sheet["absolute"]:
+        if sheet["absolute"] and not get_contest_majorities(sheet):
             notes.append(f"Majorité absolue : {sheet['needed']} voix")
     if election.open_seats:
         notes.append(f"{format_count(election.open_seats, 'siège')} à pourvoir")

@@ -301,6 +301,7 @@ def _close_ballot(
         ballot.result_sheet["receipts"] = ballot.phone_count["receipts"]
     if are_figures_withheld(ballot.result_sheet):
         ballot.result_sheet["needed"] = None  # The majority required would reveal the number of votes cast.
+        ballot.result_sheet.pop("majorities", None)
     ballot.outcome = ballot.result_sheet["outcome"]
     ballot.unconfirmed_count = []
     ballot.phone_count = _get_phone_count_to_keep(ballot.result_sheet, phone_tallies)
@@ -374,10 +375,15 @@ def _compute_election_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
         contests = single_contest
     won: dict[str, int] = {}
     tied: list[str] = []
+    majorities = []
     for number, options in contests:
-        allocation = allocate_seats(
-            {key: cast[key] for key in options}, seats=number, method=method, needed=needed
-        )
+        contest_votes = {key: cast[key] for key in options}
+        # A ballot that is blank for one seat is not a vote expressed for it. With several seats, the totals
+        # do not tell how many ballots name somebody, so every valid ballot counts.
+        valid = sum(contest_votes.values()) if number == 1 and len(contests) > 1 else votes.valid
+        minimum = absolute_majority(valid) if absolute else 1
+        majorities.append({"valid": valid, "needed": minimum})
+        allocation = allocate_seats(contest_votes, seats=number, method=method, needed=minimum)
         won |= allocation.won
         tied += allocation.tied
     winners_by_key = {
@@ -398,6 +404,8 @@ def _compute_election_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
         # The result lists the separate contests whenever the seats are not all open to every candidate.
         if contests != single_contest:
             result["contests"] = contests
+        if absolute and len(contests) > 1:
+            result["majorities"] = majorities  # One for each contest. They prevail over "needed".
         return result
     # A list may have won more seats than it has candidates.
     winner_names = {
