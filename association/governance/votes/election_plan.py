@@ -249,8 +249,8 @@ class ElectionPlan:
             return False
         if mandate.person.departed_on or not mandate.is_affiliated:
             return False
-        colleges = {row.organisation_id: row.college_id for row in self.members}
-        if seat.college_id and colleges.get(mandate.organisation_id) != seat.college_id:
+        college_id = self.members.get(mandate.organisation) if mandate.organisation else None
+        if seat.college_id and college_id != seat.college_id:
             return False
         return not get_refusal(validate_seat_holder, seat, mandate.person, mandate.organisation)
 
