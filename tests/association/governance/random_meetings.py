@@ -4,7 +4,7 @@ from collections import Counter
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
-from itertools import count
+from itertools import count, cycle
 
 from django.db import transaction
 from django.utils import timezone
@@ -106,6 +106,10 @@ class RandomMeeting:
         shown: The last explanation of the quorum that the screen gave.
     """
 
+    #: The share of the meetings that are tight, and that of the electors who take no part in a vote.
+    tight_share = 0.5
+    silent_share = 0.1
+
     def __init__(self, body, random, clock, teller, candidates):
         self.body = body
         self.candidates = candidates
@@ -113,7 +117,7 @@ class RandomMeeting:
         self.clock = clock
         self.teller = teller
         self.numbers = count(1)
-        self.is_tight = random.random() < 0.5
+        self.is_tight = random.random() < self.tight_share
         self.draw_rules(body.rule_sets.get())
 
     @property
@@ -233,11 +237,14 @@ class RandomMeeting:
     def arrive(self):
         self.check_in(self.pick(self.get_members()))
 
-    def check_in(self, member):
+    def fill_room(self):
+        self.happen(self.random.choice([1, 5, 9, 12]), self.arrive)
+
+    def check_in(self, member, capacity=""):
         """Have a member's holder, its deputy or a delegate arrive, unless somebody sits for it."""
         if member.presences.filter(left_at=None).exists():
             return
-        capacity = self.random.choice(["holder", "holder", "deputy", "delegate"])
+        capacity = capacity or self.random.choice(["holder", "holder", "deputy", "delegate"])
         if capacity == "delegate" and self.body.is_assembly:
             name = f"Dominique Envoi {next(self.numbers)}"
             attendance.record_arrival(participant=member, delegate=Delegate(name))
@@ -336,7 +343,7 @@ class RandomMeeting:
         self.clock.shift(timedelta(days=1))
         self.happen(5, self.vote_in_writing, self.give_proxy, self.give_proxy, self.amend, *self.changes)
         self.clock.move_to(self.meeting.starts_at)
-        self.happen(self.random.choice([1, 5, 9, 12]), self.arrive)
+        self.fill_room()
         opening_and_closing.open_meeting(
             meeting=self.meeting, chair=governance_factories.get_first_arrived(self.meeting)
         )
@@ -392,15 +399,19 @@ class RandomMeeting:
         voters = [
             row
             for rank, row in enumerate(electors)
-            if must_all_vote or not rank or self.random.random() > 0.1
+            if must_all_vote or not rank or self.random.random() >= self.silent_share
         ]
         if not self.is_tight:
             return {elector: self.draw_answer() for elector in voters}
         answers = {}
         written = ballot.electors.filter(voted=True).values_list("choice", "participant__vote_weight")
         lead = sum((choice.count(FOR) - choice.count(AGAINST)) * weight for choice, weight in written)
-        for elector in sorted(voters, key=lambda elector: get_name(elector.caster) != vote.chair):
+        # The chair votes first, in her own name and then for her givers.
+        voters.sort(key=lambda row: (get_name(row.caster) != vote.chair, row.caster != row.participant))
+        for elector in voters:
             is_for = lead < 0 if lead else self.random.random() < 0.5
+            if answers and get_name(elector.caster) == vote.chair:
+                is_for = answers[voters[0]] == "against"
             answers[elector] = "for" if is_for else "against"
             weight = elector.participant.vote_weight
             lead += weight if is_for else -weight
@@ -485,3 +496,23 @@ class RandomMeeting:
         played.elected = set(candidates.filter(elected=True).values_list("person__last_name", flat=True))
         played.result = describe_ballot_result(ballot)
         return played
+
+
+class TiedMeeting(RandomMeeting):
+    """A tight meeting that nothing disturbs, in which every member votes and deputies and delegates sit."""
+
+    tight_share = 1
+    silent_share = 0
+
+    def happen(self, number, *actions):
+        self.clock.shift(timedelta(minutes=1))
+
+    def fill_room(self):
+        """Seat all but two members, who give proxies. The chair's giver comes before her on the roll."""
+        giver, chair, *others, last = self.get_members()
+        self.check_in(chair, "holder")
+        for member, capacity in zip(others, cycle(["delegate", "deputy"])):
+            self.clock.shift(timedelta(minutes=1))
+            self.check_in(member, capacity)
+        proxies.give_proxy(giver=giver, holder=chair, via="staff")
+        proxies.give_proxy(giver=last, holder=others[0], via="staff")

@@ -1,6 +1,7 @@
 """Whatever changes in the middle, the minutes suffice to recompute the decision that was announced."""
 
 import re
+from random import Random
 
 import pytest
 import time_machine
@@ -16,7 +17,7 @@ from tests import factories
 from tests.association.governance import factories as governance_factories
 from tests.association.governance.minutes_helpers import get_lines
 from tests.association.governance.minutes_oracle import Minutes, Quorum, read_contests
-from tests.association.governance.random_meetings import CHOICES, RandomMeeting
+from tests.association.governance.random_meetings import CHOICES, RandomMeeting, TiedMeeting
 from tests.association.governance.test_written_votes import create_bureau
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -189,7 +190,7 @@ def play_consultation(played):
 
 @pytest.mark.parametrize("kind", ["bureau", "assembly"])
 @pytest.mark.parametrize(
-    ("play", "cost"), [(play_meeting, 6), (play_consultation, 4)], ids=["meeting", "consultation"]
+    ("play", "cost"), [(play_meeting, 7), (play_consultation, 4)], ids=["meeting", "consultation"]
 )
 def test_minutes_suffice_to_recompute_what_the_screen_announced(play, cost, kind):
     body = create_body(kind)
@@ -205,3 +206,18 @@ def test_minutes_suffice_to_recompute_what_the_screen_announced(play, cost, kind
             transaction.set_rollback(True)
 
     run()
+
+
+def test_minutes_name_the_delegates_and_break_a_tie_as_the_chair_voted_in_her_own_name():
+    """A few random meetings seldom reach these two cases, so one meeting is arranged to have both."""
+    body = create_body("assembly")
+    candidates = create_candidates(body)
+    with time_machine.travel(timezone.now()) as clock:
+        played = TiedMeeting(body, Random(0), clock, factories.UserFactory(), candidates)
+        play_meeting(played)
+
+    vote, *_ = played.votes.values()
+    cast_by_chair = {vote.cast[name] for name, (_, sits_for) in vote.voters.items() if sits_for == vote.chair}
+    assert cast_by_chair == {"for", "against"}
+    assert "prépondérante" in vote.result
+    assert any(attendee.capacity == "delegate" for attendee, _ in vote.voters.values())
