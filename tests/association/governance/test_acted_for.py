@@ -46,15 +46,16 @@ def get_warning_subjects(participant):
     return [message.subject for message in sent if message.kind == "governance.acted_for_you"]
 
 
-def test_proxy_notifies_giver_only_when_recorded_by_staff(hers, client):
+def test_giver_hears_of_each_proxy_whoever_records_it(hers, client):
     holder, other_holder = (get_participant(hers.meeting, name) for name in ("Hôpitaux 2", "Hôpitaux 3"))
     client.force_login(create_account_for(hers.person))
     client.post(
         f"/espace/instances/{hers.pk}/", {"operation": "answer", "kind": "proxy", "holder": holder.pk}
     )
-    assert (hers.given_proxies.count(), get_warning_subjects(hers)) == (1, [])
+    assert (hers.given_proxies.count(), len(get_warning_subjects(hers))) == (1, 1)
     proxies.give_proxy(giver=hers, holder=other_holder, via="staff")
-    assert get_warning_subjects(hers)[0].startswith("Un pouvoir est donné (Hôpitaux 1)")
+    subjects = [subject.partition(" (")[0] for subject in get_warning_subjects(hers)]
+    assert subjects == ["Un pouvoir est donné"] * 2
 
 
 def test_proxy_given_by_silently_replaced_holder_notifies_convened_person(hers):
@@ -102,14 +103,14 @@ def test_deputy_arrival_noted_by_staff_notifies_the_holder_only(hers):
     assert Message.objects.get(kind="governance.acted_for_you").address == hers.person.preferred_email
 
 
-def test_merged_person_is_not_notified_of_their_own_proxy(hers):
+def test_merged_person_gets_one_receipt_for_their_own_proxy(hers):
     merge(
         model="people.Person", survivor_id=hers.person_id, absorbed_id=factories.create_person().pk, user=None
     )
     proxies.give_proxy(
         giver=hers, holder=get_participant(hers.meeting, "Hôpitaux 2"), via="space", by=hers.person
     )
-    assert not get_warning_subjects(hers)
+    assert len(get_warning_subjects(hers)) == 1
 
 
 def test_holder_is_notified_when_membership_end_ends_term(hers):
@@ -144,7 +145,7 @@ def test_departed_holder_is_notified_of_declined_proxy_and_of_deputy(hers):
     start_meeting(hers.meeting)
     attendance.record_arrival(participant=hers, person=create_deputy(hers.organisation))
     subjects = [subject.partition(" (")[0] for subject in get_warning_subjects(hers)]
-    assert sorted(subjects) == ["Claude Second siège", "Un pouvoir a pris fin"]
+    assert sorted(subjects) == ["Claude Second siège", "Un pouvoir a pris fin", "Un pouvoir est donné"]
 
 
 def test_attendee_keeps_vote_after_term_ends_but_not_if_term_is_voided(hers):
@@ -165,7 +166,8 @@ def test_giver_is_notified_of_changed_proxy_instruction(hers):
     for _ in range(2):
         proxies.give_proxy(giver=hers, holder=holder, instruction="Contre", via="staff")
     assert [subject.partition(" (")[0] for subject in get_warning_subjects(hers)] == [
-        "La consigne d’un pouvoir a changé"
+        "Un pouvoir est donné",
+        "La consigne d’un pouvoir a changé",
     ]
 
 
@@ -283,10 +285,7 @@ def test_warning_goes_to_convened_email_after_email_is_changed(hers):
     proxies.give_proxy(
         giver=giver, holder=get_participant(hers.meeting, "Hôpitaux 2"), via="space", by=giver.person
     )
-    assert (get_emails_to(convened_email)[-1].kind, get_emails_to("moi@exemple.invalid")) == (
-        "governance.acted_for_you",
-        [],
-    )
+    assert get_emails_to(convened_email)[-1].kind == "governance.acted_for_you"
 
 
 def test_deputy_is_notified_of_membership_end_when_there_is_no_holder(hers):

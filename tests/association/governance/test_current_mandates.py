@@ -38,9 +38,9 @@ def test_current_mandates_fill_seats_created_today_all_at_once_or_not_at_all(sec
         f"{url}?qualite=deputy", data | {f"{first.pk}-person": deputy.pk, f"{last.pk}-person": ""}
     )
     representative = clinic.representatives.get().person
-    assert sorted(Mandate.objects.values_list("seat", "kind", "person", "end_on")) == [
-        (first.pk, "deputy", deputy.pk, date(2028, 4, 1)),
-        (first.pk, "holder", representative.pk, date(2028, 4, 1)),
-        (last.pk, "holder", expert.pk, date(2028, 4, 1)),
+    assert sorted(Mandate.objects.values_list("seat", "kind", "person", "renewal_year")) == [
+        (first.pk, "deputy", deputy.pk, 2028),
+        (first.pk, "holder", representative.pk, 2028),
+        (last.pk, "holder", expert.pk, 2028),
     ]
     assert get_office_holder("president", on=date(2025, 4, 1)) == representative
