@@ -123,12 +123,10 @@ class ConvocationAnswerForm(forms.Form):
         delegate = Delegate(
             data.get("delegate_name", ""), data.get("delegate_function", ""), data.get("delegate_email", "")
         )
-        if kind in JOINT_KINDS:
-            for other in others:
-                record_answer(participant=other, kind=kind, delegate=delegate, via=via, by=by, user=user)
         return record_answer(
             participant=self.participant,
             kind=kind,
+            others=others if kind in JOINT_KINDS else (),
             deputy=deputy,
             delegate=delegate,
             holder=holder,

@@ -91,12 +91,14 @@ class ApprovalView(BaseApprovalView):
             "when": capfirst(format_meeting_time(meeting)),
             "where": format_meeting_place(meeting),
             "form": ChangesForm(),
+            "refusal": "",
             "is_pending": approvals.get_pending_approvals().filter(pk=approval.pk).exists(),
             "content_hash": approvals.get_content_hash(meeting, approval.subject),
             "decisions": approvals.get_decisions_to_carry_out(approval.person),
         }
         if approval.is_signature:
             prefetch_related_objects([meeting], "officers")
+            context["refusal"] = approvals.get_signature_refusal(meeting)
             context["minutes"] = build_minutes(meeting)
             context["minutes_url"] = reverse("governance_approval_minutes", args=[self.kwargs["token"]])
         else:

@@ -262,10 +262,12 @@ def announce_round(result_sheet: dict, term: str = "") -> list[Announcement]:
     """
     by_list = "method" in result_sheet
     announcements = list(_announce_lists(result_sheet)) if by_list else []
-    for contest in get_contests(result_sheet):
+    contests = get_contests(result_sheet)
+    is_ambiguous = len(contests) > 1 and "posts" not in result_sheet
+    for contest in contests:
         winners = [nominee for nominee in contest.nominees if nominee.is_elected]
         losers = [nominee for nominee in contest.nominees if not (nominee.is_elected or by_list)]
-        announcements += _announce_contest(contest, winners, losers, term)
+        announcements += _announce_contest(contest, winners, losers, term, is_ambiguous=is_ambiguous)
     return announcements
 
 
@@ -287,8 +289,9 @@ def _announce_lists(result_sheet: dict) -> Iterator[Announcement]:
 
 
 def _announce_contest(
-    contest: Contest, winners: Sequence[Nominee], losers: Sequence[Nominee], term: str
+    contest: Contest, winners: Sequence[Nominee], losers: Sequence[Nominee], term: str, *, is_ambiguous: bool
 ) -> Iterator[Announcement]:
+    """Announce one contest. It `is_ambiguous` if it is one of several that the sheet does not name."""
     if len(winners) > 1:
         words = f"Sont {contest.describe_election_of(winners)}{contest.describe_mandate(term)}"
         yield Announcement(words, [winner.with_votes for winner in winners], is_decision=True)
@@ -297,6 +300,9 @@ def _announce_contest(
         yield Announcement(_describe_single_winner(contest, winners[0], rivals, term), is_decision=True)
         if rivals:
             return
+    elif is_ambiguous:
+        if contest.seats == 1:  # Several seats are announced below.
+            yield Announcement("Un siège reste à pourvoir")
     else:
         words = f"Personne n’est élu {contest.destination}".strip() + contest.describe_mandate("")
         yield Announcement(

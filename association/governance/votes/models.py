@@ -295,8 +295,8 @@ class Ballot(models.Model):
 
     @property
     def has_paper_ballots(self) -> bool:
-        """Return whether a count that awaits a teller's confirmation includes paper ballots."""
-        return any(tally.ballots for tally in self.unconfirmed_tallies)
+        """Return whether paper ballots are in a count that awaits confirmation or is being corrected."""
+        return bool(self.phone_count) or any(tally.ballots for tally in self.unconfirmed_tallies)
 
     @property
     def boxes(self) -> list[BallotBox]:

@@ -8,13 +8,13 @@ from association.governance.meetings.console.participants import load_participan
 from association.governance.meetings.services import attendance, convocation, email_batches, officers, proxies
 from association.governance.meetings.services.answers import get_allowed_answers, record_answer
 from association.governance.meetings.services.arrival_code import get_arrival_code
-from association.governance.meetings.services.delegates import DelegateLink
+from association.governance.meetings.services.delegates import DelegateLink, notify_delegates
 from association.governance.meetings.services.link_replacement import replace_links
 from association.governance.meetings.services.meeting_emails import ConvocationLink
 from association.governance.meetings.services.opening_and_closing import open_meeting, start_agenda_item
 from association.governance.meetings.services.quorum import get_expected_quorums
-from association.governance.models import Body, Delegate, Presence, RuleSet
-from association.governance.votes.services import ballots
+from association.governance.models import Ballot, Body, Delegate, Presence, RuleSet
+from association.governance.votes.services import ballots, counting
 from association.membership.representatives.models import Representative
 from association.people.models import Person
 from cms.core.errors import BusinessRuleError
@@ -105,11 +105,63 @@ def test_delegate_link_ends_with_the_answer_or_when_it_is_replaced(meeting):
     assert ConvocationLink.load(token) is None
     replace_links(meeting=meeting, participant=answer.participant)
     assert DelegateLink.load(token) is None
+    notify_delegates(meeting, [answer], "moved")
+    assert Message.objects.filter(address=DELEGATE.email).count() == 1
+    announce(meeting, "Hôpitaux 3")
     token = get_emailed_link(DELEGATE.email).split("/")[3]
     assert DelegateLink.load(token)
     record_answer(participant=answer.participant, kind="present", via="link")
     assert DelegateLink.load(token) is None
     assert Message.objects.filter(address=DELEGATE.email, subject__contains="plus attendue").exists()
+
+
+def announce_for_both(meeting, via="link"):
+    first, second = (get_participant(meeting, name) for name in ("Hôpitaux 1", "Hôpitaux 2"))
+    record_answer(
+        participant=second, others=[first], kind="delegate", delegate=DELEGATE, via=via, by=first.person
+    )
+    return first, second
+
+
+def load_delegate_link():
+    return DelegateLink.load(get_emailed_link(DELEGATE.email).split("/")[3])
+
+
+def test_delegate_of_two_members_gets_one_email_and_keeps_a_link_for_the_second(meeting):
+    first, second = announce_for_both(meeting)
+    assert "Hôpitaux 1 et Hôpitaux 2" in Message.objects.get(address=DELEGATE.email).subject
+    assert "Hôpitaux 1 et Hôpitaux 2" in Message.objects.get(kind="governance.acted_for_you").subject
+    record_answer(participant=first, kind="present", via="link")
+    assert load_delegate_link().target.participant == second
+
+
+def test_replacement_ends_every_link_of_a_delegate_and_renews_the_one_that_staff_entered(meeting):
+    first, second = announce_for_both(meeting, via="staff")
+    tokens = [DelegateLink(member.answers.get()).token for member in (first, second)]
+    replace_links(meeting=meeting, participant=second)
+    assert not any(map(DelegateLink.load, tokens))
+    assert load_delegate_link()
+
+
+def test_link_writes_to_five_delegates_at_most(meeting):
+    for number in (1, 2, 3, 4, 5, 1):
+        answer = announce(meeting, "Hôpitaux 3", Delegate("Léo Blanc", email=f"{number}@chu.invalid"))
+    with pytest.raises(BusinessRuleError, match="demandez au secrétariat"):
+        announce(meeting, "Hôpitaux 3")
+    assert record_answer(participant=answer.participant, kind="delegate", delegate=DELEGATE, via="staff")
+
+
+def test_delegate_of_two_members_is_one_voter_for_secrecy(meeting, monkeypatch):
+    monkeypatch.setattr(counting, "MIN_VOTERS_FOR_SECRECY", 2)
+    monkeypatch.setattr(counting, "MIN_NON_VOTERS_IF_CUT_SHORT", 0)
+    members = announce_for_both(meeting)
+    meeting = move_start_to_now(meeting)
+    attendance.check_in(participant=members[0], attendee=DELEGATE)
+    ballot = open_phone_ballot(meeting)
+    assert ballot.electors.filter(participant__in=members).update(voted=True) == 2
+    Ballot.objects.update(secret=True, state="counting")
+    with pytest.raises(BusinessRuleError, match="Trop peu de personnes"):
+        counting.close_without_manual_count(ballot=ballot)
 
 
 def test_delegate_is_corrected_and_counts_votes_but_does_not_chair(meeting):

@@ -177,6 +177,19 @@ def test_member_stands_for_their_college_and_withdraws_until_the_vote_opens(item
     assert not get_open_posts(**reader)
 
 
+def test_outgoing_member_stands_again_with_their_deputy(item):
+    mandate = Mandate.objects.get(person=get_person("Libéraux 1"))
+    deputy = get_person("Libéraux 3")
+    member = Organisation.objects.get(display_name="Libéraux 3")
+    create_mandate(mandate.seat, deputy, kind="deputy", organisation=member, start_on=today())
+    convocation.convene(meeting=item.meeting)
+    reader = {"participant": get_participant(item.meeting, "Libéraux 1"), "person": mandate.person}
+    [own] = get_open_posts(**reader)
+    for stands in (False, True):
+        set_own_candidacy(**reader, post_key=own.post.key, stands=stands)
+    assert own.election.candidates.get(person=mandate.person).deputy == deputy
+
+
 def test_new_assembly_has_its_texts_and_its_election_and_flags_the_blanks(meeting):
     fill_board(meeting)
     times = {"starts_at": meeting.starts_at, "ends_at": meeting.ends_at}

@@ -56,3 +56,5 @@ def test_sheet_of_an_earlier_version_is_announced_from_its_labels():
     box = {"name": "", "voices": 1, "electors": 3, "ballots": 3, "blank": 0, "void": 0, "votes": {"1": 3}}
     sheet = {"options": {"1": "Anne Roux (CHU)"}, "seats": 1, "urns": [box], "seated": [1], "tied": []}
     assert list(map(str, announce_round(sheet))) == ["Un siège revient à Anne Roux (CHU), par 3 voix"]
+    sheet |= {"seats": 2, "contests": [[1, ["1"]], [1, []]]}
+    assert str(announce_round(sheet)[-1]) == "Un siège reste à pourvoir"

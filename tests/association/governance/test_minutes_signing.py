@@ -246,6 +246,15 @@ def test_voted_minutes_of_version_1_0_say_how_to_sign_instead_of_offering_a_link
     assert [notice.text for notice in get_approval_notices(meeting)] == [refusal]
 
 
+def test_half_signed_minutes_of_an_earlier_wording_say_at_once_to_sign_on_paper(meeting, secretary_client):
+    assert not approvals.get_signature_refusal(sign(meeting, "minutes"))
+    request = approvals.request_approval(meeting=meeting, subject="secretary")
+    Meeting.objects.update(minutes_hash="earlier wording", signed_hash="earlier wording")
+    page = secretary_client.get(meeting_action_url(meeting, "faire-signer"), follow=True)
+    assert page.redirect_chain and "À recueillir sur papier" in page.text
+    assert "joindre l’exemplaire signé" in secretary_client.get(approvals.ApprovalLink(request).path).text
+
+
 @pytest.mark.parametrize("is_voted", [True, False])
 def test_unsigned_file_is_sealed_as_it_is_if_voted_on_or_generated_by_version_1_0(meeting, is_voted):
     content = get_bytes(meeting.minutes)

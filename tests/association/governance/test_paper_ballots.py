@@ -177,6 +177,10 @@ def test_paper_part_of_a_mixed_vote_is_corrected_until_the_meeting_ends(meeting)
     assert not ballot.secret_votes.exists()
 
     corrections.reopen_count(ballot=ballot, because="Deux chiffres inversés")
+    with pytest.raises(BusinessRuleError, match="Des bulletins papier ont déjà été comptés"):
+        counting.close_without_manual_count(ballot=ballot)
+    with pytest.raises(BusinessRuleError, match="Des bulletins papier ont déjà été comptés"):
+        counting.enter_count(ballot=ballot, tallies=[build_hand_count()], user=None)
     ballot = counting.enter_count(ballot=ballot, tallies=[build_hand_count(6, 2)], user=None)
     assert describe_vote_totals(ballot.result_sheet) == "7 voix pour, 3 contre"
     assert ballot.result_sheet["receipts"] == receipts

@@ -1,5 +1,7 @@
 """The actions that submit an agenda or the minutes to the president, and send the minutes to the members."""
 
+from django.contrib import messages
+from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from django.utils.text import capfirst
 
@@ -21,7 +23,6 @@ from association.governance.meetings.services.minutes_approval import get_minute
 from association.governance.models import Approval, Meeting
 from association.people.models import Person
 from cms.backoffice.views.inspection import Notice
-from cms.core.errors import get_refusal
 from cms.core.french import add_article, elide, french_date
 
 Subject = Approval.Subject
@@ -36,9 +37,9 @@ def get_approval_notices(meeting: Meeting) -> list[Notice]:
     subjects = {State.DRAFT: [Subject.AGENDA], State.DRAFTED: approvals.SIGNATURE_SUBJECTS}.get(
         meeting.state, []
     )
-    if meeting.state == State.DRAFTED and (refusal := get_refusal(approvals.check_signable_online, meeting)):
-        return [Notice(refusal)]
     rows = meeting.approvals.filter(subject__in=subjects).select_related("person")
+    if refusal := approvals.get_signature_refusal(meeting):
+        return [Notice(refusal), *(_make_notice(row) for row in rows if row.approved_at or row.comment)]
     return list(map(_make_notice, rows))
 
 
@@ -93,7 +94,17 @@ class RequestAgendaApprovalView(MeetingActionView):
         ).meeting
 
 
-class RequestSignatureView(MeetingActionView):
+class OnlineSignatureView(MeetingActionView):
+    """An action that leads to a signature online. Its page opens only if the text can still be signed."""
+
+    def get(self, request, *args, **kwargs):
+        if refusal := approvals.get_signature_refusal(self.object):
+            messages.warning(request, refusal)
+            return redirect(self.get_back_url())
+        return super().get(request, *args, **kwargs)
+
+
+class RequestSignatureView(OnlineSignatureView):
     slug = "faire-signer"
     label = "Faire signer le procès-verbal"
     icon = "mail"
@@ -111,7 +122,7 @@ class RequestSignatureView(MeetingActionView):
         ]
 
 
-class SignAsSecretaryView(MeetingActionView):
+class SignAsSecretaryView(OnlineSignatureView):
     slug = "signer"
     label = "Signer comme secrétaire de séance"
     icon = "edit"

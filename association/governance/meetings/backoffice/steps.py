@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from association.governance.bodies.signatories import SIGNING_BODY_KINDS
 from association.governance.meetings.rules.meetings import get_convocation_deadline
+from association.governance.meetings.services.approvals import get_signature_refusal
 from association.governance.meetings.services.minutes_approval import (
     SIGNATURE_SUBJECTS,
     get_unsigned_subjects,
@@ -211,6 +212,8 @@ class MeetingSteps:
         unsigned = get_unsigned_subjects(meeting)
         if not unsigned:
             return Step("Signatures", "Signé", True)
+        if get_signature_refusal(meeting):
+            return Step("Signatures", "À recueillir sur papier", False, self.get_action("exemplaire-signe"))
         requests = meeting.approvals.filter(subject__in=SIGNATURE_SUBJECTS, approved_at=None, comment="")
         own_signature = self.get_action("signer")
         if requests.exists():

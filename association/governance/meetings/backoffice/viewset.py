@@ -56,6 +56,9 @@ class ReplaceLinkView(MeetingActionView):
         "ont été transférés.",
         "Un nouveau lien est envoyé à la personne convoquée, et au suppléant s’il est attendu. Si un tiers "
         "a accès à l’adresse e-mail de leur fiche, faites-la d’abord corriger.",
+        "Les liens de leurs délégués ne seront plus valables non plus. Un délégué annoncé depuis le lien de "
+        "la convocation n’en reçoit pas de nouveau : vérifiez son adresse avec le membre, puis annoncez-le "
+        "de nouveau avec « Saisir une réponse ».",
         "La réponse, le pouvoir, le vote et l’arrivée déjà enregistrés sont conservés : vérifiez-les avec la "
         "personne.",
     ]

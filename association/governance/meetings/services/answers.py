@@ -2,13 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
 from django.db import transaction
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import proxies
-from association.governance.meetings.services.delegates import clean_delegate, notify_delegates
+from association.governance.meetings.services.delegates import (
+    check_address_limit,
+    clean_delegate,
+    get_delegate_answers,
+    get_delegate_key,
+    is_link_withheld,
+    notify_delegates,
+)
 from association.governance.meetings.services.meeting_emails import (
     get_rate_limit_start,
     notify_deputy,
@@ -35,6 +43,7 @@ def record_answer(
     *,
     participant: Participant,
     kind: str,
+    others: Iterable[Participant] = (),
     deputy: Person | None = None,
     delegate: Delegate | None = None,
     holder: Participant | None = None,
@@ -50,6 +59,7 @@ def record_answer(
 
     Args:
         kind: An Answer.Kind.
+        others: Other members of the same representative that give this answer too.
         deputy: For DEPUTY, the person who attends instead of the holder.
         delegate: For DELEGATE, who attends for this meeting only.
         holder: For PROXY, the participant who receives it. None gives a blank proxy.
@@ -62,9 +72,46 @@ def record_answer(
             often, or the rules do not allow this answer.
     """
     meeting = lock_meeting(participant.meeting, MeetingAction.ANSWER)
+    changes = []
+    for member in (*others, participant):
+        answer, last = _save_answer(
+            meeting,
+            member,
+            kind,
+            deputy=deputy,
+            delegate=delegate,
+            holder=holder,
+            instruction=instruction,
+            via=via,
+            by=by,
+            user=user,
+        )
+        if answer != last:
+            changes.append((answer, last))
+            _notify_deputies(answer, last)
+    _notify_of_delegates(meeting, changes, by)
+    return answer
+
+
+def _save_answer(
+    meeting: Meeting,
+    participant: Participant,
+    kind: str,
+    *,
+    deputy: Person | None,
+    delegate: Delegate | None,
+    holder: Participant | None,
+    instruction: str | None,
+    via: str,
+    by: Person | None,
+    user: User | None,
+) -> tuple[Answer, Answer | None]:
+    """Return the answer that now applies, and the one that applied before. The meeting must be locked."""
     participant = meeting.participants.with_names().get(pk=participant.pk)
     _check_answer(meeting, participant, kind, deputy)
     delegate = clean_delegate(participant, delegate) if kind == Kind.DELEGATE else None
+    if delegate and via == Answer.Via.LINK:
+        check_address_limit(participant, delegate)
     active_proxy = participant.given_proxies.filter(ended_at=None).first()
     revokes_proxy = active_proxy is not None and kind != Kind.PROXY
     # Each channel has its own count, so that abuse of a forwarded link does not block « Mon espace ».
@@ -81,8 +128,9 @@ def record_answer(
         proxies.end_proxy_locked(meeting, participant, Proxy.EndReason.REVOKED, user, by)
     deputy_id = deputy.pk if deputy else None
     content = (kind, deputy_id, delegate)
-    if last and (last.kind, last.deputy_id, last.delegate) == content and proxy == active_proxy:
-        return last
+    is_repeated = last and (last.kind, last.deputy_id, last.delegate) == content and proxy == active_proxy
+    if last and is_repeated and not (delegate and is_link_withheld(last)):
+        return last, last
     if kind == Kind.ABSENT:
         proxies.decline_proxies_locked(meeting, participant.held_proxies.all(), user)
     answer = Answer(participant=participant, kind=kind, deputy=deputy, via=via, answered_by=user)
@@ -94,23 +142,45 @@ def record_answer(
     log_meeting_action(
         meeting, "governance.answer", user, data={"participant": participant.pk, "answer": answer.pk}
     )
-    _notify_of_substitutes(meeting, answer, last, by)
-    return answer
+    return answer, last
 
 
-def _notify_of_substitutes(meeting: Meeting, answer: Answer, last: Answer | None, by: Person | None) -> None:
-    """E-mail the deputy or delegate that an answer announces, and the one that it releases."""
+def _notify_deputies(answer: Answer, last: Answer | None) -> None:
+    """E-mail the deputy that an answer announces, and the one that it releases."""
     if answer.deputy:
         notify_deputy(answer, "deputy_expected", answer.deputy)
     if last and last.kind == Kind.DEPUTY and last.deputy and last.deputy != answer.deputy:
         notify_deputy(answer, "deputy_released", last.deputy)
-    if delegate := answer.delegate:
-        notify_delegates(meeting, [answer], "expected")
+
+
+def _notify_of_delegates(
+    meeting: Meeting, changes: Sequence[tuple[Answer, Answer | None]], by: Person | None
+) -> None:
+    """E-mail the delegates that new answers announce or release, and send the members one receipt.
+
+    Args:
+        changes: Each new answer, with the one that it replaces.
+    """
+    announced = [answer for answer, _ in changes if answer.delegate]
+    replaced = [(answer, last) for answer, last in changes if last and last.delegate_email]
+    released = [last for answer, last in replaced if last.delegate_email != answer.delegate_email]
+    notify_delegates(meeting, released, "released")
+    notify_delegates(meeting, announced, "expected")
+    # A link ends with its answer, so a delegate who still stands for another member needs a new one.
+    if keys := {get_delegate_key(last) for _, last in replaced} - set(map(get_delegate_key, announced)):
+        remaining = get_delegate_answers(meeting).exclude(pk__in=[answer.pk for answer in announced])
+        theirs = [row for row in remaining.select_related("participant") if get_delegate_key(row) in keys]
+        notify_delegates(meeting, theirs, "expected", occasion=f"after{changes[0][0].pk}")
+    if announced:
+        first, *others = announced
         notify_vote_activity(
-            answer.participant, by, f"delegate{answer.pk}", is_receipt=True, delegate=delegate
+            first.participant,
+            by,
+            f"delegate{first.pk}",
+            is_receipt=True,
+            others=[answer.participant for answer in others],
+            delegate=first.delegate,
         )
-    if last and last.delegate_email != answer.delegate_email:
-        notify_delegates(meeting, [last], "released")
 
 
 @transaction.atomic

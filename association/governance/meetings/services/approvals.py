@@ -36,7 +36,7 @@ from association.governance.meetings.services.minutes_distribution import attach
 from association.governance.meetings.services.officers import get_possible_chairs
 from association.governance.models import Approval, Meeting, Officer, Resolution, Seat
 from association.people.models import Person, User
-from cms.core.errors import BusinessRuleError
+from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.french import elide
 from cms.links.tokens import PersonalLink
 from cms.mail.services import queue_email
@@ -154,6 +154,18 @@ def check_signable_online(meeting: Meeting) -> None:
             "Ce procès-verbal a été établi par une version antérieure du logiciel : faites-le signer sur "
             "papier, puis joignez l’exemplaire signé."
         )
+
+
+def get_signature_refusal(meeting: Meeting) -> str:
+    """Return why the signatures that the minutes lack cannot be given online, or "".
+
+    This may build the minutes. Lists call the guards of the actions for each row, so those leave it out.
+    """
+    if meeting.state != Meeting.State.DRAFTED or not (meeting.signed_hash or meeting.minutes_approved_on):
+        return ""
+    if not get_unsigned_subjects(meeting):
+        return ""
+    return get_refusal(check_signable_online, meeting) or get_refusal(_check_same_text, meeting)
 
 
 def check_awaits_signers(meeting: Meeting) -> None:
@@ -294,7 +306,7 @@ def _check_same_text(meeting: Meeting) -> None:
     ) and meeting.minutes_hash != minutes.get_minutes_hash(meeting):
         raise BusinessRuleError(
             "Le texte n’est plus celui qui a été approuvé ou signé : le secrétariat doit le faire signer sur "
-            "papier, ou établir une nouvelle version du procès-verbal."
+            "papier et joindre l’exemplaire signé, ou établir une nouvelle version du procès-verbal."
         )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable
 from typing import Literal
 
@@ -15,10 +16,13 @@ from association.governance.meetings.services.meeting_state import is_over
 from association.governance.models import Answer, Delegate, Meeting, Participant
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError, check_length
+from cms.core.french import format_list
 from cms.links.tokens import RevocableLink
 from cms.mail.services import queue_email
 
 MAX_NAME_LENGTH = 100
+#: How many addresses a convocation link can have e-mailed, per member and meeting.
+MAX_ADDRESSES_BY_LINK = 5
 
 
 class DelegateLink(RevocableLink[Answer]):
@@ -59,6 +63,32 @@ def _clean_text(text: str) -> str:
     return check_length(" ".join(normalize_text(text).split()), MAX_NAME_LENGTH)
 
 
+def check_address_limit(participant: Participant, delegate: Delegate) -> None:
+    """Raise BusinessRuleError if an answer by link would write to one address too many."""
+    answers = participant.answers.filter(via=Answer.Via.LINK).exclude(delegate_email="")
+    used = set(answers.values_list("delegate_email", flat=True))
+    if delegate.email and delegate.email not in used and len(used) >= MAX_ADDRESSES_BY_LINK:
+        raise BusinessRuleError(
+            f"Vous avez déjà indiqué {MAX_ADDRESSES_BY_LINK} adresses de délégué pour cette séance : "
+            "demandez au secrétariat d’enregistrer cette personne."
+        )
+
+
+def is_link_withheld(answer: Answer) -> bool:
+    """Return whether a delegate gets no more links, having been named from a link that was then replaced.
+
+    Whoever got hold of that link may have entered their own address.
+    """
+    return answer.via == Answer.Via.LINK and DelegateLink.get_revocations(answer.pk).exists()
+
+
+def get_delegate_key(answer: Answer) -> tuple[int | str, ...]:
+    """Return a value shared by the answers that one link acts for, as in `get_delegated_members()`."""
+    if person_id := answer.participant.person_id:
+        return (person_id, answer.delegate_name, answer.delegate_email)
+    return (answer.participant_id,)
+
+
 def get_delegate_answers(meeting: Meeting) -> QuerySet[Answer]:
     """Return the current answers of a meeting that announce a delegate."""
     return Answer.objects.announcing_delegate().filter(participant__meeting=meeting)
@@ -83,15 +113,30 @@ def notify_delegates(
     *,
     occasion: str | int = "",
 ) -> None:
-    """E-mail the delegates of some answers, if they have an address. Those still expected get their link."""
+    """E-mail the delegates of some answers, if they have an address. Those still expected get their link.
+
+    The delegate of several members gets one e-mail.
+    """
+    has_link = event in ("expected", "moved")
+    answers_by_delegate = defaultdict(list)
     for answer in answers:
-        if not answer.delegate_email:
-            continue
-        link = DelegateLink(answer).url if event in ("expected", "moved") else ""
+        if answer.delegate_email and not (has_link and is_link_withheld(answer)):
+            answers_by_delegate[get_delegate_key(answer)].append(answer)
+    for own_answers in answers_by_delegate.values():
+        answer = own_answers[0]
+        names = sorted(str(row.participant) for row in own_answers)
+        quoted_names = format_list(f"« {name} »" for name in names)
+        context = {
+            "answer": answer,
+            "event": event,
+            "link": DelegateLink(answer).url if has_link else "",
+            "names": format_list(names),
+            "members": f"les membres {quoted_names}" if names[1:] else f"le membre {quoted_names}",
+        }
         queue_email(
             kind="governance.delegate",
             to=answer.delegate_email,
             template="association/governance/meetings/emails/delegate.html",
-            context=get_meeting_email_context(meeting) | {"answer": answer, "event": event, "link": link},
+            context=get_meeting_email_context(meeting) | context,
             key=f"{get_message_key_prefix(meeting)}delegate:{answer.pk}:{event}:{occasion}",
         )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -11,6 +12,7 @@ from association.governance.meetings.services import meeting_emails
 from association.governance.meetings.services.delegates import (
     DelegateLink,
     get_delegate_answers,
+    get_delegate_key,
     notify_delegates,
 )
 from association.governance.meetings.services.meeting_state import (
@@ -23,8 +25,8 @@ from association.governance.meetings.services.participants import get_holders_an
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
-    from association.governance.models import Meeting, Participant
-    from association.people.models import User
+    from association.governance.models import Answer, Meeting, Participant
+    from association.people.models import Person, User
 
 
 def check_has_links(meeting: Meeting) -> None:
@@ -37,8 +39,9 @@ def check_has_links(meeting: Meeting) -> None:
 def replace_links(*, meeting: Meeting, participant: Participant, user: User | None = None) -> Meeting:
     """Revoke the meeting links of a participant's representatives, and e-mail them new ones.
 
-    Its delegate gets a new link too. What was done with the old links is not
-    undone. Once the minutes are sent, the links to the minutes are the ones replaced.
+    The links of the delegates that these people may have named are revoked too, and replaced unless
+    `is_link_withheld()`. What was done with the old links is not undone. Once the minutes are sent,
+    the links to the minutes are the ones replaced.
 
     Raises:
         BusinessRuleError: Nobody represents the participant, or the meeting has no link in use.
@@ -64,7 +67,20 @@ def replace_links(*, meeting: Meeting, participant: Participant, user: User | No
         if recipient.person in people and recipient.email:
             write_to(recipient)
     if not meeting.minutes_sent_at:
-        for answer in get_delegate_answers(meeting).filter(participant=participant):
+        answers = _get_exposed_answers(meeting, people)
+        for answer in answers:
             DelegateLink.revoke(answer)
-            notify_delegates(meeting, [answer], "expected", occasion=entry.pk)
+        notify_delegates(meeting, answers, "expected", occasion=entry.pk)
     return meeting
+
+
+def _get_exposed_answers(meeting: Meeting, people: Collection[Person]) -> list[Answer]:
+    """Return the answers whose delegate link acts for a member that one of these people represents."""
+    answers = list(get_delegate_answers(meeting).select_related("participant"))
+    representatives = get_holders_and_deputies(meeting, [answer.participant for answer in answers])
+    exposed = {
+        get_delegate_key(answer)
+        for answer, theirs in zip(answers, representatives, strict=True)
+        if any(person in people for person in theirs.everybody)
+    }
+    return [answer for answer in answers if get_delegate_key(answer) in exposed]

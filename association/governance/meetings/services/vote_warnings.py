@@ -5,6 +5,7 @@ therefore goes wherever the convocation went, not only to the current representa
 """
 
 from collections import defaultdict
+from collections.abc import Iterable
 from functools import reduce
 from hashlib import sha256
 from operator import or_
@@ -24,6 +25,7 @@ from association.people.models import Person
 from association.people.models.interests import hash_declarant_email
 from association.people.services.departures import get_email_before_departure
 from cms.core import merged_records
+from cms.core.french import format_list
 from cms.mail.services import queue_email
 
 EMPTY_EVENT_CONTEXT = dict.fromkeys(
@@ -72,7 +74,13 @@ def notify_of_renamed_holders(meeting: Meeting) -> None:
 
 
 def notify_vote_activity(
-    participant: Participant, by: Person | None, occasion: str, *, is_receipt: bool = False, **what: object
+    participant: Participant,
+    by: Person | None,
+    occasion: str,
+    *,
+    is_receipt: bool = False,
+    others: Iterable[Participant] = (),
+    **what: object,
 ) -> None:
     """Notify the people convened for a participant that somebody else used or changed its vote.
 
@@ -81,6 +89,7 @@ def notify_vote_activity(
             current address.
         occasion: Identifies the event, so that each address gets one e-mail about it.
         is_receipt: Whether to write to the person who acted as well.
+        others: Other members that announce the same delegate. Each address is told of its own members.
         what: One of these: the proxy that is `given`, is `reworded` or `ends`; the name of the person who
             `sits`; the agenda item that the participant `withdraws_from`; the participant whose right to vote
             changed (`changed_member`); the new name of a `renamed` proxy holder; the roll-call answer
@@ -89,7 +98,15 @@ def notify_vote_activity(
     """
     insider_ids = _get_insider_ids(participant) if what.keys() & CONFIDENTIAL_EVENTS else None
     skipped_id = by.pk if by and not is_receipt else None
-    for email, person in _get_emails_to_notify(participant, but=skipped_id).items():
+    people_by_email: dict[str, Person] = {}
+    members_by_email = defaultdict(list)
+    for member in (participant, *others):
+        for email, person in _get_emails_to_notify(member, but=skipped_id).items():
+            people_by_email[email] = person
+            members_by_email[email].append(member)
+    for email, person in people_by_email.items():
+        members = members_by_email[email]
+        named = format_list(sorted(map(str, members))) if members[1:] else members[0]
         email_hash = hash_declarant_email(email)[:16]
         # After a record was taken back from somebody, a former address may be theirs, so it gets no names.
         is_former = email != _get_current_email(person)
@@ -105,7 +122,7 @@ def notify_vote_activity(
             kind="governance.acted_for_you",
             to=email,
             template=template,
-            context=context | {"participant": participant, "by": by, "is_own_action": person == by},
+            context=context | {"participant": named, "by": by, "is_own_action": person == by},
             recipient=person,
             key=f"{key_prefix}acted_for_you:{participant.pk}:{email_hash}:{occasion}",
         )

@@ -331,18 +331,17 @@ def get_live_electors(ballot: Ballot) -> QuerySet[Elector]:
 
 def _may_be_one_voter(ballot: Ballot, casters: Collection[int]) -> bool:
     """Return whether one person may have cast all these participants' votes, since one can hold two seats."""
-    presences = Presence.objects.filter(participant__in=casters).exclude(left_at__lt=ballot.opened_at)
-    seats = {(row.participant_id, row.attendee_key) for row in presences.select_related("participant")}
+    seats = set(get_attendees_since_opening(ballot, casters))
     seats_by_person = Counter(person for _, person in seats)
     return len(casters) == 1 or len(casters) in seats_by_person.values()
 
 
 def get_attendees_since_opening(
     ballot: Ballot, participants: Collection[int] | QuerySet
-) -> QuerySet[Presence, tuple[int, int]]:
-    """Return (participant ID, person ID) for whoever represented these participants since the opening."""
-    presences = Presence.objects.filter(participant__in=participants, person__isnull=False)
-    return presences.exclude(left_at__lt=ballot.opened_at).values_list("participant", "person")
+) -> list[tuple[int, tuple[int | str, ...]]]:
+    """Return (participant ID, `attendee_key`) for whoever sat for these participants since the opening."""
+    presences = Presence.objects.filter(participant__in=participants).exclude(left_at__lt=ballot.opened_at)
+    return [(row.participant_id, row.attendee_key) for row in presences.select_related("participant")]
 
 
 @transaction.atomic

@@ -91,6 +91,7 @@ def set_own_candidacy(
             seat=row.post.seat,
             person=person,
             organisation=row.nominee.organisation,
+            deputy=row.nominee.deputy,
             user=user,
         )
     elif row.candidate and not stands:

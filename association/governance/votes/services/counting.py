@@ -89,7 +89,8 @@ def check_count(ballot: Ballot, tallies: Sequence[Tally]) -> None:
 
     Raises:
         BusinessRuleError: The ballot is a roll-call vote, the figures are impossible, all the tellers are
-            candidates, or so few people voted that the result would reveal the votes by phone.
+            candidates, a correction drops every paper ballot, or so few people voted that the result
+            would reveal the votes by phone.
     """
     if ballot.by_name:
         raise BusinessRuleError("Ce vote est nominatif : appelez les membres qui n’ont pas voté, un par un.")
@@ -103,6 +104,10 @@ def check_count(ballot: Ballot, tallies: Sequence[Tally]) -> None:
     if not ballot.secret:
         return
     paper_ballots = sum(tally.ballots for tally in tallies)
+    if ballot.phone_count and not paper_ballots:
+        raise BusinessRuleError(
+            "Des bulletins papier ont déjà été comptés : saisissez-les de nouveau, ou annulez ce vote."
+        )
     if ballot.by_phone and ballot.electors.filter(voted=True).exists():
         _refuse_if_cut_short(ballot, paper_ballots)
     tellers = get_current_assessors(ballot.resolution.item.meeting)
