@@ -193,7 +193,7 @@ class AttendanceSummary:
             )
         for college, rows in rows_by_college.items():
             yield Block("subheading", f"{college} ({len(rows)})")
-            yield make_table(["Membre", "Représenté par", "Présence partielle"], rows)
+            yield make_table(["Membre", "Présent en la personne de", "Présence partielle"], rows)
         if proxies := self.proxies():
             yield Block("subheading", _format_label("Pouvoir", proxies))
             yield make_table(["Mandant", "Mandataire"], proxies)

@@ -40,6 +40,8 @@ from cms.documents.word import render_docx
 
 UNANNOUNCED_VOTE_NOTE = "L’ordre du jour n’annonçait pas de décision sur ce point."
 CONFIDENTIAL_NOTE = "Point confidentiel : les débats ne sont pas reproduits dans ce procès-verbal."
+PRESENTED_ITEM_NOTE = "Ce point est présenté aux membres et ne donne pas lieu à un vote."
+OPENED_ITEM_NOTE = "Ce point est abordé et ne donne pas lieu à un vote."
 UNOPENED_VOTES_NOTE = (
     "Les votes par écrit sur un texte qui n’a pas été mis aux voix ne sont pas comptés, et ne valent pas "
     "pour une autre séance."
@@ -222,14 +224,18 @@ class ProceedingsWriter:
         self.only_chair = (meeting.chair or chairs.pop()) if len(chairs) == 1 else ""
 
     def get_blocks(self, parts: list[tuple[str, list[AgendaItem]]]) -> Iterator[Block]:
-        """Yield each item under its number on the agenda. An item with nothing to report gets no heading."""
+        """Yield each item under its number on the agenda. An unopened, empty item gets no heading."""
         numbers = count(1)
         undecided = []
         for heading, items in parts:
             blocks = []
             for item in items:
                 number = next(numbers)
-                if content := list(self.get_item_blocks(item)):
+                content = list(self.get_item_blocks(item))
+                if item.opened_at and not content:
+                    is_presented = item.kind == ItemKind.INFORMATION
+                    content = [Block("text", PRESENTED_ITEM_NOTE if is_presented else OPENED_ITEM_NOTE)]
+                if content:
                     blocks += [Block("subheading", f"{number}. {item.title}"), *content]
                 elif item.kind in ItemKind.deciding():
                     undecided.append(str(number))

@@ -1,7 +1,8 @@
 """PDF files of a decision: its extract, and the detailed result of a vote."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
+from functools import partial
 from itertools import groupby
 
 from association.governance.meetings.minutes_wording import (
@@ -12,7 +13,7 @@ from association.governance.meetings.minutes_wording import (
 from association.governance.meetings.models.meetings import Meeting
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
 from association.governance.votes.election_wording import announce_round
-from association.governance.votes.models import Resolution
+from association.governance.votes.models import Ballot, Resolution
 from association.governance.votes.resolution_text import get_resolution_blocks
 from association.governance.votes.result_sheet import are_figures_withheld
 from association.governance.votes.result_wording import (
@@ -50,35 +51,36 @@ def get_extract_blocks(resolutions: Sequence[Resolution], hidden: Collection[str
     blocks = [Block("text", describe_opening(meeting))]
     for item, decisions in groupby(resolutions, key=lambda resolution: resolution.item):
         blocks.append(Block("heading", item.title))
+        introduce = partial(_introduce_ballot, [])
         for resolution in decisions:
-            blocks.extend(_redact_block(block, hidden) for block in _get_decision_blocks(resolution))
+            decision = get_resolution_blocks(
+                resolution, resolution.get_kind_display(), introduce, public=True
+            )
+            blocks.extend(_redact_block(block, hidden) for block in decision)
     blocks.append(Block("text", _describe_certification(meeting)))
     return blocks + get_signature_blocks(meeting)
 
 
 def _describe_certification(meeting: Meeting) -> str:
-    approval = "Le procès-verbal est signé, mais pas encore approuvé."
+    version = meeting.minutes_version
+    certification = f"Pour extrait certifié conforme{f' à la version {version}' if version > 1 else ''}."
     if meeting.minutes_approved_on:
         entry = getattr(meeting, "register_entry", None)
         number = f" et inscrit au registre des délibérations sous le numéro {entry}" if entry else ""
         approval = f"Le procès-verbal a été approuvé le {french_date(meeting.minutes_approved_on)}{number}."
-    if meeting.signed_hash or meeting.minutes_approved_on:
-        return f"{approval}\nPour extrait certifié conforme à sa version {meeting.minutes_version}."
-    return (
-        f"Le procès-verbal n’est qu’un projet (version {meeting.minutes_version}) : cet extrait ne sera "
-        "certifié conforme qu’après sa signature."
-    )
+        return f"{approval}\n{certification}"
+    if meeting.signed_hash:
+        return certification
+    draft = f"un projet (version {version})" if version > 1 else "un projet"
+    return f"Le procès-verbal n’est qu’{draft} : cet extrait ne sera certifié conforme qu’après sa signature."
 
 
-def _get_decision_blocks(resolution: Resolution) -> Iterator[Block]:
-    return get_resolution_blocks(
-        resolution,
-        resolution.get_kind_display(),
-        lambda ballot: (
-            f"Le quorum est atteint : {ballot.quorum}. {describe_majority_rule(ballot.result_sheet)}"
-        ),
-        public=True,
-    )
+def _introduce_ballot(last_conditions: list[str], ballot: Ballot) -> str:
+    """State a ballot's quorum and majority where they differ from `last_conditions`, and update it."""
+    conditions = [f"Le quorum est atteint : {ballot.quorum}.", describe_majority_rule(ballot.result_sheet)]
+    changes = [sentence for sentence in conditions if sentence not in last_conditions]
+    last_conditions[:] = conditions
+    return " ".join(changes)
 
 
 def _redact_block(block: Block, names: Collection[str]) -> Block:

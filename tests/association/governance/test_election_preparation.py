@@ -8,6 +8,7 @@ from association.governance.models import Ballot, Body, Mandate, Participant, Re
 from association.governance.votes.backoffice.election_forms import PostForm
 from association.governance.votes.backoffice.item_texts import BlanksForm
 from association.governance.votes.election_plan import ElectionPlan
+from association.governance.votes.rules.model_resolutions import fill_blanks
 from association.governance.votes.services import resolutions
 from association.governance.votes.services.candidacies import get_open_posts, set_own_candidacy
 from association.governance.votes.services.election_preparation import (
@@ -206,8 +207,18 @@ def test_new_assembly_has_its_texts_and_its_election_and_flags_the_blanks(meetin
     form = BlanksForm(data, texts=[accounts, budget, dues])
     assert form.is_valid()
     wordings = form.get_wordings()
-    assert wordings.pop(accounts).endswith("résultat de 1200 €.")
+    assert wordings.pop(accounts).endswith("résultat de 1\u202f200\u00a0€.")
     assert wordings == {dues: None}
+
+
+def test_only_a_bare_amount_is_written_the_french_way():
+    printed = {
+        "-4250.5": "\u22124\u202f250,50",
+        "612000": "612\u202f000",
+        "612.000": "612.000",
+        "1200 HT": "1200 HT",
+    }
+    assert {typed: fill_blanks("[montant]", [typed]) for typed in printed} == printed
 
 
 def test_convening_an_assembly_flags_the_approval_of_minutes_without_a_text(meeting):

@@ -396,7 +396,7 @@ def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary_clien
     )
     secretary_client.post(meeting_action_url(end_meeting(reload_meeting(meeting)), "proces-verbal"))
     text = read_minutes(secretary_client, meeting)
-    assert text.count("Informations") == 1, "It is only on the agenda."
+    assert "Informations Ce point est présenté aux membres et ne donne pas lieu à un vote." in text
     first, second = text.split("Le siège reste à Toulouse.")[1].split("La cotisation augmente.")
     assert (
         "quorum" not in first

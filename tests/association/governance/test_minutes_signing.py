@@ -138,7 +138,7 @@ def test_correction_is_a_new_version_and_the_signed_file_is_kept(
     signed = get_bytes(sign(meeting, "secretary").minutes)
     item = meeting.items.first()
     assert secretary_client.get(get_emailed_link(MEMBER)).getvalue() == signed
-    assert "conforme à sa version 1" in parse_pdf(extract_pdf(Resolution.objects.get())).words
+    assert "Pour extrait certifié conforme." in parse_pdf(extract_pdf(Resolution.objects.get())).words
     with django_capture_on_commit_callbacks(execute=True):
         meeting = minutes.save_minutes_notes(
             meeting=meeting,

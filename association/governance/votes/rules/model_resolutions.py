@@ -5,10 +5,12 @@ from collections.abc import Sequence
 from datetime import date
 
 from association.records.names import normalize_for_search
-from cms.core.french import elide, format_list, french_date
+from cms.core.french import elide, format_list, format_thousands, french_date
 
 #: What the secretary has to fill in. Other words in brackets, as in a quotation, are part of a text.
 PLACEHOLDER_PATTERN = re.compile(r"\[((?:montant|noms?)\b[^\]]*)\]")
+#: An amount typed without words. « 612.000 » does not match, since its point may separate thousands.
+AMOUNT_PATTERN = re.compile(r"([-\u2212]?)\s*(\d+|\d{1,3}(?:\s\d{3})+)(?:[,.](\d{1,2}))?\s*(€?)")
 #: From this month on, the budget and the work programme put to the vote are those of the next year.
 NEXT_YEAR_FROM_MONTH = 7
 #: The texts, by the pattern to find in a title written in lower case without accents.
@@ -25,8 +27,8 @@ MODEL_RESOLUTIONS = {
     "affectation du resultat": "{body} décide d’affecter le résultat de l’exercice {closed_year} au report à "
     "nouveau.",
     "conventions? reglementee": "{body}, après avoir entendu le rapport sur les conventions visées à "
-    "l’article L. 612-5 du code de commerce, approuve ce rapport et les conventions qu’il mentionne, s’il y "
-    "en a.",
+    "l’article L. 612-5 du code de commerce, prend acte de ce rapport et approuve, le cas échéant, les "
+    "conventions qui y sont mentionnées.",
     "programme de travail": "{body} adopte le programme de travail pour l’année {budget_year}.",
     "budget": "{body} adopte le budget prévisionnel de l’exercice {budget_year}, arrêté à "
     "[montant du budget] €.",
@@ -77,17 +79,30 @@ def get_blanks(text: str) -> list[str]:
 def fill_blanks(text: str, values: Sequence[str]) -> str:
     """Put one value in each blank of a text, and keep the blanks whose value is empty.
 
-    The euro sign of a value is dropped if the text has its own.
+    A bare amount is written the French way. The euro sign of a value is dropped if the text has its own.
     """
     remaining = iter(values)
 
     def fill(blank: re.Match[str]) -> str:
         value = next(remaining, "")
+        if blank[1].startswith("montant"):
+            value = _format_amount(value)
         if text[blank.end() :].lstrip().startswith("€"):
             value = value.removesuffix("€").rstrip()
         return value or blank[0]
 
     return PLACEHOLDER_PATTERN.sub(fill, text)
+
+
+def _format_amount(value: str) -> str:
+    """Group the thousands of a bare amount and give it a decimal comma. Any other text is left alone."""
+    if not (match := AMOUNT_PATTERN.fullmatch(value)):
+        return value
+    minus, whole, cents, euro = match.groups()
+    sign = "\N{MINUS SIGN}" if minus else ""
+    decimals = f",{cents:0<2}" if cents else ""
+    unit = "\N{NO-BREAK SPACE}€" if euro else ""
+    return f"{sign}{format_thousands(int(''.join(whole.split())))}{decimals}{unit}"
 
 
 def write_minutes_approval(days: Sequence[date]) -> str:

@@ -73,7 +73,9 @@ ci-après. Ce lien donne aussi accès aux documents.
 #data.proxies
 
 #if has-election [
-  Les sièges à pourvoir et les candidatures déjà reçues figurent en annexe. Vous pouvez présenter la vôtre
+  Les sièges à pourvoir et les candidatures à ce jour figurent en annexe. Un membre sortant peut y être inscrit
+  sans l’avoir demandé, et se retirer #if data.takes_candidacies_by_link [par le même lien ou] auprès du
+  secrétariat. Vous pouvez présenter votre candidature
   #if data.takes_candidacies_by_link [par le même lien ou] au moyen du coupon.
 ]
 
