@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from django import forms
 from django.db import transaction
 
 from association.governance.meetings.services.answers import get_allowed_answers, record_answer
+from association.governance.meetings.services.delegates import get_delegate_answers
 from association.governance.meetings.services.participants import get_holders_and_deputies
 from association.governance.meetings.services.proxies import get_possible_holders, give_proxy
 from association.governance.models import EX_OFFICIO, Answer, Delegate, Meeting, Participant, Proxy
@@ -195,7 +196,9 @@ def get_answer_choices(
         if kind == Kind.PROXY:
             if participant.is_guest or holds or not participant.has_vote:
                 continue
-            choice.holder_groups = group_by_college(get_possible_holders(participant))
+            announced = get_delegate_answers(participant.meeting)
+            delegate_names = dict(announced.values_list("participant", "delegate_name"))
+            choice.holder_groups = group_by_college(get_possible_holders(participant), delegate_names)
             choice.blank = participant.meeting.rule_set.takes_blank_proxies
             if not choice.holder_groups and not choice.blank:
                 continue
@@ -203,15 +206,23 @@ def get_answer_choices(
     return available
 
 
-def group_by_college(participants: Iterable[Participant]) -> list[HolderGroup]:
+def group_by_college(
+    participants: Iterable[Participant], delegate_names: dict[int, str]
+) -> list[HolderGroup]:
     """Group possible proxy holders by college.
 
     Those who answered that they will attend come first, because a proxy counts only if its holder is present.
+
+    Args:
+        delegate_names: By participant ID, the name of the delegate who comes instead of the representative.
     """
     holders_by_college: dict[str, list[NamedParticipant]] = {}
     for participant in participants:
         college_name = str(participant.college or EX_OFFICIO)
-        holders_by_college.setdefault(college_name, []).append(get_name_and_details(participant))
+        holder = get_name_and_details(participant)
+        if delegate_name := delegate_names.get(participant.pk):
+            holder = replace(holder, details=f"{delegate_name} siège par délégation")
+        holders_by_college.setdefault(college_name, []).append(holder)
     groups = []
     for college_name, holders in holders_by_college.items():
         holders.sort(key=lambda holder: not holder.participant.is_attending)

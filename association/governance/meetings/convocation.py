@@ -212,6 +212,12 @@ class Convocation:
         return not (self.meeting.body.is_assembly or self.current_presence)
 
     @property
+    def is_answer_first(self) -> bool:
+        """Return whether the question comes before the arrival code: it is unanswered, before the start."""
+        is_asked = self.is_open_for_answers and self.can_answer and not self.current_presence
+        return is_asked and not self.answer_summary and timezone.now() < self.meeting.starts_at
+
+    @property
     def can_vote_in_writing(self) -> bool:
         return self.participant.has_vote and is_written_voting_open(self.meeting) and self.can_answer
 

@@ -280,3 +280,9 @@ def test_giver_gets_a_receipt_and_keeps_the_proxy_when_coming_for_another_member
     member = get_participant(move_start_to_now(meeting), "Hôpitaux 1")
     attendance.check_in(participant=member, attendee=giver.person)
     assert get_attendees().keys() == {"Hôpitaux 1"}
+
+
+def test_reply_page_names_the_delegate_among_proxy_holders(meeting, client):
+    announce(meeting, "Hôpitaux 3")
+    page = client.get(get_convocation_link(meeting, "Hôpitaux 4"))
+    assert "Hôpitaux 3 Inès Roux siège par délégation" in get_page_text(page)

@@ -138,11 +138,17 @@ def test_colleges_vote_together_and_only_one_needs_a_second_round(meeting, secre
     results = read_projector()
     assert "✓ Alix de Hôpitaux 3 4" in results and "Alix de Libéraux 3 0" in results
     assert 'hx-trigger="load"' in hold_round(Libéraux=1).text, "the proclamation opens by itself"
+    later_item = meeting.items.exclude(pk=elections[0].item_id).last()
+    moved_on = secretary_client.post(console_url(meeting, "action"), {"point": later_item.pk}, headers=HTMX)
+    closing = secretary_client.get(console_url(meeting, "close_meeting"), headers=HTMX)
+    for page in (moved_on, closing):
+        assert "reste à proclamer" in page.text and f"?point={elections[0].item_id}&" in page.text
     form = get_page_text(secretary_client.get(console_url(meeting, "proclaim"), query, headers=HTMX))
     assert "Les mandats courent" in form and "Siège 1" not in form
     assert "6 mandats" in get_page_text(post("proclaim", {}))
     assert "déjà fait" in get_page_text(post("proclaim", {}))
     assert Mandate.objects.filter(origin=Mandate.Origin.ELECTION).count() == 6
+    secretary_client.post(console_url(meeting, "action"), {"point": elections[0].item_id})
     assert "Libéraux Alix de Libéraux 1 Alix de Libéraux 2 Alix de Libéraux 3" in read_projector()
 
 

@@ -172,6 +172,11 @@ class Seat(Dated):
         return f"{self.body}, {detail}" if detail else str(self.body)
 
     @property
+    def label_without_number(self) -> str:
+        """Return the label or, if it is a mere number, the office, which may be empty."""
+        return self.get_office_display() if NUMBERED_LABEL_PATTERN.fullmatch(self.label) else self.label
+
+    @property
     def label_with_office(self) -> str:
         return self.add_office(self.label)
 

@@ -202,11 +202,12 @@ class CloseMeetingView(ConsoleFormView):
     form_template = "association/governance/meetings/backoffice/console/close_meeting.html"
 
     def get_context_data(self, **kwargs):
-        live_meeting = LiveMeeting(self.meeting)
+        live_meeting = LiveMeeting(self.meeting, self.selected_tab)
+        undecided = self.meeting.items.awaiting_decision()
         return super().get_context_data(**kwargs) | {
             "live_meeting": live_meeting,
             "silent": live_meeting.silent_patient_slots,
-            "unsettled": self.meeting.items.awaiting_decision(),
+            "unsettled": [item for item in undecided if item not in live_meeting.items_to_proclaim],
             "quorate": any(quorum.reached for quorum in live_meeting.quorums),
             "forgotten": is_left_open(self.meeting) and not self.meeting.is_opened_afterwards,
             "hour": self.request.POST.get("heure", ""),

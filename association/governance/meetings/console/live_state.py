@@ -283,6 +283,18 @@ class LiveMeeting:
         item_ids = set(waiting.values_list("item", flat=True))
         return next((ItemVotes(item) for item in later_items if item.pk in item_ids), None)
 
+    @cached_property
+    def items_to_proclaim(self) -> list[AgendaItem]:
+        """Return the items whose elections have winners who are still to be proclaimed."""
+        started = [item for item in self.items if item.kind == ItemKind.ELECTION and item.opened_at]
+        if not (self.is_running and started):
+            return []
+        won = Resolution.objects.filter(
+            item__in=started, state=Resolution.State.PREPARED, candidates__elected=True
+        )
+        item_ids = set(won.values_list("item", flat=True))
+        return [item for item in started if item.pk in item_ids and ItemVotes(item).elections_to_proclaim]
+
     @property
     def silent_patient_slots(self) -> list[AgendaItem]:
         """Return the patients' slots that do not say yet who spoke, as they must when the meeting closes."""

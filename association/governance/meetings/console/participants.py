@@ -87,7 +87,7 @@ class ParticipantLine:
         participant = self.participant
         if not self.is_shown_as_person:
             return str(self.representatives.holder or "sans représentant désigné")
-        seat = participant.seat.label if participant.seat else ""
+        seat = participant.seat.label_without_number if participant.seat else ""
         return " · ".join(str(part) for part in (participant.organisation, seat) if part)
 
     @property

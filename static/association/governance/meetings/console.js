@@ -3,6 +3,7 @@
 const field = document.getElementById("console-q");
 const lost = document.getElementById("console-lost");
 const live = document.getElementById("console-live");
+const said = document.getElementById("console-said");
 const desk = document.getElementById("console-desk");
 // On a telephone, the focus would open the keyboard over what one reads.
 const hasKeyboard = window.matchMedia("(hover: hover)");
@@ -11,6 +12,11 @@ const hasKeyboard = window.matchMedia("(hover: hover)");
 let read = 0;
 let writing = false;
 const notes = () => document.getElementById("console-note-text");
+
+// The arrivals and departures that are still to be answered, and whether one of them has failed.
+const waiting = new Set();
+let queue = Promise.resolve();
+let hasFailed = false;
 
 const side = () => document.getElementById("console-side");
 const seen = () => Number(document.getElementById("console-seen").value);
@@ -26,6 +32,9 @@ document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
   } else if (detail.requestConfig.elt === live && live.matches(":active")) {
     // A button that is replaced while it is held down is never clicked: the next refresh brings the news.
     detail.shouldSwap = false;
+  } else if (detail.requestConfig.elt === said && live.matches(":active")) {
+    // The same goes for the answer to the previous arrival, of which only the message is shown.
+    detail.swapOverride = "none";
   }
 });
 
@@ -41,14 +50,44 @@ document.body.addEventListener("htmx:afterSwap", () => {
 for (const failure of ["htmx:sendError", "htmx:timeout", "htmx:responseError"]) {
   document.body.addEventListener(failure, () => {
     lost.hidden = false;
+    hasFailed ||= waiting.size > 0;
   });
 }
 
 document.body.addEventListener("htmx:afterRequest", ({ detail }) => {
-  if (detail.successful) {
+  if (detail.successful && !hasFailed) {
     lost.hidden = true;
   }
 });
+
+// htmx forgets a waiting request once its form is replaced, as the roll is by every answer. So these clicks
+// are read at once, then sent in turn from an element that stays.
+function queuePresence(event) {
+  const { target: form, submitter } = event;
+  if (!submitter?.matches("[name=arrive], [name=part], [name=annule]")) {
+    return;
+  }
+  event.preventDefault();
+  event.stopPropagation();
+  const key = `${submitter.name}=${submitter.value}`;
+  if (waiting.has(key)) {
+    return;
+  }
+  if (waiting.size === 0) {
+    hasFailed = false;
+  }
+  const url = form.getAttribute("hx-post");
+  const values = Object.fromEntries(new FormData(form));
+  values[submitter.name] = submitter.value;
+  if (document.getElementById("console-distance")?.checked) {
+    values.distance = "1";
+  }
+  const forget = () => waiting.delete(key);
+  waiting.add(key);
+  queue = queue.then(() => htmx.ajax("post", url, { source: said, target: live, values })).then(forget, forget);
+}
+
+document.addEventListener("submit", queuePresence, { capture: true });
 
 // A swap takes the focus away with the button that had it.
 document.body.addEventListener("htmx:afterSettle", ({ detail }) => {
