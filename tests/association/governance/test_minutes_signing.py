@@ -155,7 +155,7 @@ def test_correction_is_a_new_version_and_the_signed_file_is_kept(
     query = f"?remplace={meeting.replaced_minutes.get().pk}"
     assert query in secretary_client.get(meeting.get_backoffice_url()).text
     assert secretary_client.get(meeting_action_url(meeting, "minutes") + query).getvalue() == signed
-    assert "quorum atteint" in get_meeting_detail(secretary_client, meeting)
+    assert "Atteint" in get_meeting_detail(secretary_client, meeting)
 
 
 def hold_next(meeting, *args, **kwargs):
