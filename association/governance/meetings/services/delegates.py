@@ -16,7 +16,7 @@ from association.governance.meetings.services.meeting_state import is_over
 from association.governance.models import Answer, Delegate, Meeting, Participant
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError, check_length
-from cms.core.french import format_list
+from cms.core.french import add_article, format_list
 from cms.links.tokens import RevocableLink
 from cms.mail.services import queue_email
 
@@ -130,7 +130,7 @@ def notify_delegates(
             "answer": answer,
             "event": event,
             "link": DelegateLink(answer).url if has_link else "",
-            "names": format_list(names),
+            "names": format_list([add_article(name) for name in names]),
             "members": f"les membres {quoted_names}" if names[1:] else f"le membre {quoted_names}",
         }
         queue_email(
