@@ -286,6 +286,7 @@ def test_warning_goes_to_convened_email_after_email_is_changed(hers):
         giver=giver, holder=get_participant(hers.meeting, "Hôpitaux 2"), via="space", by=giver.person
     )
     assert get_emails_to(convened_email)[-1].kind == "governance.acted_for_you"
+    assert "Vous venez" not in get_emails_to(convened_email)[-1].text
 
 
 def test_deputy_is_notified_of_membership_end_when_there_is_no_holder(hers):

@@ -122,7 +122,8 @@ def notify_vote_activity(
             kind="governance.acted_for_you",
             to=email,
             template=template,
-            context=context | {"participant": named, "by": by, "is_own_action": person == by},
+            context=context
+            | {"participant": named, "by": by, "is_own_action": person == by and not is_former},
             recipient=person,
             key=f"{key_prefix}acted_for_you:{participant.pk}:{email_hash}:{occasion}",
         )
