@@ -109,11 +109,7 @@ class ElectionPlan:
         if self.item.pk is None:
             return []
         rows = self.item.resolutions.filter(state=Resolution.State.PREPARED, seats__body=self.body)
-        return list(
-            rows.distinct()
-            .select_related("college")
-            .prefetch_related("ballots", "seats__college", "seats__body")
-        )
+        return list(rows.distinct().select_related("college").prefetch_related("ballots"))
 
     @cached_property
     def places(self) -> dict[Seat, SeatState]:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any, cast
 
 from django import forms
+from django.db.models import prefetch_related_objects
 from django.forms import BoundField
 
 from association.governance.bodies.seat_status import SeatState
@@ -36,6 +37,7 @@ class ElectorateForm(forms.Form):
 
     def __init__(self, *args: Any, plan: ElectionPlan, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        prefetch_related_objects(plan.elections, "seats__college", "seats__body")
         field = self.fields["voters"]
         field.initial = next(
             (choice for choice in ElectorateChoice.values if self.is_applied(plan, choice)), ""
