@@ -42,6 +42,7 @@ UNANNOUNCED_VOTE_NOTE = "L’ordre du jour n’annonçait pas de décision sur c
 CONFIDENTIAL_NOTE = "Point confidentiel : les débats ne sont pas reproduits dans ce procès-verbal."
 PRESENTED_ITEM_NOTE = "Ce point est présenté aux membres et ne donne pas lieu à un vote."
 OPENED_ITEM_NOTE = "Ce point est abordé et ne donne pas lieu à un vote."
+PASSED_ITEM_NOTE = "Ce point ne donne pas lieu à un vote."
 UNOPENED_VOTES_NOTE = (
     "Les votes par écrit sur un texte qui n’a pas été mis aux voix ne sont pas comptés, et ne valent pas "
     "pour une autre séance."
@@ -224,17 +225,23 @@ class ProceedingsWriter:
         self.only_chair = (meeting.chair or chairs.pop()) if len(chairs) == 1 else ""
 
     def get_blocks(self, parts: list[tuple[str, list[AgendaItem]]]) -> Iterator[Block]:
-        """Yield each item under its number on the agenda. An unopened, empty item gets no heading."""
+        """Yield each item under its number on the agenda. An empty item that was not reached is left out.
+
+        The console goes from one vote to the next, so the reports between two votes may not have been opened.
+        """
         numbers = count(1)
         undecided = []
         for heading, items in parts:
             blocks = []
-            for item in items:
+            for rank, item in enumerate(items):
                 number = next(numbers)
                 content = list(self.get_item_blocks(item))
+                is_passed = any(later.opened_at for later in items[rank + 1 :])
                 if item.opened_at and not content:
                     is_presented = item.kind == ItemKind.INFORMATION
                     content = [Block("text", PRESENTED_ITEM_NOTE if is_presented else OPENED_ITEM_NOTE)]
+                elif is_passed and not content and item.kind not in ItemKind.deciding():
+                    content = [Block("text", PASSED_ITEM_NOTE)]
                 if content:
                     blocks += [Block("subheading", f"{number}. {item.title}"), *content]
                 elif item.kind in ItemKind.deciding():

@@ -71,6 +71,8 @@ def describe_opening(meeting: Meeting) -> str:
         )
     room = f"en présentiel ({meeting.place})" if meeting.place else "en présentiel"
     place = {"on_site": room, "remote": "à distance"}.get(meeting.mode, f"{room} et à distance")
+    if meeting.after_assembly_id and not meeting.participants.filter(presences__remote=True).exists():
+        place = room if meeting.mode == "mixed" else place
     start = meeting.starts_at
     if meeting.opened_at and french_date(meeting.opened_at) == french_date(start):
         # Otherwise it was recorded after its day. One convened outside may be entered after it began.

@@ -153,4 +153,4 @@ def get_supporting_decisions(changes: Sequence[Change]) -> QuerySet[Resolution]:
         item__meeting__starts_at__date__in={change.day for change in changes},
     )
     decisions = decisions.distinct().select_related("item__meeting__body")
-    return decisions.order_by("item__meeting__starts_at", "item__meeting", "item__order", "order", "pk")
+    return decisions.order_by("item__meeting__opened_at", "item__meeting", "item__order", "order", "pk")

@@ -48,9 +48,16 @@ def get_officers() -> list[ListedOfficer]:
 
 
 def _describe_function(mandate: Mandate) -> str:
+    """Name the holder of a seat in the gender of their record or of their title, or else « Président(e) »."""
     seat = mandate.seat
-    title = mandate.person.get_title_display()
+    person = mandate.person
     if not seat.office:
         return "Membre du conseil" if seat.body.kind == Body.Kind.BOARD else "Membre du bureau"
     words = OFFICE_WORDS[seat.office]
-    return capfirst({"M.": words.masculine, "Mme": words.feminine}.get(title, seat.get_office_display()))
+    title = person.get_title_display()
+    if person.gender == Person.Gender.WOMAN or title == "Mme":
+        return capfirst(words.feminine)
+    if person.gender == Person.Gender.MAN or title == "M." or words.masculine == words.feminine:
+        return capfirst(words.masculine)
+    ending = "(ère)" if words.feminine.endswith("ère") else "(e)"
+    return capfirst(words.masculine + ending)

@@ -331,7 +331,9 @@ def _describe_single_winner(contest: Contest, winner: Nominee, rivals: Sequence[
     if rivals:
         scores = [f"{rival.votes} {elide('à', rival)}" for rival in rivals]
         sentence += f" contre {format_list(scores)}"
-    return sentence + winner.tie_break_clause
+    if winner.tie_break:
+        sentence += f", à égalité{winner.tie_break_clause}"
+    return sentence
 
 
 def _introduce_losers(contest: Contest, losers: Sequence[Nominee], *, has_winners: bool) -> str:

@@ -160,6 +160,18 @@ def _get_round_blocks(election: Resolution, ballot: Ballot) -> Iterator[Block]:
                 yield Block("text", lead=f"{announcement}.")
 
 
+def _describe_corrections(ballot: Ballot, *, public: bool) -> Iterator[str]:
+    """Yield a sentence for each correction. An extract does not name those who were wrongly shown elected."""
+    for former, reason in ballot.corrections:
+        correction = f"Les résultats ont été corrigés ({reason.rstrip('.')})"
+        if not ballot.resolution.is_election:
+            yield f"{correction} ; résultat initial : {former}."
+        elif public:
+            yield f"{correction} avant la proclamation."
+        else:
+            yield f"{correction}. La première saisie, annulée, donnait : « {former} »."
+
+
 def describe_ballot_incidents(ballot: Ballot, *, public: bool = False, only_chair: str = "") -> str:
     """Say who counted a ballot, who chaired it or broke a tie, and if it was corrected or held again."""
     result_sheet = ballot.result_sheet
@@ -183,10 +195,7 @@ def describe_ballot_incidents(ballot: Ballot, *, public: bool = False, only_chai
                 f"{format_list(map(add_article, result_sheet['assessors']))} ; "
                 f"celui fait par {format_list(map(add_article, dissenters))} en différait."
             )
-    sentences += [
-        f"Les résultats ont été corrigés ({reason.rstrip('.')}) ; résultat initial : {former}."
-        for former, reason in ballot.corrections
-    ]
+    sentences += _describe_corrections(ballot, public=public)
     if ballot.state == Ballot.State.REDONE:
         sentences.append(f"Ce vote a été refait et n’est plus valable : {ballot.void_reason.rstrip('.')}.")
     return ACCOUNT_NUMBER_PATTERN.sub("", " ".join(sentences))

@@ -51,7 +51,7 @@ def test_board_members_are_checked_in_by_personal_name(secretary_client, meeting
 def test_remote_attendee_counts_if_statutes_allow(secretary_client, meeting):
     assert "Participation à distance" in get_page_text(secretary_client.get(console_url(meeting)))
     response_text = post_check_in(secretary_client, meeting, "petit", distance="1")
-    assert "arrivée enregistrée, à distance" in response_text and "Dans la salle depuis" in response_text
+    assert "arrivée enregistrée, à distance" in response_text and "À distance depuis" in response_text
     type(meeting.rule_set).objects.update(remote_attendance=False)
     assert "n’autorisent pas la participation à distance" in post_check_in(
         secretary_client, meeting, "martin", distance="1"

@@ -390,12 +390,14 @@ def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary_clien
     hold_show_of_hands(meeting, build_hand_count(for_=4), "Le siège reste à Toulouse.")
     attendance.record_departure(participant=get_participant(meeting, "Libéraux 2"))
     hold_show_of_hands(meeting, build_hand_count(for_=2), "La cotisation augmente.")
+    meeting.items.create(title="Rapport du trésorier", kind="information", order=0)
     # An information item is started afterwards. It has no decision, so the minutes show no quorum for it.
     opening_and_closing.start_agenda_item(
         item=meeting.items.create(title="Informations", kind="information", order=0)
     )
     secretary_client.post(meeting_action_url(end_meeting(reload_meeting(meeting)), "proces-verbal"))
     text = read_minutes(secretary_client, meeting)
+    assert "Rapport du trésorier Ce point ne donne pas lieu à un vote." in text
     assert "Informations Ce point est présenté aux membres et ne donne pas lieu à un vote." in text
     first, second = text.split("Le siège reste à Toulouse.")[1].split("La cotisation augmente.")
     assert (

@@ -284,4 +284,4 @@ def test_officer_is_not_also_listed_as_a_plain_member_of_the_same_body(board):
     create_mandate(
         create_seat(Body.objects.get(kind="executive"), "Membre"), Person.objects.get(last_name="Martin")
     )
-    assert [row.function for row in get_officers() if row.person.last_name == "Martin"] == ["Présidence"]
+    assert [row.function for row in get_officers() if row.person.last_name == "Martin"] == ["Président(e)"]

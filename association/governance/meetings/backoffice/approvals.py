@@ -116,8 +116,9 @@ class RequestSignatureView(OnlineSignatureView):
     def get_consequences(self):
         return [
             *map(_describe_recipient, approvals.get_awaited_signers(self.object).values()),
-            "Vous recevez un e-mail à chaque signature. Après la dernière, le procès-verbal est envoyé aux "
-            "membres, s’il ne l’a pas déjà été.",
+            "Vous recevez un e-mail à chaque signature. Dès que les personnes ci-dessus ont signé, le "
+            "procès-verbal est envoyé aux membres, s’il ne l’a pas déjà été. Si vous devez le signer aussi, "
+            "faites-le d’abord.",
             "Si vous modifiez ensuite le procès-verbal, sa nouvelle version sera à faire signer.",
         ]
 

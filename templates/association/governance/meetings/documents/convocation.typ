@@ -73,10 +73,8 @@ ci-après. Ce lien donne aussi accès aux documents.
 #data.proxies
 
 #if has-election [
-  Les sièges à pourvoir et les candidatures à ce jour figurent en annexe. Un membre sortant peut y être inscrit
-  sans l’avoir demandé, et se retirer #if data.takes_candidacies_by_link [par le même lien ou] auprès du
-  secrétariat. Vous pouvez présenter votre candidature
-  #if data.takes_candidacies_by_link [par le même lien ou] au moyen du coupon.
+  Les sièges à pourvoir et les candidatures à ce jour figurent en annexe. Vous pouvez présenter ou retirer votre
+  candidature #if data.takes_candidacies_by_link [par le même lien ou] auprès du secrétariat.
 ]
 
 #block(breakable: false, width: 100%)[
