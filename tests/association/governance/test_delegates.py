@@ -129,7 +129,7 @@ def load_delegate_link():
 
 def test_delegate_of_two_members_gets_one_email_and_keeps_a_link_for_the_second(meeting):
     first, second = announce_for_both(meeting)
-    assert "Hôpitaux 1 et Hôpitaux 2" in Message.objects.get(address=DELEGATE.email).subject
+    assert "Hôpitaux 1 et les Hôpitaux 2" in Message.objects.get(address=DELEGATE.email).subject
     assert "Hôpitaux 1 et Hôpitaux 2" in Message.objects.get(kind="governance.acted_for_you").subject
     record_answer(participant=first, kind="present", via="link")
     assert load_delegate_link().target.participant == second

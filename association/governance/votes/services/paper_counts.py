@@ -11,7 +11,6 @@ from dataclasses import asdict
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.utils.crypto import salted_hmac
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
@@ -19,6 +18,7 @@ from association.governance.meetings.services.officers import get_current_assess
 from association.governance.models import Ballot, Officer, Participant
 from association.governance.votes.services import counting
 from cms.core.errors import BusinessRuleError
+from cms.security.keys import make_short_hashes
 
 if TYPE_CHECKING:
     from association.governance.votes.rules.tallies import Tally
@@ -65,7 +65,7 @@ def get_ballots_to_confirm(teller: Officer) -> list[Ballot]:
 def hash_counts(ballots: Sequence[Ballot]) -> str:
     """Return a hash of some unconfirmed counts, which ties a teller's answer to the figures they read."""
     counts = repr([(ballot.pk, ballot.unconfirmed_count) for ballot in ballots])
-    return salted_hmac("governance.paper_counts", counts, algorithm="sha256").hexdigest()[:16]
+    return make_short_hashes("governance.paper_counts", counts)[0]
 
 
 @transaction.atomic
