@@ -62,7 +62,7 @@ class TwoAtOnce(TransactionTestCase):
                 lambda name=name: attendance.record_arrival(participant=get_participant(meeting, name))
             ] * 2
             with without_locks() if "IntegrityError" in outcomes else ExitStack():
-                assert run_race(*actions, before=[(Presence.objects, "create")]) == outcomes
+                assert run_race(*actions, before=[(Presence, "save")]) == outcomes
             assert get_participant(meeting, name).presences.count() == 1
 
     def test_arrival_concurrent_with_proxy_leaves_no_active_proxy(self):
@@ -76,7 +76,7 @@ class TwoAtOnce(TransactionTestCase):
                     holder=get_participant(meeting, holder),
                     via="staff",
                 ),
-                before=[(Presence.objects, "create"), (Proxy.objects, "create")],
+                before=[(Presence, "save"), (Proxy.objects, "create")],
             )
 
         with without_locks():
