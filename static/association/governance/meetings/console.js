@@ -13,10 +13,9 @@ let read = 0;
 let writing = false;
 const notes = () => document.getElementById("console-note-text");
 
-// The arrivals and departures that are still to be answered, and whether one of them has failed.
+// The arrivals and departures that are still to be answered.
 const waiting = new Set();
 let queue = Promise.resolve();
-let hasFailed = false;
 
 const side = () => document.getElementById("console-side");
 const seen = () => Number(document.getElementById("console-seen").value);
@@ -50,12 +49,12 @@ document.body.addEventListener("htmx:afterSwap", () => {
 for (const failure of ["htmx:sendError", "htmx:timeout", "htmx:responseError"]) {
   document.body.addEventListener(failure, () => {
     lost.hidden = false;
-    hasFailed ||= waiting.size > 0;
   });
 }
 
 document.body.addEventListener("htmx:afterRequest", ({ detail }) => {
-  if (detail.successful && !hasFailed) {
+  // The answer to a later click does not hide the failure of an earlier one: the next refresh does.
+  if (detail.successful && waiting.size === 0) {
     lost.hidden = true;
   }
 });
@@ -72,9 +71,6 @@ function queuePresence(event) {
   const key = `${submitter.name}=${submitter.value}`;
   if (waiting.has(key)) {
     return;
-  }
-  if (waiting.size === 0) {
-    hasFailed = false;
   }
   const url = form.getAttribute("hx-post");
   const values = Object.fromEntries(new FormData(form));
