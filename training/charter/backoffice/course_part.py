@@ -64,6 +64,13 @@ class CharterPart(DetailPart):
             return f"le dossier de financement n’est pas signé. Il manque {missing} (voir ci-dessous)."
         return f"le dossier de financement n’est pas signé (statut : {charter.get_state_display().lower()})."
 
+    def get_next_step(self) -> tuple[str, str] | None:
+        """Return the label and the URL of what the user should do next about funding, if anything."""
+        if self.latest is None or self.latest.is_signed:
+            return None
+        button = next(iter(self.get_action_buttons()), None)
+        return (button["label"], button["url"]) if button else None
+
     def _can_change_course(self) -> bool:
         courses = filter_allowed(Course.objects.filter(pk=self.record.pk), self.user)
         return has_permission(self.user, Course, "change") and courses.exists()
