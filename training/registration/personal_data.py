@@ -35,7 +35,7 @@ def get_expired_public_registrations(cutoff: datetime) -> QuerySet[Registration]
 
 
 #: The empty value of each field in which a participant gives personal details.
-BLANK_PERSONAL_FIELDS = {"answers": [], "needs": "", "diet": "", "workplace": ""}
+BLANK_PERSONAL_FIELDS = {"answers": [], "needs": "", "diet": "", "workplace": "", "ordered_name": ""}
 GENERAL_PUBLIC_BASIS = "RGPD, art. 5-1 e et 9 : une participation peut révéler un état de santé"
 LABOUR_CODE = "Code du travail, art. L6362-3 et suivants : contrôle de la formation professionnelle"
 

@@ -143,7 +143,7 @@ def _create_document(
         BillingDocumentLine(
             document=document,
             registration=fee.registration,
-            label=fee.registration.participant.formal_name,
+            label=fee.registration.name_for_payer,
             total=fee.price,
         )
         for fee in fees
@@ -161,7 +161,7 @@ def _issue_invoice(
     for fee in fees:
         states_days = is_prorated and bool(fee.attended_hours)
         description = describe_attended_days(fee) if states_days else describe_options(fee)
-        name = fee.registration.participant.formal_name
+        name = fee.registration.name_for_payer
         lines.append(InvoiceLine(label=name, description=description, total=fee.amount_due))
     notes = [*describe_sale(session, payer, is_prorated), describe_activity_declaration(course)]
     invoice = issue_invoice(

@@ -136,7 +136,7 @@ class Payer:
             (line.seat.registration_id, line.invoice.customer_lines, line.label)
             for line in self.invoice_lines
         ]
-        return (fee.registration_id, self.lines, fee.registration.participant.formal_name) in printed
+        return (fee.registration_id, self.lines, fee.registration.name_for_payer) in printed
 
     def get_vat_regime(self) -> str:
         """Return the VAT regime of the payer's latest quote or agreement, or else today's.
@@ -196,9 +196,7 @@ def get_session_payers(session: CourseSession, *only: Q) -> list[Payer]:
         payer.outdated_documents = {line.document for line in payer.issued_lines} & outdated
         # The key covers the names, trainees and amounts, so a selection is rejected if they have changed
         # since staff saw the page.
-        people = [
-            [fee.pk, fee.registration.participant.formal_name, str(fee.amount_due)] for fee in payer.fees
-        ]
+        people = [[fee.pk, fee.registration.name_for_payer, str(fee.amount_due)] for fee in payer.fees]
         payer.key = compute_checksum([payer.key, payer.lines, people])
     return sorted(payers_by_key.values(), key=lambda payer: (not payer.lines, str(payer).casefold()))
 

@@ -39,6 +39,7 @@ class Registration(models.Model):
         SESSION = "session", "Session annulée"
         STAFF = "staff", "Annulée par le réseau"
         REPLACED = "replaced", "Place transférée à un collègue"
+        DUPLICATE = "duplicate", "Commande pour une personne déjà inscrite"
 
     session = models.ForeignKey(
         CourseSession, models.PROTECT, related_name="registrations", verbose_name="session"
@@ -92,6 +93,13 @@ class Registration(models.Model):
         editable=False,
         related_name="registrations",
         verbose_name="commande",
+    )
+    #: The name that the author of the order typed, if it led to a record that they may not read.
+    ordered_name = models.CharField("nom dans la commande", max_length=161, blank=True, editable=False)
+    #: A line of an order for somebody already registered is stored as cancelled, so that it takes no seat
+    #: and is not billed. Until that person answers, the author of the order sees this state instead.
+    ordered_state = models.CharField(
+        "statut dans la commande", max_length=10, choices=State, blank=True, editable=False
     )
     replaces = models.OneToOneField(
         "self",
@@ -173,6 +181,11 @@ class Registration(models.Model):
     def participant(self) -> Person:
         """`person`, typed as never None. Use it only where erased people have been filtered out."""
         return cast(Person, self.person)
+
+    @property
+    def name_for_payer(self) -> str:
+        """The participant's name on an order and its documents, which reveals nothing that is on file."""
+        return self.ordered_name or self.participant.formal_name
 
     @property
     def workplace_name(self) -> str:
