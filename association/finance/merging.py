@@ -43,5 +43,5 @@ for model, field in (("people.Person", "person"), ("organisations.Organisation",
         MergeRelation("finance.Payment", field, singular="paiement", plural="paiements"),
     )
 
-for column in ("intent_id", "target_id"):
-    registry.register_ignored_column("finance.Checkout", column, "The number of a checkout, invoice or fee.")
+for column in ("intent_id", "target_id", "payment_number"):
+    registry.register_ignored_column("finance.Checkout", column, "It numbers a sale or its payment.")

@@ -44,6 +44,11 @@ class Checkout(models.Model):
     Its target is an invoice, or a record of another app that will be invoiced when it is paid.
     """
 
+    class Dispute(models.TextChoices):
+        OPEN = "open", "Contestation en cours"
+        WON = "won", "Contestation levée"
+        LOST = "lost", "Contestation perdue"
+
     #: HelloAsso repeats it in its answers and notifications. It cannot be guessed.
     reference = models.UUIDField("référence", default=uuid4, unique=True)
     intent_id = models.BigIntegerField("n° chez HelloAsso")
@@ -51,8 +56,12 @@ class Checkout(models.Model):
     target_id = models.BigIntegerField("n° de l’achat", db_index=True)
     amount = models.DecimalField("montant", max_digits=9, decimal_places=2)
     created_at = models.DateTimeField("commencé le", default=timezone.now)
-    #: The last time at which it was known to be unpaid.
+    #: The last time at which it was known to be unpaid or, once it is paid, at which HelloAsso was asked.
     read_at = models.DateTimeField("vérifié le", default=timezone.now)
+    payment_number = models.BigIntegerField("n° du paiement chez HelloAsso", null=True)
+    #: What HelloAsso has given back and the ledger has accounted for, without the payer's contribution.
+    refunded_amount = models.DecimalField("montant remboursé", max_digits=9, decimal_places=2, default=0)
+    dispute = models.CharField("contestation", max_length=4, choices=Dispute, blank=True)
 
     objects = CheckoutQuerySet.as_manager()
 
