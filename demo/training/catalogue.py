@@ -150,7 +150,7 @@ def _create_patient_workshop(manager):
             summary="Deux heures pour connaître ses droits et préparer la reprise, ouvertes aux proches.",
             **publishing.get_course_defaults(),
         ),
-        session=CourseSession(capacity=15, room_seats=20, place="Maison des associations", city="Albi"),
+        session=CourseSession(capacity=15, place="Maison des associations", city="Albi"),
         periods=[Slot(day, time(14), time(16))],
         user=manager,
     )
@@ -189,11 +189,11 @@ def _create_session(course, spec, days):
         course=course,
         capacity=capacity,
         external_seats_taken=taken,
-        **(where if spec.remote else _build_meeting_room(towns[0], capacity)),
+        **(where if spec.remote else _build_meeting_room(towns[0])),
     )
     halves = _get_half_days(spec.hours / spec.towns)
     for day, town in zip(_list_days(first, spec.towns), towns, strict=True):
-        elsewhere = {} if town == towns[0] else _build_meeting_room(town, capacity)
+        elsewhere = {} if town == towns[0] else _build_meeting_room(town)
         SessionSlot.objects.bulk_create(
             SessionSlot(session=session, day=day, start=start, end=end, **elsewhere) for start, end in halves
         )
@@ -204,13 +204,12 @@ def _list_days(first, number):
     return [first + timedelta(days=rank) for rank in range(number)]
 
 
-def _build_meeting_room(town, capacity):
+def _build_meeting_room(town):
     return {
         "modality": "on_site",
         "place": "Salle de réunion",
         "city": town.city,
         "department": town.department,
-        "room_seats": capacity + 4,
     }
 
 

@@ -15,19 +15,27 @@ from demo.utils.randomness import seeded_random
 from training.billing.content import get_session_details
 from training.billing.models import Fee
 from training.billing.services.fees import create_fee
-from training.catalogue.models import Course, CourseSession, SessionSlot
+from training.catalogue.models import Course, CourseSession, SessionSlot, TicketType
 from training.catalogue.services import update_session_dates
 from training.registration.models import Option, Question, SignUpRequest, SignUpTerms
 from training.registration.rules.lifecycle import State
 from training.registration.services import seats
 from training.registration.services.notifications import add_agreed_price, get_session_snapshot
 from training.registration.services.options import sum_prices
+from training.registration.services.tickets import get_default_ticket_type
 
 #: {question: {workshop: places}}. The first workshop of each is small enough to be full.
 WORKSHOPS = {
     "Atelier de 11 h": {"Annonce et simulation": 20, "Thérapies orales": 170, "Oncogériatrie": 160},
     "Atelier de 14 h": {"Hypnose et douleur": 15, "Activité physique": 135, "Retour au travail": 200},
 }
+TICKET_TYPES = [
+    {"label": "Sur place", "price": 80, "capacity": 160},
+    {"label": "Sur place, adhérent", "price": 50, "capacity": 150, "access": TicketType.Access.MEMBERS},
+    {"label": "Étudiant", "price": 20, "capacity": 30},
+    {"label": "À distance", "price": 30, "is_remote": True},
+    {"label": "Intervenant", "price": 0, "capacity": 10, "access": TicketType.Access.STAFF},
+]
 HOURS = [(time(11), time(12, 30)), (time(14), time(15, 30))]
 ROOMS = ["Salle Garonne", "Salle Pastel", "Amphithéâtre"]
 
@@ -35,8 +43,9 @@ ROOMS = ["Salle Garonne", "Salle Pastel", "Amphithéâtre"]
 def create_congress(posts):
     """Create the session and its registrations. `posts` is the result of `create_people`."""
     course = Course.objects.get(title=apply_typography(CONGRESS))
-    course.member_price = 50
-    course.save(update_fields=["member_price"])
+    TicketType.objects.bulk_create(
+        TicketType(course=course, sort_order=rank, **fields) for rank, fields in enumerate(TICKET_TYPES)
+    )
     terms = SignUpTerms.objects.create(course=course, asks_diet=True)
     workshops = []
     speakers = cycle(member.trainer.person.formal_name for member in course.team.all())
@@ -69,7 +78,12 @@ def _create_session(course):
     while not is_working_day(day):
         day += timedelta(days=1)
     session = CourseSession.objects.create(
-        course=course, capacity=350, room_seats=400, place="Centre de congrès", city="Toulouse"
+        course=course,
+        modality=CourseSession.Modality.HYBRID,
+        capacity=500,
+        place="Centre de congrès",
+        city="Toulouse",
+        remote_link="https://visio.demo.invalid/congres",
     )
     for start, end in (MORNING, AFTERNOON):
         SessionSlot.objects.create(session=session, day=day, start=start, end=end)
@@ -79,15 +93,22 @@ def _create_session(course):
 def _register(session, posts, workshops, lunch):
     rng = seeded_random("congress")
     snapshot = get_session_snapshot(session)
+    ticket_types = session.get_ticket_types()
+    remote = next(kind for kind in ticket_types if kind.is_remote)
     for rank, (person, organisation) in enumerate(
         pick_people(session, posts, by_size(small=30, full=90), None)
     ):
         options = [small if rank < small.capacity else rng.choice(others) for small, *others in workshops]
         options += [lunch] if rank % 4 else []
-        price = session.course.get_price(organisation) + sum_prices(options)
+        ticket_type = get_default_ticket_type(ticket_types, organisation)
+        if rank > 20 and rank % 4 == 0:
+            ticket_type = remote
+            options = []
+        price = ticket_type.price + sum_prices(options)
         registration = build_registration(
             session, rank, person, organisation, State.CONFIRMED, rank + 1, add_agreed_price(snapshot, price)
         )
+        registration.ticket_type = ticket_type
         registration.save()
         registration.options.add(*options)
         create_fee(registration=registration, price=price, payer_details={"payer": "employer"})

@@ -12,14 +12,12 @@ from training.catalogue.models import CourseSession
 
 
 class TestTrainings(DemoTestCase):
-    def test_sessions_are_on_working_days_in_large_enough_rooms(self):
+    def test_sessions_are_on_working_days(self):
         sessions = CourseSession.objects.prefetch_related("slots")
         assert sessions.count() > by_size(small=10, full=20)
         for session in sessions:
             for slot in session.slots.all():
                 assert is_working_day(slot.day), slot
-                if slot.venue.modality == slot.Modality.ON_SITE:
-                    assert slot.venue.room_seats >= max(session.capacity, session.taken)
 
     def test_events_and_group_meetings_are_on_working_days(self):
         for model in (EventPage, GroupMeeting):

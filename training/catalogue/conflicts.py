@@ -1,7 +1,7 @@
 """Scheduling warnings for a session, shown on its detail page."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
 from django.db.models import Q
@@ -12,22 +12,13 @@ from training.catalogue.models import CourseSession, CourseTrainer, SessionSlot,
 
 
 def get_schedule_conflicts(session: CourseSession, slots: Collection[SessionSlot]) -> list[str]:
-    """Return French warnings about public holidays, rooms that are too small and double-booked trainers."""
+    """Return French warnings about public holidays and double-booked trainers."""
     days = {slot.day for slot in slots}
     holidays = {slot.day for slot in slots if is_public_holiday(slot.day, slot.venue.department_id)}
     return [
         *(f"Le {french_date(day, 'l j F Y')} est férié." for day in sorted(holidays)),
-        *_get_room_warnings(session, slots),
         *_get_trainer_warnings(session, slots, days),
     ]
-
-
-def _get_room_warnings(session: CourseSession, slots: Iterable[SessionSlot]) -> Iterator[str]:
-    people = max(session.capacity or 0, session.taken)
-    rooms = [slot.venue for slot in slots if slot.venue.modality == slot.Modality.ON_SITE]
-    for where, seats in dict.fromkeys((room.location_display, room.room_seats) for room in rooms):
-        if seats is not None and seats < people:
-            yield f"{where} : la salle compte {seats} places, alors que la session en prévoit {people}."
 
 
 def _get_trainer_warnings(

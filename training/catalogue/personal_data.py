@@ -50,4 +50,5 @@ declare_no_personal_data(
     "catalogue",
     CourseSession="where it is held, and how many people come",
     SessionSlot="hours and a place; its trainers are told by Trainer",
+    TicketType="a price and a limit",
 )

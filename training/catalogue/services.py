@@ -6,6 +6,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.utils import timezone
 
 from cms.core import audit
 from cms.core.dated import today
@@ -13,7 +14,7 @@ from cms.core.errors import BusinessRuleError, check_length
 from training.catalogue.models import Course, CourseSession, SessionSlot, TrainingNeed
 from training.catalogue.rules import SessionStatus
 from training.charter.services.years import update_funding_year
-from training.registration.services import attendance, cancelling, waiting_list
+from training.registration.services import attendance, cancelling, tickets, waiting_list
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -101,6 +102,7 @@ def update_session_dates(session: CourseSession) -> CourseSession:
         session.ends_at = ends_at
         session.save(update_fields=["starts_at", "ends_at", "updated_at"])
     update_funding_year(session.course_id)
+    tickets.ensure_ticket_types(session)
     waiting_list.update(session)
     return session
 
@@ -146,7 +148,7 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
 
 
 #: The venue fields of a session or half-day, then all the fields copied when a session is repeated.
-VENUE_FIELDS = ("modality", "place", "address", "city", "department", "room_seats", "remote_link")
+VENUE_FIELDS = ("modality", "place", "address", "city", "department", "remote_link")
 REPEATED_FIELDS = (*VENUE_FIELDS, "capacity", "registration_url")
 
 
@@ -191,3 +193,12 @@ def unassign_former_trainers(course: Course) -> None:
     upcoming_slots = SessionSlot.objects.filter(session__course=course, day__gte=today())
     assignments = SessionSlot.trainers.through.objects.filter(sessionslot__in=upcoming_slots)
     assignments.exclude(trainer__in=course.team.teaching().values("trainer")).delete()
+
+
+@transaction.atomic
+def apply_ticket_types(course: Course) -> None:
+    """After a course's tickets are saved, complete those of its hybrid sessions and offer the new seats."""
+    upcoming = CourseSession.objects.not_cancelled().filter(course=course, ends_at__gt=timezone.now())
+    for session in upcoming.select_for_update(of=("self",), no_key=True).order_by("pk"):
+        tickets.ensure_ticket_types(session)
+        waiting_list.update(session)

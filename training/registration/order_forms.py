@@ -6,6 +6,7 @@ from decimal import Decimal
 from typing import Any, Self, cast
 
 from django import forms
+from django.db.models import prefetch_related_objects
 from django.utils.datastructures import MultiValueDict
 
 from association.organisations.models import Organisation
@@ -22,6 +23,7 @@ from training.registration.rules.seats import MAX_PEOPLE_PER_ORDER
 from training.registration.services.options import count_places_taken, sum_prices
 from training.registration.services.orders import OrderLine
 from training.registration.services.registering import get_employment_fields
+from training.registration.services.seats import count_open_seats
 from training.registration.workplace import WorkplaceField
 
 #: An order has one payer, so its people cannot each pay for themselves.
@@ -94,6 +96,7 @@ class OrderForm(PayerFields, HoneypotForm):
     def __init__(self, data: MultiValueDict, *, session: CourseSession) -> None:
         self.course = session.course
         self.lines = []
+        prefetch_related_objects([session], "course__ticket_types", "slots")
         taken = count_places_taken(session)
         is_new = "line_keys" not in data
         self.is_draft = is_new or "add" in data or "remove" in data
@@ -107,14 +110,15 @@ class OrderForm(PayerFields, HoneypotForm):
             "session": session,
             "course": self.course,
             "questions": get_questions(session),
+            "open_seats": count_open_seats(session),
             "professions": Profession.objects.filter(in_use=True).in_bulk(),
         }
         for key in data.getlist("line_keys"):
             line = OrderLineForm(data, key=key, taken=taken, **shared)
             self.lines.append(line)
             taken.update(option.pk for option in line.get_chosen_options())
-        can_cost = bool(self.course.price or sum_prices(line.options))
-        super().__init__(data, price=self.course.price, is_variable=can_cost)
+        price = max((kind.price for kind in line.ticket_types), default=self.course.price)
+        super().__init__(data, price=price, is_variable=bool(price or sum_prices(line.options)))
         del self.fields["displayed_price"]  # The page of the link shows the total, and checks it.
         if self.course.is_for_general_public:
             del self.fields["organisation"]
@@ -157,9 +161,10 @@ class OrderForm(PayerFields, HoneypotForm):
         return sum((line.price for line in self.lines), ZERO_EUROS)
 
     def clean(self) -> None:
-        price = self.course.get_price(self.employer)
         addresses = Counter[str]()
         for rank, line in enumerate(self.lines, 1):
+            line.check_ticket_access(self.employer)
+            price = self.course.get_price(line.get_ticket_type(self.employer))
             line.price = price + sum_prices(line.get_chosen_options())
             address = line.cleaned_data.get("email", "")
             if address not in ("", self.cleaned_data.get("orderer_email")):

@@ -1,18 +1,24 @@
-"""The fields that a course adds to its registration forms: its questions, workshops and other options."""
+"""The fields that a course adds to its registration forms: tickets, questions and options."""
 
 from collections import Counter
 from collections.abc import Collection
+from decimal import Decimal
 from typing import Any
 
 from django import forms
+from django.db.models import prefetch_related_objects
 
+from association.organisations.models import Organisation
 from cms.core.cleaners import normalize_line
-from cms.core.french import euros, format_count
+from cms.core.errors import get_refusal
+from cms.core.french import ZERO_EUROS, euros, format_count
 from training.billing.payer_fields import PayerFields
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
-from training.catalogue.models import CourseSession
+from training.catalogue.models import CourseSession, TicketType
 from training.catalogue.rules import places_left
 from training.registration.models import Option, Question
+from training.registration.rules.seats import FreeSeats
+from training.registration.services import seats, tickets
 from training.registration.services.options import count_places_taken, sum_prices
 from training.registration.services.terms import get_sign_up_terms
 
@@ -38,6 +44,18 @@ class OptionCheckboxes(OptionRadios, forms.CheckboxSelectMultiple):
     """The same, for a question with several answers."""
 
 
+class TicketRadios(forms.RadioSelect):
+    """Radio buttons that mark the tickets whose IDs are in `remote` or `full`, for sign-up.css to read."""
+
+    remote: Collection[int] = ()
+    full: Collection[int] = ()
+
+    def create_option(self, name, value, *args, **kwargs):
+        option = super().create_option(name, value, *args, **kwargs)
+        option["attrs"] |= {"data-remote": value in self.remote, "data-full": value in self.full}
+        return option
+
+
 def get_questions(session: CourseSession) -> list[Question]:
     """Return the questions of a session's course, with their options."""
     terms = get_sign_up_terms(session.course)
@@ -45,20 +63,32 @@ def get_questions(session: CourseSession) -> list[Question]:
 
 
 class QuestionFields(forms.Form):
-    """A base form with one field per question of a session's course.
+    """A base form with the ticket, if there is a choice, and one field per question of a session's course.
 
     Args:
-        registration: The registration being changed, if any.
+        registration: The registration being changed, if any. Its ticket is not asked again.
         questions: The result of get_questions(), if several forms share it.
         taken: The number of places taken, by option ID. By default, those of the stored registrations.
+        open_seats: The result of count_open_seats(), if several forms share it.
     """
 
-    #: Whether the required questions must be answered. Staff may not know the answers.
+    #: Whether the required questions must be answered. Staff may skip them, and may give any ticket.
     complete = True
 
-    def __init__(self, *args, session, registration=None, questions=None, taken=None, **kwargs):
+    def __init__(
+        self, *args, session, registration=None, questions=None, taken=None, open_seats=None, **kwargs
+    ):
         super().__init__(*args, **kwargs)
+        if registration:
+            self.ticket_types = [registration.ticket_type] if registration.ticket_type else []
+        else:
+            self.ticket_types = self.get_offered_ticket_types(session)
+        if tickets.needs_choice(self.ticket_types):
+            open_seats = open_seats or seats.count_open_seats(session)
+            self.fields["ticket_type"] = build_ticket_field(self.ticket_types, open_seats)
         questions = get_questions(session) if questions is None else questions
+        if self.ticket_types and all(kind.is_remote for kind in self.ticket_types):
+            questions = [question for question in questions if not question.has_options]
         self.questions = {f"question_{question.pk}": question for question in questions}
         self.options = [option for question in questions for option in question.options.all()]
         if self.options and taken is None:
@@ -73,12 +103,52 @@ class QuestionFields(forms.Form):
             if not self.complete:
                 field.required = False
             self.fields[name] = field
+        self._mark_on_site_fields()
+
+    def get_offered_ticket_types(self, session: CourseSession) -> list[TicketType]:
+        return [kind for kind in session.get_ticket_types() if kind.is_public or not self.complete]
+
+    def _mark_on_site_fields(self) -> None:
+        """Mark the options and the diet, which sign-up.css hides and nobody reads with a remote ticket."""
+        remote = [str(kind.pk) for kind in self.ticket_types if kind.is_remote]
+        if not remote:
+            return
+        if len(remote) == len(self.ticket_types):
+            self.fields.pop("diet", None)
+        is_remote = self.data.get(self.add_prefix("ticket_type")) in remote
+        names = [name for name, question in self.questions.items() if question.has_options]
+        for name in self.fields.keys() & {*names, "diet"}:
+            field = self.fields[name]
+            field.widget.attrs["data-on-site"] = True
+            # A browser does not submit a form in which a hidden field is required.
+            field.widget.use_required_attribute = lambda initial: False
+            if is_remote:
+                field.required = False
+
+    def get_ticket_type(self, organisation: Organisation | None = None) -> TicketType | None:
+        """Return the chosen ticket or, if none was asked, that of somebody with this employer."""
+        if "ticket_type" in self.fields:
+            return self.cleaned_data.get("ticket_type")
+        return tickets.get_default_ticket_type(self.ticket_types, organisation)
+
+    def check_ticket_access(self, organisation: Organisation | None) -> None:
+        """Add an error if the ticket is for members, and the employer is not one."""
+        if refusal := get_refusal(tickets.check_access, self.get_ticket_type(organisation), organisation):
+            self.add_error("ticket_type" if "ticket_type" in self.fields else None, refusal)
+
+    @property
+    def has_members_price(self) -> bool:
+        """Whether the employer decides the price, without the ticket being asked."""
+        return "ticket_type" not in self.fields and len(self.ticket_types) > 1
 
     @property
     def has_paid_options(self) -> bool:
         return any(option.price for option in self.options)
 
     def get_chosen_options(self) -> list[Option]:
+        ticket_type = self.cleaned_data.get("ticket_type")
+        if ticket_type and ticket_type.is_remote:
+            return []
         chosen: set[int] = set()
         for name, question in self.questions.items():
             if question.has_options and (value := self.cleaned_data.get(name)):
@@ -86,33 +156,76 @@ class QuestionFields(forms.Form):
         return [option for option in self.options if option.pk in chosen]
 
     def get_choices(self) -> dict:
-        """Return the `options` and `answers` arguments of register() and change_choices()."""
+        """Return the `options` and `answers` arguments of register(), and `ticket_type` if it was asked."""
         answers = [
             [question.label, normalize_line(self.cleaned_data[name])]
             for name, question in self.questions.items()
             if not question.has_options
         ]
-        return {"options": self.get_chosen_options(), "answers": answers}
+        choices: dict[str, Any] = {"options": self.get_chosen_options(), "answers": answers}
+        if "ticket_type" in self.fields:
+            choices["ticket_type"] = self.get_ticket_type()
+        return choices
 
 
 class QuestionAndPayerFields(QuestionFields, PayerFields):
-    """A base form with the questions, then who pays, since the price depends on the chosen options."""
+    """A base form with the ticket and the questions, then who pays, since the price depends on them."""
 
     def __init__(self, *args, session, **kwargs):
         course = session.course
         self.course = course
+        prefetch_related_objects([course], "ticket_types")
         self.needs_personal_address = course.is_training
         terms = get_sign_up_terms(course)
         has_paid_options = bool(terms.pk) and terms.questions.filter(options__price__gt=0).exists()
-        self.is_variable = has_paid_options or course.has_member_price
-        super().__init__(*args, session=session, price=course.price, is_variable=self.is_variable, **kwargs)
+        prices = [kind.price for kind in self.get_offered_ticket_types(session)] or [course.price]
+        self.is_variable = has_paid_options or len(set(prices)) > 1
+        super().__init__(*args, session=session, price=max(prices), is_variable=self.is_variable, **kwargs)
         # A subclass's `field_order` lists the fields that come before the questions.
         first = [name for name in self.field_order or () if name not in PAYER_DETAIL_FIELDS]
-        self.order_fields([*first, *self.questions, "payer", "other_employer", *PAYER_DETAIL_FIELDS[1:]])
+        self.order_fields(
+            ["ticket_type", *first, *self.questions, "payer", "other_employer", *PAYER_DETAIL_FIELDS[1:]]
+        )
 
-    def get_total_price(self):
-        organisation = self.cleaned_data.get("organisation")
-        return self.course.get_price(organisation) + sum_prices(self.get_chosen_options())
+    def get_total_price(self) -> Decimal:
+        ticket_type = self.get_ticket_type(self.cleaned_data.get("organisation"))
+        if ticket_type is None and "ticket_type" in self.fields:
+            return ZERO_EUROS
+        return self.course.get_price(ticket_type) + sum_prices(self.get_chosen_options())
+
+    def clean(self):
+        if self.complete:
+            self.check_ticket_access(self.cleaned_data.get("organisation"))
+        return super().clean()
+
+
+def build_ticket_field(ticket_types: Collection[TicketType], open_seats: FreeSeats) -> forms.Field:
+    """Return the choice of a ticket. One that is sold out can be chosen, and leads to the waiting list."""
+    by_id = {kind.pk: kind for kind in ticket_types}
+    field = forms.TypedChoiceField(
+        label="Billet",
+        choices=[(kind.pk, describe_ticket(kind, open_seats.count(kind.pk))) for kind in ticket_types],
+        coerce=lambda pk: by_id[int(pk)],
+        empty_value=None,
+        widget=TicketRadios,
+        error_messages={"required": "Choisissez un billet."},
+    )
+    field.widget.remote = [kind.pk for kind in ticket_types if kind.is_remote]
+    field.widget.full = [pk for pk in by_id if not open_seats.has_room(pk)]
+    return field
+
+
+def describe_ticket(ticket_type: TicketType, left: int | None) -> str:
+    """Return a label such as « Sur place : 80,00 € (encore 3 places) »."""
+    details = []
+    if ticket_type.is_remote and "distance" not in ticket_type.label.casefold():
+        details.append("à distance")
+    if ticket_type.is_for_members:
+        details.append("établissements adhérents")
+    if left is not None and left <= FEW_PLACES:
+        details.append(f"encore {format_count(left, 'place')}" if left else "complet, liste d’attente")
+    label = f"{ticket_type} : {euros(ticket_type.price) if ticket_type.price else 'gratuit'}"
+    return f"{label} ({', '.join(details)})" if details else label
 
 
 def build_answer_field(question: Question, answer: str | None) -> forms.Field:

@@ -178,11 +178,10 @@ def test_unusual_schedule_is_saved_with_warnings(course, staff_client):
     holiday = date(year, 5, 1)
     other_session = training_factories.create_session(other, city="Nîmes")
     other_session.slots.update(day=holiday)
-    form_data = build_form_data(course, morning(holiday), capacity=20, room_seats=12)
+    form_data = build_form_data(course, morning(holiday), capacity=20)
     page = manager.post(reverse("coursesession:add"), form_data, follow=True)
     text = get_html(page)
     assert f"1er mai {year} est férié" in text
-    assert "la salle compte 12 places, alors que la session en prévoit 20" in text
     assert "intervient au même moment ailleurs : Au même moment, Nîmes" in text
     assert course.sessions.exists()
 

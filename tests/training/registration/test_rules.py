@@ -62,7 +62,9 @@ def test_add_working_time_skips_non_working_days(after, hours):
 
 @given(st.none() | st.integers(0, 40), st.integers(0, 45), st.integers(0, 45))
 def test_newcomer_never_takes_seat_ahead_of_waiting_list(capacity, taken, waiting):
-    reserved = seats.count_seats_for_waiting_list(capacity, taken, waiting)
+    reserved = seats.FreeSeats(None if capacity is None else max(capacity - taken, 0)).reserve(
+        [None] * waiting
+    )
     assert 0 <= reserved <= waiting
     if capacity is not None and taken < capacity:
         assert capacity - taken - reserved == max(0, capacity - taken - waiting)

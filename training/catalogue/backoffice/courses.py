@@ -28,10 +28,11 @@ from training.catalogue.backoffice.detail_parts import BUTTON_DEFAULTS, DetailPa
 from training.catalogue.backoffice.event_scope import EventScopeCreateView, EventScopeViewSet
 from training.catalogue.backoffice.publishing import DeclareNoFundingView, DuplicateCourseView, PublishView
 from training.catalogue.backoffice.session_status import render_session_status
+from training.catalogue.backoffice.ticket_types import TICKET_TYPES_PANEL
 from training.catalogue.event_access import filter_allowed, has_permission
 from training.catalogue.models import Course, CourseSession, TrainingProvider
 from training.catalogue.publishing import get_course_defaults
-from training.catalogue.services import unassign_former_trainers
+from training.catalogue.services import apply_ticket_types, unassign_former_trainers
 from training.charter.backoffice.course_part import CharterPart
 from training.charter.services.versions import update_charter
 from training.registration.backoffice.detail_parts import TermsPart
@@ -66,7 +67,7 @@ COURSE_FORM_PANELS = [
     ),
     MultiFieldPanel(
         [
-            FieldRowPanel(["hours", "price", "member_price"]),
+            FieldRowPanel(["hours", "price"]),
             "price_note",
             "dpc_action",
             "contact_email",
@@ -75,6 +76,7 @@ COURSE_FORM_PANELS = [
         ],
         heading="En pratique",
     ),
+    TICKET_TYPES_PANEL,
 ]
 
 
@@ -127,7 +129,6 @@ class BaseCourseInspectView(RecordInspectView):
                 [
                     "hours",
                     "price",
-                    "member_price",
                     "price_note",
                     "dpc_action",
                     "contact_email",
@@ -259,6 +260,7 @@ class CourseViewSet(EventScopeViewSet):
     def after_save(self, course, user):
         """Unassign former trainers, and open a charter amendment if the signed programme has changed."""
         unassign_former_trainers(course)
+        apply_ticket_types(course)
         update_charter(course=course, user=user)
         return course
 

@@ -15,11 +15,6 @@ from training.catalogue.backoffice.courses import course_chooser
 from training.catalogue.models import CourseTrainer, Trainer
 from training.registration.services.attendance import get_marked_slot_ids
 
-ROOM_SEATS_HELP = (
-    "Ne limite pas les inscriptions. Pour demander « sur place ou à distance ? », ajoutez dans « Conditions "
-    "d’inscription et ateliers » une question à un choix, et limitez les places du choix « Sur place »."
-)
-
 #: The default hours suggested for each day, which suit most sessions.
 USUAL_HOURS = [["09:00", "12:30"], ["13:30", "17:00"]]
 #: The page receives the public holidays for this many days ahead.
@@ -60,7 +55,7 @@ class SlotVenuePanel(MultiFieldPanel):
 class HalfDaysPanel(InlinePanel):
     def __init__(self, **kwargs):
         elsewhere = [
-            FieldRowPanel(["modality", FieldPanel("room_seats", help_text=ROOM_SEATS_HELP)]),
+            "modality",
             "place",
             "address",
             FieldRowPanel(["city", "department"]),
@@ -130,7 +125,7 @@ SESSION_FORM_PANELS = [
     HalfDaysPanel(heading="Créneaux"),
     MultiFieldPanel(
         [
-            FieldRowPanel(["modality", FieldPanel("room_seats", help_text=ROOM_SEATS_HELP)]),
+            "modality",
             "place",
             "address",
             FieldRowPanel(["city", "department"]),

@@ -103,7 +103,7 @@ class CancelSessionView(TransitionView):
 SESSION_ACTION_VIEWS = (RepeatSessionView, CancelSessionView)
 
 
-VENUE_DISPLAY_FIELDS = ("modality", "place", "address", "city", "department", "room_seats")
+VENUE_DISPLAY_FIELDS = ("modality", "place", "address", "city", "department")
 
 
 class BaseSessionInspectView(RecordInspectView):

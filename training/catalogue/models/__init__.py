@@ -6,4 +6,5 @@ from training.catalogue.models.pages import CataloguePage
 from training.catalogue.models.providers import TrainingProvider
 from training.catalogue.models.sessions import CourseSession
 from training.catalogue.models.slots import SessionSlot
+from training.catalogue.models.ticket_types import TicketType
 from training.catalogue.models.trainers import Trainer

@@ -11,7 +11,6 @@ from modelcluster.fields import ParentalKey, ParentalManyToManyField
 from wagtail.fields import RichTextField
 from wagtail.models import Orderable
 
-from association.organisations.models import Organisation
 from association.people.models import Profession
 from association.records.names import normalize_for_search, slug_for
 from cms.core.cleaners import MAX_URL_LENGTH
@@ -20,6 +19,7 @@ from cms.site.pages.audiences import Audience
 from cms.site.pages.models import Theme
 from knowledge.models import GuidelinePage
 from training.catalogue.models.providers import TrainingProvider
+from training.catalogue.models.ticket_types import TicketType
 from training.catalogue.models.trainers import Trainer
 from training.catalogue.querysets import CourseQuerySet
 
@@ -96,16 +96,7 @@ class Course(QuickClusterableModel):
         decimal_places=2,
         default=0,
         validators=[MinValueValidator(0)],
-        help_text="0 : gratuit.",
-    )
-    member_price = models.DecimalField(
-        "prix pour les adhérents, en euros",
-        max_digits=7,
-        decimal_places=2,
-        null=True,
-        blank=True,
-        validators=[MinValueValidator(0)],
-        help_text="Pour les professionnels des établissements adhérents. Vide : même prix pour tous.",
+        help_text="0 : gratuit. S’il y a des billets, ce sont leurs prix qui s’appliquent.",
     )
     price_note = models.CharField(
         "précision sur le prix",
@@ -187,17 +178,13 @@ class Course(QuickClusterableModel):
         return next(slug for slug in numbered if slug not in taken_slugs)
 
     @property
-    def has_member_price(self) -> bool:
-        return self.member_price is not None and self.member_price < self.price
+    def public_ticket_types(self) -> list[TicketType]:
+        """The kinds of ticket that the public pages show."""
+        return [ticket_type for ticket_type in self.ticket_types.all() if ticket_type.is_public]
 
-    def get_price(self, organisation: Organisation | None) -> Decimal:
-        """Return the price of a place, in euros: the members' price if the employer or its parent is one."""
-        if self.member_price is None or not isinstance(organisation, Organisation):
-            return self.price
-        employers = Organisation.objects.filter(pk__in=[organisation.pk, organisation.parent_id])
-        if self.has_member_price and employers.members().exists():
-            return self.member_price
-        return self.price
+    def get_price(self, ticket_type: TicketType | None) -> Decimal:
+        """Return today's price of a seat with this ticket, or without one, in euros."""
+        return ticket_type.price if ticket_type else self.price
 
     def public_title(self) -> str:
         """Return the signed title, or the current title if the course is not online."""

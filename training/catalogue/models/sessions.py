@@ -29,6 +29,7 @@ from training.catalogue.timetable import Sitting, Timetable, build_timetable, co
 
 if TYPE_CHECKING:
     from training.catalogue.models.slots import SessionSlot
+    from training.catalogue.models.ticket_types import TicketType
 
 
 class CourseSession(Venue, QuickClusterableModel):
@@ -151,6 +152,19 @@ class CourseSession(Venue, QuickClusterableModel):
     def has_on_site_slot(self) -> bool:
         """Whether at least one half-day has a physical venue."""
         return any(slot.venue.modality != self.Modality.REMOTE for slot in self.slots.all())
+
+    @property
+    def is_hybrid(self) -> bool:
+        """Whether people choose between coming and following from elsewhere."""
+        hybrid = self.Modality.HYBRID
+        return self.modality == hybrid or any(slot.modality == hybrid for slot in self.slots.all())
+
+    def get_ticket_types(self) -> list[TicketType]:
+        """Return the course's kinds of ticket that suit the venue, or all of them if none does."""
+        ticket_types = list(self.course.ticket_types.all())
+        if len({ticket_type.is_remote for ticket_type in ticket_types}) < 2 or self.is_hybrid:
+            return ticket_types
+        return [ticket_type for ticket_type in ticket_types if ticket_type.is_remote == self.is_remote]
 
     @property
     def taken(self) -> int:

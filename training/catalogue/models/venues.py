@@ -29,12 +29,6 @@ class Venue(models.Model):
         related_name="%(class)ss",
         verbose_name="département",
     )
-    room_seats = models.PositiveSmallIntegerField(
-        "places dans la salle",
-        null=True,
-        blank=True,
-        help_text="Capacité d’accueil de la salle. Laissez vide si elle n’est pas connue.",
-    )
     remote_link = models.URLField(
         "lien de la visioconférence",
         max_length=MAX_URL_LENGTH,

@@ -4,20 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
-from django.db.models.functions import Coalesce
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button, HeaderButton
 
-from association.organisations.models import Organisation
 from association.people.models import Affiliation
 from cms.backoffice.display import StatusColumn, link, tone_by
 from cms.backoffice.views.listing import RecordIndexView
-from cms.core.french import ZERO_EUROS
 from training.billing.backoffice.detail_sections import get_billing_statuses
 from training.billing.services.payers import Payer, get_session_payers
-from training.catalogue.models import CourseSession
+from training.catalogue.models import CourseSession, TicketType
 from training.registration.backoffice.answers import get_answer_columns
 from training.registration.backoffice.detail_parts import RegistrationsPart
 from training.registration.models import Registration
@@ -36,21 +33,16 @@ get_state_tone = tone_by(
 
 def get_price_warnings(session: CourseSession) -> dict[int, str]:
     """Return a warning, by registration id, for each members' price that rests on an unconfirmed post."""
-    if not session.course.has_member_price:
+    if not any(kind.is_for_members for kind in session.course.ticket_types.all()):
         return {}
-    members = Organisation.objects.members().values("pk")
     confirmed_posts = Affiliation.objects.filter(
         Q(end_on=None) | Q(end_on__gt=OuterRef("asked_at__date")),
         person=OuterRef("person"),
         person__to_confirm="",
         organisation=OuterRef("organisation"),
     )
-    rows = session.registrations.alias(
-        seat_price=Coalesce(F("fee__price") - F("fee__options_price"), ZERO_EUROS)
-    ).filter(
-        Q(organisation__in=members) | Q(organisation__parent__in=members),
-        ~Exists(confirmed_posts),
-        seat_price__lt=session.course.price,
+    rows = session.registrations.filter(
+        ~Exists(confirmed_posts), ticket_type__access=TicketType.Access.MEMBERS
     )
     return dict.fromkeys(
         rows.exclude(state=State.CANCELLED).values_list("pk", flat=True), "prix adhérent, poste non confirmé"

@@ -12,7 +12,7 @@ from django.urls import reverse
 from association.organisations.models import Organisation
 from association.people.models import Person, Profession
 from cms.core.french import ZERO_EUROS, french_date
-from training.catalogue.models import CourseSession, SessionSlot
+from training.catalogue.models import CourseSession, SessionSlot, TicketType
 from training.registration.models.terms import Option
 from training.registration.querysets import RegistrationQuerySet
 from training.registration.rules.lifecycle import State
@@ -57,6 +57,16 @@ class Registration(models.Model):
         blank=True,
         related_name="registrations",
         verbose_name="organisation",
+    )
+    #: None if the course had no kinds of ticket when the person registered.
+    ticket_type = models.ForeignKey(
+        TicketType,
+        models.PROTECT,
+        null=True,
+        blank=True,
+        editable=False,
+        related_name="registrations",
+        verbose_name="billet",
     )
     #: The workplace as the person typed it, if it is not a known organisation.
     workplace = models.CharField("lieu d’exercice", max_length=200, blank=True, editable=False)
@@ -193,6 +203,11 @@ class Registration(models.Model):
         return str(self.organisation or self.workplace)
 
     @property
+    def is_remote(self) -> bool:
+        """Whether the ticket is a remote one, which gives the link, and no badge, room, option or meal."""
+        return self.ticket_type is not None and self.ticket_type.is_remote
+
+    @property
     def holds_seat(self) -> bool:
         return self.state in State.holding()
 
@@ -210,7 +225,7 @@ class Registration(models.Model):
     def list_price(self) -> Decimal:
         """The price of this place and its options at today's rates, in euros."""
         options_price = sum(option.price for option in self.options.all())
-        return self.session.course.get_price(self.organisation) + options_price
+        return self.session.course.get_price(self.ticket_type) + options_price
 
     def get_choices(self, *, with_details: bool = True) -> list[tuple[str, str]]:
         """Return (question, chosen options), which holds nothing that a visitor typed.

@@ -5,7 +5,7 @@ from datetime import datetime
 from django.db import models
 from django.db.models import Q
 
-from training.catalogue.models import CourseSession
+from training.catalogue.models import CourseSession, TicketType
 from training.registration.models.registrations import Registration
 
 
@@ -34,6 +34,10 @@ class SignUpRequest(models.Model):
     #: The result of `get_session_details()` as the author of a confirmed order last read it.
     announced_session = models.JSONField("session annoncée", default=dict, editable=False)
     held_until = models.DateTimeField("place retenue jusqu’à", null=True)
+    #: The kind of ticket of the seat that is held.
+    ticket_type = models.ForeignKey(
+        TicketType, models.SET_NULL, null=True, related_name="+", verbose_name="billet"
+    )
     registration = models.ForeignKey(
         Registration, models.CASCADE, null=True, related_name="+", verbose_name="inscription"
     )

@@ -148,6 +148,7 @@ class Option(Orderable):
         blank=True,
         help_text="Ajoutez-les aussi aux intervenants de la formation, pour leurs liens d’intérêts.",
     )
+    is_withdrawn = models.BooleanField("retiré", default=False)
 
     class Meta(Orderable.Meta):
         verbose_name = "choix"

@@ -37,7 +37,7 @@ SUCCESS_MESSAGES = {
     State.CONFIRMED: (
         "Votre place est réservée. Vous allez recevoir un e-mail avec une invitation pour votre agenda."
     ),
-    State.WAITING: "La session est complète : vous êtes sur la liste d’attente.",
+    State.WAITING: "C’est complet : vous êtes sur la liste d’attente.",
 }
 #: This cookie names the request that a guest has just sent, so that they can correct its e-mail address.
 SENT_REQUEST_COOKIE = cookies.add_secure_prefix("sign_up")
@@ -58,7 +58,8 @@ def get_public_session_or_404(request: HttpRequest, pk: int) -> CourseSession:
 
     def load() -> CourseSession:
         sessions = CourseSession.objects.online().dated().filter(course__provider__is_network=True)
-        return get_object_or_404(sessions.select_related("course__sign_up_terms"), pk=pk)
+        sessions = sessions.select_related("course__sign_up_terms").prefetch_related("course__ticket_types")
+        return get_object_or_404(sessions, pk=pk)
 
     return shared_cache.cached(f"registration.session.{pk}.{timezone.localdate()}", load)
 
@@ -164,6 +165,9 @@ class SignUpView(SignUpPage):
                 session=self.session,
                 email=email,
                 ordered_by=ordered_by,
+                ticket_type=None
+                if ordered_by
+                else form.get_ticket_type(form.cleaned_data.get("organisation")),
                 form_data=get_form_data(form, *getattr(form, "lines", ())),
                 ip_key=get_ip_key(request),
                 replaces=self.get_request_to_correct(),

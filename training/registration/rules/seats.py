@@ -1,6 +1,7 @@
 """Rules for reserving and numbering the seats of a session."""
 
 from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field
 from datetime import timedelta
 from itertools import count
 
@@ -38,13 +39,50 @@ def can_hold_seat(free_seats: int | None, holds: int) -> bool:
     return free_seats is not None and holds < free_seats // 2
 
 
-def count_seats_for_waiting_list(capacity: int | None, taken: int, waiting: int) -> int:
-    """Count the free seats reserved for the waiting list: one per person, as long as seats remain.
+@dataclass
+class FreeSeats:
+    """The free seats of a session, in all and for each kind of ticket. A seat needs room in both.
 
-    Args:
-        taken: The seats held by registrations plus those booked outside the site.
+    Attributes:
+        total: None means unlimited.
+        by_ticket: The seats left of each kind of ticket that has a limit, by ID.
+        usual_ticket: The ID of the kind under which a seat without a ticket counts.
     """
-    return min(places_left(capacity, taken) or 0, waiting)
+
+    total: int | None
+    by_ticket: dict[int, int] = field(default_factory=dict)
+    usual_ticket: int | None = None
+
+    def count(self, ticket: int | None) -> int | None:
+        """Count the seats that people with this kind of ticket can get. None means unlimited."""
+        limits = (self.total, self.count_tickets(ticket))
+        return min((limit for limit in limits if limit is not None), default=None)
+
+    def count_tickets(self, ticket: int | None) -> int | None:
+        """Count the tickets left of one kind, even if the session is full. None means unlimited."""
+        return self.by_ticket.get(ticket or self.usual_ticket or 0)
+
+    def has_room(self, ticket: int | None) -> bool:
+        return self.count(ticket) != 0
+
+    def take(self, ticket: int | None) -> None:
+        """Count one more seat as taken. Staff may exceed a limit, which then leaves 0."""
+        if self.total:
+            self.total -= 1
+        key = ticket or self.usual_ticket or 0
+        if self.by_ticket.get(key):
+            self.by_ticket[key] -= 1
+
+    def take_if_free(self, ticket: int | None) -> bool:
+        """Take a seat if there is room for this kind of ticket, and return whether there was."""
+        has_room = self.has_room(ticket)
+        if has_room:
+            self.take(ticket)
+        return has_room
+
+    def reserve(self, waiting: Iterable[int | None]) -> int:
+        """Take a seat for each waiting person whose ticket has room, in order, and return how many."""
+        return sum(self.take_if_free(ticket) for ticket in waiting)
 
 
 def compute_next_seat(capacity: int | None, external_seats: int, seats: Collection[int]) -> int | None:

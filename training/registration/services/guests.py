@@ -30,7 +30,7 @@ from training.registration.services.terms import get_sign_up_terms
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
     from association.people.models import Profession
-    from training.catalogue.models import CourseSession
+    from training.catalogue.models import CourseSession, TicketType
 
 #: How long a request can be confirmed. Until then it counts against the limit of its IP address.
 CONFIRMATION_DELAY = timedelta(days=7)
@@ -94,6 +94,7 @@ def request_sign_up(
     email: str,
     form_data: dict[str, list[str]],
     ip_key: str,
+    ticket_type: TicketType | None = None,
     ordered_by: str = "",
     replaces: SignUpRequest | None = None,
 ) -> SignUpRequest:
@@ -105,6 +106,7 @@ def request_sign_up(
     Args:
         email: A canonical address.
         ip_key: The result of get_ip_key().
+        ticket_type: The kind of ticket of the seat to hold.
         ordered_by: The name of whoever orders, if the form is an order. No seat is then held.
         replaces: The request that this one corrects. If its address differs, its link and its hold end.
 
@@ -131,17 +133,31 @@ def request_sign_up(
         if request is None:
             check_mailbox_limit(purpose=SignUpLink.purpose, address=email)
             can_ask_hold = not (ordered_by or is_moderated or same_session)
-            has_hold = can_ask_hold and can_hold_seat(session.places_left, seats.count_holds(session))
+            has_hold = can_ask_hold and _can_hold_seat(session, ticket_type)
             request = SignUpRequest.objects.create(
                 session=session,
                 email=email,
                 ordered_by=ordered_by,
                 form_data=form_data,
                 ip_key=ip_key,
+                ticket_type=ticket_type,
                 held_until=now + HOLD_DURATION if has_hold else None,
             )
             send_link_later.enqueue(request.pk)
     return request
+
+
+def _can_hold_seat(session: CourseSession, ticket_type: TicketType | None) -> bool:
+    """Return whether a seat is limited, and each of its limits leaves room for one more hold."""
+    held = seats.get_held_tickets(session)
+    answers = []
+    if session.capacity is not None:
+        answers.append(can_hold_seat(session.places_left, len(held)))
+    if ticket_type and ticket_type.capacity is not None:
+        holds = held.count(ticket_type.pk)
+        left = seats.count_open_seats(session).count_tickets(ticket_type.pk) or 0
+        answers.append(can_hold_seat(left + holds, holds))
+    return bool(answers) and all(answers)
 
 
 def send_link(request_id: int) -> None:

@@ -13,10 +13,10 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import same_mailbox_q
 from training.billing.services.fees import create_fee
-from training.catalogue.rules import SessionStatus, places_left
+from training.catalogue.rules import SessionStatus
 from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.rules.lifecycle import RegistrationTransition, State
-from training.registration.services import seats, waiting_list
+from training.registration.services import seats, tickets, waiting_list
 from training.registration.services.options import check_pending_options, check_places_left, sum_prices
 from training.registration.services.terms import get_sign_up_terms
 from training.registration.services.transitions import (
@@ -29,7 +29,7 @@ from training.registration.services.transitions import (
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
     from association.people.models import Person, Profession, User
-    from training.catalogue.models import CourseSession
+    from training.catalogue.models import CourseSession, TicketType
 
 
 CLOSED_SESSION_MESSAGES = {
@@ -70,6 +70,7 @@ def register(
     user: User | None = None,
     fee: dict | None = None,
     organisation: Organisation | None = None,
+    ticket_type: TicketType | None = None,
     options: Collection[Option] = (),
     sign_up_request: SignUpRequest | None = None,
     needs_approval: bool = False,
@@ -83,6 +84,8 @@ def register(
         by_staff: Skip moderation, and allow registering before the opening and after the closing date, until
             the session ends.
         fee: The payer's details, passed to create_fee().
+        ticket_type: The chosen ticket. By default, the usual one, if the course has any. If it is sold out,
+            the person waits for it. A remote ticket takes no option and no diet.
         options: The chosen workshops and other options, whose prices add to the fee.
         sign_up_request: The guest form that the person is confirming. It may hold a seat for them.
         needs_approval: Leave the request for staff to approve, even if the course is not moderated.
@@ -90,7 +93,7 @@ def register(
 
     Raises:
         BusinessRuleError: The session is not open, the person died or left before it, or another unverified
-            account with the same mailbox is registered, or an option is full.
+            account with the same mailbox is registered, an option is full, or the ticket is not for them.
     """
     # These checks need no lock, so they run first to keep the lock short.
     if person.has_departed(session.starts_on):
@@ -107,7 +110,12 @@ def register(
     priority = waiting_list.compute_priority(terms, session, None if is_self_declared else organisation)
     if priority and is_own_request and not person.affiliations.filter(organisation=organisation).exists():
         priority = 0
-    price = course.get_price(organisation) + sum_prices(options)
+    ticket_type = tickets.resolve_ticket_type(session, ticket_type, organisation, by_staff=by_staff)
+    ticket = ticket_type.pk if ticket_type else None
+    if ticket_type and ticket_type.is_remote:
+        options = ()
+        fields.pop("diet", None)
+    price = course.get_price(ticket_type) + sum_prices(options)
     session = seats.lock_session(session.pk)
     if user and is_self_declared and _is_mailbox_already_registered(session, user):
         raise BusinessRuleError(SAME_MAILBOX_MESSAGE)
@@ -117,19 +125,20 @@ def register(
     if existing_pk:
         return Registration.objects.get(pk=existing_pk), False
     now = timezone.now()
-    has_hold = sign_up_request is not None and sign_up_request.holds_seat(now)
-    check_open(session, by_staff=by_staff or has_hold)  # A hold outlasts the closing date.
+    hold = sign_up_request if sign_up_request and sign_up_request.holds_seat(now) else None
+    check_open(session, by_staff=by_staff or hold is not None)  # A hold outlasts the closing date.
     check_places_left(session, options)
     is_pending = needs_approval or (terms.is_moderated and not by_staff)
     if is_pending:
         state = State.PENDING
         seat = None
     else:
-        state, seat = _choose_state_and_seat(session, active_rows, has_hold)
+        state, seat = _choose_state_and_seat(session, active_rows, ticket, hold)
     registration = Registration.objects.create(
         session=session,
         person=person,
         organisation=organisation,
+        ticket_type=ticket_type,
         state=state,
         seat=seat,
         priority=priority,
@@ -141,9 +150,8 @@ def register(
     )
     registration.options.add(*options)
     create_fee(registration=registration, price=price, payer_details=fee)
-    states = [state] + [row.state for row in active_rows]
-    held = sum(states.count(holding_state) for holding_state in State.holding())
-    seats.update_count(session, held=held, waiting=states.count(State.WAITING))
+    new_row = seats.RegistrationRow(registration.pk, person.pk, state, seat, ticket)
+    seats.update_count(session, [*active_rows, new_row])
     if person.source == person.GENERAL_PUBLIC and not course.is_for_general_public:
         # The person turns out to be a professional, so the record is kept like any other.
         person.source = person.SIGNED_UP
@@ -168,6 +176,7 @@ def register_by_staff(
     organisation: Organisation | None = None,
     user: User | None = None,
     fee: dict | None = None,
+    ticket_type: TicketType | None = None,
     options: Collection[Option] = (),
     **fields: object,
 ) -> tuple[Registration, bool]:
@@ -183,6 +192,7 @@ def register_by_staff(
         by_staff=True,
         user=user,
         fee=fee,
+        ticket_type=ticket_type,
         options=options,
         sign_up_request=None,
         needs_approval=False,
@@ -215,23 +225,29 @@ def check_session_not_started(session: CourseSession) -> None:
 
 
 def _choose_state_and_seat(
-    session: CourseSession, active_rows: list[seats.RegistrationRow], has_hold: bool = False
+    session: CourseSession,
+    active_rows: list[seats.RegistrationRow],
+    ticket: int | None,
+    hold: SignUpRequest | None = None,
 ) -> tuple[State, int | None]:
     """Return the state and the seat number of a new registration.
 
     One seat is reserved for each waiting person, so that a new registrant cannot jump the queue.
 
     Args:
-        has_hold: A seat is held for this person, who therefore comes before the waiting list.
+        ticket: The ID of the person's kind of ticket.
+        hold: The request that holds a seat for this person, who therefore comes before the waiting list. For
+            another kind of ticket than the one held, they come after those who wait for it.
     """
-    held_seats = [row.seat for row in active_rows if row.seat]
-    waiting = sum(1 for row in active_rows if row.state == State.WAITING)
-    taken = session.external_seats_taken + len(held_seats)
-    if not has_hold:
-        taken += seats.count_reserved_seats(session, len(held_seats), waiting) + seats.count_holds(session)
-    if places_left(session.capacity, taken) == 0:
+    if hold is None:
+        has_room = seats.count_open_seats(session, active_rows).has_room(ticket)
+    else:
+        has_room = seats.count_free_seats(session, active_rows, with_holds=False).has_room(ticket)
+        if has_room and hold.ticket_type_id != ticket:
+            has_room = seats.count_open_seats(session, active_rows).count_tickets(ticket) != 0
+    if not has_room:
         return State.WAITING, None
-    return State.CONFIRMED, seats.get_next_seat(session, held_seats)
+    return State.CONFIRMED, seats.get_next_seat(session, [row.seat for row in active_rows if row.seat])
 
 
 @transaction.atomic
@@ -259,7 +275,8 @@ def approve(*, registration: Registration, user: User | None = None) -> Registra
     session = registration.session
     check_can_approve(registration)
     check_pending_options(session, registration)
-    state, seat = _choose_state_and_seat(session, seats.get_active_registration_rows(session))
+    rows = seats.get_active_registration_rows(session)
+    state, seat = _choose_state_and_seat(session, rows, registration.ticket_type_id)
     registration = apply_transition(registration, RegistrationTransition.APPROVE, state, user=user, seat=seat)
     waiting_list.update(session, user=user)
     return registration
@@ -281,12 +298,19 @@ def check_can_place(registration: Registration) -> None:
     check_open(registration.session, by_staff=True)
 
 
+def is_ticket_sold_out(registration: Registration) -> bool:
+    """Return whether giving a seat to a waiting person would exceed the limit of their kind of ticket."""
+    if registration.seat:
+        return False
+    return seats.count_free_seats(registration.session).count_tickets(registration.ticket_type_id) == 0
+
+
 @transaction.atomic
 def place(*, registration: Registration, one_more: bool = False, user: User | None = None) -> Registration:
     """Give a seat to a waiting person ahead of the others, as a staff decision.
 
     Args:
-        one_more: Add a seat to the session if none is free.
+        one_more: Add a seat to the session if none is free, and exceed the limit of the person's ticket.
 
     Raises:
         BusinessRuleError: No seat is free and `one_more` is false.
@@ -294,6 +318,8 @@ def place(*, registration: Registration, one_more: bool = False, user: User | No
     registration = lock_and_reload(registration)
     session = registration.session
     check_can_place(registration)
+    if not one_more and is_ticket_sold_out(registration):
+        raise BusinessRuleError("Il ne reste plus de billet de ce type : ajoutez une place.")
     seat = registration.seat or seats.get_next_seat(session)
     if seat is None:
         if not one_more:
@@ -322,8 +348,7 @@ def claim_seat(*, registration: Registration, user: User | None = None) -> Regis
     check_session_not_started(session)
     check_transition_allowed(registration, RegistrationTransition.PLACE)
     seat = seats.get_next_seat(session) if registration.offered_to_all_at else None
-    taken = session.external_seats_taken + session.registrations.holding().count()
-    if seat is None or places_left(session.capacity, taken + seats.count_holds(session)) == 0:
+    if seat is None or not seats.count_free_seats(session).has_room(registration.ticket_type_id):
         raise BusinessRuleError(SEAT_TAKEN_MESSAGE)
     registration = apply_transition(
         registration, RegistrationTransition.PLACE, State.CONFIRMED, user=user, seat=seat

@@ -14,14 +14,10 @@ from typing import TYPE_CHECKING, cast
 from django.utils import timezone
 
 from cms.core import audit
-from training.catalogue.models import CourseSession
+from training.catalogue.models import CourseSession, TicketType
 from training.catalogue.rules import places_left
 from training.registration.rules.lifecycle import State
-from training.registration.rules.seats import (
-    compute_next_seat,
-    count_seats_for_waiting_list,
-    get_first_free_seat,
-)
+from training.registration.rules.seats import FreeSeats, compute_next_seat, get_first_free_seat
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -49,11 +45,13 @@ class RegistrationRow:
     person_id: int | None
     state: str
     seat: int | None
+    ticket_type_id: int | None
 
 
 def get_active_registration_rows(session: CourseSession) -> list[RegistrationRow]:
-    """Return a row for each registration that is neither cancelled nor refused."""
-    rows = session.registrations.not_withdrawn().values_list("pk", "person", "state", "seat")
+    """Return a row for each registration that is neither cancelled nor refused, in waiting order."""
+    active = session.registrations.not_withdrawn().order_by("-priority", "queued_at", "pk")
+    rows = active.values_list("pk", "person", "state", "seat", "ticket_type")
     return [RegistrationRow(*row) for row in rows]
 
 
@@ -91,11 +89,65 @@ def allocate_late_seat(session: CourseSession, user: User | None = None) -> int:
     return get_next_seat(session) or add_seat(session, user=user)
 
 
-def count_reserved_seats(session: CourseSession, held: int, waiting: int) -> int:
-    """Count the free seats reserved for the waiting list: none if the session is undated or has started."""
+def get_usual_ticket_type(ticket_types: Collection[TicketType]) -> TicketType | None:
+    """Return the first on-site ticket that is open to everybody, or else the nearest to it."""
+    return min(
+        ticket_types,
+        key=lambda ticket_type: (
+            not ticket_type.is_public,
+            ticket_type.is_for_members,
+            ticket_type.is_remote,
+        ),
+        default=None,
+    )
+
+
+def count_free_seats(
+    session: CourseSession, rows: Collection[RegistrationRow] | None = None, *, with_holds: bool = True
+) -> FreeSeats:
+    """Count the seats of a session that nobody holds, including those reserved for the waiting list.
+
+    Args:
+        rows: The result of get_active_registration_rows(), if the caller has already loaded it.
+        with_holds: Whether the seats held for guests who have yet to confirm count as taken.
+    """
+    ticket_types = session.get_ticket_types()
+    usual = get_usual_ticket_type(ticket_types)
+    free = FreeSeats(
+        total=places_left(session.capacity, session.external_seats_taken),
+        by_ticket={kind.pk: kind.capacity for kind in ticket_types if kind.capacity is not None},
+        usual_ticket=usual.pk if usual else None,
+    )
+    if free.total is None and not free.by_ticket:
+        return free
+    for row in get_active_registration_rows(session) if rows is None else rows:
+        if row.seat:
+            free.take(row.ticket_type_id)
+    if with_holds:
+        for ticket in get_held_tickets(session):
+            free.take(ticket)
+    return free
+
+
+def count_open_seats(session: CourseSession, rows: Collection[RegistrationRow] | None = None) -> FreeSeats:
+    """Count the seats that a newcomer can get: the free ones, less those reserved for the waiting list."""
+    rows = get_active_registration_rows(session) if rows is None else rows
+    free = count_free_seats(session, rows)
+    free.reserve(_get_awaited_tickets(session, rows))
+    return free
+
+
+def _get_awaited_tickets(session: CourseSession, rows: Collection[RegistrationRow]) -> list[int | None]:
+    """Return the ticket ID of each waiting person: none if the session is undated or has started."""
     if session.starts_at is None or session.has_started():
-        return 0
-    return count_seats_for_waiting_list(session.capacity, session.external_seats_taken + held, waiting)
+        return []
+    return [row.ticket_type_id for row in rows if row.state == State.WAITING]
+
+
+def get_held_tickets(session: CourseSession) -> list[int | None]:
+    """Return the ticket ID of each seat held for a guest who has yet to confirm."""
+    holds = session.sign_up_requests.filter(held_until__gt=timezone.now())
+    return list(holds.values_list("ticket_type", flat=True))
 
 
 def count_holds(session: CourseSession) -> int:
@@ -110,19 +162,18 @@ def count_available_seats(session: CourseSession) -> int | None:
     return places_left(session.capacity, session.taken + count_holds(session))
 
 
-def update_count(session: CourseSession, held: int | None = None, waiting: int | None = None) -> None:
+def update_count(session: CourseSession, rows: Collection[RegistrationRow] | None = None) -> None:
     """Update `session.registered_seats`, the number of unavailable seats. The session must be locked.
 
     It is the sum of the seats held and the seats reserved for the waiting list.
 
     Args:
-        held: The number of seats held. If None, both it and `waiting` are counted in the database.
-        waiting: The length of the waiting list.
+        rows: The result of get_active_registration_rows(), if the caller has already loaded it.
     """
-    if held is None or waiting is None:
-        held = session.registrations.holding().count()
-        waiting = session.registrations.filter(state=State.WAITING).count()
-    registered = held + count_reserved_seats(session, held, waiting)
+    rows = get_active_registration_rows(session) if rows is None else rows
+    registered = sum(1 for row in rows if row.seat)
+    if session.capacity is not None and (awaited := _get_awaited_tickets(session, rows)):
+        registered += count_free_seats(session, rows, with_holds=False).reserve(awaited)
     if registered != session.registered_seats:
         session.registered_seats = registered
         CourseSession.objects.filter(pk=session.pk).update(registered_seats=registered)

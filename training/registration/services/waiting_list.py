@@ -2,26 +2,28 @@
 
 A freed seat is offered to one person at a time. In the last days before the session it is offered to the
 whole list, and the first to answer gets it. New registrants cannot take it, because one seat is reserved for
-each waiting person (rules/seats.py).
+each waiting person (rules/seats.py). Somebody whose kind of ticket is sold out is passed over, and keeps
+their rank.
 """
 
 from __future__ import annotations
 
+from collections import defaultdict
 from datetime import datetime
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
-from django.db.models import Count, F, Max, Q, QuerySet
+from django.db.models import Count, F, Q, QuerySet
 from django.utils import timezone
 
 from association.organisations.models import Organisation
 from cms.core import audit
 from training.catalogue.models import CourseSession
-from training.catalogue.rules import places_left
 from training.registration.models import Registration, SignUpTerms
 from training.registration.rules.deadlines import MIN_RESPONSE_TIME, compute_offer_deadline
 from training.registration.rules.lifecycle import RegistrationTransition, State
-from training.registration.services import seats
+from training.registration.rules.seats import FreeSeats
+from training.registration.services import seats, tickets
 from training.registration.services.terms import get_sign_up_terms
 from training.registration.services.transitions import apply_transition, save_transition
 
@@ -48,9 +50,7 @@ def compute_priority(terms: SignUpTerms, session: CourseSession, organisation: O
     if organisation is None:
         return 0
     if terms.priority == SignUpTerms.Priority.MEMBERS:
-        organisation_ids = [organisation.pk, organisation.parent_id]
-        is_member = Organisation.objects.members().filter(pk__in=organisation_ids).exists()
-        return 1 if is_member else 0
+        return 1 if tickets.is_member(organisation) else 0
     if terms.priority == SignUpTerms.Priority.TERRITORY:
         is_local = session.department_id is not None and organisation.department_id == session.department_id
         return 1 if is_local else 0
@@ -83,21 +83,19 @@ def offer_free_seats(session: CourseSession, now: datetime | None = None, user: 
 
     Seats may have been freed by a cancellation, a refusal, an expired offer or a higher capacity.
     """
-    held = session.registrations.holding().count() + seats.count_holds(session)
-    free_seats = places_left(session.capacity, session.external_seats_taken + held)
     mode = get_offer_mode(session, now)
-    if mode == OfferMode.ALL and free_seats != 0:
-        _offer_to_all(session, now or timezone.now())
+    if mode == OfferMode.ALL:
+        _offer_to_all(session, seats.count_free_seats(session), now or timezone.now())
     else:
         session.registrations.exclude(offered_to_all_at=None).update(offered_to_all_at=None)
     if mode == OfferMode.FIRST and (deadline := get_offer_deadline(session, now)):
-        _offer_in_order(session, free_seats, deadline, user)
+        _offer_in_order(session, seats.count_free_seats(session), deadline, user)
 
 
-def _offer_in_order(
-    session: CourseSession, free_seats: int | None, deadline: datetime, user: User | None
-) -> None:
-    for registration in list(get_waiting_registrations(session).select_related("person")[:free_seats]):
+def _offer_in_order(session: CourseSession, free: FreeSeats, deadline: datetime, user: User | None) -> None:
+    waiting = get_waiting_registrations(session)
+    served = [pk for pk, ticket in waiting.values_list("pk", "ticket_type") if free.take_if_free(ticket)]
+    for registration in list(waiting.filter(pk__in=served).select_related("person")):
         seat = seats.get_next_seat(session)
         if registration.participant.preferred_email is None:
             # A person without an e-mail address cannot answer an offer, so they get the seat and staff are
@@ -116,16 +114,21 @@ def _offer_in_order(
             )
 
 
-def _offer_to_all(session: CourseSession, now: datetime) -> None:
-    """Notify each waiting person, once, that a seat is available.
+def _offer_to_all(session: CourseSession, free: FreeSeats, now: datetime) -> None:
+    """Notify each waiting person, once, that a seat is available with their kind of ticket.
 
     People who join the list later are not notified until the others have had MIN_RESPONSE_TIME to answer.
     """
-    waiting = session.registrations.filter(state=State.WAITING)
-    last_offered_at = waiting.aggregate(last=Max("offered_to_all_at"))["last"]
-    if last_offered_at and now - last_offered_at < MIN_RESPONSE_TIME:
-        return
-    registrations = list(waiting.filter(offered_to_all_at=None))
+    waiting_by_ticket = defaultdict(list)
+    for registration in session.registrations.filter(state=State.WAITING):
+        waiting_by_ticket[registration.ticket_type_id].append(registration)
+    registrations = []
+    for ticket, waiting in waiting_by_ticket.items():
+        offered = {row.pk: row.offered_to_all_at for row in waiting if row.offered_to_all_at}
+        if not free.has_room(ticket):
+            session.registrations.filter(pk__in=offered).update(offered_to_all_at=None)
+        elif not offered or now - max(offered.values()) >= MIN_RESPONSE_TIME:
+            registrations += [row for row in waiting if row.pk not in offered]
     for registration in registrations:
         registration.offered_to_all_at = now
         save_transition(registration)

@@ -31,7 +31,8 @@ def sign_up_form(context, session_id: int, form: SignUpForm | None = None) -> di
         form: A submitted form to show again with its errors.
     """
     request = context["request"]
-    session = CourseSession.objects.select_related("course__sign_up_terms").get(pk=session_id)
+    sessions = CourseSession.objects.select_related("course__sign_up_terms")
+    session = sessions.prefetch_related("course__ticket_types").get(pk=session_id)
     person = get_linked_person(request.user)
     is_moderated = get_sign_up_terms(session.course).is_moderated
     available_seats = count_available_seats(session)
