@@ -3,7 +3,11 @@
 from xdist.scheduler import LoadScopeScheduling
 
 #: The tests of these files are long and independent, so they are handed out one at a time.
-BY_TEST = ("tests/project/test_benchmarks.py", "tests/project/test_permissions.py")
+BY_TEST = (
+    "tests/cms/ops/installation/test_releases.py",
+    "tests/project/test_benchmarks.py",
+    "tests/project/test_permissions.py",
+)
 #: These folders take too long for one process, so they are handed out file by file.
 BY_FILE = ("tests/journeys/", "tests/browser/", "tests/cms/ops/", "tests/project/")
 #: These files use the same S3 server, which takes several seconds to start.
