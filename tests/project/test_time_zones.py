@@ -16,7 +16,7 @@ from cms.site.pages.agenda.event_entries import event_to_agenda_entry
 from cms.site.pages.models import EventPage
 from tests.training import factories as training_factories
 from training.billing.content import get_session_details
-from training.registration.backoffice.roll_call import get_log_time_zones
+from training.registration.backoffice.attendance_grid import get_log_time_zones
 
 
 def make_evening():

@@ -70,11 +70,8 @@ class CourseSessionQuerySet(models.QuerySet):
     def to_conclude(self) -> Self:
         """Filter to the past sessions whose attendance has not been closed.
 
-        Their participants have neither a certificate nor an invoice yet. Annotates is_unsigned: whether any
-        half-day lacks its signature.
+        Their participants have neither a certificate nor an invoice yet.
         """
         still_confirmed = {"registrations__state": State.CONFIRMED, "registrations__person__isnull": False}
         ended = self.not_cancelled().filter(ends_at__lte=timezone.now(), **still_confirmed)
-        ended = ended.filter(course__audience=Audience.PROFESSIONALS)
-        unsigned = self.model._meta.get_field("slots").related_model.objects.filter(signature=None)
-        return ended.distinct().annotate(is_unsigned=Exists(unsigned.filter(session=OuterRef("pk"))))
+        return ended.filter(course__audience=Audience.PROFESSIONALS).distinct()

@@ -54,10 +54,8 @@ class SessionProofs:
             url_name = "registration:walk_in"
         elif proof in (ProofKind.AGREEMENT, ProofKind.INVOICES) and is_enabled(Module.BILLING):
             url_name = "billingdocument:session"
-        elif proof == ProofKind.ATTENDANCE and self.evidence.unsigned_slots:
+        elif proof == ProofKind.ATTENDANCE and (self.evidence.unsigned_slots or self.evidence.open_attendances):
             url_name = "registration:roll"
-        elif proof == ProofKind.ATTENDANCE and self.evidence.open_attendances:
-            url_name = "registration:close"
         if url_name:
             return reverse(url_name, args=[self.session.pk])
         return reverse("registration:add_document", args=[self.session.pk], query={"nature": proof.value})

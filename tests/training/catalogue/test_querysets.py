@@ -99,8 +99,7 @@ def test_professional_session_is_to_conclude_once_ended_with_a_named_confirmed_s
     make(course, ends_at=now + SECOND)
     make(course, cancelled_on=today())
     make(draft("Atelier", kind="event", audience="patients"))
-    rows = CourseSession.objects.to_conclude().values_list("pk", "is_unsigned")
-    assert sorted(rows) == [(unsigned.pk, True), (signed.pk, False)]
+    assert sorted(session.pk for session in CourseSession.objects.to_conclude()) == [unsigned.pk, signed.pk]
 
 
 def test_teaching_team_leaves_out_reviewers():

@@ -1,4 +1,4 @@
-"""Back-office views for a session's attendance sheet, closing and certificates, and its to-do list."""
+"""Back-office views for a session's attendance sheet and certificates, and its to-do list."""
 
 from __future__ import annotations
 
@@ -55,32 +55,6 @@ class SendAttendanceSheetView(CourseSessionActionView):
         count = send_attendance_sheet_links(session=self.session)
         self.success_message = f"{describe_email_count(count).lower()}."
         self.success_counts_emails = True
-        return self.session
-
-
-class CloseAttendanceView(CourseSessionActionView):
-    label = "Clôturer les présences"
-    icon = "check"
-    consequences = [
-        "Les personnes présentes reçoivent leur certificat et un court questionnaire anonyme.",
-        "Les personnes absentes ne reçoivent pas de certificat.",
-        "Vous pourrez encore corriger une présence en indiquant un motif. Le certificat sera alors mis à "
-        "jour.",
-    ]
-
-    def get_consequences(self):
-        provider = self.session.course.provider
-        if provider.signatory and provider.stamp:
-            return self.consequences
-        return [
-            *self.consequences,
-            "Les financeurs demandent un certificat signé : ajoutez le signataire et le cachet sur la fiche "
-            f"de l’organisme de formation « {provider} ».",
-        ]
-
-    def perform(self, data):
-        count = attendance.close(session=self.session, user=self.request.user)
-        self.success_message = f"{format_count(count, 'certificat délivré')}."
         return self.session
 
 
@@ -155,22 +129,10 @@ def get_pending_session_tasks(session: CourseSession) -> list[SessionTask]:
 def get_pending_closing_tasks(session: CourseSession) -> list[SessionTask]:
     """Return the remaining tasks for a past session with named participants."""
     tasks = []
-    presences = attendance.get_presences(session)
-    slots = list(session.slots.select_related("signature"))
-    if any(
-        (registration.pk, slot.pk) not in presences
-        for registration in attendance.get_expected_registrations(session)
-        for slot in slots
-    ):
-        tasks.append(SessionTask("Saisir toutes les présences", "registration:roll"))
-    unsigned = [slot for slot in slots if session.course.is_training and not hasattr(slot, "signature")]
-    if unsigned:
-        suffix = f" ({unsigned[0]})" if len(unsigned) < len(slots) else ""
-        tasks.append(SessionTask(f"Indiquer le signataire des présences{suffix}", "registration:roll"))
-    if is_signed_sheet_missing(session, slots):
+    if attendance.get_expected_registrations(session).filter(state="confirmed").exists():
+        tasks.append(SessionTask("Clôturer les présences et délivrer les certificats", "registration:roll"))
+    if is_signed_sheet_missing(session, session.slots.select_related("signature")):
         tasks.append(SessionTask("Joindre la feuille de présence signée", "registration:add_document"))
-    if not unsigned and session.registrations.filter(state="confirmed").exists():
-        tasks.append(SessionTask("Clôturer les présences et délivrer les certificats", "registration:close"))
     if is_available(fees_to_invoice) and fees_to_invoice().filter(registration__session=session).exists():
         tasks.append(SessionTask("Facturer les places", "billingdocument:session"))
     return tasks

@@ -27,7 +27,7 @@ from training.registration.backoffice.actions import (
 from training.registration.backoffice.detail_parts import link_to
 from training.registration.backoffice.listing import RegistrationIndexView, get_state_tone
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
-from training.registration.backoffice.roll_call import RollCallView
+from training.registration.backoffice.attendance_grid import AttendanceGridView
 from training.registration.backoffice.seat_assignment import WalkInView
 from training.registration.backoffice.session_views import (
     NotifyChangesView,
@@ -208,8 +208,7 @@ class RegistrationViewSet(EventScopeViewSet):
         ("session/<int:pk>/accueil/", check_in.CheckInView, "check_in"),
         ("session/<int:pk>/badges.pdf", check_in.BadgesPdfView, "badges"),
         ("session/<int:pk>/replay/", check_in.ShareReplayView, "replay"),
-        ("session/<int:pk>/presence/", RollCallView, "roll"),
-        ("session/<int:pk>/clore/", attendance_views.CloseAttendanceView, "close"),
+        ("session/<int:pk>/presence/", AttendanceGridView, "roll"),
         ("session/<int:pk>/emargement.pdf", attendance_views.AttendanceSheetPdfView, "attendance_sheet_pdf"),
         ("session/<int:pk>/joindre/", session_documents.UploadSessionDocumentView, "add_document"),
         ("document/<int:pk>/", session_documents.SessionDocumentDownloadView, "document_file"),

@@ -33,10 +33,7 @@ def attendance_to_close_panel(user):
         sessions.count(),
         reverse("coursesession:index", query={"when": "to_conclude"}),
         [
-            (
-                str(session),
-                reverse(f"registration:{'roll' if session.is_unsigned else 'close'}", args=[session.pk]),
-            )
+            (str(session), reverse("registration:roll", args=[session.pk]))
             for session in sessions.select_related("course")[:MAX_SESSIONS_TO_CLOSE]
         ],
     )

@@ -15,7 +15,7 @@ from django.db.models import Max, QuerySet
 from django.utils import timezone
 
 from cms.core import audit
-from cms.core.errors import BusinessRuleError, apply_to_each, check_length
+from cms.core.errors import BusinessRuleError, check_length
 from cms.core.french import format_count, french_time
 from cms.core.pacing import pace
 from training.registration.models import AttendanceMark, Registration, SlotSignature
@@ -32,6 +32,8 @@ if TYPE_CHECKING:
 
 BADGE_SALT = "registration.badge"
 Method = AttendanceMark.Method
+#: A cell of the attendance grid: (registration id, slot id).
+Cell = tuple[int, int]
 #: The states of the registrations that appear on the attendance sheet.
 EXPECTED_STATES = (State.CONFIRMED, State.ATTENDED, State.ABSENT)
 
@@ -56,10 +58,21 @@ def get_expected_registrations(session: CourseSession) -> QuerySet[Registration]
     return registrations.select_related("person", "organisation").order_by("person__search_text", "pk")
 
 
-def get_presences(session: CourseSession) -> dict[tuple[int, int], bool]:
-    """Return {(registration id, slot id): present}, according to the latest marks."""
+def get_latest_marks(session: CourseSession, last_mark_id: int | None = None) -> dict[Cell, AttendanceMark]:
+    """Return the marks in force, or those that were when get_last_mark_id() gave `last_mark_id`."""
     marks = AttendanceMark.objects.filter(slot__session=session).order_by("pk")
-    return {(mark.registration_id, mark.slot_id): mark.present for mark in marks}
+    if last_mark_id is not None:
+        marks = marks.filter(pk__lte=last_mark_id)
+    return {(mark.registration_id, mark.slot_id): mark for mark in marks}
+
+
+def get_presences(session: CourseSession) -> dict[Cell, bool]:
+    """Return {(registration id, slot id): present}, according to the latest marks."""
+    return {cell: mark.present for cell, mark in get_latest_marks(session).items()}
+
+
+def get_signed_slot_ids(session: CourseSession) -> set[int]:
+    return set(SlotSignature.objects.filter(slot__session=session).values_list("slot", flat=True))
 
 
 def get_morning_attendees(slot: SessionSlot) -> list[Registration]:
@@ -189,10 +202,15 @@ def _find_equivalent_mark(
     newer_mark = marks.filter(pk__gt=last_seen_mark_id).first()
     if newer_mark is None or newer_mark.present == present:
         return newer_mark
+    raise BusinessRuleError(_describe_conflict(registration, newer_mark))
+
+
+def _describe_conflict(registration: Registration, newer_mark: AttendanceMark) -> str:
+    """Explain in French that an entry was rejected because the opposite was recorded meanwhile."""
     recorded_label = "présent" if newer_mark.present else "absent"
-    rejected_label = "présent" if present else "absent"
+    rejected_label = "absent" if newer_mark.present else "présent"
     where = "par le réseau" if newer_mark.marked_by_id else "sur la feuille des intervenants"
-    raise BusinessRuleError(
+    return (
         f"{registration.participant.formal_name} : « {recorded_label} » a été enregistré "
         f"entre-temps {where}, à "
         f"{french_time(newer_mark.marked_at)}. Votre saisie « {rejected_label} » n’a pas été prise en "
@@ -208,44 +226,88 @@ class RollCallEntry:
     minutes: int | None = None
 
 
-@transaction.atomic
 def record_roll_call(
     *,
     slot: SessionSlot,
     entries: Mapping[Registration, RollCallEntry],
     method: str = Method.PAPER,
+    user: User,
+) -> int:
+    """Call record_grid() for one half-day."""
+    cells = {(registration.pk, slot.pk): entry for registration, entry in entries.items()}
+    return record_grid(session=slot.session, entries=cells, method=method, user=user)
+
+
+@transaction.atomic
+def record_grid(
+    *,
+    session: CourseSession,
+    entries: Mapping[Cell, RollCallEntry],
+    defaults: Mapping[Cell, RollCallEntry] | None = None,
+    method: str = Method.PAPER,
     reason: str = "",
     last_seen_mark_id: int | None = None,
     user: User,
 ) -> int:
-    """Record the attendance of a half-day, all or nothing, and return the number of new marks.
+    """Record many presences and absences, all or nothing, and return the number of new marks.
+
+    The number of queries is fixed, except for corrections. People who are no longer expected are left out.
 
     Args:
+        defaults: Entries that count only where no mark exists and the half-day is not signed.
         method: The evidence for the entries that have no minutes.
+        reason: See record_attendance().
         last_seen_mark_id: See record_attendance().
 
     Raises:
-        BusinessRuleError: Some entries cannot be recorded. The message gives all the reasons.
+        BusinessRuleError: A half-day has not begun, a correction has no reason, or the opposite of an entry
+            was recorded since the page was rendered.
     """
-
-    def record_entry(registration: Registration) -> None:
-        entry = entries[registration]
-        record_attendance(
+    session = seats.lock_session(session.pk)
+    registrations = {row.pk: row for row in get_expected_registrations(session)}
+    started = {slot.pk for slot in session.slots.all() if has_begun(slot)}
+    signed = get_signed_slot_ids(session)
+    latest_marks = get_latest_marks(session)
+    wanted = {}
+    for (registration_id, slot_id), entry in (defaults or {}).items():
+        if (registration_id, slot_id) not in latest_marks and slot_id not in signed:
+            wanted[registration_id, slot_id] = entry
+    wanted.update(entries)
+    marks = []
+    corrections = []
+    conflicts = []
+    for (registration_id, slot_id), entry in wanted.items():
+        registration = registrations.get(registration_id)
+        latest = latest_marks.get((registration_id, slot_id))
+        if registration is None or (latest and latest.present == entry.present):
+            continue
+        if slot_id not in started:
+            raise BusinessRuleError("Ce créneau n’a pas commencé.")
+        if latest and last_seen_mark_id is not None and latest.pk > last_seen_mark_id:
+            conflicts.append(_describe_conflict(registration, latest))
+        mark = AttendanceMark(
             registration=registration,
-            slot=slot,
+            slot_id=slot_id,
             present=entry.present,
             method=method if entry.minutes is None else Method.CONNECTION,
             minutes=entry.minutes,
-            reason=reason,
-            user=user,
-            last_seen_mark_id=last_seen_mark_id,
+            marked_by=user,
         )
-
-    before = slot.marks.count()
-    failures = apply_to_each(entries, record_entry).refused
-    if failures:
-        raise BusinessRuleError(" ".join(dict.fromkeys(reason for _, reason in failures)))
-    return slot.marks.count() - before
+        marks.append(mark)
+        if slot_id in signed or registration.state != State.CONFIRMED:
+            mark.reason = check_length(reason, 200)
+            corrections.append(mark)
+    if conflicts:
+        raise BusinessRuleError(" ".join(dict.fromkeys(conflicts)))
+    if corrections and not reason.strip():
+        raise BusinessRuleError("Ces présences sont signées ou clôturées : indiquez le motif de la correction.")
+    AttendanceMark.objects.bulk_create(marks)
+    for mark in corrections:
+        audit.record(mark.registration, "registration.correct", user=user, data={"slot": mark.slot_id})
+    for registration in dict.fromkeys(mark.registration for mark in corrections):
+        if registration.state != State.CONFIRMED:
+            conclude_and_request_feedback(registration, user)
+    return len(marks)
 
 
 @transaction.atomic
@@ -290,6 +352,27 @@ def sign(*, slot: SessionSlot, signatory: str, user: User | None = None) -> Slot
         present=sum(presence_by_registration.values()),
         checksum=hashlib.sha256(text.encode()).hexdigest(),
     )
+
+
+@transaction.atomic
+def complete_and_sign(*, session: CourseSession, signatory: str, user: User) -> None:
+    """Prepare the closing: whoever has no mark was absent, and the half-days of a training are signed.
+
+    Raises:
+        BusinessRuleError: The session has not ended, or a training has no signatory.
+    """
+    session = seats.lock_session(session.pk)
+    if not session.has_ended():
+        raise BusinessRuleError("Cette session n’est pas terminée.")
+    is_training = session.course.is_training
+    unsigned = list(session.slots.filter(signature=None))
+    open_ids = get_expected_registrations(session).filter(state=State.CONFIRMED).values_list("pk", flat=True)
+    absences = {(pk, slot.pk): RollCallEntry(present=False) for pk in open_ids for slot in unsigned}
+    method = Method.PAPER if is_training else Method.LIST
+    record_grid(session=session, entries={}, defaults=absences, method=method, user=user)
+    if is_training:
+        for slot in unsigned:
+            sign(slot=slot, signatory=signatory, user=user)
 
 
 def close(*, session: CourseSession, user: User | None = None) -> int:
