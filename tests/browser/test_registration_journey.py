@@ -127,7 +127,7 @@ def test_training_day_produces_its_evidence(
         manager.goto(session.get_backoffice_url())
         assert_accessible(manager)
         manager.get_by_role("link", name="Clôturer les présences et délivrer les certificats").click()
-        manager.get_by_role("button", name="Clôturer les présences").click()
+        manager.get_by_role("button", name="Enregistrer et clôturer").click()
         expect(manager.get_by_role("link", name="1 certificat délivré")).to_be_visible()
         with manager.expect_download() as zip_download:
             manager.get_by_role("link", name="Dossier complet (ZIP)").click()

@@ -65,26 +65,24 @@ def test_tap_is_saved_in_place_or_reported_as_not_saved(session, open_page, asse
 
 
 def test_staff_roll_call_stays_on_screen_without_a_connection(session, open_page_as_role, assert_accessible):
-    first, *_ = attendance.get_expected_registrations(session)
     manager = open_page_as_role(Role.TRAINING_MANAGER)
     manager.goto(reverse("registration:roll", args=[session.pk]))
-    all_present_button, undo_button = (
-        manager.get_by_role("button", name=name, exact=True)
-        for name in ("Tous présents", "Annuler « Tous présents »")
-    )
-    present = manager.get_by_label("Présent", exact=True)
-    all_present_button.click()
-    undo_button.click()
-    expect(present.first).not_to_be_checked()
-    all_present_button.click()
-    manager.get_by_label("Absent", exact=True).last.check()
+    column = manager.get_by_label(f"Tous présents, {session.slots.first()}")
+    cells = manager.locator("[name=present]:enabled")
+    cells.first.check()
+    column.check()
+    column.uncheck()
+    expect(cells.first).to_be_checked()
+    expect(cells.last).not_to_be_checked()
+    column.check()
+    cells.last.uncheck()
     assert_accessible(manager, fits=True)
 
     manager.context.set_offline(True)
-    manager.get_by_role("button", name="Saisir les présences").click()
+    manager.get_by_role("button", name="Enregistrer", exact=True).click()
     expect(manager.get_by_text("la liste n’est pas enregistrée")).to_be_visible()
     assert not AttendanceMark.objects.exists()
     manager.context.set_offline(False)
-    manager.get_by_role("button", name="Saisir les présences").click()
-    expect(manager.get_by_text("3 présences enregistrées")).to_be_visible()
-    assert sorted(attendance.get_presences(session).values()) == [False, True, True]
+    manager.get_by_role("button", name="Enregistrer", exact=True).click()
+    expect(manager.get_by_text("2 présences enregistrées")).to_be_visible()
+    assert sorted(attendance.get_presences(session).values()) == [True, True]

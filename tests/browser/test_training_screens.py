@@ -34,13 +34,13 @@ def test_dashboards_are_accessible_and_paper_sheet_is_entered_from_the_quality_o
     manager.get_by_role("main").get_by_role("link", name="Qualiopi").first.click()
     assert_accessible(manager)
     manager.get_by_role("link", name="Présences à signer pour 2 créneaux").click()
-    manager.get_by_role("button", name="Tous présents", exact=True).click()
+    manager.get_by_label("Tous présents", exact=True).check()
     manager.locator("[name=signatory]").fill("Dr Anne Martin")
     manager.locator("[name=sheet]").set_input_files(
         {"name": "feuille.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.4 feuille"}
     )
     assert_accessible(manager)
-    manager.get_by_role("button", name="Saisir les présences").click()
+    manager.get_by_role("button", name="Enregistrer et clôturer").click()
     expect(manager.get_by_text("Feuille de présence signée")).to_be_visible()
 
 

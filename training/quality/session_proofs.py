@@ -54,7 +54,9 @@ class SessionProofs:
             url_name = "registration:walk_in"
         elif proof in (ProofKind.AGREEMENT, ProofKind.INVOICES) and is_enabled(Module.BILLING):
             url_name = "billingdocument:session"
-        elif proof == ProofKind.ATTENDANCE and (self.evidence.unsigned_slots or self.evidence.open_attendances):
+        elif proof == ProofKind.ATTENDANCE and (
+            self.evidence.unsigned_slots or self.evidence.open_attendances
+        ):
             url_name = "registration:roll"
         if url_name:
             return reverse(url_name, args=[self.session.pk])

@@ -10,6 +10,7 @@ from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.pages import Refused
 from cms.backoffice.roles import Role
 from training.catalogue.models import CourseSession, TrainingProvider
+from training.registration.services.attendance import get_expected_registrations
 
 #: How many more guests sign up than there are seats left for them.
 WAITING_COUNT = 2
@@ -99,11 +100,14 @@ def record_attendance(drill: Drill, session: CourseSession) -> None:
     """Mark everybody present but the last on the list, issue the certificates, and invoice the seats."""
     manager = _get_manager(drill)
     form = manager.get(url("registration:roll", session)).form(field="signatory")
-    if not (names := [name for name in form.controls if name.startswith("came_")]):
+    expected = list(get_expected_registrations(session))
+    if not expected:
         raise Refused("Nobody is expected.")
-    marks = dict.fromkeys(names, "oui") | {names[-1]: "non"}
-    manager.submit(form, marks | {"signatory": "L’intervenante", "sheet": drill.values.pdf()})
-    manager.submit(url("registration:close", session))
+    cells = [f"{registration.pk}-{slot.pk}" for registration in expected[:-1] for slot in session.slots.all()]
+    signature = {"signatory": "L’intervenante", "sheet": drill.values.pdf()}
+    manager.submit(
+        form, signature | {"present": cells, "nobody_came": "on"}, button="Enregistrer et clôturer"
+    )
     if session.course.price:
         plan_step(drill, drill.today + timedelta(days=1), invoice_seats, session)
 

@@ -26,7 +26,7 @@ from tests.cms.forms.helpers import answer_conflicts, read_form
 from tests.concurrency import without_locks
 from tests.factories import OrganisationFactory
 from tests.training import factories as training_factories
-from tests.training.registration.test_roll_call import build_half_days_data
+from tests.training.registration.test_attendance_grid import build_half_days_data
 from training.catalogue.models import CourseSession
 from training.catalogue.services import cancel_session
 

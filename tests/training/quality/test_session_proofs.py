@@ -80,10 +80,10 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
 
     first = create_professional(1)
     second = create_professional(2)
-    walk_in_data = {"person": first.pk, "person_2": second.pk, "slots": [slot.pk for slot in slots]}
     url = reverse("registration:walk_in", args=url_args)
-    page = manager.post(url, walk_in_data | {"reason": "Leur signature sur la feuille"}, follow=True)
-    assert "2 présences sont enregistrées" in page.text
+    for person in (first, second):
+        names = {"first_name": person.first_name, "last_name": person.last_name}
+        manager.post(url, names | {"email": person.preferred_email, "slots": [slot.pk for slot in slots]})
     forgotten.refresh_from_db()
     assert (forgotten.external_seats_taken, forgotten.registered_seats, forgotten.taken) == (1, 2, 3), (
         "counted once"
@@ -97,18 +97,12 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
         "Aucun avis de participant",
         f"CV ou diplôme à joindre pour {Trainer.objects.get()}",
     ]
-    assert "Clôturer les présences" not in manager.get(forgotten.get_backoffice_url()).text, "not signed yet"
 
-    form_data = {f"came_{row.pk}": "oui" for row in forgotten.registrations.all()} | {
-        "signatory": "Dr Anne Martin"
-    }
-    for slot in slots:
-        manager.post(f"{reverse('registration:roll', args=url_args)}?demi-journee={slot.pk}", form_data)
+    manager.post(reverse("registration:roll", args=url_args), {"signatory": "Dr Anne Martin", "close": "1"})
     signature = SlotSignature.objects.first()
     assert signature.description.startswith("D’après la feuille signée par Dr Anne Martin, saisie par ")
-    manager.post(reverse("registration:close", args=url_args))
     assert "Feuille de présence signée à joindre" in board()[1]
-    manager.post(reverse("registration:roll", args=url_args), form_data | {"sheet": pdf()})
+    manager.post(reverse("registration:roll", args=url_args), {"sheet": pdf()})
 
     for fee in (row.fee for row in forgotten.registrations.all()):
         url = reverse("billingdocument:fee", args=[fee.registration_id])

@@ -4,9 +4,7 @@ from datetime import timedelta
 
 import pytest
 import time_machine
-from django.urls import reverse
 
-from cms.backoffice.roles import Role
 from tests import factories
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
@@ -59,27 +57,6 @@ def test_one_tap_marks_all_remaining_people_present(client, session, sheet):
         assert "Tous présents" in client.get(sheet).text
         assert 'name="all"' not in client.post(sheet, {"all": "1"}, follow=True).text
     assert get_attendance_marks() == [(first.pk, False), (second.pk, True)]
-
-
-def test_staff_roll_call_does_not_overwrite_trainer_entries(client, create_staff_user, session):
-    manager = create_staff_user(Role.TRAINING_MANAGER)
-    url = reverse("registration:roll", args=[session.pk])
-    first, second = attendance.get_expected_registrations(session)
-    slot = session.slots.first()
-    with morning(session, minutes=30):
-        client.force_login(manager)
-        page = client.get(url)
-        assert "Signée par" not in page.text, "the morning is not over"
-        seen = page.context["seen"]
-        attendance.record_attendance(registration=first, slot=slot, present=False, method="list")
-        form_data = {f"came_{first.pk}": "oui", f"came_{second.pk}": "oui", "demi-journee": slot.pk}
-        page = client.post(url, form_data | {"seen": seen})
-        assert "a été enregistré entre-temps sur la feuille des intervenants" in page.text
-        assert get_attendance_marks() == [(first.pk, False)], "all or nothing"
-        form = page.context["form"]
-        assert [form[f"came_{row.pk}"].value() for row in (first, second)] == ["non", "oui"]
-        client.post(url, form_data | {"seen": page.context["seen"]})
-    assert get_attendance_marks()[1:] == [(first.pk, True), (second.pk, True)]
 
 
 def test_person_of_another_session_cannot_be_marked(client, session, sheet):

@@ -155,7 +155,7 @@ def test_check_in_finds_a_person_by_name_or_badge_and_records_the_arrival(worksh
     url = reverse("registration:check_in", args=[move_to_past(workshop).pk])
     badge_url = reverse("training_badge", args=[attendance.make_badge_code(helene)])
     for response in (officer.get(url, {"q": "hele"}), officer.get(badge_url, follow=True)):
-        assert response.context["rows"] == [(helene, None)]
+        assert [row.registration for row in response.context["rows"]] == [helene]
     for status, count in (("present", 1), ("present", 1), ("absent", 0)):
         assert officer.post(url, {status: helene.pk}, follow=True).context["present_count"] == count
     assert helene.marks.count() == 2

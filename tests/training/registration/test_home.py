@@ -73,19 +73,17 @@ def test_past_session_is_listed_until_attendance_is_closed(staff_client, course)
     session = training_factories.create_session(course, days=3)
     register_people(session, create_professional())
 
-    def at(screen):
-        return reverse(f"registration:{screen}", args=[session.pk])
-
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
         manager = staff_client(Role.TRAINING_MANAGER)
-        assert get_panel(manager, title).lines == [(str(session), at("roll"))]
+        assert get_panel(manager, title).lines == [
+            (str(session), reverse("registration:roll", args=[session.pk]))
+        ]
         [row] = attendance.get_expected_registrations(session)
         for slot in session.slots.all():
             attendance.record_roll_call(
                 slot=slot, entries={row: attendance.RollCallEntry(present=True)}, user=factories.UserFactory()
             )
             attendance.sign(slot=slot, signatory="Dr Anne Martin")
-        assert get_panel(manager, title).lines == [(str(session), at("close"))]
         attendance.close(session=session)
         assert get_panel(manager, title) is None
 

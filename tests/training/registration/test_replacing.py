@@ -28,7 +28,7 @@ def seat_employee(session, hospital, **fields):
     return create_registration(session, person=person, organisation=hospital)
 
 
-def test_confirmed_seat_is_transferable_until_check_in_opens(course, now):
+def test_confirmed_seat_is_transferable_without_staff_until_check_in_opens(course, now):
     opening = now + CHECK_IN_BEFORE_START
     early = create_bare_session(course, starts_at=opening + timedelta(seconds=1))
     registrations = (
@@ -37,7 +37,12 @@ def test_confirmed_seat_is_transferable_until_check_in_opens(course, now):
         create_registration(early, "offered"),
         create_registration(create_bare_session(course, starts_at=opening)),
     )
-    assert [replacing.can_be_replaced(row) for row in registrations] == [True, True, False, False]
+    assert [replacing.can_be_replaced_without_staff(row) for row in registrations] == [
+        True,
+        True,
+        False,
+        False,
+    ]
 
 
 def test_only_a_verified_employee_transfers_their_own_seat(course, hospital):
@@ -77,7 +82,7 @@ def test_replacement_takes_the_same_seat_ahead_of_the_waiting_list(
     ]
 
 
-def test_seat_is_not_transferred_after_check_in_or_to_somebody_seated_or_departed(course):
+def test_seat_is_not_transferred_to_somebody_seated_or_departed(course):
     session = create_bare_session(course)
     holder = create_registration(session)
     offered = create_registration(session, "offered")
@@ -96,11 +101,6 @@ def test_seat_is_not_transferred_after_check_in_or_to_somebody_seated_or_departe
     with pytest.raises(BusinessRuleError, match="ne participe plus"):
         replacing.replace(
             registration=create_registration(create_bare_session(course, days=None)), person=leaving
-        )
-    with pytest.raises(BusinessRuleError, match="La session commence"):
-        replacing.replace(
-            registration=create_registration(create_bare_session(course, days=0)),
-            person=factories.create_person(),
         )
 
 

@@ -9,14 +9,13 @@ from django.test import Client
 from django.urls import reverse
 
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people, run_notifications_inline
 from training.quality.yearly_figures import get_trainee_rows
 from training.registration.models import Certificate, Registration
-from training.registration.services import attendance, replacing
+from training.registration.services import attendance
 
 pytestmark = pytest.mark.django_db
 
@@ -66,13 +65,9 @@ def test_walk_in_attendee_gets_certificate(session, committed, create_staff_user
     with time_machine.travel(morning.starts_at + timedelta(minutes=5), tick=False):
         client = signed_in(manager)
         assert url in client.get(session.get_backoffice_url()).text
-        form_data = {
-            "person": create_professional(3).pk,
-            "slots": [morning.pk],
-            "reason": "A signé la feuille",
-        }
-        assert "sa présence est enregistrée" in client.post(url, form_data, follow=True).text
-        assert "a déjà une place" in client.post(url, form_data).text
+        form_data = {"first_name": "Noé", "last_name": "Petit", "email": "noe@exemple.invalid"}
+        assert "inscription et présence enregistrées" in client.post(url, form_data, follow=True).text
+        assert "existait déjà" in client.post(url, form_data, follow=True).text
     with time_machine.travel(session.ends_at + timedelta(hours=2), tick=False), committed():
         client = signed_in(manager)
         for slot in (morning, afternoon):
@@ -83,8 +78,14 @@ def test_walk_in_attendee_gets_certificate(session, committed, create_staff_user
             attendance.sign(slot=slot, signatory="Dr Anne Martin")
         assert attendance.close(session=session) == 2
         assert "aussitôt" in client.get(url).text
-        both_slots_data = {"slots": [morning.pk, afternoon.pk], "reason": "Le dit l’intervenante"}
-        client.post(url, both_slots_data | {"person": session.registrations.get(state="waiting").person_id})
+        waiting = session.registrations.get(state="waiting").person
+        form_data = {
+            "first_name": waiting.first_name,
+            "last_name": waiting.last_name,
+            "slots": [morning.pk, afternoon.pk],
+        }
+        assert "Est-ce une personne déjà connue" in client.post(url, form_data).text
+        client.post(url, form_data | {"namesake": waiting.pk})
     assert [certificate.content["hours"] for certificate in Certificate.objects.order_by("pk")] == [
         "7",
         "7",
@@ -130,16 +131,9 @@ def test_staff_can_substitute_participant(client, session, create_staff_user):
     holder = session.registrations.get(state="confirmed")
     waiting = session.registrations.get(state="waiting")
     url = reverse("registration:remplacer", args=[holder.pk])
-    client.post(url, {"person": waiting.person_id})
+    person = waiting.person
+    client.post(
+        url, {"first_name": person.first_name, "last_name": person.last_name, "email": person.preferred_email}
+    )
     assert states(session) == [("cancelled", None), ("confirmed", 1)]
     assert "Place transférée à un collègue" in client.get(holder.get_backoffice_url()).text
-
-
-def test_seat_cannot_be_transferred_once_check_in_starts(session):
-    holder = session.registrations.get(state="confirmed")
-    with (
-        time_machine.travel(session.starts_at, tick=False),
-        pytest.raises(BusinessRuleError, match="commence"),
-    ):
-        replacing.replace(registration=holder, person=create_professional(5))
-    assert states(session) == [("confirmed", 1), ("waiting", None)]

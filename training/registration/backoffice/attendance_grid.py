@@ -121,7 +121,9 @@ class AttendanceGridForm(forms.Form):
         required=False,
         help_text="Obligatoire pour modifier une présence signée ou clôturée.",
     )
-    nobody_came = forms.BooleanField(label="Clôturer même si personne n’est venu à un créneau", required=False)
+    nobody_came = forms.BooleanField(
+        label="Clôturer même si personne n’est venu à un créneau", required=False
+    )
 
 
 class AttendanceGridView(CourseSessionActionView):
@@ -233,7 +235,9 @@ class AttendanceGridView(CourseSessionActionView):
         data = form.cleaned_data
         chosen = [slot for slot in self.remote_slots if str(slot.pk) == data.get("log_slot")]
         slot = (chosen or self.remote_slots)[0]
-        people = [member.trainer.person for member in self.session.course.team.select_related("trainer__person")]
+        people = [
+            member.trainer.person for member in self.session.course.team.select_related("trainer__person")
+        ]
         trainer_names = [f"{person.first_name} {person.last_name}" for person in people]
         zone = ZoneInfo(data["zone"]) if data["zone"] else None
         try:
@@ -275,7 +279,9 @@ class AttendanceGridView(CourseSessionActionView):
             sentences.append(
                 "Aucune facture ne part à la clôture : vous établirez ensuite celles qui restent à faire."
             )
-        sentences.append("Vous pourrez encore corriger une présence ici. Le certificat sera alors mis à jour.")
+        sentences.append(
+            "Vous pourrez encore corriger une présence ici. Le certificat sera alors mis à jour."
+        )
         provider = self.session.course.provider
         if self.session.course.is_training and not (provider.signatory and provider.stamp):
             sentences.append(
@@ -345,7 +351,9 @@ class AttendanceGridView(CourseSessionActionView):
                 raise BusinessRuleError("Indiquez qui a signé les présences.")
             attendance.complete_and_sign(session=self.session, signatory=data.get("signatory", ""), user=user)
         if sheet := data.get("sheet"):
-            add_session_document(session=self.session, kind=SignedDocumentKind.ATTENDANCE, file=sheet, user=user)
+            add_session_document(
+                session=self.session, kind=SignedDocumentKind.ATTENDANCE, file=sheet, user=user
+            )
         return count
 
     def perform(self, data):

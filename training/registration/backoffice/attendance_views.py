@@ -13,7 +13,6 @@ from django.views.generic import View
 
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.views.base import PermissionCheckedMixin
-from cms.core.french import format_count
 from cms.core.modules import is_available
 from cms.mail.counts import describe_email_count
 from training.billing.services.fees import fees_to_invoice

@@ -148,7 +148,7 @@ class RegistrationsPart(DetailPart):
         screens = []
         begun = len(walk_ins.get_started_slots(session))
         if begun:
-            screens.append(("registration:walk_in", "Ajouter un participant non inscrit"))
+            screens.append(("registration:walk_in", "Ajouter un participant"))
         open_to_staff = status.accepts_registrations or status in OPEN_TO_STAFF_ONLY
         if open_to_staff and begun < session.slots.count() and is_online(session):
             screens.append(("registration:sign_up", "Inscrire une personne"))

@@ -24,10 +24,10 @@ from training.registration.backoffice.actions import (
     REGISTRATION_ACTION_VIEWS,
     ReissueCertificateView,
 )
+from training.registration.backoffice.attendance_grid import AttendanceGridView
 from training.registration.backoffice.detail_parts import link_to
 from training.registration.backoffice.listing import RegistrationIndexView, get_state_tone
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
-from training.registration.backoffice.attendance_grid import AttendanceGridView
 from training.registration.backoffice.seat_assignment import WalkInView
 from training.registration.backoffice.session_views import (
     NotifyChangesView,

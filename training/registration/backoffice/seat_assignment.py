@@ -1,124 +1,297 @@
-"""Staff actions that assign a seat directly to a replacement or a walk-in."""
+"""Staff actions that assign a seat directly to a replacement or a walk-in, usually at the door."""
 
 from django import forms
 from django.db import transaction
+from django.urls import reverse
+from django.utils.functional import cached_property
 
-from association.people.backoffice.fields import PersonField
+from association.organisations.models import Organisation
+from association.people.models import Person, Profession, User
+from association.people.services.duplicates import find_similar_person_ids
 from cms.backoffice.transitions import TransitionView
-from cms.core.french import format_count
-from training.catalogue.models import SessionSlot
-from training.catalogue.rules import SessionStatus
+from cms.core.french import euros, format_count
+from training.billing.models import Fee
+from training.billing.services.door import COLLECT_PERMISSIONS, DoorMeans, collect_payment
+from training.catalogue.models import CourseSession, SessionSlot
 from training.registration.backoffice.session_views import CourseSessionActionView
-from training.registration.services import attendance, replacing, walk_ins
+from training.registration.forms import CanonicalEmailField
+from training.registration.public.attendance_sheet import get_requested_slot
+from training.registration.question_fields import OptionRadios, QuestionAndPayerFields
+from training.registration.services import attendance, replacing, seats, walk_ins
+from training.registration.services.registering import get_employment_fields
+from training.registration.workplace import WorkplaceField
+
+SOMEBODY_ELSE = "new"
 
 
-class ReplaceParticipantForm(forms.Form):
-    person = PersonField("Personne remplaçante")
+def get_check_in_url(slot: SessionSlot) -> str:
+    """Return the check-in list, which follows the clock unless `slot` is not the current half-day."""
+    is_current = slot == attendance.get_current_slot(slot.session)
+    query = {} if is_current else {"demi-journee": slot.pk}
+    return reverse("registration:check_in", args=[slot.session_id], query=query)
+
+
+def describe_namesake(person: Person) -> str:
+    details = [person, get_employment_fields(person)["organisation"], person.preferred_email]
+    return " · ".join(str(detail) for detail in details if detail)
+
+
+class NewcomerFields(forms.Form):
+    """A base form that names a person. If only their name is on file, it asks whether they are the same."""
+
+    first_name = forms.CharField(label="Prénom", max_length=80)
+    last_name = forms.CharField(label="Nom", max_length=80)
+    email = CanonicalEmailField(
+        label="Adresse e-mail", max_length=254, required=False, help_text="Pour recevoir son certificat."
+    )
+    known: Person | None = None
+
+    def clean(self):
+        data = super().clean()
+        identity = {name: data.get(name) for name in NewcomerFields.base_fields}
+        if None not in identity.values() and not walk_ins.find_by_email(**identity):
+            self._ask_about_namesakes(find_similar_person_ids(**identity))
+        return data
+
+    def _ask_about_namesakes(self, ids: list[int]) -> None:
+        namesakes = {str(person.pk): person for person in Person.objects.filter(pk__in=ids[:4])}
+        if not namesakes:
+            return
+        choices = [(key, describe_namesake(person)) for key, person in namesakes.items()]
+        self.fields["namesake"] = forms.ChoiceField(
+            label="Est-ce une personne déjà connue ?",
+            choices=[*choices, (SOMEBODY_ELSE, "Non, c’est une autre personne")],
+            widget=forms.RadioSelect,
+            help_text="Une personne connue reçoit ses e-mails à l’adresse de sa fiche, si elle en a une.",
+        )
+        self.order_fields([*NewcomerFields.base_fields, "namesake"])
+        answer = self.data.get("namesake", "")
+        self.known = namesakes.get(answer)
+        if self.known is None and answer != SOMEBODY_ELSE:
+            self.add_error("namesake", "Ce nom ressemble à celui d’une fiche existante.")
+
+    def get_person(self, session: CourseSession, user: User, **details) -> Person:
+        """Return the person named, who is created if need be. The session must be locked."""
+        identity = {name: self.cleaned_data[name] for name in NewcomerFields.base_fields}
+        return walk_ins.get_or_create_newcomer(
+            session=session, known=self.known, user=user, **identity, **details
+        )
+
+
+class ReplaceParticipantForm(NewcomerFields):
+    has_arrived = forms.BooleanField(label="Enregistrer son arrivée", required=False, initial=True)
+    notify = forms.BooleanField(
+        label="Prévenir par e-mail les deux personnes et le payeur", required=False, initial=True
+    )
 
 
 class ReplaceParticipantView(TransitionView):
+    """The action that gives a seat to a colleague. With `?demi-journee=`, it returns to the check-in list."""
+
     slug = "remplacer"
     label = "Remplacer par un collègue"
+    button_label = "Remplacer"
     icon = "rotate"
     permission_required = "add"
     form_class = ReplaceParticipantForm
     success_message = "la place est transférée."
-    consequences = [
-        "La place sera attribuée à cette personne, sans passer par la liste d’attente.",
-        "Les deux personnes seront prévenues par e-mail.",
-    ]
 
     @classmethod
     def is_possible(cls, registration):
         return replacing.can_be_replaced(registration)
 
+    @cached_property
+    def door_slot(self) -> SessionSlot | None:
+        return get_requested_slot(self.request, self.object.session.slots.all())
+
+    @cached_property
+    def slot(self) -> SessionSlot | None:
+        """The half-day at which the colleague can be checked in."""
+        slot = self.door_slot or attendance.get_current_slot(self.object.session)
+        return slot if slot and attendance.has_begun(slot) else None
+
+    def get_consequences(self):
+        sentences = ["La personne indiquée ci-dessous reprend la place, le billet et les options."]
+        if self.object.agreed_price:
+            sentences.append(
+                "Le payeur et ce qu’il a payé ne changent pas. Les documents déjà établis pour un employeur "
+                "ou un financeur sont refaits avec le nouveau nom."
+            )
+        return sentences
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        if self.slot is None:
+            del form.fields["has_arrived"]
+        return form
+
+    def get_merged_form(self) -> ReplaceParticipantForm:
+        """Merge nothing, since the form edits no stored value."""
+        return self.get_form()
+
+    @transaction.atomic
     def perform(self, data):
-        return replacing.replace(registration=self.object, person=data["person"], user=self.request.user)
+        session = seats.lock_session(self.object.session_id)
+        replacement = replacing.replace_by_staff(
+            registration=self.object,
+            person=self.form.get_person(session, self.request.user),
+            slot=self.slot if data.get("has_arrived") else None,
+            notify=data["notify"],
+            user=self.request.user,
+        )
+        if data.get("has_arrived"):
+            self.success_message = "place transférée, arrivée enregistrée."
+        return replacement.person if self.door_slot else replacement
+
+    def get_detail_url(self, record):
+        return get_check_in_url(self.door_slot) if self.door_slot else super().get_detail_url(record)
 
 
-#: The number of people that the form can add at once. A longer list must be imported.
-MAX_WALK_INS_PER_FORM = 10
+class WalkInForm(NewcomerFields, QuestionAndPayerFields):
+    """Who came, their choices and their payer.
 
+    Args:
+        slots: The half-days to choose from, if the person is added after the fact.
+        can_collect: Whether the user may take a payment.
+    """
 
-class WalkInForm(forms.Form):
-    """A form for up to ten walk-ins, in the fields `person` and `person_2` to `person_10`."""
-
-    person = PersonField("Personne présente")
-    slots = forms.ModelMultipleChoiceField(
-        label="Créneaux suivis",
-        queryset=SessionSlot.objects.none(),
-        widget=forms.CheckboxSelectMultiple,
-        error_messages={"required": "Cochez au moins un créneau suivi."},
+    organisation = WorkplaceField(required=False, help_text="")
+    profession = forms.ModelChoiceField(
+        label="Profession", queryset=Profession.objects.filter(in_use=True), required=False
     )
-    reason = forms.CharField(
-        label="Justificatif",
-        max_length=200,
-        help_text="Signature sur la feuille, relevé de connexion, confirmation de l’intervenant…",
-    )
+    complete = False
 
-    def __init__(self, *args, begun, **kwargs):
-        super().__init__(*args, **kwargs)
-        for rank in range(2, MAX_WALK_INS_PER_FORM + 1):
-            self.fields[f"person_{rank}"] = PersonField(f"{rank}e personne", required=False)
-        self.fields["slots"].queryset = SessionSlot.objects.filter(pk__in=[slot.pk for slot in begun])
-        if len(begun) == 1:
-            self.fields["slots"].initial = begun
+    def __init__(self, *args, session, slots, can_collect, **kwargs):
+        super().__init__(*args, session=session, **kwargs)
+        course = session.course
+        if course.is_for_general_public:
+            del self.fields["organisation"]
+        if not course.is_training:
+            del self.fields["profession"]
+        for field in self.fields.values():
+            if isinstance(field.widget, OptionRadios):
+                field.widget.full = ()  # Staff may add a chair.
+        # Nothing may be asked of a trainee in advance (Code du travail, L6353-5 and L6353-6).
+        if can_collect and "payer" in self.fields and not course.is_training:
+            self.fields["means"] = forms.ChoiceField(
+                label="Paiement sur place",
+                choices=[("", "Aucun"), *DoorMeans.choices],
+                initial="",
+                required=False,
+                widget=forms.RadioSelect,
+            )
+        if slots:
+            self.fields["slots"] = forms.ModelMultipleChoiceField(
+                label="Créneaux suivis",
+                queryset=SessionSlot.objects.filter(pk__in=[slot.pk for slot in slots]),
+                initial=slots,
+                widget=forms.CheckboxSelectMultiple,
+                error_messages={"required": "Cochez au moins un créneau suivi."},
+            )
+        self.order_fields([*NewcomerFields.base_fields, "organisation", "profession"])
 
-    def others(self):
-        """Return the optional person fields, which the template shows collapsed."""
-        return [self[f"person_{rank}"] for rank in range(2, MAX_WALK_INS_PER_FORM + 1)]
+    def clean_organisation(self) -> Organisation | None:
+        """Return the workplace if it is on file. Otherwise, keep its name under "workplace"."""
+        workplace = self.cleaned_data["organisation"]
+        if isinstance(workplace, str):
+            self.cleaned_data["workplace"] = workplace
+            return None
+        return workplace
 
     def clean(self):
-        """Replace the person fields with "people", the list of the distinct people chosen."""
         data = super().clean()
-        chosen = [data.pop(name, None) for name in list(data) if name.startswith("person")]
-        return data | {"people": list(dict.fromkeys(filter(None, chosen)))}
+        if data.get("means") and data.get("payer") not in ("", Fee.Payer.PERSON):
+            self.add_error("means", "Choisissez « Aucun » : l’employeur ou le financeur paiera sur facture.")
+        return data
+
+    def get_prices(self) -> dict:
+        """Return what walk-in.js needs to show the total, or nothing if the employer decides the price."""
+        if "payer" not in self.fields or self.has_members_price:
+            return {}
+        is_asked = "ticket_type" in self.fields
+        return {
+            "base": 0 if is_asked else self.course.get_price(self.get_ticket_type()),
+            "tickets": {kind.pk: kind.price for kind in self.ticket_types},
+            "options": {option.pk: option.price for option in self.options},
+        }
 
 
 class WalkInView(CourseSessionActionView):
-    """The action that adds walk-ins during or after a session, for certificates and annual figures."""
+    """The action that registers and checks in somebody who came, at the door or after the session."""
 
     permission_required = "add"
-    label = "Ajouter un participant non inscrit"
+    label = "Ajouter un participant"
+    button_label = "Inscrire et enregistrer sa présence"
     icon = "plus"
     form_class = WalkInForm
     template_name = "training/registration/backoffice/walk_in.html"
 
+    @cached_property
+    def started_slots(self) -> list[SessionSlot]:
+        return walk_ins.get_started_slots(self.session)
+
+    @cached_property
+    def slot(self) -> SessionSlot | None:
+        """The half-day at which the person is arriving. None means that they are added after the fact."""
+        requested = get_requested_slot(self.request, self.started_slots)
+        return requested or attendance.get_current_slot(self.session)
+
     def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"begun": walk_ins.get_started_slots(self.session)}
+        return super().get_form_kwargs() | {
+            "session": self.session,
+            "slots": [] if self.slot else self.started_slots,
+            "can_collect": self.request.user.has_perms(COLLECT_PERMISSIONS),
+        }
+
+    def get_merged_form(self) -> WalkInForm:
+        """Merge nothing, since the form edits no stored value."""
+        return self.get_form()
 
     def get_consequences(self):
-        if not walk_ins.get_started_slots(self.session):
-            return ["Cette session n’a pas commencé : inscrivez la personne."]
-        sentences = [
-            "La personne sera enregistrée comme présente aux créneaux cochés, et absente aux autres."
-        ]
+        if not self.started_slots:
+            return ["Cette session n’a pas commencé : utilisez « Inscrire une personne »."]
+        sentences = []
         anonymous_seats = self.session.external_seats_taken
-        if anonymous_seats and self.session.status() == SessionStatus.PAST:
+        if anonymous_seats and self.session.has_ended():
             sentences.append(
                 f"{format_count(anonymous_seats, 'place')} sans nom : chaque personne ajoutée en occupe une."
             )
         elif self.session.places_left == 0:
             sentences.append("La session est complète : une place sera ajoutée.")
         if attendance.is_closed(self.session):
-            return [*sentences, "Les présences sont clôturées : son certificat est délivré aussitôt."]
-        return [
-            *sentences,
-            "Son certificat sera délivré avec les autres, à la clôture des présences.",
-        ]
+            sentences.append("Les présences sont clôturées : son certificat est délivré aussitôt.")
+        return sentences
 
     @transaction.atomic
     def perform(self, data):
-        people = data.pop("people")
-        slots = list(data.pop("slots"))
-        registrations = [
-            walk_ins.add_walk_in(
-                session=self.session, person=person, slots=slots, user=self.request.user, **data
+        user = self.request.user
+        session = seats.lock_session(self.session.pk)
+        employment = {name: data.get(name) for name in ("organisation", "profession")}
+        person = self.form.get_person(session, user, **employment)
+        was_registered = session.registrations.not_withdrawn().filter(person=person).exists()
+        registration = walk_ins.add_walk_in(
+            session=session,
+            person=person,
+            slots=[self.slot] if self.slot else list(data.get("slots", ())),
+            workplace=data.get("workplace", ""),
+            payer_details=self.form.fee(),
+            user=user,
+            **employment,
+            **self.form.get_choices(),
+        )
+        self.success_message = "inscription et présence enregistrées."
+        price = registration.agreed_price
+        if was_registered:
+            self.success_message = (
+                "présence enregistrée. Son inscription existait déjà : ses choix et son paiement sont "
+                "inchangés."
             )
-            for person in people
-        ]
-        self.success_message = "sa présence est enregistrée."
-        if len(registrations) > 1:
-            self.success_message = f"{len(registrations)} présences sont enregistrées."
-            return self.session
-        return registrations[0]
+        elif price and data.get("means"):
+            collect_payment(registration=registration, amount=price, means=data["means"], user=user)
+            self.success_message += (
+                f" Paiement reçu : {euros(price)} ({DoorMeans(data['means']).label.lower()})."
+            )
+        return person
+
+    def get_back_url(self):
+        return get_check_in_url(self.slot) if self.slot else super().get_back_url()

@@ -55,7 +55,8 @@ def get_registration_by_badge(code: str) -> Registration | None:
 def get_expected_registrations(session: CourseSession) -> QuerySet[Registration]:
     """Return the registrations on the attendance sheet, ordered by name."""
     registrations = session.registrations.filter(state__in=EXPECTED_STATES, person__isnull=False)
-    return registrations.select_related("person", "organisation").order_by("person__search_text", "pk")
+    registrations = registrations.select_related("person", "organisation", "ticket_type")
+    return registrations.order_by("person__search_text", "pk")
 
 
 def get_latest_marks(session: CourseSession, last_mark_id: int | None = None) -> dict[Cell, AttendanceMark]:
@@ -83,7 +84,10 @@ def get_morning_attendees(slot: SessionSlot) -> list[Registration]:
         return []
     presences = get_presences(session).items()
     attendees = [pk for (pk, slot_id), present in presences if present and slot_id == morning.pk]
-    return list(get_expected_registrations(session).filter(pk__in=attendees).exclude(marks__slot=slot))
+    registrations = get_expected_registrations(session).filter(pk__in=attendees).exclude(marks__slot=slot)
+    # A connection in the morning says nothing of the afternoon.
+    connected = morning.marks.filter(method=Method.CONNECTION, present=True).values("registration")
+    return list(registrations.exclude(pk__in=connected))
 
 
 def get_marked_slot_ids(session_id: int) -> set[int]:
@@ -300,14 +304,21 @@ def record_grid(
     if conflicts:
         raise BusinessRuleError(" ".join(dict.fromkeys(conflicts)))
     if corrections and not reason.strip():
-        raise BusinessRuleError("Ces présences sont signées ou clôturées : indiquez le motif de la correction.")
+        raise BusinessRuleError(
+            "Ces présences sont signées ou clôturées : indiquez le motif de la correction."
+        )
     AttendanceMark.objects.bulk_create(marks)
+    _follow_corrections(corrections, user)
+    return len(marks)
+
+
+def _follow_corrections(corrections: list[AttendanceMark], user: User) -> None:
+    """Log marks that correct a signed or closed half-day, and update each person's certificate once."""
     for mark in corrections:
         audit.record(mark.registration, "registration.correct", user=user, data={"slot": mark.slot_id})
     for registration in dict.fromkeys(mark.registration for mark in corrections):
         if registration.state != State.CONFIRMED:
             conclude_and_request_feedback(registration, user)
-    return len(marks)
 
 
 @transaction.atomic

@@ -9,11 +9,14 @@ from django.utils import timezone
 from association.organisations.models import Organisation
 from association.people.models import Person, PersonEmail, User
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
 from cms.mail.services import same_mailbox_q
-from training.registration.models import Registration, SignUpRequest
+from training.billing.models import Fee
+from training.catalogue.models import SessionSlot
+from training.registration.models import AttendanceMark, Registration, SignUpRequest
 from training.registration.rules.attendance import CHECK_IN_BEFORE_START
 from training.registration.rules.lifecycle import RegistrationTransition, State, is_transition_allowed
-from training.registration.services import orders, seats
+from training.registration.services import attendance, orders, seats
 from training.registration.services.registering import get_employment_fields
 from training.registration.services.seat_assignment import assign_seat
 from training.registration.services.terms import get_sign_up_terms
@@ -25,14 +28,15 @@ from training.registration.services.transitions import (
 
 
 def can_be_replaced(registration: Registration) -> bool:
-    """Return whether the seat can be transferred: it is confirmed and check-in has not opened."""
-    starts_at = registration.session.starts_at
-    before_check_in = starts_at is None or timezone.now() < starts_at - CHECK_IN_BEFORE_START
-    return before_check_in and is_transition_allowed(registration.state, RegistrationTransition.REPLACE)
+    """Return whether staff can transfer the seat: it is confirmed, and attendance is not closed."""
+    return is_transition_allowed(registration.state, RegistrationTransition.REPLACE)
 
 
 def can_be_replaced_without_staff(registration: Registration) -> bool:
-    """Return whether a replacement needs no approval, which it does if the course is moderated."""
+    """Return whether a replacement needs no staff, which it does once check-in opens or if moderated."""
+    starts_at = registration.session.starts_at
+    if starts_at and timezone.now() >= starts_at - CHECK_IN_BEFORE_START:
+        return False
     return can_be_replaced(registration) and not get_sign_up_terms(registration.session.course).is_moderated
 
 
@@ -58,25 +62,28 @@ def replace(
     registration: Registration,
     person: Person,
     organisation: Organisation | None = None,
+    notify: bool = True,
     user: User | None = None,
 ) -> Registration:
-    """Transfer a seat to another person, notify both, and return the replacement's registration.
+    """Transfer a seat to another person, and return the replacement's registration.
 
     The seat of an order stays in it, with the same employer, so that the order keeps one payer.
 
     Args:
         organisation: The sending organisation, if it is not the person's main employer.
+        notify: Whether to e-mail both people.
 
     Raises:
-        BusinessRuleError: The registration is not confirmed, check-in has opened, or the person already has a
-            seat, has died or has left.
+        BusinessRuleError: The registration is not confirmed, its holder has attended, or the person already
+            has a seat, has died or has left.
     """
     registration = lock_and_reload(registration)
     session = registration.session
     check_transition_allowed(registration, RegistrationTransition.REPLACE)
-    if not can_be_replaced(registration):
+    if registration.get_attended_slots():
         raise BusinessRuleError(
-            "La session commence : utilisez plutôt « Ajouter un participant non inscrit »."
+            f"La présence {elide('de', registration.person)} est déjà enregistrée. Annulez son arrivée, ou "
+            "ajoutez l’autre personne par « Ajouter un participant »."
         )
     if person.pk == registration.person_id:
         raise BusinessRuleError(f"{person} a déjà cette place.")
@@ -85,15 +92,54 @@ def replace(
     seat = cast(int, registration.seat)
     reason = Registration.CancellationReason.REPLACED
     apply_transition(
-        registration, RegistrationTransition.REPLACE, State.CANCELLED, user=user, cancellation_reason=reason
+        registration,
+        RegistrationTransition.REPLACE,
+        State.CANCELLED,
+        user=user,
+        notify=notify,
+        cancellation_reason=reason,
     )
     fields: dict[str, Any] = dict(get_employment_fields(person, organisation))
     if registration.order_id:
         fields |= {name: getattr(registration, name) for name in ("order", "organisation", "workplace")}
     replacement = assign_seat(
-        session=session, person=person, seat=seat, user=user, replaces=registration, **fields
+        session=session, person=person, seat=seat, user=user, replaces=registration, notify=notify, **fields
     )
     seats.update_count(session)
+    return replacement
+
+
+@transaction.atomic
+def replace_by_staff(
+    *,
+    registration: Registration,
+    person: Person,
+    slot: SessionSlot | None = None,
+    notify: bool = True,
+    user: User,
+) -> Registration:
+    """Call replace(), and issue again the documents that name the former holder.
+
+    An employer or a fund that paid for the seat still does, so the colleague comes for the same employer.
+
+    Args:
+        slot: The half-day at which to check the colleague in.
+    """
+    is_sent = Fee.objects.filter(registration=registration, payer__in=(Fee.Payer.EMPLOYER, Fee.Payer.FUND))
+    organisation = registration.organisation if is_sent.exists() else None
+    replacement = replace(
+        registration=registration, person=person, organisation=organisation, notify=notify, user=user
+    )
+    reason = "Place transférée"
+    if slot:
+        attendance.record_attendance(
+            registration=replacement,
+            slot=slot,
+            present=True,
+            method=AttendanceMark.Method.LIST,
+            reason=reason,
+            user=user,
+        )
     return replacement
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Mapping
+from typing import TYPE_CHECKING, Any
 
 from django.utils import timezone
 
@@ -10,7 +11,7 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from training.billing.models import InvoicedSeat
 from training.billing.services.fees import create_fee, credit_seats, get_replacement_fee
-from training.registration.models import Registration
+from training.registration.models import Option, Registration
 from training.registration.rules.lifecycle import RegistrationTransition, State
 from training.registration.services.options import check_pending_options
 from training.registration.services.transitions import apply_transition, notify_after_commit
@@ -35,6 +36,8 @@ def assign_seat(
     user: User | None,
     replaces: Registration | None = None,
     notify: bool = True,
+    options: Collection[Option] = (),
+    payer_details: Mapping[str, Any] | None = None,
     **fields: object,
 ) -> Registration:
     """Assign a seat of a locked session to a person and return their confirmed registration.
@@ -42,6 +45,8 @@ def assign_seat(
     Args:
         replaces: The registration that held the seat. Its options, fee and invoice go with the seat. If the
             person was already waiting with their own, the invoice is credited instead.
+        options: Those of a new registration that replaces nobody. They may be full.
+        payer_details: Its payer, as create_fee() takes it.
         fields: The `organisation` and `profession` of the registration, if one is created.
 
     Raises:
@@ -77,7 +82,8 @@ def assign_seat(
         fee = get_replacement_fee(replaces)
         create_fee(registration=registration, price=fee.price, payer_details=fee.payer_details)
     else:
-        create_fee(registration=registration, price=registration.list_price)
+        registration.options.set(options)
+        create_fee(registration=registration, price=registration.list_price, payer_details=payer_details)
     audit.record(registration, "registration.ask", user=user, data={"state": State.CONFIRMED})
     if notify:
         notify_after_commit(registration)

@@ -1,4 +1,4 @@
-"""Tests of the roll call page, where training managers record the attendance of a half-day."""
+"""Tests of the grid in which training managers record and close the attendance of a session."""
 
 from datetime import UTC, timedelta
 from unittest.mock import Mock
@@ -51,14 +51,71 @@ def marks(session):
     }
 
 
-def test_whole_half_day_is_recorded_at_once(manager, session):
-    rows = list(attendance.get_expected_registrations(session))
-    form_data = {f"came_{row.pk}": "oui" for row in rows} | {f"came_{rows[0].pk}": "non"}
-    page = manager.post(address(session), form_data, follow=True)
-    assert "3 présences enregistrées" in page.text
-    assert marks(session) == {("Durand", False, None), ("Martin", True, None), ("Petit", True, None)}
-    manager.post(address(session), form_data)
-    assert AttendanceMark.objects.count() == 3
+def tick(rows, slots, seen=0, **fields):
+    """Return the data of a grid in which these people are ticked at these half-days."""
+    return {"seen": seen, "present": [f"{row.pk}-{slot.pk}" for row in rows for slot in slots]} | fields
+
+
+def read_grid(page):
+    """Return the data that a browser would submit for the cells of a page."""
+    data = {"seen": page.context["seen"], "present": []}
+    for _, cells in page.context["rows"]:
+        for cell in cells:
+            if cell.is_ticked:
+                data["present"].append(cell.key)
+            if cell.minutes is not None:
+                data |= {f"minutes-{cell.key}": cell.minutes, f"similar-{cell.key}": cell.similar_names}
+    return data
+
+
+def test_one_form_records_signs_and_closes_the_session(manager, session):
+    durand, martin, _ = attendance.get_expected_registrations(session)
+    morning, afternoon = session.slots.all()
+    signatory = manager.get(address(session)).context["form"]["signatory"].value()
+    page = manager.post(address(session), tick([durand], [morning], signatory=signatory, close="1"))
+    assert "Personne n’est coché pour" in page.text
+    assert not AttendanceMark.objects.exists()
+    data = tick([durand, martin], [morning, afternoon], signatory=signatory, close="1")
+    assert "2 certificats délivrés" in manager.post(address(session), data, follow=True).text.replace(
+        "\xa0", " "
+    )
+    manager.post(address(session), data)
+    assert AttendanceMark.objects.count() == 6
+    assert [row.state for row in attendance.get_expected_registrations(session)] == [
+        "attended",
+        "attended",
+        "absent",
+    ]
+    assert session.slots.first().signature.description.startswith("Présences certifiées par")
+
+    correction = tick([durand], [morning, afternoon], seen=attendance.get_last_mark_id(session))
+    assert "indiquez le motif" in manager.post(address(session), correction).text
+    manager.post(address(session), correction | {"reason": "Erreur de ligne"})
+    assert martin.marks.last().reason == "Erreur de ligne"
+    assert not martin.certificates.filter(revoked_at=None).exists()
+
+
+def test_grid_keeps_the_marks_made_since_it_was_opened(manager, session):
+    durand, martin, petit = attendance.get_expected_registrations(session)
+    morning = session.slots.first()
+    user = factories.UserFactory()
+    for row, present in ((durand, True), (martin, False)):
+        attendance.record_attendance(
+            registration=row, slot=morning, present=present, method="list", user=user
+        )
+    page = manager.post(address(session), tick([martin, petit], [morning]))
+    assert "a été enregistré entre-temps" in page.text
+    assert read_grid(page)["present"] == tick([durand, petit], [morning])["present"]
+    manager.post(address(session), tick([petit], [morning], signatory="Dr Roux", close="1", nobody_came="on"))
+    assert [row.get_attended_slots() for row in (durand, martin, petit)] == [[morning], [], [morning]]
+
+
+def test_grid_is_recorded_in_a_fixed_number_of_queries(session, django_assert_max_num_queries):
+    cells = [(row.pk, slot.pk) for row in session.registrations.all() for slot in session.slots.all()]
+    entries = dict.fromkeys(cells, attendance.RollCallEntry(present=True))
+    user = factories.UserFactory()
+    with django_assert_max_num_queries(9):
+        assert attendance.record_grid(session=session, entries=entries, user=user) == 6
 
 
 def test_connection_log_prefills_form_without_saving(manager, session):
@@ -79,23 +136,26 @@ def test_connection_log_prefills_form_without_saving(manager, session):
     assert "2&nbsp;personnes reconnues" in page.text
     assert "Noms non reconnus&nbsp;: iPhone (90&nbsp;min)." in page.text
     assert not AttendanceMark.objects.exists()
-    form = page.context["form"]
-    manager.post(address(session), {name: value for name, value in form.initial.items() if value is not None})
+    manager.post(address(session), read_grid(page))
     assert marks(session) == {("Martin", True, 205), ("Durand", False, 12), ("Petit", False, 0)}
 
 
-@pytest.mark.parametrize(("answer", "mark"), [("oui", (True, 210)), ("non", (False, 0))])
-def test_minutes_of_doubtful_name_count_only_if_confirmed(manager, session, answer, mark):
+@pytest.mark.parametrize("is_confirmed", [True, False])
+def test_minutes_of_doubtful_name_count_only_if_confirmed(manager, session, is_confirmed):
     start = session.starts_at.astimezone(UTC).strftime("%Y-%m-%d %H:%M")
     text = f"Nom;Arrivée;Minutes\r\nAnne Martin;{start};210\r\nL. Petit;{start};210\r\n"
     file = SimpleUploadedFile("releve.csv", text.encode())
     page = manager.post(address(session), {"read": "1", "log": file, "zone": "UTC"})
     assert "Le relevé mentionne « L. Petit »" in page.text
-    field = f"came_{session.registrations.get(person__last_name='Petit').pk}"
-    assert page.context["form"].initial[field] == ""
-    manager.post(address(session), page.context["form"].initial | {field: answer})
-    assert marks(session) == {("Martin", True, 210), ("Durand", False, 0), ("Petit", *mark)}
-    assert session.slots.first().signature.description.startswith("Présences certifiées par")
+    data = read_grid(page)
+    expected = {("Martin", True, 210), ("Durand", False, 0)}
+    if is_confirmed:
+        data["present"] += tick(
+            session.registrations.filter(person__last_name="Petit"), session.slots.all()[:1]
+        )["present"]
+        expected.add(("Petit", True, 210))
+    manager.post(address(session), data)
+    assert marks(session) == expected
 
 
 def test_log_of_another_half_day_is_refused_and_ticks_nobody(manager, session):
@@ -104,7 +164,7 @@ def test_log_of_another_half_day_is_refused_and_ticks_nobody(manager, session):
         address(session), {"read": "1", "log": SimpleUploadedFile("releve.csv", csv_text.encode())}
     )
     assert "Ce relevé ne correspond pas à ces horaires" in page.text
-    assert not page.context["form"].initial
+    assert not read_grid(page)["present"]
 
 
 def test_file_without_durations_is_refused_with_message(manager, session):
@@ -114,22 +174,9 @@ def test_file_without_durations_is_refused_with_message(manager, session):
     assert "Choisissez le fichier du relevé" in manager.post(address(session), {"read": "1"}).text
 
 
-def test_changing_signed_half_day_requires_reason(manager, session):
-    rows = list(attendance.get_expected_registrations(session))
-    form_data = {f"came_{row.pk}": "oui" for row in rows}
-    manager.post(address(session), form_data)
-    attendance.sign(slot=session.slots.first(), signatory="Dr Anne Martin")
-    url = f"{address(session)}?demi-journee={session.slots.first().pk}"
-    form_data[f"came_{rows[0].pk}"] = "non"
-    assert "indiquez le motif" in manager.post(url, form_data).text
-    manager.post(url, form_data | {"reason": "Partie à dix heures"})
-    last = rows[0].marks.order_by("pk").last()
-    assert (last.present, last.reason) == (False, "Partie à dix heures")
-
-
 def test_half_day_with_attendance_cannot_be_changed(manager, session):
     rows = attendance.get_expected_registrations(session)
-    manager.post(address(session), {f"came_{row.pk}": "oui" for row in rows})
+    manager.post(address(session), tick(rows, session.slots.all()[:1]))
     url = reverse("coursesession:edit", args=[session.pk])
     data = get_edit_data(manager, url, external_seats_taken=0, **build_half_days_data(session))
     assert manager.post(url, data).status_code == 302
@@ -170,10 +217,10 @@ def test_platform_duration_formats_are_parsed(text, minutes):
 def test_on_site_attendee_is_not_marked_absent_by_connection_log(manager, session):
     CourseSession.objects.update(modality="hybrid")
     rows = list(attendance.get_expected_registrations(session))
-    manager.post(address(session), {f"came_{rows[0].pk}": "oui"})
+    data = tick(rows[:1], session.slots.all()[:1])
+    manager.post(address(session), data)
     file = SimpleUploadedFile("releve.csv", b"Nom;Minutes\r\nInconnu;200\r\n")
-    initial_data = manager.post(address(session), {"read": "1", "log": file}).context["form"].initial
-    assert [initial_data[f"came_{row.pk}"] for row in rows] == ["oui", "", ""]
+    assert read_grid(manager.post(address(session), {"read": "1", "log": file}))["present"] == data["present"]
 
 
 def test_log_with_thousands_of_unknown_people_is_refused(manager, session):
@@ -184,10 +231,8 @@ def test_log_with_thousands_of_unknown_people_is_refused(manager, session):
 
 def test_afternoon_starts_from_the_morning_without_changing_its_own_marks(manager, session):
     morning, afternoon = session.slots.all()
-    durand, martin, petit = attendance.get_expected_registrations(session)
-    manager.post(
-        address(session), {f"came_{durand.pk}": "oui", f"came_{martin.pk}": "oui", f"came_{petit.pk}": "non"}
-    )
+    durand, martin, _ = attendance.get_expected_registrations(session)
+    manager.post(address(session), tick([durand, martin], [morning]))
     assert attendance.get_morning_attendees(morning) == []
     check_in = reverse("registration:check_in", args=[session.pk], query={"demi-journee": afternoon.pk})
     manager.post(check_in, {"absent": martin.pk})
