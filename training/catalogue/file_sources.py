@@ -1,6 +1,14 @@
-"""The courses, whose programme may link to files."""
+"""The courses, with their picture and the files that their programme links to, and their speakers."""
+
+from django.db.models import QuerySet
 
 from cms.site.pages.files.uses import FileSource, register
-from training.catalogue.models import Course
+from training.catalogue.models import Course, Trainer
 
-register(FileSource(Course, get_public_records=Course.objects.online, is_listed=False))
+
+def get_public_trainers() -> QuerySet[Trainer]:
+    return Trainer.objects.filter(courses__course__in=Course.objects.with_page())
+
+
+register(FileSource(Course, get_public_records=Course.objects.with_page, is_listed=False))
+register(FileSource(Trainer, get_public_records=get_public_trainers, is_listed=False))

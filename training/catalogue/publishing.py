@@ -103,7 +103,7 @@ def duplicate_course(*, course: Course, title: str, first_day: date, user: User)
     Raises:
         BusinessRuleError: A course with this title already takes place on that day.
     """
-    copy, _ = course.copy_cluster(exclude_fields=["id", "slug", "code"])
+    copy, _ = course.copy_cluster(exclude_fields=["id", "slug", "code", "keeps_page"])
     copy.title = title
     _check_not_created_yet(copy, first_day)
     copy.save()

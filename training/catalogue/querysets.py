@@ -10,7 +10,7 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from cms.site.pages.audiences import Audience
-from training.catalogue.public_courses import SignedProgramme, charter_in_force
+from training.catalogue.public_courses import SignedProgramme, charter_in_force, charter_of_held_session
 from training.registration.rules.lifecycle import State
 
 
@@ -27,6 +27,20 @@ class CourseQuerySet(models.QuerySet):
         """Return the signed programme of each course that is public on a date, by course id, in one query."""
         rows = self.online(on).values_list("pk", "charters__content")
         return {course: SignedProgramme.from_content(content) for course, content in rows}
+
+    def with_page(self) -> Self:
+        """Filter to the courses that have a public page: those that are online or that took place."""
+        return self.filter(Exists(self._get_page_charters()))
+
+    def page_programmes(self) -> dict[int, SignedProgramme]:
+        """Return the programme as last signed of each course that has a page, by course id, in one query."""
+        content = Subquery(self._get_page_charters().order_by("-version").values("content")[:1])
+        rows = self.annotate(signed_content=content).values_list("pk", "signed_content")
+        return {course: SignedProgramme.from_content(content) for course, content in rows if content}
+
+    def _get_page_charters(self) -> models.QuerySet:
+        charters = self.model._meta.get_field("charters").related_model.objects
+        return charters.filter(charter_in_force() | charter_of_held_session(), course=OuterRef("pk"))
 
     def with_next_session(self) -> Self:
         """Annotate is_online, next_at (start of the next session, or None) and upcoming_count."""

@@ -34,6 +34,7 @@ TEXT_FIELDS = (
         "sessions__slots__place", "sessions__slots__address",
     ),
     ("team__subject", "team__trainer__qualifications"),
+    ("programme_items__title", "programme_items__speakers", "programme_items__room"),
     (
         "sign_up_terms__questions__label", "sign_up_terms__questions__options__label",
         "sign_up_terms__questions__options__room", "sign_up_terms__questions__options__speakers",

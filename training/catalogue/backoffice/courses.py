@@ -37,6 +37,13 @@ from training.charter.backoffice.course_part import CharterPart
 from training.charter.services.versions import update_charter
 from training.registration.backoffice.detail_parts import TermsPart
 
+PROGRAMME_PANEL = InlinePanel(
+    "programme_items",
+    heading="Programme heure par heure",
+    label="ligne du programme",
+    help_text="Les ateliers à choisir à l’inscription s’y ajoutent d’eux-mêmes.",
+    panels=[FieldRowPanel(["start", "end", "day"]), "title", FieldRowPanel(["speakers", "room"])],
+)
 COURSE_FORM_PANELS = [
     MultiFieldPanel(
         [
@@ -45,6 +52,7 @@ COURSE_FORM_PANELS = [
             "provider",
             "code",
             "summary",
+            "image",
             FieldPanel("themes", widget=SearchableCheckboxSelect),
         ],
         heading="Formation",
@@ -60,6 +68,7 @@ COURSE_FORM_PANELS = [
         ],
         heading="Contenu",
     ),
+    PROGRAMME_PANEL,
     InlinePanel("team", heading="Intervenants", label="intervenant"),
     MultiFieldPanel(
         ["audience", FieldPanel("professions", widget=SearchableCheckboxSelect), "prerequisites"],

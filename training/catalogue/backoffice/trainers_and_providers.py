@@ -102,7 +102,7 @@ class TrainerViewSet(RecordViewSet):
     edit_handler = ObjectList(
         [
             FieldPanel("person", widget=person_chooser.widget_class),
-            *map(FieldPanel, ("qualifications", "presentation", "in_use")),
+            *map(FieldPanel, ("qualifications", "portrait", "presentation", "in_use")),
         ],
         base_form_class=TrainerForm,
     )
@@ -116,7 +116,7 @@ class TrainerViewSet(RecordViewSet):
         ("Titres et qualités", "qualifications"),
         ("Actif", "in_use"),
     ]
-    sections = [("Intervenant", ["person", "qualifications", "presentation", "in_use"])]
+    sections = [("Intervenant", ["person", "qualifications", "portrait", "presentation", "in_use"])]
 
 
 class TrainerChooserViewSet(RecordChooserViewSet):

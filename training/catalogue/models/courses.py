@@ -16,6 +16,7 @@ from association.records.names import normalize_for_search, slug_for
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.clusters import QuickClusterableModel
 from cms.site.pages.audiences import Audience
+from cms.site.pages.fields import optional_foreign_key
 from cms.site.pages.models import Theme
 from knowledge.models import GuidelinePage
 from training.catalogue.models.providers import TrainingProvider
@@ -63,6 +64,11 @@ class Course(QuickClusterableModel):
     )
     summary = models.CharField(
         "résumé", max_length=300, help_text="Une ou deux phrases affichées dans le catalogue."
+    )
+    image = optional_foreign_key(
+        "wagtailimages.Image",
+        "image",
+        help_text="En largeur, de 1 200 pixels ou plus. Sans image, un motif aux couleurs du réseau.",
     )
     objectives = models.TextField(
         "objectifs",
@@ -131,6 +137,8 @@ class Course(QuickClusterableModel):
         help_text="Pour une formation d’un autre organisme.",
     )
 
+    #: Whether the page stays without a charter in force, once a session has taken place.
+    keeps_page = models.BooleanField("page conservée", default=True, editable=False)
     slug = models.SlugField("adresse de la page", max_length=180, unique=True, editable=False)
     search_text = models.TextField(editable=False, default="")
     created_at = models.DateTimeField("créée le", auto_now_add=True)

@@ -73,8 +73,9 @@ class CourseSession(Venue, QuickClusterableModel):
         blank=True,
         help_text="À renseigner si les inscriptions se font sur un autre site.",
     )
-    #: Only those who had a seat see it, on the page of their registration.
+    #: Unless it is public, only those who had a seat see it, on the page of their registration.
     replay_url = models.URLField("lien du replay", max_length=MAX_URL_LENGTH, blank=True, editable=False)
+    is_replay_public = models.BooleanField("replay public", default=False, editable=False)
     cancelled_on = models.DateField("annulée le", null=True, blank=True, editable=False)
     cancellation_reason = models.CharField("raison", max_length=200, blank=True, editable=False)
 

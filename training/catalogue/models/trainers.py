@@ -3,6 +3,7 @@
 from django.db import models
 
 from association.people.models import Person
+from cms.site.pages.fields import optional_foreign_key
 
 
 class Trainer(models.Model):
@@ -16,6 +17,11 @@ class Trainer(models.Model):
     )
     presentation = models.TextField(
         "présentation", max_length=600, blank=True, help_text="Expérience et qualités pédagogiques."
+    )
+    portrait = optional_foreign_key(
+        "wagtailimages.Image",
+        "portrait",
+        help_text="Avec l’accord de la personne. Sans portrait, ses initiales sont affichées.",
     )
     in_use = models.BooleanField(
         "actif",
