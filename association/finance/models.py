@@ -116,6 +116,10 @@ class Invoice(CustomerRecord):
     corrected_invoice = models.ForeignKey(
         "self", models.PROTECT, null=True, related_name="credit_notes", verbose_name="facture d’origine"
     )
+    #: The invoice that was issued in its place, once a credit note had cancelled it.
+    replaced_by = models.ForeignKey(
+        "self", models.SET_NULL, null=True, related_name="replaced_invoices", verbose_name="remplacée par"
+    )
     reason = models.CharField("motif", max_length=300, blank=True)
     reminded_on = models.DateField("dernière relance", null=True)
     deposited_on = models.DateField("déposée sur Chorus Pro le", null=True)
@@ -188,6 +192,13 @@ class Invoice(CustomerRecord):
     def rounding(self) -> Decimal:
         """The cent, if any, by which the total differs from net plus VAT. See `compute_vat()`."""
         return self.total - self.net - self.vat
+
+    def get_latest_version(self) -> "Invoice":
+        """Return the last invoice of the same customer that replaces this one, or else this one."""
+        successor = self.replaced_by
+        if successor is None or successor.customer_key != self.customer_key:
+            return self
+        return successor.get_latest_version()
 
     def sign(self, amount: Decimal) -> Decimal:
         """Return one of its amounts as it counts in sales: negative for a credit note."""

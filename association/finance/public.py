@@ -114,7 +114,9 @@ class InvoicePage(InvoiceReturnPage):
         number = request.GET.get("recu", "")
         if number and number.isprintable():
             return get_receipt_response(get_object_or_404(self.get_payments(), number=number))
-        return super().get(request, payments=self.get_payments())
+        latest = self.target.get_latest_version()
+        replacement = None if latest == self.target else InvoiceLink(latest)
+        return super().get(request, payments=self.get_payments(), replacement=replacement)
 
 
 @csrf_exempt

@@ -37,7 +37,7 @@ OWED_FEES = (
 class Fee(models.Model):
     """The price of one registration and who pays it.
 
-    It is created at registration with that day's price. Staff can edit it until it is invoiced.
+    It is created at registration with that day's price. See services/corrections.py for later changes.
     """
 
     class Payer(models.TextChoices):
@@ -55,6 +55,8 @@ class Fee(models.Model):
     )
     #: The part of the price that pays for options, such as a lunch. Partial attendance does not reduce it.
     options_price = euro_field("dont options", default=ZERO_EUROS)
+    #: The euros that each paid option cost when it was chosen, as text, by option ID.
+    option_prices = models.JSONField("prix convenu des options", default=dict, editable=False)
     #: A seat at an event is owed in full once it is confirmed. A training is owed for the hours attended.
     #: This is fixed at sign-up, so changing the kind of the course does not change what people agreed to.
     is_flat = models.BooleanField("prix forfaitaire", default=False, editable=False)
@@ -144,6 +146,9 @@ class InvoicedSeat(models.Model):
     employer = models.ForeignKey(
         Organisation, models.SET_NULL, null=True, related_name="invoiced_seats", verbose_name="employeur"
     )
+
+    #: A correction cancelled the line. Unlike a credit note that staff issue, it waives nothing.
+    is_corrected = models.BooleanField("ligne corrigée", default=False, editable=False)
 
     class Meta:
         verbose_name = "place facturée"

@@ -128,7 +128,7 @@ def _record(checkout: Checkout, paid: dict[str, Any]) -> None:
         "reference": f"HelloAsso n° {paid['id']}",
     }
     if invoice and invoice.pk:
-        payment = record_payment(invoices=[invoice], **values)
+        payment = record_payment(invoices=[invoice.get_latest_version()], **values)
     else:
         unknown = Invoice(customer_name=values["reference"], source=Source.OTHER)
         payment = record_prepayment(customer=invoice or unknown, **values)

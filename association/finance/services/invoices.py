@@ -21,7 +21,7 @@ from association.finance.services.sending import check_payment_instructions, sen
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import ONE_CENT, ZERO_EUROS, euros
+from cms.core.french import ONE_CENT, ZERO_EUROS, euros, format_list, french_date
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -82,6 +82,7 @@ def issue_invoice(
     in_background: bool = False,
     imported: bool = False,
     income_year: int | None = None,
+    replaces: Sequence[Invoice] = (),
     user: User | None = None,
 ) -> Invoice:
     """Issue a numbered invoice, and e-mail it if an address is known.
@@ -95,6 +96,7 @@ def issue_invoice(
         in_background: The worker makes the PDF and the e-mail. It has no effect without `send`.
         imported: The invoice was issued before Maillage. It is numbered apart, and not sent.
         income_year: The year that the income belongs to. For a later year, it is booked as deferred income.
+        replaces: Invoices that credit notes have cancelled. The new one names them.
 
     Raises:
         BusinessRuleError: The due date is before the date of issue.
@@ -106,6 +108,10 @@ def issue_invoice(
         raise BusinessRuleError("L’échéance ne peut pas précéder la date d’émission.")
     if not vat_regime:
         vat_regime = VatRegime.OUT_OF_SCOPE if source == Source.DUES else settings.vat
+    if replaces:
+        names = format_list([f"{old.number} du {french_date(old.issued_on)}" for old in replaces])
+        noun = "la facture" if len(replaces) == 1 else "les factures"
+        notes = f"{notes}\nAnnule et remplace {noun} {names}.".strip()
     invoice = Invoice(
         **vars(customer),
         source=source,
@@ -118,7 +124,7 @@ def issue_invoice(
         seller=describe_invoice_seller(settings),
     )
     series = Series.IMPORTED if imported else Series.INVOICE
-    return _save_numbered(invoice, lines, series, send, user, income_year, in_background)
+    return _save_numbered(invoice, lines, series, send, user, income_year, in_background, replaces)
 
 
 def check_seller() -> None:
@@ -146,6 +152,7 @@ def _save_numbered(
     user: User | None,
     income_year: int | None = None,
     in_background: bool = False,
+    replaces: Sequence[Invoice] = (),
 ) -> Invoice:
     posting.lock_journal()
     amounts = compute_vat([line.total for line in lines], invoice.vat_regime)
@@ -157,6 +164,10 @@ def _save_numbered(
     invoice.number = take_number(series, numbered_on)
     invoice.issued_by = user
     invoice.save()
+    if replaces:
+        Invoice.objects.filter(pk__in=[old.pk for old in replaces], replaced_by=None).update(
+            replaced_by=invoice
+        )
     for line, net in zip(lines, amounts.line_nets, strict=True):
         line.invoice = invoice
         line.net = net

@@ -104,8 +104,6 @@ def test_only_attendees_are_invoiced_and_only_once(session):
     assert issue_document(session, "invoice").total == 180
     with pytest.raises(BusinessRuleError, match="figurent déjà sur un document de ce type"):
         issue_document(session, "invoice")
-    with pytest.raises(BusinessRuleError, match="déjà facturée"):
-        correct_fee(fee=first.fee, price=Decimal(0))
 
 
 def test_numbering_has_no_gap_after_refused_operations(session):

@@ -63,8 +63,10 @@ def create_fee(
         course = registration.session.course
         details = dict(payer_details or {})
         awaits_card = details.pop("by_card", False) and registration.holds_seat and can_take_cards()
+        paid_options = [option for option in registration.options.all() if option.price]
         terms = {
-            "options_price": sum(option.price for option in registration.options.all()),
+            "options_price": sum(option.price for option in paid_options),
+            "option_prices": {str(option.pk): str(option.price) for option in paid_options},
             "is_flat": not course.is_training,
             "notice_days": get_sign_up_terms(course).cancellation_notice_days,
         }
@@ -121,7 +123,9 @@ def get_replacement_fee(registration: Registration) -> ReplacementFee:
     fee = Fee.objects.filter(registration=registration).first()
     if fee is None:
         return ReplacementFee(price=None)
-    terms = {name: getattr(fee, name) for name in ("options_price", "is_flat", "notice_days")}
+    terms = {
+        name: getattr(fee, name) for name in ("options_price", "option_prices", "is_flat", "notice_days")
+    }
     payer_details = terms | {name: getattr(fee, name) for name in (*PAYER_DETAIL_FIELDS, "announced_session")}
     if registration.order_id and fee.payer != Fee.Payer.PERSON:
         return ReplacementFee(fee.price, payer_details)
@@ -172,14 +176,13 @@ def credit_seats(registrations: Iterable[Registration], reason: str, user: User 
 def correct_fee(*, fee: Fee, user: User | None = None, **values: object) -> Fee:
     """Update a fee's price or payer details and add the changes to the audit log.
 
+    The caller then brings the payer's documents in line, with `reissue_documents()`.
+
     Raises:
-        BusinessRuleError: The fee is on an invoice line that has not been credited, or its payer would change
-            during a payment by card.
+        BusinessRuleError: The payer would change during a payment by card.
     """
     lock_session(fee.registration.session_id)  # Invoicing takes the same lock.
     fee = Fee.objects.select_related("registration").get(pk=fee.pk)
-    if InvoiceLine.objects.uncredited().filter(seat__registration=fee.registration_id).exists():
-        raise BusinessRuleError("Cette place est déjà facturée : créez d’abord un avoir.")
     changes = {}
     for name, value in values.items():
         old_value = getattr(fee, name)
@@ -208,7 +211,7 @@ def fees_to_invoice() -> QuerySet[Fee]:
     invoiced = InvoiceLine.objects.uncredited().filter(seat__registration=OuterRef("registration"))
     owed = Fee.objects.filter(~Exists(invoiced), OWED_FEES, price__gt=0, registration__person__isnull=False)
     owed = owed.exclude(registration__session__signed_documents__kind=SignedDocumentKind.INVOICES)
-    credited = InvoicedSeat.objects.filter(registration__fee__in=owed).select_related(
+    credited = InvoicedSeat.objects.filter(registration__fee__in=owed, is_corrected=False).select_related(
         "line", "registration__fee"
     )
     settled = []

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
@@ -44,6 +45,9 @@ if TYPE_CHECKING:
 
     from association.people.models import User
     from training.catalogue.models import CourseSession
+
+#: What staff can add to an invoice after it is issued, without changing the fees.
+CUSTOMER_REFERENCES = ("siret", "service_code", "order_number", "email")
 
 
 @transaction.atomic
@@ -102,17 +106,18 @@ def issue(
     Fee.objects.filter(pk__in=[fee.pk for fee in fees]).update(announced_session=get_session_details(session))
     if kind == BillingDocumentKind.INVOICE:
         check_can_invoice()
-        return _issue_invoice(session, billed_party, fees, on, send, user)
+        return create_invoice(session, billed_party, fees, on=on, send=send, user=user)
     check_seller()
-    document = _create_document(session, billed_party, fees, kind, on or today(), user)
+    document = create_document(session, billed_party, fees, kind, on or today(), user)
     if send:
         send_document(document=document)
     return document
 
 
-def _create_document(
+def create_document(
     session: CourseSession, payer: Payer, fees: Sequence[Fee], kind: str, on: date, user: User | None
 ) -> BillingDocument:
+    """Number and save a quote or an agreement that replaces the payer's outdated ones. It checks nothing."""
     settings = FinanceSettings.current()
     is_quote = kind == BillingDocumentKind.QUOTE
     replaced = {old for old in payer.outdated_documents if old.kind in (kind, BillingDocumentKind.QUOTE)}
@@ -152,9 +157,29 @@ def _create_document(
     return document
 
 
-def _issue_invoice(
-    session: CourseSession, payer: Payer, fees: Sequence[Fee], on: date | None, send: bool, user: User | None
+def create_invoice(
+    session: CourseSession,
+    payer: Payer,
+    fees: Sequence[Fee],
+    *,
+    on: date | None = None,
+    send: bool,
+    replaces: Sequence[Invoice] = (),
+    user: User | None,
 ) -> Invoice:
+    """Issue the invoice of some fees of a payer. It checks nothing.
+
+    Args:
+        replaces: The invoices that it stands in for. It then keeps their VAT regime and the references that
+            were added to them, and the worker sends it, once the payments are carried over.
+    """
+    customer = build_customer(payer)
+    vat_regime = payer.get_vat_regime()
+    for old in replaces:
+        vat_regime = old.vat_regime
+        if old.customer_name == customer.customer_name:
+            kept = {name: getattr(customer, name) or getattr(old, name) for name in CUSTOMER_REFERENCES}
+            customer = replace(customer, **kept)
     course = session.course
     is_prorated = any(fee.is_partly_attended for fee in fees)
     lines = []
@@ -165,15 +190,17 @@ def _issue_invoice(
         lines.append(InvoiceLine(label=name, description=description, total=fee.amount_due))
     notes = [*describe_sale(session, payer, is_prorated), describe_activity_declaration(course)]
     invoice = issue_invoice(
-        customer=_build_customer(payer),
+        customer=customer,
         source=Source.TRAINING,
         subject=course.public_title(),
         lines=lines,
         notes="\n".join(filter(None, notes)),
         reply_to=course.contact_email,
-        vat_regime=payer.get_vat_regime(),
+        vat_regime=vat_regime,
         on=on,
         send=send,
+        in_background=bool(replaces),
+        replaces=replaces,
         user=user,
     )
     Fee.objects.filter(pk__in=[fee.pk for fee in fees]).update(card_deadline=None)
@@ -186,7 +213,7 @@ def _issue_invoice(
     return invoice
 
 
-def _build_customer(payer: Payer) -> Customer:
+def build_customer(payer: Payer) -> Customer:
     """Return who owes the invoice. A fund is a customer of its own, apart from the employer's account."""
     is_fund = payer.kind == Fee.Payer.FUND
     employer = None if is_fund else payer.organisation

@@ -154,7 +154,7 @@ class Payer:
         return not self.missing_details_message and bool(self.get_fees_to_list(kind))
 
 
-def get_session_payers(session: CourseSession, *only: Q) -> list[Payer]:
+def get_session_payers(session: CourseSession, *only: Q, with_free: bool = False) -> list[Payer]:
     """Return the payers of a session sorted by name, in a fixed number of queries.
 
     Fees are grouped only if all their payer details are identical, including the billing e-mail address.
@@ -163,8 +163,11 @@ def get_session_payers(session: CourseSession, *only: Q) -> list[Payer]:
 
     Args:
         only: Conditions on the fees to group. By default, all those of the session are.
+        with_free: Whether to include the seats whose price was brought down to 0.
     """
-    fees = Fee.objects.filter(registration__session=session, price__gt=0, registration__person__isnull=False)
+    fees = Fee.objects.filter(registration__session=session, registration__person__isnull=False)
+    if not with_free:
+        fees = fees.filter(price__gt=0)
     fees = fees.filter(OWED_FEES | Q(registration__state__in=State.upcoming()), *only)
     fees = fees.select_related("registration__person", "registration__organisation")
     fees = fees.prefetch_related(*ATTENDANCE_LOOKUPS)

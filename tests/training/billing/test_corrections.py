@@ -1,0 +1,116 @@
+"""Documents and money follow the correction of a seat."""
+
+from decimal import Decimal
+
+import pytest
+from django.db.models import Sum
+
+from association.finance.card.services import start_checkout
+from association.finance.factur_x import _describe_invoice
+from association.finance.journal.models import JournalLine
+from association.finance.models import Invoice, Payment
+from association.finance.services.invoices import issue_credit_note, write_off
+from association.finance.services.payments import record_payment
+from association.finance.tasks import read_open_checkouts
+from cms.core.dated import today
+from tests.shared_fixtures import shared_fixture
+from tests.training.billing.helpers import create_employer, register_employees
+from tests.training.registration.helpers import create_professional
+from tests.training.registration.test_orders import FEE, create_confirmed_order
+from training.billing.models import BillingDocument, Fee
+from training.billing.services.corrections import get_live_lines, reissue_documents
+from training.billing.services.fees import correct_fee
+from training.billing.services.issuing import issue
+from training.billing.services.payers import get_session_payers
+from training.catalogue.models import Course, CourseSession
+from training.registration.models import Registration
+from training.registration.services.registering import register
+
+pytestmark = pytest.mark.django_db
+
+
+@shared_fixture
+def event(session):
+    Course.objects.update(kind=Course.Kind.EVENT)
+    return CourseSession.objects.get()
+
+
+def issue_document(session, kind="invoice"):
+    return issue(session=session, payer=get_session_payers(session)[0].key, kind=kind, send=False)
+
+
+def pay(invoice, amount):
+    record_payment(invoices=[invoice], amount=Decimal(amount), received_on=today())
+
+
+def correct(registration, **values):
+    correct_fee(fee=registration.fee, **values)
+    return reissue_documents(registrations=[registration], reason="Correction", notify=False)
+
+
+def assert_books_balance():
+    owed = sum(invoice.outstanding for invoice in Invoice.objects.with_balance())
+    credit = sum(payment.credit for payment in Payment.objects.with_credit())
+    customers = JournalLine.objects.filter(role="customer").aggregate(sum=Sum("amount"))["sum"]
+    assert customers == owed - credit
+    assert sum(line.remainder for line in get_live_lines()) == sum(fee.price for fee in Fee.objects.all())
+
+
+def test_payments_follow_any_sequence_of_prices_and_stay_with_their_payer(event):
+    registration, _ = register(session=event, person=create_professional(), fee={"payer": "person"})
+    first = issue_document(event)
+    pay(first, 180)
+    assert not correct(registration).summary
+    [second] = correct(registration, price=Decimal(205)).invoices
+    assert f"Annule et remplace la facture {first.number}" in second.notes
+    assert _describe_invoice(second, {})["BG-3"][0]["BT-25"] == first.number
+    pay(second, 25)
+    for price, to_pay, to_refund in ((180, 0, 25), (205, 0, 0), (0, 0, 205), (205, 0, 0), (230, 25, 0)):
+        result = correct(registration, price=Decimal(price))
+        assert (result.to_pay, result.to_refund) == (to_pay, to_refund)
+        assert_books_balance()
+    result = correct(registration, payer="employer", billed_to="Clinique du Parc\n81000 Albi")
+    assert (result.to_pay, result.to_refund) == (230, 205)
+    assert_books_balance()
+
+
+def test_order_ends_with_one_invoice_and_keeps_its_discount(event):
+    order = create_confirmed_order(event, "Barault", "Costier", fee=FEE)
+    invoice = issue_document(event)
+    issue_credit_note(invoice=invoice, amount=Decimal(30), reason="Remise", send=False)
+    pay(invoice, 330)
+    first = order.registrations.earliest("pk")
+    added, _ = register(session=event, person=create_professional(), organisation=first.organisation, fee=FEE)
+    Registration.objects.filter(pk=added.pk).update(order=order)
+    added.refresh_from_db()
+    [new] = reissue_documents(registrations=[added], reason="Ajout", notify=False).invoices
+    assert (new.total, new.outstanding, new.lines.count()) == (510, 180, 3)
+    assert not correct(first).summary
+    assert_books_balance()
+
+
+def test_loss_stays_written_off_when_the_price_falls(event):
+    [registration] = register_employees(create_employer()[0], event)
+    write_off(invoice=issue_document(event), reason="Liquidation")
+    [invoice] = correct(registration, price=Decimal(100)).invoices
+    assert (invoice.written_off, invoice.outstanding) == (100, 0)
+    assert_books_balance()
+
+
+def test_card_payment_in_progress_settles_the_new_invoice(helloasso, event):
+    registration, _ = register(session=event, person=create_professional(), fee={"payer": "person"})
+    old = issue_document(event)
+    start_checkout(target=old, amount=old.total, label="Facture", page_url="https://reseau.invalid/p/")
+    [new] = correct(registration, price=Decimal(205)).invoices
+    helloasso.pay()
+    read_open_checkouts()
+    assert Invoice.objects.with_balance().get(pk=new.pk).outstanding == 25
+
+
+def test_agreement_is_amended_for_all_its_trainees(session):
+    first, _ = register_employees(create_employer()[0], session, 2)
+    old = issue_document(session, "agreement")
+    assert not correct(first).summary
+    [amended] = correct(first, price=Decimal(0)).documents
+    assert (amended.total, amended.lines.count()) == (180, 2)
+    assert BillingDocument.objects.get(pk=old.pk).replaced_by == amended

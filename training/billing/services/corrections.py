@@ -1,0 +1,407 @@
+"""The service that brings a payer's documents and money in line with seats that have changed.
+
+An issued document never changes. An invoice is cancelled by a credit note, and a new one names it. A quote or
+an agreement is replaced by an amended one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+from django.db.models import Q, QuerySet
+
+from association.finance.journal.models import JournalLine
+from association.finance.models import Invoice, InvoiceLine, Payment
+from association.finance.services.invoices import (
+    check_can_invoice,
+    issue_credit_note,
+    lock_invoices,
+    reverse_write_off,
+    write_off,
+)
+from association.finance.services.payments import allocate_payment
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.core.french import ZERO_EUROS, euros, format_list
+from training.billing.content import describe_options, get_session_details
+from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
+from training.billing.rules import BillingDocumentKind
+from training.billing.services.fees import correct_fee, fees_to_invoice
+from training.billing.services.issuing import create_document, create_invoice
+from training.billing.services.payers import Payer, get_session_payers
+from training.billing.services.sending import send_document
+from training.registration.services.seats import lock_session
+
+if TYPE_CHECKING:
+    from association.people.models import User
+    from training.catalogue.models import CourseSession
+    from training.registration.models import Registration
+
+
+@dataclass
+class Reissue:
+    """The documents that a correction issued, and where it left the money."""
+
+    credit_notes: list[Invoice] = field(default_factory=list)
+    #: The new invoices, with their balance.
+    invoices: list[Invoice] = field(default_factory=list)
+    documents: list[BillingDocument] = field(default_factory=list)
+    #: The euros that were paid for these seats and that no invoice needs any more.
+    to_refund: Decimal = ZERO_EUROS
+
+    @property
+    def to_pay(self) -> Decimal:
+        return sum((invoice.outstanding for invoice in self.invoices), ZERO_EUROS)
+
+    @property
+    def summary(self) -> str:
+        """What was issued and what is left to pay or to refund, in French, or "" if nothing was issued."""
+        issued: list[Invoice | BillingDocument] = [*self.credit_notes, *self.invoices, *self.documents]
+        if not issued:
+            return ""
+        names = [f"{document} ({euros(document.total)})" for document in issued]
+        heading = "Document établi" if len(issued) == 1 else "Documents établis"
+        sentences = [f"{heading} : {format_list(names)}."]
+        if self.to_pay:
+            sentences.append(f"Il reste {euros(self.to_pay)} à payer.")
+        if self.to_refund:
+            sentences.append(f"Le réseau doit rembourser {euros(self.to_refund)}.")
+        return " ".join(sentences)
+
+
+@transaction.atomic
+def reissue_documents(
+    *, registrations: Iterable[Registration], reason: str, notify: bool = True, user: User | None = None
+) -> Reissue:
+    """Replace the invoices, quotes and agreements that no longer match some seats of one session.
+
+    Call it after their price, payer or name has changed, or after they were added to an order. An order that
+    was invoiced ends with one invoice for each of its payers. Nothing is issued if no document was, or if the
+    documents are still right.
+
+    Args:
+        reason: What the credit notes give as their reason, in French.
+        notify: Whether to e-mail the new documents to their payers.
+
+    Raises:
+        BusinessRuleError: A new document would lack its payer or the network's details.
+    """
+    registrations = list(registrations)
+    result = Reissue()
+    if not registrations:
+        return result
+    session = lock_session(registrations[0].session_id)
+    orders = {registration.order_id for registration in registrations} - {None}
+    seats = session.registrations.filter(Q(pk__in=[row.pk for row in registrations]) | Q(order__in=orders))
+    seat_ids = set(seats.values_list("pk", flat=True))
+    _reissue_invoices(session, seat_ids, result, reason=reason, notify=notify, user=user)
+    for kind in (BillingDocumentKind.AGREEMENT, BillingDocumentKind.QUOTE):
+        result.documents += _amend_documents(session, seat_ids, kind, user)
+    if notify:
+        for document in result.documents:
+            send_document(document=document)
+    return result
+
+
+# Invoices.
+
+
+def get_live_lines() -> QuerySet[InvoiceLine]:
+    """Return the invoice lines that still charge something for a seat."""
+    return InvoiceLine.objects.uncredited().filter(seat__isnull=False, total__gt=0)
+
+
+def is_invoiced_to_former_holder(line: InvoiceLine, fee: Fee) -> bool:
+    """Return whether a transferred seat still has the invoice of the person who paid for it herself."""
+    registration = fee.registration
+    if fee.payer != Fee.Payer.PERSON or registration.replaces_id is None:
+        return False
+    return line.invoice.person_id not in (None, registration.person_id)
+
+
+def _reissue_invoices(
+    session: CourseSession,
+    seat_ids: Collection[int],
+    result: Reissue,
+    *,
+    reason: str,
+    notify: bool,
+    user: User | None,
+) -> None:
+    if not InvoicedSeat.objects.filter(registration__in=seat_ids).exists():
+        return
+    live = get_live_lines().filter(seat__registration__in=seat_ids).values("invoice")
+    # Like a payment, lock every invoice before the journal, which the first credit note locks.
+    invoices = lock_invoices(Invoice.objects.filter(pk__in=live))
+    rows = get_live_lines().filter(invoice__in=invoices).select_related("invoice", "seat__registration")
+    lines = {line.seat.registration_id: line for line in rows}
+    payers = _get_payers_to_invoice(session, seat_ids, lines)
+    stale = _find_stale_invoices(payers, lines)
+    cancelled = [invoice for invoice in invoices if invoice in stale]
+    losses = {invoice: invoice.write_offs.filter(reversed_on=None).first() for invoice in cancelled}
+    for invoice in cancelled:
+        result.credit_notes.append(_cancel_invoice(invoice, reason, notify, user))
+    history = Invoice.objects.filter(lines__seat__registration__in={*seat_ids, *lines})
+    payments = _get_past_payments(history)
+    for payer in payers:
+        fees = [
+            fee
+            for fee in payer.fees
+            if fee.registration_id not in lines or lines[fee.registration_id].invoice in stale
+        ]
+        if not fees:
+            continue
+        replaced = _get_replaced_invoices(fees, lines)
+        _keep_discounts(fees, lines, user)
+        invoice = _replace_invoice(session, payer, fees, replaced, notify, user)
+        _carry_payments_over(payments, invoice, user)
+        [invoice] = lock_invoices([invoice])
+        for old in replaced:
+            loss = losses.get(old)
+            if loss and old.customer_key == invoice.customer_key and 0 < invoice.outstanding <= loss.amount:
+                write_off(invoice=invoice, reason=loss.reason, user=user)
+                [invoice] = lock_invoices([invoice])
+        result.invoices.append(invoice)
+    if result.credit_notes or result.invoices:
+        result.to_refund = sum((payment.credit for payment in payments.unallocated()), ZERO_EUROS)
+
+
+def _get_payers_to_invoice(
+    session: CourseSession, seat_ids: Collection[int], lines: Mapping[int, InvoiceLine]
+) -> list[Payer]:
+    """Return the payers with only the fees that must end on an invoice.
+
+    These are the fees that are invoiced, those that joined an invoiced order, and those that an earlier
+    correction had made free.
+    """
+    invoiced_orders = {
+        line.seat.registration.order_id for line in lines.values() if not line.invoice.person_id
+    }
+    joins_order = Q(registration__order__in=invoiced_orders - {None}) & ~Q(payer=Fee.Payer.PERSON)
+    was_corrected = Q(registration__invoiced_seats__is_corrected=True)
+    added = fees_to_invoice().filter(joins_order | was_corrected, registration__in=seat_ids)
+    wanted = {*lines, *added.values_list("registration", flat=True)}
+    payers = []
+    for payer in get_session_payers(session, Q(registration__in=wanted)):
+        payer.fees = [
+            fee for fee in payer.fees if fee.can_be_listed_on(BillingDocumentKind.INVOICE) and fee.amount_due
+        ]
+        is_invoiced = any(fee.registration_id in lines for fee in payer.fees)
+        if is_invoiced or (payer.fees and not payer.missing_details_message):
+            payers.append(payer)
+    return payers
+
+
+def _find_stale_invoices(payers: Iterable[Payer], lines: Mapping[int, InvoiceLine]) -> set[Invoice]:
+    """Return the invoices that have a wrong line, or that cover only a part of an order."""
+    stale = set()
+    right = set()
+    for payer in payers:
+        own_lines = []
+        for fee in payer.fees:
+            if line := lines.get(fee.registration_id):
+                own_lines.append(line)
+                if _is_line_right(line, fee, payer):
+                    right.add(line)
+        invoices = {line.invoice for line in own_lines}
+        is_split = len(invoices) > 1 or len(own_lines) < len(payer.fees)
+        if is_split and payer.fees[0].registration.order_id:
+            stale |= invoices
+    erased = {line for line in lines.values() if line.seat.registration.person_id is None}
+    stale |= {line.invoice for line in set(lines.values()) - right - erased}
+    for line in erased:
+        if line.invoice in stale:
+            raise BusinessRuleError(
+                f"« {line.invoice} » porte sur une personne dont les données ont été effacées : elle ne peut "
+                "pas être refaite. Le réseau peut la réduire depuis sa fiche, ou établir une facture libre."
+            )
+    return stale
+
+
+def _is_line_right(line: InvoiceLine, fee: Fee, payer: Payer) -> bool:
+    """Return whether a line states a fee as it stands. A partial credit note may have reduced it."""
+    invoice = line.invoice
+    if fee.amount_due not in (line.total, line.remainder):
+        return False
+    if is_invoiced_to_former_holder(line, fee):
+        return True
+    is_whole = fee.attended_hours is None and line.remainder == line.total
+    if is_whole and line.description != describe_options(fee):
+        return False
+    siret = "" if payer.kind == Fee.Payer.FUND else payer.siret
+    return (
+        line.label == fee.registration.name_for_payer
+        and line.seat.payer_kind == payer.kind
+        and invoice.customer_lines == payer.lines
+        and siret in ("", invoice.siret)
+        and payer.order_number in ("", invoice.order_number)
+    )
+
+
+def _cancel_invoice(invoice: Invoice, reason: str, notify: bool, user: User | None) -> Invoice:
+    """Credit all that is left of a locked invoice, and return the credit note."""
+    if invoice.written_off:
+        reverse_write_off(invoice=invoice, user=user)
+    line_ids = list(get_live_lines().filter(invoice=invoice).values_list("pk", flat=True))
+    InvoicedSeat.objects.filter(line__in=line_ids).update(is_corrected=True)
+    return issue_credit_note(invoice=invoice, reason=reason, send=notify, in_background=True, user=user)
+
+
+def _get_replaced_invoices(fees: Iterable[Fee], lines: Mapping[int, InvoiceLine]) -> list[Invoice]:
+    """Return the invoices that last charged some fees, oldest first."""
+    invoices = {lines[fee.registration_id].invoice for fee in fees if fee.registration_id in lines}
+    if invoices:
+        return sorted(invoices, key=lambda invoice: invoice.pk)
+    past = Invoice.objects.filter(lines__seat__registration__fee__in=fees, lines__seat__is_corrected=True)
+    return list(past.order_by("-pk")[:1])
+
+
+def _keep_discounts(fees: Iterable[Fee], lines: Mapping[int, InvoiceLine], user: User | None) -> None:
+    """Take off the price of each unchanged seat what a partial credit note had taken off its line."""
+    for fee in fees:
+        line = lines.get(fee.registration_id)
+        if line and line.remainder < line.total == fee.amount_due == fee.price:
+            fee.price = correct_fee(fee=fee, price=line.remainder, user=user).price
+
+
+def _replace_invoice(
+    session: CourseSession,
+    payer: Payer,
+    fees: Sequence[Fee],
+    replaced: Sequence[Invoice],
+    notify: bool,
+    user: User | None,
+) -> Invoice:
+    if payer.missing_details_message:
+        raise BusinessRuleError(payer.missing_details_message)
+    check_can_invoice()
+    if not _is_on_account(payer, replaced, user):
+        payer.organisation = None
+    Fee.objects.filter(pk__in=[fee.pk for fee in fees]).update(announced_session=get_session_details(session))
+    return create_invoice(session, payer, fees, send=notify, replaces=replaced, user=user)
+
+
+def _is_on_account(payer: Payer, replaced: Sequence[Invoice], user: User | None) -> bool:
+    """Return whether the new invoice goes on the account of the organisation that the payer names.
+
+    Anybody can name a hospital. The same payer stays as it was, and only staff put a new one on an account.
+    """
+    if payer.kind == Fee.Payer.FUND:
+        return True
+    if payer.organisation and any(old.organisation_id == payer.organisation.pk for old in replaced):
+        return True
+    if any(old.organisation_id is None and old.customer_name == payer.lines[0] for old in replaced):
+        return False
+    return user is not None and user.has_perm("billing.manage_billingdocument")
+
+
+def _get_past_payments(invoices: QuerySet[Invoice]) -> QuerySet[Payment]:
+    """Return the payments that ever settled one of the invoices. Only the journal remembers them all."""
+    lines = JournalLine.objects.filter(item__in=invoices.values("number"))
+    return Payment.objects.received().filter(number__in=lines.values("entry__reference"))
+
+
+def _carry_payments_over(payments: QuerySet[Payment], invoice: Invoice, user: User | None) -> None:
+    """Settle a new invoice with what is left of its customer's payments. Another payer's stay theirs."""
+    for payment in payments.for_customer(invoice).unallocated().order_by("pk"):
+        settled = Invoice.objects.filter(allocations__payment=payment)
+        allocate_payment(payment=payment, invoices=[*settled, invoice], user=user)
+
+
+# Quotes and agreements.
+
+
+def _amend_documents(
+    session: CourseSession, seat_ids: Collection[int], kind: str, user: User | None
+) -> list[BillingDocument]:
+    """Replace the quotes, or the agreements, that no longer match the seats, and return the new ones."""
+    lines = _get_lines_in_force(session, kind)
+    concerned = {line.document for seat_id, line in lines.items() if seat_id in seat_ids}
+    if not concerned:
+        return []
+    payers = get_session_payers(session, with_free=True)
+    stale = set()
+    for payer in payers:
+        payer.fees = [fee for fee in payer.fees if _belongs_on(fee, kind, lines, seat_ids)]
+        listed = [(fee, lines[fee.registration_id]) for fee in payer.fees if fee.registration_id in lines]
+        for fee, line in listed:
+            if len(listed) < len(payer.fees) or not _is_document_line_right(line, fee, payer):
+                stale.add(line.document)
+    stale &= concerned
+    amended = []
+    for payer in payers:
+        fees = [
+            fee
+            for fee in payer.fees
+            if fee.registration_id not in lines or lines[fee.registration_id].document in stale
+        ]
+        payer.outdated_documents = {
+            lines[fee.registration_id].document for fee in fees if fee.registration_id in lines
+        }
+        if not payer.outdated_documents:
+            continue
+        if payer.missing_details_message:
+            raise BusinessRuleError(payer.missing_details_message)
+        details = get_session_details(session)
+        Fee.objects.filter(pk__in=[fee.pk for fee in fees]).update(announced_session=details)
+        amended.append(create_document(session, payer, fees, kind, today(), user))
+    return amended
+
+
+def get_documents_in_force(registration: Registration) -> list[BillingDocument]:
+    """Return the agreement and the quote that a correction of a seat would replace."""
+    documents = []
+    for kind in (BillingDocumentKind.AGREEMENT, BillingDocumentKind.QUOTE):
+        if line := _get_lines_in_force(registration.session, kind).get(registration.pk):
+            documents.append(line.document)
+    return documents
+
+
+def _get_lines_in_force(session: CourseSession, kind: str) -> dict[int, BillingDocumentLine]:
+    """Return the latest line of each seat, by the ID of the registration that holds the seat now.
+
+    A quote is left out once it has expired, or once an agreement or an invoice has followed it.
+    """
+    in_force = BillingDocumentLine.objects.filter(document__session=session, document__replaced_by=None)
+    lines = in_force.filter(document__kind=kind)
+    if kind == BillingDocumentKind.QUOTE:
+        agreed = in_force.filter(document__kind=BillingDocumentKind.AGREEMENT).values("registration")
+        lines = lines.filter(Q(document__agreed_on__isnull=False) | Q(document__due_on__gte=today()))
+        lines = lines.exclude(registration__in=agreed).filter(registration__invoiced_seats=None)
+    lines = lines.select_related("document")
+    if not lines:
+        return {}
+    successors = dict(session.registrations.exclude(replaces=None).values_list("replaces", "pk"))
+    lines_by_holder = {}
+    for line in lines:
+        holder = line.registration_id
+        while holder in successors:
+            holder = successors[holder]
+        lines_by_holder[holder] = line
+    return lines_by_holder
+
+
+def _belongs_on(
+    fee: Fee, kind: str, lines: Mapping[int, BillingDocumentLine], seat_ids: Collection[int]
+) -> bool:
+    """Return whether a fee is on a document of this kind, or has joined an order that has one."""
+    if not fee.can_be_listed_on(kind):
+        return False
+    if fee.registration_id in lines:
+        return True
+    return bool(fee.price and fee.registration.order_id and fee.registration_id in seat_ids)
+
+
+def _is_document_line_right(line: BillingDocumentLine, fee: Fee, payer: Payer) -> bool:
+    document = line.document
+    return (
+        line.total == fee.price
+        and line.label == fee.registration.name_for_payer
+        and document.payer.splitlines() == payer.lines
+        and document.siret == payer.siret
+        and document.content.get("order_number", "") == payer.order_number
+    )
