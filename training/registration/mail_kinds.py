@@ -10,6 +10,7 @@ MAIL_KIND_LABELS = {
     "offered": "Place proposée dans une formation",
     "called": "Place libre dans une formation, proposée à toute la liste d’attente",
     "moved": "Changement d’une formation",
+    "changed": "Inscription à une formation, modifiée",
     "reminder": "Rappel avant une formation",
     "programme": "Changement du programme ou des financeurs d’une formation",
     "corrected": "Certificat d’une formation corrigé",

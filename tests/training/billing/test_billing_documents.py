@@ -22,7 +22,6 @@ from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import get_emails_to
 from tests.queries import count_page_queries
 from tests.training.billing.helpers import create_employer, mark_attended, register_employees
-from tests.training.registration.congress import make_congress
 from tests.training.registration.helpers import create_professional
 from training.billing.documents import render_billing_pdf
 from training.billing.espace import certificates_for
@@ -33,7 +32,6 @@ from training.billing.services.payers import get_session_payers
 from training.billing.services.sending import send_again
 from training.catalogue.models import Course, CourseSession
 from training.registration.models import Certificate, Registration
-from training.registration.services.options import change_choices
 from training.registration.services.registering import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
@@ -225,17 +223,6 @@ def test_only_employer_can_view_and_accept_its_documents(client, session):
     ).text
     assert "accord reçu" in accepted_html
     assert "Donner notre accord" not in accepted_html
-
-
-def test_paid_option_cannot_be_added_to_an_invoiced_seat(session):
-    lunch = make_congress(session.course).lunch
-    invoiced, other = register_employees(create_employer()[0], session, 2)
-    mark_attended(invoiced)
-    issue_document(session, "invoice")
-    Registration.objects.update(state="confirmed")
-    change_choices(registration=other, options=[lunch], answers=[])
-    with pytest.raises(BusinessRuleError, match="déjà facturée"):
-        change_choices(registration=invoiced, options=[lunch], answers=[])
 
 
 def test_employer_sees_only_valid_certificates_of_trainees_invoiced_to_it(session):

@@ -19,7 +19,7 @@ from tests.training.registration.helpers import create_professional
 from tests.training.registration.test_orders import FEE, create_confirmed_order
 from training.billing.models import BillingDocument, Fee
 from training.billing.services.corrections import get_live_lines, reissue_documents
-from training.billing.services.fees import correct_fee
+from training.billing.services.fees import PAYER_DETAIL_FIELDS, correct_fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course, CourseSession
@@ -80,7 +80,10 @@ def test_order_ends_with_one_invoice_and_keeps_its_discount(event):
     issue_credit_note(invoice=invoice, amount=Decimal(30), reason="Remise", send=False)
     pay(invoice, 330)
     first = order.registrations.earliest("pk")
-    added, _ = register(session=event, person=create_professional(), organisation=first.organisation, fee=FEE)
+    details = {name: getattr(first.fee, name) for name in PAYER_DETAIL_FIELDS}
+    added, _ = register(
+        session=event, person=create_professional(), organisation=first.organisation, fee=details
+    )
     Registration.objects.filter(pk=added.pk).update(order=order)
     added.refresh_from_db()
     [new] = reissue_documents(registrations=[added], reason="Ajout", notify=False).invoices

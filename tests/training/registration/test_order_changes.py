@@ -93,7 +93,7 @@ def test_pending_order_takes_its_workshops_only_when_approved(congress):
 def test_participant_changes_free_choices_but_not_the_price_of_the_order(congress):
     registration = create_confirmed_order(congress.session, "Aubry", fee=FEE).registrations.get()
     change_choices(registration=registration, options=[congress.pain], answers=[])
-    with pytest.raises(BusinessRuleError, match="adressez-vous à Claude Petit"):
+    with pytest.raises(BusinessRuleError, match="demandez-le à Claude Petit"):
         change_choices(registration=registration, options=[congress.lunch], answers=[])
     assert (Fee.objects.get().price, list(registration.options.all())) == (80, [congress.pain])
 

@@ -18,6 +18,7 @@ def record_option_prices(apps, schema_editor):
 class Migration(migrations.Migration):
     dependencies = [
         ("billing", "0007_replaced_quotes"),
+        ("registration", "0008_ticket_types"),
     ]
 
     operations = [

@@ -19,5 +19,6 @@ def get_workshops(course: Course) -> list[Option]:
     """Return the options of a course that have hours, a room or speakers, in the order of its form."""
     if get_sign_up_terms(course).pk is None:
         return []
-    options = Option.objects.filter(question__terms__course=course).select_related("question")
+    options = Option.objects.filter(question__terms__course=course, is_withdrawn=False)
+    options = options.select_related("question")
     return [option for option in options.order_by("question__sort_order", "sort_order") if option.details]
