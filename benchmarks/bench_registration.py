@@ -4,8 +4,10 @@
 
 200 people without an account ask for the 20 places of one session, 16 at once and from one IP address,
 through gunicorn as in production (gunicorn.conf.py). They then confirm through their e-mailed link: 20 have a
-place and 180 wait. Then 400 forms are sent for 50 sessions. In the same round the same form is posted to a
-view that inserts one row, behind the same server and middleware. Medians of BENCH_ROUNDS (3):
+place and 180 wait. They ask in turn for three kinds of ticket, limited to 10, 5 and 10 places, so that both
+the session and its tickets run out. Then 400 forms are sent for 50 sessions. In the same round the same form
+is posted to a view that inserts one row, behind the same server and middleware. The benchmark fails if the
+session or a kind of ticket is oversold. Medians of BENCH_ROUNDS (3):
 
     asked, confirmed, waiting, errors, oversold    of the one session, of all the rounds
     confirmations_per_minute                       links confirmed a minute, for the one session
@@ -23,6 +25,8 @@ from benchmarks.posting import map_concurrently, send_request
 
 PEOPLE, PLACES, SESSIONS, MANY = (10, 4, 2, 20) if SMOKE else (200, 20, 50, 400)
 ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 3))
+#: The limit of each kind of ticket. Together they exceed PLACES.
+TICKETS = {"Sur place": PLACES // 2, "Étudiant": PLACES // 4, "À distance": PLACES // 2}
 BARE = "/ecriture-nue/"
 CSRF_TOKEN = "a" * 32
 
@@ -34,10 +38,13 @@ def benchmark():
 
         from association.people.models import Profession
         from tests.training import factories as training_factories
+        from training.catalogue.models import TicketType
 
         measuring.progress("Creating the course")
         call_command("load_reference", verbosity=0)
         course = training_factories.create_published_course()
+        for rank, (label, capacity) in enumerate(TICKETS.items()):
+            TicketType.objects.create(course=course, label=label, capacity=capacity, sort_order=rank)
         answers = {
             "first_name": "Anne",
             "last_name": "Martin",
@@ -49,6 +56,8 @@ def benchmark():
         measuring.vacuum()
         with serving.gunicorn("benchmarks.bare_post:application", environment) as port:
             rounds, medians = measuring.rounds(ROUNDS, lambda: one_round(port, course, answers))
+    if oversold := sum(result["oversold"] for result in rounds):
+        raise AssertionError(f"{oversold} seats or tickets were oversold")
     summed_names = ("asked", "confirmed", "waiting", "errors", "oversold")
     return {name: sum(result[name] for result in rounds) for name in summed_names} | {
         "confirmations_per_minute": medians["confirmations_per_minute"],
@@ -74,8 +83,13 @@ def one_round(port, course, answers):
     from training.registration.models import SignUpRequest
     from training.registration.services.guests import SignUpLink
 
+    tickets = list(course.ticket_types.values_list("pk", flat=True))
+
     def sign_up(session, rank, path=None):
-        form = answers | {"email": f"invite{session.pk}.{rank}@demo.invalid"}
+        form = answers | {
+            "email": f"invite{session.pk}.{rank}@demo.invalid",
+            "ticket_type": tickets[rank % len(tickets)],
+        }
         return post(port, path or f"/formation/session/{session.pk}/", form, hospital=rank // PEOPLE)
 
     SignUpRequest.objects.all().delete()  # Unconfirmed requests count against their IP address.
@@ -86,6 +100,8 @@ def one_round(port, course, answers):
     links = [SignUpLink(request).path for request in contested.sign_up_requests.order_by("?")]
     confirmed, confirming = map_concurrently(lambda link: post(port, link, {}), links)
     states = Counter(contested.registrations.values_list("state", flat=True))
+    sold = Counter(contested.registrations.holding().values_list("ticket_type__label", flat=True))
+    oversold_tickets = sum(max(0, sold[label] - capacity) for label, capacity in TICKETS.items())
     _, bare = map_concurrently(lambda rank: sign_up(contested, rank, BARE), range(MANY))
     many, spent = map_concurrently(lambda rank: sign_up(others[rank % SESSIONS], rank), range(MANY))
     return {
@@ -93,7 +109,7 @@ def one_round(port, course, answers):
         "confirmed": states["confirmed"],
         "waiting": states["waiting"],
         "errors": [*asked, *confirmed, *many].count(False),
-        "oversold": max(0, states["confirmed"] - PLACES),
+        "oversold": max(0, states["confirmed"] - PLACES) + oversold_tickets,
         "confirmations_per_minute": round(len(links) * 60 / confirming),
         "per_minute": round(MANY * 60 / spent),
         "bare_per_minute": round(MANY * 60 / bare),

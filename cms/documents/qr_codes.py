@@ -1,6 +1,7 @@
-"""QR codes in SVG format."""
+"""QR codes in SVG format, and in PNG format for e-mails."""
 
 from base64 import b64encode
+from io import BytesIO
 
 
 def qr_code_svg(text: str) -> str:
@@ -16,3 +17,12 @@ def qr_code_svg(text: str) -> str:
 def qr_code_data_url(text: str) -> str:
     """Return a QR code as a `data:` URL, for the `src` of an image."""
     return f"data:image/svg+xml;base64,{b64encode(qr_code_svg(text).encode()).decode()}"
+
+
+def qr_code_png(text: str) -> bytes:
+    """Return a QR code as a PNG image, because mail programs do not show SVG."""
+    import qrcode
+
+    image = BytesIO()
+    qrcode.make(text, box_size=8).save(image)
+    return image.getvalue()

@@ -19,6 +19,7 @@ from training.catalogue.models import CataloguePage
 from training.registration.models import Certificate
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink, get_session_trainers
+from training.registration.services.links import make_badge_code
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 TITLE = "Annoncer une maladie grave"
@@ -102,7 +103,7 @@ def test_training_day_produces_its_evidence(
     morning, afternoon = session.slots.all()
     with time_machine.travel(morning.starts_at + timedelta(minutes=5)):
         trainer.goto(attendance_path)
-        trainer.goto(reverse("training_badge", args=[attendance.make_badge_code(attendee)]))
+        trainer.goto(reverse("training_badge", args=[make_badge_code(attendee)]))
         trainer.get_by_role("button", name="Enregistrer sa présence").click()
         expect(trainer.get_by_text("présence enregistrée")).to_be_visible()
         with trainer.expect_response(is_attendance_answer):

@@ -132,16 +132,26 @@ def describe_attended_days(fee: Fee) -> str:
     price = fee.price - min(fee.options_price, fee.price)
     options = f" (options : {euros(fee.price - price)} en sus)" if price < fee.price else ""
     prorated = f", au prorata du prix convenu de {euros(price)}{options}" if fee.is_partly_attended else ""
-    return f"{format_attended_hours(fee)}{prorated} : {_format_dates_and_place(timetable)}."
+    hours = format_attended_hours(fee)
+    return f"{_describe_ticket(fee)}{hours}{prorated} : {_format_dates_and_place(timetable)}."
 
 
 def describe_options(fee: Fee) -> str:
-    """Split the agreed price between the seat and its paid options, or return "" if it has none."""
+    """Name the ticket, and split the agreed price between the seat and its paid options. It may be empty."""
     price = min(fee.options_price, fee.price)
+    ticket = _describe_ticket(fee)
     if not price:
-        return ""
+        return ticket.strip()
     names = format_list([option.label for option in fee.registration.options.all() if option.price])
-    return f"Prix convenu : inscription {euros(fee.price - price)}, {names or 'options'} {euros(price)}."
+    return (
+        f"{ticket}Prix convenu : inscription {euros(fee.price - price)}, {names or 'options'} {euros(price)}."
+    )
+
+
+def _describe_ticket(fee: Fee) -> str:
+    """Return a sentence such as « Billet : À distance. », followed by a space, or ""."""
+    ticket_type = fee.registration.ticket_type
+    return f"Billet : {ticket_type}. " if ticket_type else ""
 
 
 def _format_session(session: CourseSession) -> str:

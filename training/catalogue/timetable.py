@@ -26,6 +26,8 @@ class Sitting:
     """Consecutive half-days (`slots`) of a session, held on the same day at the same venue."""
 
     slots: tuple
+    #: Whether the reader has a remote ticket or an on-site one. None if they may attend either way.
+    attends_remotely: bool | None = None
 
     @property
     def day(self) -> date:
@@ -45,11 +47,16 @@ class Sitting:
 
     @property
     def place(self) -> str:
-        return self.venue.location_display
+        return self.venue.describe_location(self.attends_remotely)
+
+    @property
+    def is_spent_in_room(self) -> bool:
+        """Whether it is hybrid and the reader has an on-site ticket, so that they need no link."""
+        return self.attends_remotely is False and self.venue.modality == self.venue.Modality.HYBRID
 
     @property
     def is_remote(self) -> bool:
-        return self.venue.is_remote
+        return self.venue.is_remote and not self.is_spent_in_room
 
     @property
     def trainers(self) -> list[str]:

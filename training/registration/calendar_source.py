@@ -21,7 +21,8 @@ def get_training_events(person: Person, since: datetime) -> list[CalendarEvent]:
     )
     programmes = Course.objects.filter(pk__in=registrations.values("session__course")).signed_programmes()
     events = []
-    for registration in registrations.select_related("session__course").prefetch_related("session__slots"):
+    registrations = registrations.select_related("session__course", "ticket_type")
+    for registration in registrations.prefetch_related("session__slots"):
         course = registration.session.course
         programme = programmes.get(course.pk)
         title = programme.title if programme else course.title

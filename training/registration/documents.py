@@ -18,6 +18,7 @@ from cms.documents.stored_pdfs import read_file
 from cms.site.pages.templatetags.figures import figure
 from training.registration.rules.certificate_codes import format_certificate_code
 from training.registration.services import attendance
+from training.registration.services.links import get_badge_url
 
 if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
@@ -27,13 +28,17 @@ if TYPE_CHECKING:
 def attendance_pdf(session: CourseSession) -> bytes:
     """Render the attendance sheet to sign by hand: one page per half-day, with the marks already recorded."""
     presences = attendance.get_presences(session)
-    registrations = list(attendance.get_expected_registrations(session))
+    registrations = list(attendance.get_expected_registrations(session).select_related("ticket_type"))
     team = [str(member.trainer) for member in session.course.team.teaching()]
     pages = []
     for slot in session.slots.prefetch_related("trainers__person"):
         rows = []
         for registration in registrations:
             presence = PRESENCE_LABELS[presences.get((registration.pk, slot.pk))]
+            if registration.is_remote and slot.venue.modality != slot.Modality.REMOTE:
+                if not presence:
+                    continue  # They cannot sign in the room.
+                presence += ", à distance"
             rows.append([registration.participant.formal_name, registration.workplace_name, presence])
         day = french_date(slot.day, "l j F Y")
         pages.append(
@@ -107,18 +112,20 @@ def render_certificate(certificate: Certificate) -> bytes:
 
 
 def badges_pdf(session: CourseSession) -> bytes:
-    """Render a badge per participant, in alphabetical order, with the QR code that is scanned at check-in."""
+    """Render a badge per on-site participant, in alphabetical order, with the QR code for check-in."""
     badges = []
-    registrations = attendance.get_expected_registrations(session)
-    for registration in registrations.select_related("profession").prefetch_related("options"):
-        details = [registration.profession, *registration.options.all()]
-        path = reverse("training_badge", args=[attendance.make_badge_code(registration)])
+    registrations = attendance.get_expected_registrations(session).exclude(ticket_type__is_remote=True)
+    for registration in registrations.select_related("profession", "ticket_type").prefetch_related("options"):
+        ticket_type = registration.ticket_type
+        # A badge shows an invited role, such as a speaker's, but not the price that somebody paid.
+        role = ticket_type if ticket_type and not ticket_type.is_public else None
+        details = [role, registration.profession, *registration.options.all()]
         badges.append(
             {
                 "person": registration.participant.formal_name,
                 "organisation": registration.workplace_name,
                 "detail": " · ".join(str(detail) for detail in details if detail),
-                "qr": qr_code_svg(f"{settings.SITE_URL}{path}"),
+                "qr": qr_code_svg(get_badge_url(registration)),
                 "code": "",
             }
         )

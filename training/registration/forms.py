@@ -1,5 +1,7 @@
 """Registration forms: employer, profession, the course's own questions and accessibility needs."""
 
+from typing import Any
+
 from django import forms
 from django.utils.datastructures import MultiValueDict
 
@@ -151,11 +153,11 @@ class GuestSignUpForm(ColleagueForm, HoneypotForm, SignUpForm):
 
 
 def build_sign_up_form(
-    session: CourseSession, person: Person | None, data: MultiValueDict | None = None
+    session: CourseSession, person: Person | None, data: MultiValueDict | None = None, **kwargs: Any
 ) -> SignUpForm:
     """Return the form with which a person, or a guest if `person` is None, registers for a session."""
     form_class = SignUpForm if person else GuestSignUpForm
-    return form_class(data, person=person, session=session, terms=get_sign_up_terms(session.course))
+    return form_class(data, person=person, session=session, terms=get_sign_up_terms(session.course), **kwargs)
 
 
 def get_form_data(*bound_forms: forms.Form) -> dict[str, list[str]]:

@@ -12,6 +12,7 @@ from django.utils.timezone import localtime
 
 from association.organisations.imports.organisation_matching import IDENTIFIER_FIELDS
 from association.people.imports.record_lookup import RecordLookup
+from association.records.names import normalize_for_search
 from cms.imports.formats import INFO, LineReader, register
 from cms.imports.models import ImportRow
 from cms.imports.records import RecordFormat
@@ -21,6 +22,7 @@ from training.registration.models import Registration
 from training.registration.registration_columns import RegistrationResource
 from training.registration.services import registration_import
 from training.registration.services.registering import CLOSED_SESSION_MESSAGES, OPEN_TO_STAFF_ONLY
+from training.registration.services.seats import count_open_seats
 
 State = ImportRow.State
 SESSION_COLUMN_LABEL = "Session"
@@ -85,18 +87,23 @@ class RegistrationReader(LineReader):
         if not (status.accepts_registrations or past or status in OPEN_TO_STAFF_ONLY):
             line_result.add_error(CLOSED_SESSION_MESSAGES[status], SESSION_COLUMN_LABEL)
             return
+        ticket_type = self._find_ticket_type(session, cells.get("ticket_type"), line_result)
+        if line_result.is_rejected:
+            return
         needs = cells.get("needs") or ""
         diet = cells.get("diet") or ""
         line_result.values = {
             "session": session.pk,
             "person": person.pk,
             "organisation": organisation.pk if organisation else None,
+            "ticket_type": ticket_type.pk if ticket_type else None,
             "needs": needs,
             "diet": diet,
             "shown": [
                 [label, value]
                 for label, value in (
                     ("Établissement", str(organisation or "")),
+                    ("Billet", str(ticket_type or "")),
                     ("Aménagement", needs),
                     ("Régime alimentaire", diet),
                 )
@@ -111,12 +118,26 @@ class RegistrationReader(LineReader):
                 "préfère une autre date.",
                 SESSION_COLUMN_LABEL,
             )
+        elif not past and not sessions.take_ticket(session, ticket_type):
+            line_result.add_warning("Ce billet est complet : la personne sera placée en liste d’attente.")
         if past:
             line_result.add_message(
                 INFO, "La session a eu lieu : saisissez ensuite les présences.", SESSION_COLUMN_LABEL
             )
         elif person.pk not in known.reachable:
             line_result.add_warning(f"{person} n’a pas d’adresse e-mail : prévenez-la autrement.")
+
+    @staticmethod
+    def _find_ticket_type(session, label, line_result):
+        """Return the ticket that a row names, if any. A label that the session does not have rejects it."""
+        by_label = {normalize_for_search(kind.label): kind for kind in session.get_ticket_types()}
+        if not (label and by_label):
+            return None
+        ticket_type = by_label.get(normalize_for_search(label))
+        if ticket_type is None:
+            labels = ", ".join(kind.label for kind in by_label.values())
+            line_result.add_error(f"Indiquez l’un des billets de cette session : {labels}.", "Billet")
+        return ticket_type
 
 
 class SessionLookup:
@@ -130,12 +151,22 @@ class SessionLookup:
         rows = CourseSession.objects.dated().filter(published_or_past, course__in=courses)
         self.by_day = defaultdict(list)
         self.people = defaultdict(dict)
-        for session in rows.filter(course__provider__is_network=True).select_related("course"):
+        self.open_seats = {}
+        rows = rows.filter(course__provider__is_network=True).select_related("course")
+        for session in rows.prefetch_related("course__ticket_types", "slots"):
             self.by_day[session.course_id, localtime(session.starts_at).date()].append(session)
         session_ids = [candidate.pk for sessions in self.by_day.values() for candidate in sessions]
         rows = Registration.objects.not_withdrawn().filter(session__in=session_ids, person__isnull=False)
         for registration_id, session, person in rows.values_list("pk", "session", "person"):
             self.people[session][person] = registration_id
+
+    def take_ticket(self, session, ticket_type):
+        """Count one more row for a kind of ticket, and return whether the previous rows left one."""
+        if all(kind.capacity is None for kind in session.get_ticket_types()):
+            return True
+        if session.pk not in self.open_seats:
+            self.open_seats[session.pk] = count_open_seats(session)
+        return self.open_seats[session.pk].take_if_free(ticket_type.pk if ticket_type else None)
 
     def find(self, cells, line_result):
         """Return the session of a row, or reject the row and return None if it matches none or several."""

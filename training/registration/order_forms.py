@@ -67,6 +67,7 @@ class OrderLineForm(QuestionFields, OrderedPersonForm):
             )
         self.key = key
         self.price = ZERO_EUROS
+        self.has_seat = True
         self.is_complete = self.is_valid()
 
     def clean(self) -> None:

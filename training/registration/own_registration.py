@@ -5,10 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django import forms
-from django.conf import settings
 from django.contrib import messages
 from django.http import Http404, HttpRequest
-from django.urls import reverse
 
 from cms.core.errors import BusinessRuleError
 from cms.documents.qr_codes import qr_code_data_url
@@ -19,9 +17,10 @@ from training.registration.models import Registration
 from training.registration.question_fields import QuestionFields
 from training.registration.rules.lifecycle import State
 from training.registration.services import cancelling, registering, replacing, seats, waiting_list
-from training.registration.services.attendance import EXPECTED_STATES, make_badge_code
+from training.registration.services.attendance import EXPECTED_STATES
 from training.registration.services.feedback import get_open_questionnaire
 from training.registration.services.invitations import get_calendar_events
+from training.registration.services.links import get_badge_url
 from training.registration.services.notifications import get_cancellation_deadline
 from training.registration.services.options import change_choices
 from training.registration.services.terms import get_sign_up_terms
@@ -93,7 +92,7 @@ class RegistrationActionsMixin:
             "registration": registration,
             "session": session,
             "course_title": session.course.public_title(),
-            "timetable": session.timetable,
+            "timetable": registration.timetable,
             "connections": session.connections if is_confirmed else {},
             "replay_url": session.replay_url if registration.state in EXPECTED_STATES else "",
             "course_address": self._get_course_url(session),
@@ -110,7 +109,7 @@ class RegistrationActionsMixin:
             "cancel_before": cancel_before,
             "certificate": certificate,
             "questionnaire": questionnaire,
-            "badge": self._get_badge_qr_code(registration, session),
+            "badge": qr_code_data_url(get_badge_url(registration)) if registration.has_entry_code else "",
             "others": self._get_other_participant_names(registration, session),
             "refused": self.refused,
             "forms": self.get_forms(),
@@ -132,6 +131,8 @@ class RegistrationActionsMixin:
             terms=get_sign_up_terms(session.course),
             initial={name: getattr(registration, name) for name in ("needs", "diet", "shares_name")},
         )
+        if registration.is_remote:
+            needs.fields.pop("diet", None)
         choices = QuestionFields(data.get("choose"), session=session, registration=registration)
         can_state_needs = is_open and not session.course.is_for_general_public
         can_choose = is_open and bool(choices.fields) and not session.has_started()
@@ -149,6 +150,8 @@ class RegistrationActionsMixin:
         if registration.state != State.WAITING:
             return None
         waiting = waiting_list.get_waiting_registrations(registration.session)
+        if registration.ticket_type and registration.ticket_type.capacity is not None:
+            waiting = waiting.filter(ticket_type=registration.ticket_type)
         waiting_ids = list(waiting.values_list("pk", flat=True))
         return waiting_ids.index(registration.pk) + 1 if registration.pk in waiting_ids else None
 
@@ -160,14 +163,6 @@ class RegistrationActionsMixin:
         others = session.registrations.holding().filter(shares_name=True, person__isnull=False)
         others = others.exclude(pk=registration.pk).select_related("person").order_by("person__search_text")
         return [other.person.formal_name for other in others]
-
-    @staticmethod
-    def _get_badge_qr_code(registration: Registration, session: CourseSession) -> str:
-        """Return the check-in QR code as a data URL, or "" unless a seat is confirmed at a physical venue."""
-        if registration.state != State.CONFIRMED or not session.has_on_site_slot:
-            return ""
-        path = reverse("training_badge", args=[make_badge_code(registration)])
-        return qr_code_data_url(f"{settings.SITE_URL}{path}")
 
     @staticmethod
     def _get_course_url(session: CourseSession) -> str:

@@ -45,14 +45,13 @@ class OptionCheckboxes(OptionRadios, forms.CheckboxSelectMultiple):
 
 
 class TicketRadios(forms.RadioSelect):
-    """Radio buttons that mark the tickets whose IDs are in `remote` or `full`, for sign-up.css to read."""
+    """Radio buttons that mark the tickets whose IDs are in `remote`, for sign-up.css to read."""
 
     remote: Collection[int] = ()
-    full: Collection[int] = ()
 
     def create_option(self, name, value, *args, **kwargs):
         option = super().create_option(name, value, *args, **kwargs)
-        option["attrs"] |= {"data-remote": value in self.remote, "data-full": value in self.full}
+        option["attrs"]["data-remote"] = value in self.remote
         return option
 
 
@@ -84,8 +83,8 @@ class QuestionFields(forms.Form):
         else:
             self.ticket_types = self.get_offered_ticket_types(session)
         if tickets.needs_choice(self.ticket_types):
-            open_seats = open_seats or seats.count_open_seats(session)
-            self.fields["ticket_type"] = build_ticket_field(self.ticket_types, open_seats)
+            self.open_seats = open_seats or seats.count_open_seats(session)
+            self.fields["ticket_type"] = build_ticket_field(self.ticket_types, self.open_seats)
         questions = get_questions(session) if questions is None else questions
         if self.ticket_types and all(kind.is_remote for kind in self.ticket_types):
             questions = [question for question in questions if not question.has_options]
@@ -124,11 +123,24 @@ class QuestionFields(forms.Form):
             field.widget.use_required_attribute = lambda initial: False
             if is_remote:
                 field.required = False
+            if not self.complete:  # The back office does not hide them.
+                field.help_text = "Sans effet avec un billet à distance."
+
+    @property
+    def chosen_ticket_type(self) -> TicketType | None:
+        """The ticket that was chosen, once the form is validated."""
+        return getattr(self, "cleaned_data", {}).get("ticket_type")
+
+    @property
+    def chosen_ticket_display(self) -> str:
+        """The chosen ticket with its price and whether it is sold out, or ""."""
+        ticket_type = self.chosen_ticket_type
+        return describe_ticket(ticket_type, self.open_seats.count(ticket_type.pk)) if ticket_type else ""
 
     def get_ticket_type(self, organisation: Organisation | None = None) -> TicketType | None:
         """Return the chosen ticket or, if none was asked, that of somebody with this employer."""
         if "ticket_type" in self.fields:
-            return self.cleaned_data.get("ticket_type")
+            return self.chosen_ticket_type
         return tickets.get_default_ticket_type(self.ticket_types, organisation)
 
     def check_ticket_access(self, organisation: Organisation | None) -> None:
@@ -146,7 +158,7 @@ class QuestionFields(forms.Form):
         return any(option.price for option in self.options)
 
     def get_chosen_options(self) -> list[Option]:
-        ticket_type = self.cleaned_data.get("ticket_type")
+        ticket_type = self.chosen_ticket_type
         if ticket_type and ticket_type.is_remote:
             return []
         chosen: set[int] = set()
@@ -211,7 +223,6 @@ def build_ticket_field(ticket_types: Collection[TicketType], open_seats: FreeSea
         error_messages={"required": "Choisissez un billet."},
     )
     field.widget.remote = [kind.pk for kind in ticket_types if kind.is_remote]
-    field.widget.full = [pk for pk in by_id if not open_seats.has_room(pk)]
     return field
 
 

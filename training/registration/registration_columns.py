@@ -105,6 +105,12 @@ class RegistrationResource(resources.Resource):
         "Établissement de la personne : référence (O00012), FINESS ou SIRET. Par défaut : celui de son "
         "poste principal."
     )[:3]
+    ticket_type = Column(
+        "Billet",
+        "ticket_type",
+        widget=TextCellWidget(80),
+        help="Intitulé du billet, si la formation en propose. Par défaut : le premier billet sur place.",
+    )
     needs = Column(
         "Aménagement",
         "needs",

@@ -12,12 +12,11 @@ from training.registration.models import (
     SignUpRequest,
     SignUpTerms,
 )
-from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink, get_session_trainers
 from training.registration.services.certificates import sync_certificate
 from training.registration.services.feedback import FeedbackLink
 from training.registration.services.guests import OrderLink, SignUpLink
-from training.registration.services.links import RegistrationLink
+from training.registration.services.links import RegistrationLink, make_badge_code
 from training.registration.services.registering import register
 from training.registration.services.session_documents import add_session_document
 
@@ -78,7 +77,7 @@ URL_PARAMETERS = {
     ("/inscription/confirmer/", "token"): lambda: SignUpLink(SignUpLink.get_queryset().get()).token,
     ("/inscription/commande/", "token"): lambda: OrderLink(OrderLink.get_queryset().get()).token,
     ("/inscription/", "token"): lambda: RegistrationLink(get_first_registration()).token,
-    ("/presence/code/", "code"): lambda: attendance.make_badge_code(get_first_registration()),
+    ("/presence/code/", "code"): lambda: make_badge_code(get_first_registration()),
     ("/presence/", "token"): lambda: get_attendance_sheet_token()[0],
     ("/certificat/", "code"): lambda: get_first_registration().certificates.get().code,
     ("/avis-formation/", "token"): lambda: (

@@ -36,6 +36,7 @@ from training.registration.services.attendance_sheet_link import (
     send_attendance_sheet_links,
 )
 from training.registration.services.certificates import find_certificate
+from training.registration.services.links import make_badge_code
 from training.registration.services.session_documents import add_session_document
 from training.registration.tasks import store_certificates
 
@@ -84,7 +85,7 @@ def get_attendance_sheet_url(session):
 
 
 def badge(registration):
-    return reverse("training_badge", args=[attendance.make_badge_code(registration)])
+    return reverse("training_badge", args=[make_badge_code(registration)])
 
 
 def test_trainer_phone_scans_badge_and_records_attendance(client, session):

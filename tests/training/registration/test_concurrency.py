@@ -6,6 +6,8 @@ prevent the double booking; without them too, the session is overbooked.
 
 from contextlib import nullcontext
 from functools import partial
+from itertools import count
+from unittest.mock import patch
 
 import pytest
 from django.db import connection, transaction
@@ -15,7 +17,7 @@ from tests.concurrency import run_concurrently, run_race, without_locks
 from tests.training import factories as training_factories
 from tests.training.registration.congress import make_congress
 from tests.training.registration.helpers import create_professional, register_people
-from training.catalogue.models import CourseSession
+from training.catalogue.models import CourseSession, TicketType
 from training.registration.models import Registration
 from training.registration.services import cancelling, options, registering, seats
 
@@ -84,6 +86,18 @@ def test_last_workshop_place_is_given_once_only_with_lock(session, locking, plac
     with locking():
         run_race(*choices, before=[(options, "places_left")])
     assert congress.pain.registrations.count() == places_given
+
+
+@pytest.mark.parametrize(("locking", "tickets_given"), [(without_locks, 2), (nullcontext, 1)])
+def test_last_ticket_is_given_once_only_with_lock(session, locking, tickets_given):
+    CourseSession.objects.update(capacity=None)
+    ticket_type = TicketType.objects.create(course=session.course, label="Sur place", capacity=0)
+    waiting = register_people(session, *create_people(2))
+    TicketType.objects.update(capacity=1)
+    numbers = count(1)  # Distinct seat numbers leave the lock as the only safeguard.
+    with locking(), patch.object(seats, "compute_next_seat", lambda *args: next(numbers)):
+        run_race(*(partial(registering.place, registration=row) for row in waiting), before=READ)
+    assert ticket_type.registrations.holding().count() == tickets_given
 
 
 def test_concurrent_sign_ups_do_not_overfill_workshop(session):

@@ -26,7 +26,7 @@ from training.catalogue.services import update_session_dates
 from training.quality import evidence, yearly_figures
 from training.registration.models import Registration
 from training.registration.services import attendance, cancelling
-from training.registration.services.links import RegistrationLink
+from training.registration.services.links import RegistrationLink, make_badge_code
 from training.registration.services.replay import share_replay
 
 
@@ -153,7 +153,7 @@ def test_check_in_finds_a_person_by_name_or_badge_and_records_the_arrival(worksh
         workshop, create_professional(1, last_name="Hélène"), create_professional(2, last_name="Zola")
     )
     url = reverse("registration:check_in", args=[move_to_past(workshop).pk])
-    badge_url = reverse("training_badge", args=[attendance.make_badge_code(helene)])
+    badge_url = reverse("training_badge", args=[make_badge_code(helene)])
     for response in (officer.get(url, {"q": "hele"}), officer.get(badge_url, follow=True)):
         assert [row.registration for row in response.context["rows"]] == [helene]
     for status, count in (("present", 1), ("present", 1), ("absent", 0)):

@@ -1,4 +1,4 @@
-"""Tests that no action sequence overbooks a session, loses or duplicates a person, or reorders the queue."""
+"""Tests that no action sequence overbooks a session or a ticket, loses a person, or reorders the queue."""
 
 from datetime import timedelta
 
@@ -12,7 +12,7 @@ from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.examples import few_examples
 from tests.training import factories as training_factories
-from training.catalogue.models import CourseSession
+from training.catalogue.models import CourseSession, TicketType
 from training.catalogue.services import update_session_dates
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
@@ -20,18 +20,21 @@ from training.registration.services import cancelling, registering
 
 pytestmark = pytest.mark.django_db
 PEOPLE = 6
+STUDENTS = (0, 3)
 #: Long enough for an offer to expire despite non-working days, and too short to reach the last days before a
 #: session that is a year away.
 LATER = timedelta(days=9)
 
 
 class History:
-    """A two-seat session, six people, and a clock that only moves forward."""
+    """A two-seat session, six people of whom two want the only student ticket, and a clock."""
 
     def __init__(self):
         course = training_factories.create_course()
         training_factories.publish_with_charter(course)
         self.session = training_factories.create_session(course, days=365, capacity=2)
+        self.usual = TicketType.objects.create(course=course, label="Plein tarif", sort_order=0)
+        self.student = TicketType.objects.create(course=course, label="Étudiant", capacity=1, sort_order=1)
         self.people = [factories.create_person(email=f"pro{rank}@exemple.invalid") for rank in range(PEOPLE)]
         self.now = timezone.now()
 
@@ -39,7 +42,8 @@ class History:
         return Registration.objects.not_withdrawn().filter(person=self.people[number]).first()
 
     def register(self, number):
-        registering.register(session=self.session, person=self.people[number])
+        ticket_type = self.student if number in STUDENTS else self.usual
+        registering.register(session=self.session, person=self.people[number], ticket_type=ticket_type)
 
     def cancel(self, number):
         if row := self.of(number):
@@ -83,7 +87,10 @@ def check(session, max_seats):
     active_people = [row.person_id for row in rows if row.state not in State.withdrawn()]
     assert len(set(active_people)) == len(active_people)
     free_seats = session.capacity - session.external_seats_taken - len(held)
-    assert free_seats <= 0 or not any(row.state == State.WAITING for row in rows)
+    students = sum(row.ticket_type.capacity is not None for row in held)
+    assert students <= 1
+    waiting = [row for row in rows if row.state == State.WAITING]
+    assert free_seats <= 0 or all(students and row.ticket_type.capacity for row in waiting)
 
 
 @few_examples

@@ -135,7 +135,7 @@ def test_required_question_becomes_optional_when_every_workshop_is_full(congress
 
 
 def test_payer_is_required_only_if_something_is_due(congress):
-    congress.session.course.price = 0
+    congress.session.course.ticket_types.update(price=0)
     data = {f"question_{congress.pain.question_id}": congress.pain.pk}
     assert QuestionAndPayerFields(data, session=congress.session).is_valid()
     data[f"question_{congress.lunch.question_id}"] = [congress.lunch.pk]
@@ -200,7 +200,10 @@ def test_export_names_workplace_and_payer_and_counts_only_the_lunches_of_seats(c
 def test_paid_option_is_announced_beside_the_price_and_detailed_on_the_invoice(congress, site, client):
     assert "hors options" in client.get(f"/formations/{congress.session.course.slug}/").text
     text = describe_options(choose(congress, 1, congress.pain, congress.lunch).fee)
-    assert " ".join(text.split()) == "Prix convenu : inscription 80,00 €, Déjeuner 25,00 €."
+    assert (
+        " ".join(text.split())
+        == "Billet : Plein tarif. Prix convenu : inscription 80,00 €, Déjeuner 25,00 €."
+    )
 
 
 def test_workshop_details_are_in_the_programme_the_form_and_the_answers(congress, site, client):

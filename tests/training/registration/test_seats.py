@@ -52,13 +52,13 @@ def test_seat_count_adds_seats_reserved_for_waiting_list_until_start(course, day
     assert get_counts(other) == (None, 0, 0)
 
 
-def test_hold_counts_until_its_deadline_in_its_own_limited_session(course, now):
+def test_hold_counts_until_its_deadline_in_its_own_session(course, now):
     session = create_bare_session(course, capacity=5)
     unlimited = create_bare_session(course)
     running = create_seat_hold(session, minutes=1)
     ended = create_seat_hold(session, minutes=0)
     create_seat_hold(unlimited)
-    assert (seats.count_holds(session), seats.count_holds(unlimited)) == (1, 0)
+    assert seats.get_held_tickets(session) == [None]
     assert (running.holds_seat(now), ended.holds_seat(now)) == (True, False)
 
 

@@ -47,10 +47,15 @@ class Venue(models.Model):
     @property
     def location_display(self) -> str:
         """The venue in French: « Salle Garonne, Albi », « Albi, ou à distance » or « À distance »."""
-        if self.modality == self.Modality.REMOTE:
+        return self.describe_location()
+
+    def describe_location(self, attends_remotely: bool | None = None) -> str:
+        """Return the venue in French. A hybrid one is narrowed to the way in which somebody attends."""
+        is_hybrid = self.modality == self.Modality.HYBRID
+        if self.modality == self.Modality.REMOTE or (is_hybrid and attends_remotely):
             return self.Modality.REMOTE.label
         parts = (self.place, " ".join(self.address.split()), self.city)
         location = ", ".join(part for part in parts if part)
-        if not location:
-            return self.get_modality_display()
-        return f"{location}, ou à distance" if self.modality == self.Modality.HYBRID else location
+        if is_hybrid and attends_remotely is None:
+            return f"{location}, ou à distance" if location else self.Modality.HYBRID.label
+        return location or self.Modality.ON_SITE.label

@@ -13,6 +13,7 @@ from training.registration.services import (
     certificates,
     changes,
     registering,
+    seats,
     waiting_list,
 )
 from training.registration.services.transitions import check_transition_allowed
@@ -59,8 +60,8 @@ class ApproveRegistrationView(RegistrationTransitionView):
     is_primary = True
 
     def get_consequences(self):
-        is_full = self.object.session.places_left == 0
-        waiting_list_message = "La session est complète : la personne passe en liste d’attente."
+        is_full = not seats.count_open_seats(self.object.session).has_room(self.object.ticket_type_id)
+        waiting_list_message = "C’est complet : la personne passe en liste d’attente."
         # In a bulk action, the previous requests may take the last seats.
         seat_message = "L’inscription sera confirmée s’il reste une place, sinon mise en liste d’attente."
         return [waiting_list_message if is_full else seat_message, *super().get_consequences()]
@@ -94,9 +95,7 @@ class MarkNotifiedView(TransitionView):
 
 
 class GiveSeatForm(forms.Form):
-    one_more = forms.BooleanField(
-        label="Ajouter une place si la session est complète", required=False, initial=True
-    )
+    one_more = forms.BooleanField(label="Ajouter une place si c’est complet", required=False, initial=True)
 
 
 class GiveSeatView(RegistrationTransitionView):

@@ -81,7 +81,7 @@ class RegistrationIndexView(RecordIndexView):
 
     @cached_property
     def columns(self) -> list[Column]:
-        """For a session, the workplace, options and price take the place of the course and its date."""
+        """For a session, the workplace, ticket, options and price replace the course and its date."""
         if self.session is None:
             return super().columns
         ranks = {row.pk: rank for rank, row in enumerate(get_waiting_registrations(self.session), 1)}
@@ -100,6 +100,8 @@ class RegistrationIndexView(RecordIndexView):
                 "state", label="Statut", accessor=format_state, sort_key="state", tone=get_state_tone
             ),
         ]
+        if self.session.course.ticket_types.exists():
+            columns.append(Column("ticket_type", label="Billet", sort_key="ticket_type__sort_order"))
         if self.session.registrations.filter(options__isnull=False).exists():
             columns.append(Column("options", label="Ateliers et options", accessor=format_options))
         if self.certified_pks:

@@ -18,7 +18,7 @@ from cms.core.primary_keys import parse_pk
 from training.billing.backoffice.detail_sections import get_fee_section
 from training.catalogue.backoffice.event_scope import EventScopeViewSet
 from training.catalogue.event_access import filter_allowed
-from training.catalogue.models import Course, CourseSession
+from training.catalogue.models import Course, CourseSession, TicketType
 from training.registration.backoffice import attendance_views, check_in, session_documents
 from training.registration.backoffice.actions import (
     REGISTRATION_ACTION_VIEWS,
@@ -77,6 +77,7 @@ class RegistrationInspectView(RecordInspectView):
                 [
                     "session",
                     "person",
+                    "ticket_type",
                     "profession",
                     *workplace_fields,
                     "asked_at",
@@ -127,6 +128,7 @@ class RegistrationInspectView(RecordInspectView):
 
 class RegistrationFilterSet(WagtailFilterSet):
     state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
+    ticket_type = django_filters.MultipleChoiceFilter(label="Billet", widget=CHECKBOXES)
     options = django_filters.MultipleChoiceFilter(label="Atelier ou option", widget=CHECKBOXES)
     when = django_filters.ChoiceFilter(
         label="Période",
@@ -162,7 +164,7 @@ class RegistrationFilterSet(WagtailFilterSet):
     to_call = checkbox_filter("À prévenir par téléphone", "filter_to_call")
 
     def __init__(self, *args, **kwargs):
-        """Offer the workshops and options only in the list of a session that has some."""
+        """Offer the tickets, workshops and options only in the list of a session that has some."""
         super().__init__(*args, **kwargs)
         session_id = parse_pk(self.data.get("session"))
         rows = Option.objects.filter(question__terms__course__sessions=session_id).select_related("question")
@@ -170,6 +172,10 @@ class RegistrationFilterSet(WagtailFilterSet):
             self.filters["options"].extra["choices"] = [(row.pk, f"{row} ({row.question})") for row in rows]
         else:
             del self.filters["options"]
+        if session_id and (kinds := TicketType.objects.filter(course__sessions=session_id)):
+            self.filters["ticket_type"].extra["choices"] = [(kind.pk, kind.label) for kind in kinds]
+        else:
+            del self.filters["ticket_type"]
 
     def filter_to_call(self, queryset, name, value):
         if not value:
@@ -193,7 +199,15 @@ class RegistrationViewSet(EventScopeViewSet):
     filterset_class = RegistrationFilterSet
     search_fields = ("person__search_text", "session__course__search_text")
     search_numbers = (Number(r"(?P<certificates__code>[0-9A-Z]{12})"), Number.stored_in("fee__order_number"))
-    select_related = ("session__course", "person", "organisation", "profession", "fee", "replaced_by__person")
+    select_related = (
+        "session__course",
+        "person",
+        "organisation",
+        "profession",
+        "fee",
+        "ticket_type",
+        "replaced_by__person",
+    )
     ordering = ("-asked_at", "-pk")
     transitions = REGISTRATION_ACTION_VIEWS
     record_write_view_class = WriteToParticipantView
@@ -246,6 +260,7 @@ class RegistrationViewSet(EventScopeViewSet):
         ("Profession", "profession"),
         ("Au titre de : référence", lambda row: getattr(row.organisation, "reference", "")),
         ("Organisation", "workplace_name"),
+        ("Billet", "ticket_type"),
         ("Aménagement", "needs"),
         ("Régime alimentaire", "diet"),
         ("Statut", "get_state_display"),

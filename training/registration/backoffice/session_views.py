@@ -61,7 +61,13 @@ class StaffRegistrationView(CourseSessionActionView):
         left = self.session.places_left
         if left == 0:
             return ["La session est complète : la personne sera placée en liste d’attente et prévenue."]
-        return ["La personne reçoit la confirmation et une invitation pour son agenda."]
+        consequences = ["La personne reçoit la confirmation et une invitation pour son agenda."]
+        if any(kind.capacity is not None for kind in self.session.get_ticket_types()):
+            consequences.append(
+                "Si son billet est complet, elle passe en liste d’attente. « Attribuer une place », sur son "
+                "inscription, permet alors de dépasser la limite."
+            )
+        return consequences
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"session": self.session}

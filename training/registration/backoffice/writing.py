@@ -62,7 +62,7 @@ class BaseParticipantsWriteView(WriteView):
 
 
 class WriteToParticipantsView(BaseParticipantsWriteView, ListWriteView):
-    """« Écrire », for the people of the list, whose status and workshop filters it shows."""
+    """« Écrire », for the people of the list, whose status, ticket and workshop filters it shows."""
 
     label = "Écrire aux inscrits"
     template_name = "training/registration/backoffice/write.html"

@@ -1,5 +1,6 @@
 """The registration of a person for a session."""
 
+from dataclasses import replace
 from datetime import datetime
 from decimal import Decimal
 from typing import cast
@@ -13,6 +14,7 @@ from association.organisations.models import Organisation
 from association.people.models import Person, Profession
 from cms.core.french import ZERO_EUROS, french_date
 from training.catalogue.models import CourseSession, SessionSlot, TicketType
+from training.catalogue.timetable import Sitting, Timetable, build_timetable
 from training.registration.models.terms import Option
 from training.registration.querysets import RegistrationQuerySet
 from training.registration.rules.lifecycle import State
@@ -206,6 +208,34 @@ class Registration(models.Model):
     def is_remote(self) -> bool:
         """Whether the ticket is a remote one, which gives the link, and no badge, room, option or meal."""
         return self.ticket_type is not None and self.ticket_type.is_remote
+
+    @property
+    def sittings(self) -> list[Sitting]:
+        """The sittings of the session, as somebody with this ticket attends them."""
+        attends_remotely = self.ticket_type.is_remote if self.ticket_type else None
+        return [replace(sitting, attends_remotely=attends_remotely) for sitting in self.session.sittings]
+
+    @property
+    def timetable(self) -> Timetable:
+        """The timetable of the session, in which a hybrid venue is the room or « À distance »."""
+        sittings = self.sittings
+        return build_timetable(sittings) if sittings else self.session.timetable
+
+    @property
+    def connections(self) -> dict[str, SessionSlot]:
+        """The video-conference links that the person needs, each with its first half-day."""
+        needed = {
+            slot.connection
+            for sitting in self.sittings
+            if not sitting.is_spent_in_room
+            for slot in sitting.slots
+        }
+        return {url: slot for url, slot in self.session.connections.items() if url in needed}
+
+    @property
+    def has_entry_code(self) -> bool:
+        """Whether the person is expected at a door."""
+        return self.state == State.CONFIRMED and not self.is_remote and self.session.has_on_site_slot
 
     @property
     def holds_seat(self) -> bool:

@@ -85,12 +85,12 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         if form.is_draft or not form.is_valid():
             return {}
         people = len(form.lines)
-        free = self.session.places_left
+        free = seats.count_open_seats(self.session)
         is_pending = orders.needs_approval(self.order, people, form.employer, self.account)
-        seated = people
-        if free is not None:
-            available = max(free - seats.count_holds(self.session), 0)
-            seated = min(people, available)
+        for line in form.lines:
+            ticket_type = line.get_ticket_type(form.employer)
+            line.has_seat = free.take_if_free(ticket_type.pk if ticket_type else None)
+        seated = sum(line.has_seat for line in form.lines)
         return {
             "is_pending": is_pending,
             "seated": seated,

@@ -212,7 +212,10 @@ class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):
         is_corrected = "last_name" in self.request.POST
         data = self.request.POST.copy() if is_corrected else MultiValueDict(self.sign_up.form_data).copy()
         data["email"] = self.sign_up.email
-        form = build_sign_up_form(self.session, None, data)
+        open_seats = None
+        if self.sign_up.ticket_type_id and self.sign_up.holds_seat(timezone.now()):
+            open_seats = seats.count_free_seats(self.session, with_holds=False)
+        form = build_sign_up_form(self.session, None, data, open_seats=open_seats)
         form.fields["email"].widget.attrs["readonly"] = True
         return form
 

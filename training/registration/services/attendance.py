@@ -22,7 +22,7 @@ from training.registration.models import AttendanceMark, Registration, SlotSigna
 from training.registration.rules.attendance import CHECK_IN_BEFORE_START, is_check_in_open
 from training.registration.rules.lifecycle import RegistrationTransition, State
 from training.registration.services import certificates, feedback, seats
-from training.registration.services.links import get_current_registration
+from training.registration.services.links import BADGE_SALT, get_current_registration
 from training.registration.services.transitions import apply_transition, lock_and_reload
 
 if TYPE_CHECKING:
@@ -30,17 +30,11 @@ if TYPE_CHECKING:
     from training.catalogue.models import CourseSession, SessionSlot
 
 
-BADGE_SALT = "registration.badge"
 Method = AttendanceMark.Method
 #: A cell of the attendance grid: (registration id, slot id).
 Cell = tuple[int, int]
 #: The states of the registrations that appear on the attendance sheet.
 EXPECTED_STATES = (State.CONFIRMED, State.ATTENDED, State.ABSENT)
-
-
-def make_badge_code(registration: Registration) -> str:
-    """Return the signed code that the trainer scans on a participant's phone."""
-    return signing.Signer(salt=BADGE_SALT).sign(str(registration.pk))
 
 
 def get_registration_by_badge(code: str) -> Registration | None:

@@ -26,13 +26,13 @@ def get_calendar_events(registration: Registration) -> list[CalendarEvent]:
 def build_day_events(registration: Registration, title: str) -> list[CalendarEvent]:
     """Return the events of a registration in any state, without a query if its half-days are prefetched."""
     session = registration.session
-    sittings = session.sittings
+    sittings = registration.sittings
     if not sittings:
         return []
     cancelled = registration.state == State.CANCELLED
     events = []
     for index, sitting in enumerate(sittings):
-        video_url = "" if cancelled else sitting.slots[0].connection
+        video_url = "" if cancelled or sitting.is_spent_in_room else sitting.slots[0].connection
         events.append(
             CalendarEvent(
                 uid=_make_uid(registration, index),

@@ -1,13 +1,18 @@
-"""The signed link that opens the page of a registration without logging in."""
+"""The signed link that opens the page of a registration without logging in, and its entry code."""
 
 from __future__ import annotations
 
+from django.conf import settings
+from django.core import signing
 from django.db.models import QuerySet
+from django.urls import reverse
 
 from association.people.models import Person
 from cms.links.tokens import PersonalLink
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
+
+BADGE_SALT = "registration.badge"
 
 
 class RegistrationLink(PersonalLink):
@@ -37,3 +42,13 @@ def get_current_registration(queryset: QuerySet[Registration], pk: int) -> Regis
         return registration
     same_person = queryset.filter(session=registration.session_id, person=registration.person_id)
     return same_person.exclude(state__in=State.withdrawn()).first() or registration
+
+
+def make_badge_code(registration: Registration) -> str:
+    """Return the signed code that the trainer scans on a participant's phone."""
+    return signing.Signer(salt=BADGE_SALT).sign(str(registration.pk))
+
+
+def get_badge_url(registration: Registration) -> str:
+    """Return the URL that the QR code of a participant holds."""
+    return settings.SITE_URL + reverse("training_badge", args=[make_badge_code(registration)])

@@ -19,8 +19,9 @@ from django_tasks import task
 
 from association.people.models import PersonEmail
 from cms.core.french import format_list
+from cms.documents.qr_codes import qr_code_png
 from cms.mail.identity import cache_identity
-from cms.mail.services import has_reached_daily_limit, queue_email
+from cms.mail.services import AttachmentFile, has_reached_daily_limit, queue_email
 from cms.ops.jobs.recovery import resumable
 from cms.reminders import get_due_reminder
 from training.billing.models import Fee
@@ -31,7 +32,7 @@ from training.registration.rules.deadlines import compute_cancellation_deadline,
 from training.registration.rules.lifecycle import State
 from training.registration.services import seats
 from training.registration.services.invitations import get_invitations, send_day_invitation
-from training.registration.services.links import RegistrationLink
+from training.registration.services.links import RegistrationLink, get_badge_url
 from training.registration.services.terms import get_sign_up_terms, get_workshops
 
 if TYPE_CHECKING:
@@ -103,7 +104,8 @@ def notify(registration_id: int) -> Message | None:
     unnotified = Registration.objects.select_for_update(of=("self",)).filter(
         pk=registration_id, needs_notification=True
     )
-    registration = unnotified.select_related("session__course", "person__user", "asked_by", "fee").first()
+    related = ("session__course", "person__user", "asked_by", "fee", "ticket_type")
+    registration = unnotified.select_related(*related).first()
     if registration is None:
         return None
     if registration.state in NOTIFIED_STATES and needs_phone_call(registration.person):
@@ -166,6 +168,10 @@ def send_registration_email(
     if template in TEMPLATES_WITH_DAYS and not is_withheld:
         for invitation in invitations[1:]:
             send_day_invitation(registration, invitation, to=email.address)
+    attachments = []
+    if template in CONVOCATION_TEMPLATES and registration.has_entry_code:
+        image = qr_code_png(get_badge_url(registration))
+        attachments.append(AttachmentFile("code-d-entree.png", "image/png", image))
     return queue_email(
         kind=kind,
         to=email.address,
@@ -173,6 +179,7 @@ def send_registration_email(
         template=f"training/registration/emails/{template}.html",
         context=get_registration_email_context(registration) | extra_context,
         recipient=person,
+        attachments=attachments,
         invitation=invitations[0] if invitations else None,
         key=f"registration:{registration.pk}:{template}:{key_suffix}",
         not_before=not_before,
@@ -188,7 +195,7 @@ def get_registration_email_context(registration: Registration) -> dict[str, obje
         "registration": registration,
         "session": session,
         "title": session.course.public_title(),
-        "timetable": session.timetable,
+        "timetable": registration.timetable,
         "person": registration.person,
         "signed_up_by": _get_registrar_name(registration),
         "pays_alone": Fee.objects.filter(registration=registration, payer=Fee.Payer.PERSON).exists,
@@ -292,7 +299,7 @@ def send_session_reminders(now: datetime | None = None) -> int:
     now = now or timezone.now()
     sent_count = 0
     upcoming = Registration.objects.filter(state=State.CONFIRMED, session__starts_at__gt=now)
-    related = ("session__course__sign_up_terms", "person")
+    related = ("session__course__sign_up_terms", "person", "ticket_type")
     for registration in upcoming.select_related(*related).order_by("session", "pk"):
         session = registration.session
         days_before = sorted(get_sign_up_terms(session.course).reminder_days, reverse=True)

@@ -26,6 +26,7 @@ from training.registration.services import seats
 from training.registration.services.guests import OrderLink, SignUpLink
 from training.registration.services.registering import check_open, register
 from training.registration.services.terms import get_sign_up_terms
+from training.registration.services.tickets import get_usual_capacity
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -67,7 +68,7 @@ def needs_approval(
     if get_sign_up_terms(order.session.course).is_moderated:
         return True
     earlier = order.session.registrations.not_withdrawn().filter(same_mailbox_q("order__email", order.email))
-    is_large = is_large_order(earlier.count() + people, order.session.capacity)
+    is_large = is_large_order(earlier.count() + people, get_usual_capacity(order.session))
     return is_large and not is_placed_by_employer(order, organisation, user)
 
 

@@ -253,6 +253,8 @@ def _choose_state_and_seat(
 @transaction.atomic
 def update_preferences(*, registration: Registration, **fields: object) -> None:
     """Update `needs`, `diet` and `shares_name`, unless the registration has ended."""
+    if registration.is_remote:
+        fields.pop("diet", None)
     upcoming = Registration.objects.filter(pk=registration.pk, state__in=State.upcoming())
     if upcoming.update(**fields):
         audit.record(registration, "registration.say")  # The values are confidential, so they are not logged.
@@ -298,13 +300,6 @@ def check_can_place(registration: Registration) -> None:
     check_open(registration.session, by_staff=True)
 
 
-def is_ticket_sold_out(registration: Registration) -> bool:
-    """Return whether giving a seat to a waiting person would exceed the limit of their kind of ticket."""
-    if registration.seat:
-        return False
-    return seats.count_free_seats(registration.session).count_tickets(registration.ticket_type_id) == 0
-
-
 @transaction.atomic
 def place(*, registration: Registration, one_more: bool = False, user: User | None = None) -> Registration:
     """Give a seat to a waiting person ahead of the others, as a staff decision.
@@ -318,8 +313,8 @@ def place(*, registration: Registration, one_more: bool = False, user: User | No
     registration = lock_and_reload(registration)
     session = registration.session
     check_can_place(registration)
-    if not one_more and is_ticket_sold_out(registration):
-        raise BusinessRuleError("Il ne reste plus de billet de ce type : ajoutez une place.")
+    if not one_more and tickets.is_ticket_sold_out(registration):
+        raise BusinessRuleError("Ce billet est complet : cochez « Ajouter une place si c’est complet ».")
     seat = registration.seat or seats.get_next_seat(session)
     if seat is None:
         if not one_more:

@@ -12,7 +12,7 @@ from cms.imports.audit_entries import CREATE, RESTORE, ImportAuditBuilder
 from cms.imports.formats import WrittenRows
 from cms.imports.models import ImportEffect, ImportRow
 from cms.imports.records import lock_records
-from training.catalogue.models import CourseSession
+from training.catalogue.models import CourseSession, TicketType
 from training.catalogue.rules import SessionStatus
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
@@ -32,6 +32,7 @@ def register_rows(rows: Sequence[ImportRow], audit_builder: ImportAuditBuilder) 
     people = Person.objects.in_bulk({row.values["person"] for row in rows})
     sessions = CourseSession.objects.in_bulk({row.values["session"] for row in rows})
     organisations = Organisation.objects.in_bulk({row.values["organisation"] for row in rows} - {None})
+    ticket_types = TicketType.objects.in_bulk({row.values.get("ticket_type") for row in rows} - {None})
     effects = []
     entries = []
     for row in rows:
@@ -41,6 +42,7 @@ def register_rows(rows: Sequence[ImportRow], audit_builder: ImportAuditBuilder) 
             "session": session,
             "person": people[values["person"]],
             "organisation": organisations.get(values["organisation"]),
+            "ticket_type": ticket_types.get(values.get("ticket_type")),
             "user": audit_builder.user,
         }
         undo_data = {}

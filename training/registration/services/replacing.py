@@ -16,7 +16,7 @@ from training.catalogue.models import SessionSlot
 from training.registration.models import AttendanceMark, Registration, SignUpRequest
 from training.registration.rules.attendance import CHECK_IN_BEFORE_START
 from training.registration.rules.lifecycle import RegistrationTransition, State, is_transition_allowed
-from training.registration.services import attendance, orders, seats
+from training.registration.services import attendance, orders, waiting_list
 from training.registration.services.registering import get_employment_fields
 from training.registration.services.seat_assignment import assign_seat
 from training.registration.services.terms import get_sign_up_terms
@@ -44,12 +44,13 @@ def can_transfer_own_seat(registration: Registration) -> bool:
     """Return whether the participant can transfer their own seat.
 
     Their identity must be verified and they must work at the organisation. Otherwise a stranger could fill a
-    session with invented colleagues at the expense of any hospital.
+    session with invented colleagues at the expense of any hospital. An invitation is personal.
     """
     person = registration.participant
     employer = registration.organisation
     return (
         employer is not None
+        and (registration.ticket_type is None or registration.ticket_type.is_public)
         and can_be_replaced_without_staff(registration)
         and not person.needs_staff_confirmation
         and Person.objects.working_at(employer).contains(person)
@@ -105,7 +106,7 @@ def replace(
     replacement = assign_seat(
         session=session, person=person, seat=seat, user=user, replaces=registration, notify=notify, **fields
     )
-    seats.update_count(session)
+    waiting_list.update(session, user=user)  # Somebody who was waiting may have had another kind of ticket.
     return replacement
 
 

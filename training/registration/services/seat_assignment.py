@@ -14,6 +14,7 @@ from training.billing.services.fees import create_fee, credit_seats, get_replace
 from training.registration.models import Option, Registration
 from training.registration.rules.lifecycle import RegistrationTransition, State
 from training.registration.services.options import check_pending_options
+from training.registration.services.tickets import is_ticket_sold_out
 from training.registration.services.transitions import apply_transition, notify_after_commit
 
 if TYPE_CHECKING:
@@ -43,7 +44,7 @@ def assign_seat(
     """Assign a seat of a locked session to a person and return their confirmed registration.
 
     Args:
-        replaces: The registration that held the seat. Its options, fee and invoice go with the seat. If the
+        replaces: The registration that held the seat. Its ticket, options, fee and invoice go with it. If the
             person was already waiting with their own, the invoice is credited instead.
         options: Those of a new registration that replaces nobody. They may be full.
         payer_details: Its payer, as create_fee() takes it.
@@ -58,11 +59,17 @@ def assign_seat(
         raise BusinessRuleError(f"{person} a déjà une place à cette session.")
     if existing:
         check_pending_options(session, existing)
+        if replaces and replaces.ticket_type_id != existing.ticket_type_id and is_ticket_sold_out(existing):
+            raise BusinessRuleError(
+                f"{person} attend déjà un autre billet, qui est complet : faites d’abord annuler sa demande."
+            )
         credit_seats([replaces] if replaces else [], "Place transférée", user)
         transition = CONFIRMING_TRANSITIONS[existing.state]
         return apply_transition(
             existing, transition, State.CONFIRMED, user=user, seat=seat, notify=notify, replaces=replaces
         )
+    if replaces:
+        fields["ticket_type"] = replaces.ticket_type
     now = timezone.now()
     registration = Registration.objects.create(
         session=session,

@@ -150,16 +150,16 @@ def get_held_tickets(session: CourseSession) -> list[int | None]:
     return list(holds.values_list("ticket_type", flat=True))
 
 
-def count_holds(session: CourseSession) -> int:
-    """Count the free seats held for guests who have yet to confirm."""
-    if session.capacity is None:
-        return 0
-    return session.sign_up_requests.filter(held_until__gt=timezone.now()).count()
-
-
 def count_available_seats(session: CourseSession) -> int | None:
-    """Count the seats that a new visitor can get: those left, less the holds. None means unlimited."""
-    return places_left(session.capacity, session.taken + count_holds(session))
+    """Count the seats that new visitors can get, with any public ticket. None means unlimited."""
+    public = [kind for kind in session.get_ticket_types() if kind.is_public]
+    if public and all(kind.capacity is not None for kind in public):
+        free = count_open_seats(session)
+        tickets_left = sum(free.by_ticket.get(kind.pk, 0) for kind in public)
+        return tickets_left if free.total is None else min(tickets_left, free.total)
+    if session.capacity is None:
+        return None
+    return places_left(session.capacity, session.taken + len(get_held_tickets(session)))
 
 
 def update_count(session: CourseSession, rows: Collection[RegistrationRow] | None = None) -> None:

@@ -13,6 +13,7 @@ from django.db import transaction
 from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
 from training.catalogue.models import Course, CourseSession, TicketType
+from training.registration.models import Registration
 from training.registration.services import seats
 
 #: The label of each ticket that a hybrid session needs, by `is_remote`.
@@ -64,11 +65,25 @@ def check_ticket_left(session: CourseSession, ticket_type: TicketType | None) ->
         )
 
 
+def is_ticket_sold_out(registration: Registration) -> bool:
+    """Return whether giving a seat to a waiting person would exceed the limit of their kind of ticket."""
+    if registration.seat:
+        return False
+    return seats.count_free_seats(registration.session).count_tickets(registration.ticket_type_id) == 0
+
+
 def is_member(organisation: Organisation | None) -> bool:
     """Return whether an employer, or the organisation that it belongs to, is a member of the network."""
     if organisation is None:
         return False
     return Organisation.objects.members().filter(pk__in=[organisation.pk, organisation.parent_id]).exists()
+
+
+def get_usual_capacity(session: CourseSession) -> int | None:
+    """Return the lower of the limits of the session and of its usual ticket. None means unlimited."""
+    usual = seats.get_usual_ticket_type(session.get_ticket_types())
+    limits = (session.capacity, usual.capacity if usual else None)
+    return min((limit for limit in limits if limit is not None), default=None)
 
 
 def needs_choice(ticket_types: Collection[TicketType]) -> bool:

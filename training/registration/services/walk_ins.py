@@ -44,6 +44,7 @@ def add_past_participant(
     session: CourseSession,
     person: Person,
     organisation: Organisation | None = None,
+    ticket_type: TicketType | None = None,
     user: User | None = None,
 ) -> Registration:
     """Register a person for a past session, without an e-mail. Their attendance is recorded separately.
@@ -57,7 +58,7 @@ def add_past_participant(
     session = seats.lock_session(session.pk)
     if session.status() != SessionStatus.PAST:
         raise BusinessRuleError("Cette session n’a pas eu lieu : inscrivez la personne.")
-    registration = _assign_late_seat(session, person, organisation, user)
+    registration = _assign_late_seat(session, person, organisation, user, ticket_type=ticket_type)
     seats.update_count(session)
     return registration
 
