@@ -30,6 +30,7 @@ register(
         description="L’annuaire des RCP validées, avec leurs prochaines séances et les dates limites "
         "d’inscription.",
         order=12,
+        in_menus=True,
     )
 )
 register(
@@ -51,6 +52,7 @@ register(
         description="Soins de support, domicile, fertilité, essais, associations ; leurs dépliants et "
         "leurs données.",
         order=13,
+        in_menus=True,
         values={"body": HELP_PAGE_BODY},
     )
 )

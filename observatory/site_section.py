@@ -11,5 +11,6 @@ register(
         description="L’activité des RCP, publiée automatiquement chaque quinzaine, les synthèses des "
         "sentinelles, les rapports d’activité.",
         order=15,
+        in_menus=True,
     )
 )

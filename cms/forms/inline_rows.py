@@ -31,7 +31,9 @@ def align_inline_rows(form: Any, snapshot: Snapshot) -> AlignedData | None:
     several rows, such as having one preferred address, then see them all.
     """
     aligned = None
-    for formset in getattr(form, "formsets", {}).values():
+    owners = [form, *getattr(form, "subforms", ())]
+    formsets = [formset for owner in owners for formset in getattr(owner, "formsets", {}).values()]
+    for formset in formsets:
         stored_ids = [str(record.pk) for record in formset.get_queryset()]
         submitted_ids = {row["id"].data for row in formset.initial_forms}
         if submitted_ids != set(stored_ids):

@@ -65,7 +65,7 @@ class CourseChooserBlock(blocks.ChooserBlock):
 
     @cached_property
     def widget(self):  # Imported late: back-office views load after the models.
-        from training.catalogue.backoffice.courses import course_chooser
+        from training.catalogue.backoffice.course_chooser import course_chooser
 
         return course_chooser.widget_class()
 

@@ -13,5 +13,6 @@ site_sections.register(
             "automatiquement."
         ),
         order=20,
+        in_menus=True,
     )
 )

@@ -6,7 +6,8 @@ from training.billing.backoffice import dashboard as billing_cards  # noqa: F401
 from training.billing.backoffice.billing_documents import billing_document_viewset
 from training.catalogue.backoffice import events as events
 from training.catalogue.backoffice import needs_and_offer as needs_and_offer
-from training.catalogue.backoffice.courses import course_chooser, courses
+from training.catalogue.backoffice.course_chooser import course_chooser
+from training.catalogue.backoffice.courses import courses
 from training.catalogue.backoffice.needs import needs
 from training.catalogue.backoffice.sessions import sessions
 from training.catalogue.backoffice.trainers_and_providers import providers, trainer_chooser, trainers

@@ -44,6 +44,8 @@ class FieldsSection:
 
     heading: str
     rows: list[tuple[str, object]] = field(default_factory=list)
+    _: KW_ONLY
+    tab: str = ""
     template_name = "cms/backoffice/sections/fields.html"
 
 

@@ -10,17 +10,14 @@ from wagtail.admin.widgets.button import HeaderButton
 from wagtail.rich_text import RichText
 
 from association.people.models import Profession
-from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, tone_by
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
-from cms.backoffice.link_permissions import get_current_user
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.core.dated import today
 from cms.core.french import french_date
-from cms.core.primary_keys import parse_pk
 from cms.site.pages.models import Theme
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from training.billing.backoffice.detail_sections import PricePart
@@ -29,9 +26,10 @@ from training.catalogue.backoffice.event_scope import EventScopeCreateView, Even
 from training.catalogue.backoffice.publishing import DeclareNoFundingView, DuplicateCourseView, PublishView
 from training.catalogue.backoffice.session_status import render_session_status
 from training.catalogue.backoffice.ticket_types import TICKET_TYPES_PANEL
-from training.catalogue.event_access import filter_allowed, has_permission
+from training.catalogue.event_access import has_permission
 from training.catalogue.models import Course, CourseSession, TrainingProvider
 from training.catalogue.publishing import get_course_defaults
+from training.catalogue.section_pages import create_sections
 from training.catalogue.services import apply_ticket_types, unassign_former_trainers
 from training.charter.backoffice.course_part import CharterPart
 from training.charter.services.versions import update_charter
@@ -270,31 +268,9 @@ class CourseViewSet(EventScopeViewSet):
         """Unassign former trainers, and open a charter amendment if the signed programme has changed."""
         unassign_former_trainers(course)
         apply_ticket_types(course)
+        create_sections(course, user)
         update_charter(course=course, user=user)
         return course
 
 
-class CourseChooserViewSet(RecordChooserViewSet):
-    model = Course
-    icon = "openquote"
-    search_fields = ("search_text",)
-    choose_one_text = "Choisir une formation"
-    choose_another_text = "Choisir une autre formation"
-    edit_item_text = "Modifier cette formation"
-
-    def get_object_list(self):
-        user = get_current_user()
-        return filter_allowed(Course.objects.all(), user, "view") if user else Course.objects.all()
-
-
-class CreateForCourseView(EventScopeCreateView):
-    """A create view that preselects the course given in the query string (?course=12)."""
-
-    def get_initial_form_instance(self):
-        number = parse_pk(self.request.GET.get("course"))
-        course = Course.objects.filter(pk=number).first() if number else None
-        return self.model(course=course) if course else super().get_initial_form_instance()
-
-
 courses = CourseViewSet()
-course_chooser = CourseChooserViewSet("course_chooser")

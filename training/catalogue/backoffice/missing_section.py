@@ -16,10 +16,10 @@ def get_missing_section_warning(user: User) -> str:
         return ""
     advice = "Demandez à la personne qui gère le site de la publier"
     if can_create_sections(user):
-        advice = link("Créez-la et publiez-la", reverse("site_sections:index"))
+        advice = link("Publiez-la", reverse("site_sections:index"))
     return format_html(
         "Rien n’est visible sur le site, et personne ne peut s’y inscrire, tant que la rubrique "
-        "« Formations » n’est pas publiée. {}, ainsi que la rubrique « Agenda » si elle manque.",
+        "« Formations » n’est pas publiée. {}.",
         advice,
     )
 
@@ -27,12 +27,16 @@ def get_missing_section_warning(user: User) -> str:
 class MissingSectionMixin:
     """A mixin for actions that publish a course. The warning precedes them, and replaces their success."""
 
+    def get_section_warning(self) -> str:
+        """Return the warning if somebody withdrew the catalogue. A new one is published with its course."""
+        is_withdrawn = CataloguePage.objects.filter(live=False).exclude(first_published_at=None).exists()
+        return get_missing_section_warning(self.request.user) if is_withdrawn else ""
+
     def get_context_data(self, **kwargs):
-        warning = get_missing_section_warning(self.request.user)
-        return super().get_context_data(**kwargs) | {"missing_prerequisite": warning}
+        return super().get_context_data(**kwargs) | {"missing_prerequisite": self.get_section_warning()}
 
     def form_valid(self, form):
-        warning = get_missing_section_warning(self.request.user)
+        warning = self.get_section_warning()
         self.shows_success_message = not warning
         response = super().form_valid(form)
         if warning and not form.errors:

@@ -15,7 +15,7 @@ from cms.backoffice.views.inspection import RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.site.pages.models import Theme
 from training.catalogue import services
-from training.catalogue.backoffice.courses import course_chooser
+from training.catalogue.backoffice.course_chooser import course_chooser
 from training.catalogue.models import Course, TrainingNeed
 
 State = TrainingNeed.State

@@ -11,7 +11,7 @@ from association.records.working_days import is_public_holiday
 from cms.core.dated import today
 from cms.core.primary_keys import parse_pk
 from training.catalogue import rules
-from training.catalogue.backoffice.courses import course_chooser
+from training.catalogue.backoffice.course_chooser import course_chooser
 from training.catalogue.models import CourseTrainer, Trainer
 from training.registration.services.attendance import get_marked_slot_ids
 

@@ -17,7 +17,7 @@ from cms.core.french import french_date, french_time
 from cms.site.pages.templatetags.figures import figure
 from training.billing.backoffice.detail_sections import SalesPart
 from training.catalogue import services
-from training.catalogue.backoffice.courses import CreateForCourseView
+from training.catalogue.backoffice.course_chooser import CreateForCourseView
 from training.catalogue.backoffice.detail_parts import DetailPartsMixin
 from training.catalogue.backoffice.event_scope import EventScopeViewSet
 from training.catalogue.backoffice.session_form import EDIT_HANDLER

@@ -19,6 +19,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.models import AuditEntry
 from cms.mail.services import AttachmentFile, queue_email
+from training.catalogue.section_pages import publish_sections
 from training.charter.documents import charter_pdf
 from training.charter.models import CharterText, FundingCharter, IndependenceThresholds
 from training.charter.rules import completeness
@@ -321,6 +322,7 @@ def publish(*, charter: FundingCharter, notify: bool = False, user: User | None 
         closing_action = CharterAction.REPLACE if previous.year == charter.year else CharterAction.CLOSE
         apply_charter_action(previous, closing_action, user=user, closed_at=timezone.now())
     published = apply_charter_action(charter, CharterAction.PUBLISH, user=user, published_at=timezone.now())
+    publish_sections(charter.course)
     if previous and (
         changes := describe_programme_changes(previous.signed_content, published.signed_content)
     ):

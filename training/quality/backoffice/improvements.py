@@ -16,7 +16,7 @@ from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.views.inspection import RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.primary_keys import parse_pk
-from training.catalogue.backoffice.courses import course_chooser
+from training.catalogue.backoffice.course_chooser import course_chooser
 from training.quality import services
 from training.quality.models import Complaint, Improvement
 

@@ -4,7 +4,7 @@ from django import forms
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList
 
-from training.catalogue.backoffice.courses import CreateForCourseView, course_chooser
+from training.catalogue.backoffice.course_chooser import CreateForCourseView, course_chooser
 from training.catalogue.backoffice.event_scope import EventScopeViewSet
 from training.charter.services.versions import update_charter
 from training.registration.models import SignUpTerms

@@ -26,7 +26,6 @@ from association.governance.meetings.backoffice.quorum_bars import (
 )
 from association.governance.meetings.backoffice.steps import (
     MeetingSteps,
-    get_next_step,
     has_decisions_to_declare,
 )
 from association.governance.meetings.convocation_document import format_item_kind, get_agenda_parts
@@ -42,6 +41,7 @@ from association.governance.status_tones import (
 from association.governance.votes.result_wording import describe_last_result
 from association.meetings.schedule import format_meeting_place, format_meeting_time
 from cms.backoffice.display import Tone, display_value, link_to_record, status_tag
+from cms.backoffice.steps import get_next_step
 from cms.backoffice.views.inspection import (
     Notice,
     RecordInspectView,
