@@ -29,6 +29,7 @@ IN_ORDER = [
     "Définir les droits de publication",
     "Importer votre site WordPress, ou publier une actualité",
     "Présenter le réseau sur la page d’accueil",
+    "Publier une première formation",
     "Publier les mentions légales",
     "Sauvegarder chaque nuit",
     "Inviter un deuxième administrateur",
