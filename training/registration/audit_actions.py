@@ -11,6 +11,7 @@ audit.register(
         "registration.offer_to_all": "Place libre proposée à toute la liste d’attente",
         "registration.say": "Besoins particuliers modifiés",
         "registration.change_choices": "Choix modifiés",
+        "registration.correct_name": "Nom corrigé",
         "registration.told": "Personne prévenue",
         "registration.write": "E-mail envoyé",
         "registration.note_by_link": "Présence ou absence enregistrée",

@@ -9,8 +9,10 @@ from django.contrib import messages
 from django.http import Http404, HttpRequest
 
 from cms.core.errors import BusinessRuleError
+from cms.core.french import euros
 from cms.documents.qr_codes import qr_code_data_url
 from cms.mail.calendar import make_download_response
+from training.billing.models import Fee
 from training.catalogue.agenda_source import get_catalogue_url
 from training.registration.forms import ColleagueForm, ParticipantNeedsForm
 from training.registration.models import Registration
@@ -88,6 +90,7 @@ class RegistrationActionsMixin:
         # An offered seat has its own button to decline it.
         is_cancel_form_useful = not session.has_started() and registration.state != State.OFFERED
         shows_deadline = is_confirmed and cancel_before is not None and not is_late
+        forms_by_operation = self.get_forms()
         context = {
             "registration": registration,
             "session": session,
@@ -112,7 +115,8 @@ class RegistrationActionsMixin:
             "badge": qr_code_data_url(get_badge_url(registration)) if registration.has_entry_code else "",
             "others": self._get_other_participant_names(registration, session),
             "refused": self.refused,
-            "forms": self.get_forms(),
+            "must_choose": self._lacks_required_choice(forms_by_operation["choose"]),
+            "forms": forms_by_operation,
         }
         return super().get_context_data(**kwargs) | context
 
@@ -143,6 +147,12 @@ class RegistrationActionsMixin:
             "choose": choices if can_choose else None,
             "replace": ColleagueForm(data.get("replace")) if can_transfer else None,
         }
+
+    def _lacks_required_choice(self, form: forms.Form | None) -> bool:
+        """Return whether a required question has no answer, as after its workshop was withdrawn."""
+        if form is None or self.registration.is_remote:
+            return False
+        return any(field.required and not field.initial for field in form.fields.values())
 
     @staticmethod
     def _get_waiting_rank(registration: Registration) -> int | None:
@@ -176,12 +186,13 @@ class RegistrationActionsMixin:
             self.refused = "Cette action n’est plus possible en ligne : écrivez au contact de la formation."
         elif form.is_valid():
             try:
-                self.perform(action, form)
+                outcome = self.perform(action, form)
             except BusinessRuleError as error:
                 self.refused = str(error)
                 self.registration.refresh_from_db()
             else:
-                messages.success(request, SUCCESS_MESSAGES[action].format(**form.cleaned_data))
+                message = SUCCESS_MESSAGES[action].format(**form.cleaned_data)
+                messages.success(request, f"{message} {outcome}".strip())
                 return self.done()
         return self.render_to_response(self.get_context_data())
 
@@ -190,7 +201,8 @@ class RegistrationActionsMixin:
         """The logged-in user, or None for an anonymous visitor who followed an e-mailed link."""
         return self.request.user if self.request.user.is_authenticated else None
 
-    def perform(self, action: str, form: forms.Form) -> None:
+    def perform(self, action: str, form: forms.Form) -> str:
+        """Perform an action, and return what the success message must add, if anything."""
         registration = self.registration
         user = self.account
         if action == "cancel":
@@ -198,7 +210,7 @@ class RegistrationActionsMixin:
         elif action == "say":
             registering.update_preferences(registration=registration, **form.get_registration_values())
         elif action == "choose":
-            change_choices(registration=registration, user=user, **form.get_choices())
+            return self._change_choices(form.get_choices())
         elif action == "replace":
             replacing.replace_by_colleague(registration=registration, newcomer=form.newcomer, user=user)
         elif action == "take":
@@ -207,3 +219,18 @@ class RegistrationActionsMixin:
             cancelling.accept(registration=registration, user=user)
         elif action == "decline":
             cancelling.decline(registration=registration, user=user)
+        return ""
+
+    def _change_choices(self, choices: dict) -> str:
+        """Save the choices, and say what they cost. Only who pays alone reads about the documents."""
+        previous_price = self.registration.agreed_price
+        reissue = change_choices(registration=self.registration, user=self.account, **choices)
+        fee = Fee.objects.filter(registration=self.registration).first()
+        if fee is None or fee.price == previous_price:
+            return ""
+        sentences = [f"Le prix passe de {euros(previous_price)} à {euros(fee.price)}."]
+        if fee.payer == Fee.Payer.PERSON and reissue.to_pay:
+            sentences.append(f"Il vous reste {euros(reissue.to_pay)} à payer.")
+        if fee.payer == Fee.Payer.PERSON and reissue.to_refund:
+            sentences.append(f"Le réseau vous remboursera {euros(reissue.to_refund)}.")
+        return " ".join(sentences)

@@ -1,7 +1,7 @@
 """The fields that a course adds to its registration forms: tickets, questions and options."""
 
 from collections import Counter
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from decimal import Decimal
 from typing import Any
 
@@ -16,10 +16,10 @@ from training.billing.payer_fields import PayerFields
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
 from training.catalogue.models import CourseSession, TicketType
 from training.catalogue.rules import places_left
-from training.registration.models import Option, Question
+from training.registration.models import Option, Question, Registration
 from training.registration.rules.seats import FreeSeats
 from training.registration.services import seats, tickets
-from training.registration.services.options import count_places_taken, sum_prices
+from training.registration.services.options import count_places_taken, get_agreed_option_prices, sum_prices
 from training.registration.services.terms import get_sign_up_terms
 
 Kind = Question.Kind
@@ -61,11 +61,16 @@ def get_questions(session: CourseSession) -> list[Question]:
     return list(terms.questions.prefetch_related("options")) if terms.pk else []
 
 
+def get_offered_options(question: Question) -> list[Option]:
+    """Return the options of a question that are not withdrawn."""
+    return [option for option in question.options.all() if not option.is_withdrawn]
+
+
 class QuestionFields(forms.Form):
     """A base form with the ticket, if there is a choice, and one field per question of a session's course.
 
     Args:
-        registration: The registration being changed, if any. Its ticket is not asked again.
+        registration: The registration being changed, if any.
         questions: The result of get_questions(), if several forms share it.
         taken: The number of places taken, by option ID. By default, those of the stored registrations.
         open_seats: The result of count_open_seats(), if several forms share it.
@@ -73,36 +78,64 @@ class QuestionFields(forms.Form):
 
     #: Whether the required questions must be answered. Staff may skip them, and may give any ticket.
     complete = True
+    may_choose_full_options = False
 
     def __init__(
         self, *args, session, registration=None, questions=None, taken=None, open_seats=None, **kwargs
     ):
         super().__init__(*args, **kwargs)
+        self.ticket_types = self.get_offered_ticket_types(session)
         if registration:
-            self.ticket_types = [registration.ticket_type] if registration.ticket_type else []
-        else:
-            self.ticket_types = self.get_offered_ticket_types(session)
-        if tickets.needs_choice(self.ticket_types):
+            self._add_ticket_change(session, registration, open_seats)
+        elif tickets.needs_choice(self.ticket_types):
             self.open_seats = open_seats or seats.count_open_seats(session)
             self.fields["ticket_type"] = build_ticket_field(self.ticket_types, self.open_seats)
         questions = get_questions(session) if questions is None else questions
         if self.ticket_types and all(kind.is_remote for kind in self.ticket_types):
             questions = [question for question in questions if not question.has_options]
+        questions = [
+            question for question in questions if not question.has_options or get_offered_options(question)
+        ]
         self.questions = {f"question_{question.pk}": question for question in questions}
-        self.options = [option for question in questions for option in question.options.all()]
+        self.options = [option for question in questions for option in get_offered_options(question)]
         if self.options and taken is None:
             taken = count_places_taken(session)
-        chosen = [option.pk for option in registration.options.all()] if registration and self.options else []
+        chosen = get_agreed_option_prices(registration) if registration and self.options else {}
         answers = dict(registration.answers) if registration else {}
         for name, question in self.questions.items():
             if question.has_options:
-                field = build_options_field(question, taken, chosen)
+                field = build_options_field(question, taken, chosen, self.complete)
+                if self.may_choose_full_options:
+                    field.widget.full = ()
             else:
                 field = build_answer_field(question, answers.get(question.label))
             if not self.complete:
                 field.required = False
             self.fields[name] = field
         self._mark_on_site_fields()
+
+    def _add_ticket_change(
+        self, session: CourseSession, registration: Registration, open_seats: FreeSeats | None
+    ) -> None:
+        """Offer the other tickets beside the registration's own. Only staff change a plain members' price."""
+        own = registration.ticket_type
+        if own and own not in self.ticket_types:
+            self.ticket_types.insert(0, own)
+        has_choice = tickets.needs_choice(self.ticket_types) if self.complete else len(self.ticket_types) > 1
+        if not has_choice:
+            self.ticket_types = [own] if own else []
+            return
+        open_seats = open_seats or seats.count_open_seats(session)
+        field = build_ticket_field(self.ticket_types, open_seats)
+        field.initial = registration.ticket_type_id
+        field.required = False
+        field.choices = [
+            (kind.pk, describe_ticket(kind, open_seats.count(kind.pk), sold_out="complet"))
+            if kind != own
+            else (kind.pk, f"{kind} (billet actuel)")
+            for kind in self.ticket_types
+        ]
+        self.fields["ticket_type"] = field
 
     def get_offered_ticket_types(self, session: CourseSession) -> list[TicketType]:
         return [kind for kind in session.get_ticket_types() if kind.is_public or not self.complete]
@@ -189,7 +222,10 @@ class QuestionAndPayerFields(QuestionFields, PayerFields):
         prefetch_related_objects([course], "ticket_types")
         self.needs_personal_address = course.is_training
         terms = get_sign_up_terms(course)
-        has_paid_options = bool(terms.pk) and terms.questions.filter(options__price__gt=0).exists()
+        has_paid_options = (
+            bool(terms.pk)
+            and terms.questions.filter(options__price__gt=0, options__is_withdrawn=False).exists()
+        )
         prices = [kind.price for kind in self.get_offered_ticket_types(session)] or [course.price]
         self.is_variable = has_paid_options or len(set(prices)) > 1
         super().__init__(*args, session=session, price=max(prices), is_variable=self.is_variable, **kwargs)
@@ -211,7 +247,7 @@ class QuestionAndPayerFields(QuestionFields, PayerFields):
         return super().clean()
 
 
-def build_ticket_field(ticket_types: Collection[TicketType], open_seats: FreeSeats) -> forms.Field:
+def build_ticket_field(ticket_types: Collection[TicketType], open_seats: FreeSeats) -> forms.ChoiceField:
     """Return the choice of a ticket. One that is sold out can be chosen, and leads to the waiting list."""
     by_id = {kind.pk: kind for kind in ticket_types}
     field = forms.TypedChoiceField(
@@ -226,7 +262,9 @@ def build_ticket_field(ticket_types: Collection[TicketType], open_seats: FreeSea
     return field
 
 
-def describe_ticket(ticket_type: TicketType, left: int | None) -> str:
+def describe_ticket(
+    ticket_type: TicketType, left: int | None, sold_out: str = "complet, liste d’attente"
+) -> str:
     """Return a label such as « Sur place : 80,00 € (encore 3 places) »."""
     details = []
     if ticket_type.is_remote and "distance" not in ticket_type.label.casefold():
@@ -234,7 +272,7 @@ def describe_ticket(ticket_type: TicketType, left: int | None) -> str:
     if ticket_type.is_for_members:
         details.append("établissements adhérents")
     if left is not None and left <= FEW_PLACES:
-        details.append(f"encore {format_count(left, 'place')}" if left else "complet, liste d’attente")
+        details.append(f"encore {format_count(left, 'place')}" if left else sold_out)
     label = f"{ticket_type} : {euros(ticket_type.price) if ticket_type.price else 'gratuit'}"
     return f"{label} ({', '.join(details)})" if details else label
 
@@ -248,25 +286,29 @@ def build_answer_field(question: Question, answer: str | None) -> forms.Field:
     return forms.CharField(max_length=500, help_text=NO_PATIENT_DATA_HELP, **arguments)
 
 
-def build_options_field(question: Question, taken: Counter[int], chosen: Collection[int]) -> forms.Field:
+def build_options_field(
+    question: Question, taken: Counter[int], chosen: Mapping[int, Decimal], is_complete: bool
+) -> forms.Field:
     """Return the field of a question with options. It becomes optional when all of them are full.
 
     Args:
         taken: The number of places taken, by option ID.
-        chosen: The IDs of the options that the person already has.
+        chosen: The agreed price of each option that the person already has, by option ID.
+        is_complete: Whether a required question must be answered.
     """
-    options = question.options.all()
+    options = get_offered_options(question)
     left = {
         option.pk: places_left(option.capacity, taken[option.pk])
         for option in options
         if option.pk not in chosen
     }
     choices: list[tuple[int | str, str]] = [
-        (option.pk, describe_option(option, left.get(option.pk))) for option in options
+        (option.pk, describe_option(option, left.get(option.pk), chosen.get(option.pk, option.price)))
+        for option in options
     ]
     initial = [option.pk for option in options if option.pk in chosen]
     full = [pk for pk, number in left.items() if number == 0]
-    required = question.required and len(full) < len(options)
+    required = is_complete and question.required and len(full) < len(options)
     arguments: dict[str, Any] = {"label": question.label, "required": required, "coerce": int}
     field: forms.Field
     if question.kind == Kind.MANY:
@@ -283,9 +325,9 @@ def build_options_field(question: Question, taken: Counter[int], chosen: Collect
     return field
 
 
-def describe_option(option: Option, left: int | None) -> str:
+def describe_option(option: Option, left: int | None, price: Decimal) -> str:
     """Return a label such as « Déjeuner (+ 25,00 €, encore 3 places) »."""
-    details = [f"+ {euros(option.price)}"] if option.price else []
+    details = [f"+ {euros(price)}"] if price else []
     if left is not None and left <= FEW_PLACES:
         details.append(f"encore {format_count(left, 'place')}" if left else "complet")
     return f"{option.full_label} ({', '.join(details)})" if details else option.full_label

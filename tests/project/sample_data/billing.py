@@ -44,7 +44,6 @@ URL_PARAMETERS = {
     ("/admin/billingdocument/accord/", "pk"): lambda: get_agreement().pk,
     ("/admin/billingdocument/joindre/", "pk"): lambda: BillingDocument.objects.get(kind="quote").pk,
     ("/admin/billingdocument/session/", "pk"): lambda: registration_data.get_session().pk,
-    ("/admin/billingdocument/place/", "pk"): lambda: registration_data.get_first_registration().pk,
     ("/espace/organisation/formations/", "pk"): lambda: get_agreement().pk,
     ("/espace/organisation/formations/certificats/", "pk"): lambda: (
         Certificate.objects.get(registration=registration_data.get_first_registration()).pk

@@ -145,7 +145,7 @@ def test_attendance_corrected_after_invoicing_needs_credit_note_and_new_invoice(
     [registration] = hold(session, "11")
     invoice = issue_document(session, "invoice")
     client = staff_client(Role.TRAINING_MANAGER)
-    assert "créer un avoir" not in client.get(session.get_backoffice_url()).text
+    assert "à refaire pour" not in client.get(session.get_backoffice_url()).text
     note(registration, session.slots.last(), False)
     assert "90,00 € dus d’après les présences" in client.get(session.get_backoffice_url()).text
     issue_credit_note(invoice=invoice, reason="Présence corrigée")

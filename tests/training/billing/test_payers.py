@@ -80,7 +80,7 @@ def test_staff_can_complete_payer_later(staff_client, session):
     page = client.get(reverse("billingdocument:session", args=[session.pk])).text
     assert "Payeur à renseigner" in page
     assert "Établir et envoyer" not in page
-    url = reverse("billingdocument:fee", args=[registration.pk])
+    url = reverse("registration:correct", args=[registration.pk])
     client.post(url, {"price": "150", "payer": "person", "billed_to": "1 rue X\n31000 Toulouse"})
     assert "Établir et envoyer" in client.get(reverse("billingdocument:session", args=[session.pk])).text
     assert "150,00" in client.get(registration.get_backoffice_url()).text

@@ -105,7 +105,7 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     manager.post(reverse("registration:roll", args=url_args), {"sheet": pdf()})
 
     for fee in (row.fee for row in forgotten.registrations.all()):
-        url = reverse("billingdocument:fee", args=[fee.registration_id])
+        url = reverse("registration:correct", args=[fee.registration_id])
         manager.post(url, {"price": "180", "payer": "person", "billed_to": "1 rue X\n31000 Toulouse"})
     payers = [past_session.key for past_session in get_session_payers(forgotten)]
     manager.post(reverse("billingdocument:session", args=url_args), {"payers": payers, "kind": "agreement"})

@@ -23,7 +23,6 @@ from cms.backoffice.views.inspection import SUMMARY_TAB, RecordInspectView, Tabl
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import euros
-from training.billing.backoffice.fee_form import EditFeeView
 from training.billing.backoffice.session_sales import SessionSalesView
 from training.billing.documents import get_billing_pdf
 from training.billing.models import BillingDocument
@@ -185,7 +184,6 @@ class BillingDocumentViewSet(RecordViewSet):
         ("pdf/<int:pk>/", BillingDocumentPdfView, "pdf"),
         ("signe/<int:pk>/", SignedCopyDownloadView, "signed"),
         ("session/<int:pk>/", SessionSalesView, "session"),
-        ("place/<int:pk>/", EditFeeView, "fee"),
     )
     form_fields = []
     list_display = [

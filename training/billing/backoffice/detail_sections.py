@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
-from django.utils.html import format_html
 
-from association.finance.models import InvoiceLine
+from association.finance.models import Invoice, InvoiceLine
 from association.finance.rules import InvoiceState
 from association.finance.services.invoices import check_can_invoice
+from cms.backoffice.display import link
 from cms.backoffice.views.inspection import FieldsSection, Notice
 from cms.core.errors import get_refusal
 from cms.core.french import ZERO_EUROS, elide, euros, format_count
@@ -22,6 +22,7 @@ from training.catalogue.backoffice.detail_parts import DetailPart
 from training.registration.rules.lifecycle import State
 
 if TYPE_CHECKING:
+    from association.people.models import User
     from training.catalogue.models import CourseSession
     from training.registration.models import Registration
 
@@ -70,10 +71,10 @@ class SalesPart(DetailPart):
                 tasks.append((label, document.get_backoffice_url()))
         for line in self.outdated_lines:
             label = (
-                f"{line.invoice} : créer un avoir pour {line.label} ({euros(line.remainder)} facturés, "
+                f"{line.invoice} : à refaire pour {line.label} ({euros(line.remainder)} facturés, "
                 f"{euros(line.seat.registration.fee.amount_due)} dus d’après les présences)"
             )
-            tasks.append((label, line.invoice.get_backoffice_url()))
+            tasks.append((label, reverse("registration:correct", args=[line.seat.registration_id])))
         return tasks
 
     def get_action_buttons(self):
@@ -135,15 +136,23 @@ def get_billing_statuses(session: CourseSession) -> dict[int, str]:
     return statuses
 
 
-def get_fee_section(registration: Registration) -> FieldsSection:
+def get_fee_section(registration: Registration, user: User) -> FieldsSection:
     """Return the price section of a registration's detail page, empty without a fee or if billing is off."""
     fee = Fee.objects.filter(registration=registration).first() if is_available(Fee) else None
     if fee is None:
         return FieldsSection("Prix", [])
-    url = reverse("billingdocument:fee", args=[registration.pk])
+    invoices = Invoice.objects.filter(lines__seat__registration=registration).with_balance().order_by("pk")
     rows = [
         ("Prix convenu", euros(fee.price)),
-        ("Payeur", format_html('<a href="{}">{}</a>', url, fee.get_payer_display() or UNKNOWN_PAYER_LABEL)),
+        ("Payeur", fee.get_payer_display() or UNKNOWN_PAYER_LABEL),
         ("Statut", get_billing_statuses(registration.session)[registration.pk]),
     ]
+    if fee.order_number:
+        rows.append(("Référence de commande", fee.order_number))
+    for invoice in invoices:
+        description = f"{euros(invoice.total)}, {invoice.status_display.lower()}"
+        can_open = user.has_perm("finance.view_invoice")
+        rows.append(
+            (str(invoice), link(description, invoice.get_backoffice_url()) if can_open else description)
+        )
     return FieldsSection("Prix", rows)

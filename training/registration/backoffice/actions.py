@@ -5,6 +5,7 @@ from functools import partial
 from django import forms
 
 from cms.backoffice.transitions import TransitionView
+from training.registration.backoffice.correction import CorrectRegistrationView
 from training.registration.backoffice.seat_assignment import ReplaceParticipantView
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import RegistrationTransition, State
@@ -179,6 +180,7 @@ class ReissueCertificateView(TransitionView):
 
 REGISTRATION_ACTION_VIEWS = (
     ApproveRegistrationView,
+    CorrectRegistrationView,
     GiveSeatView,
     MarkNotifiedView,
     RefuseRegistrationView,

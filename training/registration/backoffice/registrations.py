@@ -92,7 +92,7 @@ class RegistrationInspectView(RecordInspectView):
             ),
             self.build_fields_section("Besoins particuliers", ["needs", "diet"]),
             FieldsSection("Réponses à sa demande", replies),
-            get_fee_section(self.object),
+            get_fee_section(self.object, self.request.user),
             FieldsSection("Réponses aux questions", self.object.get_answers()),
             *self.get_attendance_sections(),
         ]

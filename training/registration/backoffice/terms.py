@@ -8,14 +8,21 @@ from training.catalogue.backoffice.course_chooser import CreateForCourseView, co
 from training.catalogue.backoffice.event_scope import EventScopeViewSet
 from training.charter.services.versions import update_charter
 from training.registration.models import SignUpTerms
+from training.registration.services.correcting import remove_withdrawn_options
 
 #: Wagtail's time picker is started by a script, which the Content Security Policy blocks in an added row.
 TIME_INPUT = forms.TimeInput(attrs={"type": "time"}, format="%H:%M")
 OPTION_PANELS = [
     "label",
-    FieldRowPanel(["capacity", "price"]),
+    FieldRowPanel(["capacity", FieldPanel("price", help_text="Les inscrits gardent le prix convenu.")]),
     FieldRowPanel([FieldPanel("start", widget=TIME_INPUT), FieldPanel("end", widget=TIME_INPUT), "room"]),
     "speakers",
+    FieldPanel(
+        "is_withdrawn",
+        heading="Retirer ce choix",
+        help_text="Dès l’enregistrement, il n’est plus proposé. Les personnes qui l’avaient pris sont "
+        "invitées par e-mail à en choisir un autre, et son prix leur est rendu.",
+    ),
 ]
 TERMS_FORM_PANELS = [
     FieldPanel("course", widget=course_chooser.widget_class),
@@ -62,19 +69,11 @@ class TermsForm(WagtailAdminModelForm):
                 if not (is_deleted or form.cleaned_data.get("DELETE")):
                     if form.cleaned_data:
                         has_choices = True
-                    if (
-                        option.pk
-                        and "price" in form.changed_data
-                        and option.registrations.not_withdrawn().exists()
-                    ):
-                        form.add_error(
-                            "price", "Des inscrits ont déjà choisi cette option à son prix actuel."
-                        )
                 elif option.pk and option.registrations.not_withdrawn().exists():
                     self.add_error(
                         None,
-                        f"Des inscrits ont choisi « {option} ». Pour ne plus le proposer, indiquez 0 place "
-                        "au lieu de le supprimer.",
+                        f"Des inscrits ont choisi « {option} ». Au lieu de le supprimer, cochez « Retirer ce "
+                        "choix » : ils seront prévenus.",
                     )
             if not is_deleted and question.instance.has_options != has_choices:
                 message = (
@@ -82,6 +81,12 @@ class TermsForm(WagtailAdminModelForm):
                 )
                 question.add_error("kind", message)
         return super().clean()
+
+    def save(self, commit=True):
+        terms = super().save(commit)
+        if commit:
+            remove_withdrawn_options(course=terms.course, user=self.for_user)
+        return terms
 
 
 class TermsViewSet(EventScopeViewSet):

@@ -238,6 +238,12 @@ class Registration(models.Model):
         return self.state == State.CONFIRMED and not self.is_remote and self.session.has_on_site_slot
 
     @property
+    def state_for_participant(self) -> str:
+        """The state as it reads after « Inscription », whatever the person's gender."""
+        closed = {State.ATTENDED: "Présence enregistrée", State.ABSENT: "Absence enregistrée"}
+        return closed.get(State(self.state), self.get_state_display())
+
+    @property
     def holds_seat(self) -> bool:
         return self.state in State.holding()
 

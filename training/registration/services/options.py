@@ -105,10 +105,12 @@ def sum_prices(options: Collection[Option]) -> Decimal:
     return sum((option.price for option in options), ZERO_EUROS)
 
 
-def get_agreed_option_price(registration: Registration, option: Option) -> Decimal:
-    """Return what one of a registration's options cost when it was chosen, in euros."""
+def get_agreed_option_prices(registration: Registration) -> dict[int, Decimal]:
+    """Return what each option of a registration cost when it was chosen, in euros, by option ID."""
     prices = registration.fee.option_prices if hasattr(registration, "fee") else {}
-    return Decimal(prices.get(str(option.pk), ZERO_EUROS))
+    return {
+        option.pk: Decimal(prices.get(str(option.pk), ZERO_EUROS)) for option in registration.options.all()
+    }
 
 
 @transaction.atomic
@@ -167,7 +169,8 @@ def plan_change(
     ticket_type = ticket_type or registration.ticket_type
     previous = set(registration.options.all())
     chosen = set() if ticket_type and ticket_type.is_remote else set(options)
-    agreed = {option: get_agreed_option_price(registration, option) for option in previous}
+    agreed_by_id = get_agreed_option_prices(registration)
+    agreed = {option: agreed_by_id[option.pk] for option in previous}
     prices = {option: agreed.get(option, option.price) for option in chosen}
     options_price = sum(prices.values(), ZERO_EUROS)
     price = registration.agreed_price

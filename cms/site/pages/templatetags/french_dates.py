@@ -35,6 +35,14 @@ def hour(value):
     return french_time(value)
 
 
+@register.filter(expects_localtime=True, is_safe=False)
+def deadline(value: datetime.datetime) -> str:
+    """Format the end of a period: « mardi 5 janvier, 18 h ». At 0:00, it is « mardi 5 janvier à minuit »."""
+    if value.time() == datetime.time():
+        return f"{french_date(value - datetime.timedelta(days=1), 'l j F')} à minuit"
+    return f"{french_date(value, 'l j F')}, {french_time(value)}"
+
+
 @register.filter
 def pluralize(value: float | Decimal | Sized | None, endings: str = "s") -> str:
     """Replace Django's `pluralize` filter, which takes 0 for a plural: « 0 membre », « 2 membres ».

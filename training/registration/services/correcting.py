@@ -1,0 +1,185 @@
+"""Corrections that staff make to registrations: one at a time, or by withdrawing an option."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any
+
+from django.db import transaction
+from django.db.models import Q
+from django.utils import timezone
+
+from association.people.models import Person
+from cms.core import audit
+from cms.core.errors import BusinessRuleError
+from training.billing.models import Fee
+from training.billing.services.corrections import Reissue, reissue_documents
+from training.billing.services.fees import correct_fee
+from training.registration.models import Option, Registration
+from training.registration.rules.lifecycle import State
+from training.registration.services import seats, tickets
+from training.registration.services.options import (
+    CORRECTION_REASON,
+    Actor,
+    apply_change,
+    check_places_left,
+    notify_change,
+    plan_change,
+)
+from training.registration.services.transitions import lock_and_reload
+
+if TYPE_CHECKING:
+    from association.people.models import User
+    from training.catalogue.models import Course, TicketType
+
+#: The label of the box with which staff put somebody in a full workshop.
+OVERFILL_LABEL = "Dépasser le nombre de places d’un choix complet"
+
+
+def check_can_correct(registration: Registration) -> None:
+    """Raise BusinessRuleError if a registration has nothing left to correct."""
+    if registration.person_id is None:
+        raise BusinessRuleError("Les données de cette personne ont été effacées.")
+    is_still_owed = hasattr(registration, "fee") and registration.fee.is_cancelled_late
+    if registration.state in State.withdrawn() and not is_still_owed:
+        raise BusinessRuleError("Cette inscription a pris fin : inscrivez de nouveau la personne.")
+
+
+@transaction.atomic
+def correct_registration(
+    *,
+    registration: Registration,
+    options: Collection[Option] | None = None,
+    answers: list[list[str]] | None = None,
+    ticket_type: TicketType | None = None,
+    price: Decimal | None = None,
+    payer_details: Mapping[str, Any] | None = None,
+    names: Mapping[str, str] | None = None,
+    for_whole_order: bool = True,
+    may_overfill: bool = False,
+    notify: bool = True,
+    user: User | None = None,
+) -> Reissue:
+    """Correct a registration for staff, then bring its payer's documents in line. None keeps a value.
+
+    Args:
+        price: The new price in euros, options included. By default it follows the ticket and the options.
+        payer_details: New values for some of PAYER_DETAIL_FIELDS.
+        names: New values for the person's `first_name` and `last_name`, or the line's `ordered_name`.
+        for_whole_order: Whether the other seats that the order pays get the same payer details.
+        may_overfill: Whether a full option can be chosen.
+        notify: Whether to e-mail the participant, and the new documents to their payer.
+
+    Raises:
+        BusinessRuleError: The ticket or options would change after attendance was closed, the new ticket or
+            a new option is full, or a new document would lack its payer.
+    """
+    registration = lock_and_reload(registration)
+    session = registration.session
+    check_can_correct(registration)
+    change = plan_change(
+        registration, registration.options.all() if options is None else options, ticket_type
+    )
+    has_new_choices = bool(change.added or change.removed or change.has_new_ticket)
+    if has_new_choices and registration.state not in State.upcoming():
+        raise BusinessRuleError(
+            "Les présences sont clôturées : seuls le prix et le payeur se corrigent encore."
+        )
+    if not may_overfill:
+        check_places_left(session, change.added, f"cochez « {OVERFILL_LABEL} », ou faites un autre choix")
+    if change.has_new_ticket and registration.holds_seat:
+        tickets.check_ticket_left(session, change.ticket_type)
+    if price is not None:
+        if price > max(change.price, registration.agreed_price):  # The person never agreed to it.
+            Registration.objects.filter(pk=registration.pk).update(can_cancel_freely=True)
+        change = replace(change, price=price)
+    has_new_price = change.price != registration.agreed_price
+    apply_change(registration, change, answers=answers, actor=Actor.STAFF, user=user)
+    has_new_payer = _correct_payer(registration, payer_details or {}, for_whole_order, user)
+    has_new_name = _correct_names(registration, names or {}, user)
+    reissue = reissue_documents(
+        registrations=[registration], reason=CORRECTION_REASON, notify=notify, user=user
+    )
+    is_news = has_new_choices or has_new_price or has_new_payer or has_new_name
+    if notify and is_news and registration.state in State.upcoming() and not session.has_ended():
+        notify_change(lock_and_reload(registration), reissue)
+    return reissue
+
+
+def _correct_payer(
+    registration: Registration, details: Mapping[str, Any], for_whole_order: bool, user: User | None
+) -> bool:
+    """Save the payer details that differ, and return whether another kind of payer now pays."""
+    fee = Fee.objects.filter(registration=registration).first()
+    if fee is None:
+        return False
+    changed = {
+        name: value
+        for name, value in details.items()
+        if value.splitlines() != getattr(fee, name).splitlines()
+    }
+    if not changed:
+        return False
+    fees = [fee]
+    pays_alone = Fee.Payer.PERSON in (fee.payer, changed.get("payer"))
+    if registration.order_id and for_whole_order and not pays_alone:
+        fees = list(Fee.objects.filter(registration__order=registration.order_id, payer=fee.payer))
+    for corrected in fees:
+        correct_fee(fee=corrected, user=user, **changed)
+    return "payer" in changed
+
+
+def _correct_names(registration: Registration, names: Mapping[str, str], user: User | None) -> bool:
+    """Correct the spelling of a name, and return whether the person's record has changed."""
+    person = Person.objects.locked(registration.participant)
+    ordered_name = names.get("ordered_name", registration.ordered_name)
+    is_same_on_order = ordered_name == str(person)
+    changes = {}
+    for field in ("first_name", "last_name"):
+        if names.get(field, "") not in ("", getattr(person, field)):
+            changes[field] = [getattr(person, field), names[field]]
+            setattr(person, field, names[field])
+    if changes:
+        person.save()
+        audit.record(person, "registration.correct_name", user=user, changes=changes)
+    if is_same_on_order:
+        ordered_name = str(person)
+    if ordered_name != registration.ordered_name:
+        Registration.objects.filter(pk=registration.pk).update(ordered_name=ordered_name)
+        audit.record(registration, "registration.correct_name", user=user)
+    return bool(changes)
+
+
+@transaction.atomic
+def remove_withdrawn_options(*, course: Course, user: User | None = None) -> None:
+    """Take the withdrawn options of a course from those who chose them, give back their price and say so.
+
+    Sessions that have ended keep what they had. A second call does nothing.
+    """
+    is_ahead = Q(session__ends_at__gt=timezone.now()) | Q(session__ends_at=None)
+    concerned = Registration.objects.filter(
+        is_ahead, session__course=course, state__in=State.upcoming(), options__is_withdrawn=True
+    )
+    for session_id in sorted(set(concerned.values_list("session", flat=True))):
+        session = seats.lock_session(session_id)
+        lost: dict[Registration, set[Option]] = {}
+        billed = []
+        for registration in list(concerned.filter(session=session).distinct()):
+            registration.session = session
+            change = plan_change(registration, registration.options.filter(is_withdrawn=False))
+            apply_change(registration, change, actor=Actor.STAFF, user=user)
+            lost[registration] = change.removed
+            if change.is_billed:
+                billed.append(registration)
+        reissues = {}
+        for registration in billed:  # The first seat of an invoice has it replaced for all the others.
+            # An invoice that cannot be replaced is listed on the session's page as one to correct.
+            with suppress(BusinessRuleError):
+                reissues[registration] = reissue_documents(
+                    registrations=[registration], reason="Option retirée par le réseau", user=user
+                )
+        for registration, options in lost.items():
+            notify_change(registration, reissues.get(registration, Reissue()), withdrawn=options)
