@@ -125,12 +125,12 @@ class QuestionFields(forms.Form):
         if not has_choice:
             self.ticket_types = [own] if own else []
             return
-        open_seats = open_seats or seats.count_open_seats(session)
-        field = build_ticket_field(self.ticket_types, open_seats)
+        self.open_seats = open_seats or seats.count_open_seats(session)
+        field = build_ticket_field(self.ticket_types, self.open_seats)
         field.initial = registration.ticket_type_id
         field.required = False
         field.choices = [
-            (kind.pk, describe_ticket(kind, open_seats.count(kind.pk), sold_out="complet"))
+            (kind.pk, describe_ticket(kind, self.open_seats.count(kind.pk), sold_out="complet"))
             if kind != own
             else (kind.pk, f"{kind} (billet actuel)")
             for kind in self.ticket_types

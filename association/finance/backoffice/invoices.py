@@ -142,6 +142,7 @@ class InvoiceInspectView(RecordInspectView):
             "rejected_on",
             "rejection_reason",
             "corrected_invoice",
+            "replaced_by",
             "reason",
             "issued_by",
         ]
