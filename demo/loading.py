@@ -188,7 +188,7 @@ def _create_data(begin):
     tumor_boards.create_tumor_boards(directory_manager)
     care_services.create_care_services(directory_manager)
     begin("Formations")
-    catalogue.create_courses(posts, teacher, administrator, clerk)
+    catalogue.create_courses(posts, teacher, clerk)
     registration.create_registrations(posts)
     billing.bill_sessions()
     bank_statements.create_bank_statement()

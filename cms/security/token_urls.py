@@ -26,6 +26,7 @@ TOKEN_PATH_PREFIXES = (
     "declaration",
     "donnees-a-rendre",
     "espace/profil/adresses/confirmer",
+    "financement-a-signer",
     "inscription",
     "interets",
     "lecture",

@@ -42,10 +42,10 @@ SECTIONS = {
 }
 
 
-def create_courses(posts, manager, reviewer, officer):
+def create_courses(posts, manager, officer):
     """Create the courses and their related records.
 
-    `posts` is the result of `create_people`. The three accounts are passed to `create_charters`.
+    `posts` is the result of `create_people`. The two accounts are passed to `create_charters`.
     """
     providers = _create_providers()
     trainers = _create_trainers(posts)
@@ -54,7 +54,7 @@ def create_courses(posts, manager, reviewer, officer):
         (spec, _create_course(spec, providers[spec.partner], trainers, rank))
         for rank, spec in enumerate(specs)
     ]
-    charter.create_charters(courses, manager, reviewer, officer)
+    charter.create_charters(courses, manager, officer)
     _create_webinar(manager)
     _create_patient_workshop(manager)
     _create_needs(posts, courses)

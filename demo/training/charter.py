@@ -34,14 +34,13 @@ from training.charter.services.content import build_content_to_sign
 from training.charter.services.versions import open_version, update_charter
 
 
-def create_charters(courses, manager, reviewer, officer):
+def create_charters(courses, manager, officer):
     """Create the funders and the charters.
 
     Args:
         courses: Pairs of (DemoCourse, Course).
         manager: The account that prepares the charters.
-        reviewer: The account that reviews them.
-        officer: The account that signs them.
+        officer: The account that records the funders' signatures.
     """
     text = _adopt_default_text()
     funders = _create_funders(text, officer)
@@ -59,7 +58,7 @@ def create_charters(courses, manager, reviewer, officer):
         if spec.before or min(spec.days, default=0) < -300:
             for years in range(by_size(small=1, full=2), 0, -1):
                 _create_past_charter(course, spec, funders, today().year - years, text, manager)
-        _create_current_charter(course, spec, funders, text, manager, reviewer, officer)
+        _create_current_charter(course, spec, funders, text, manager)
 
 
 def _adopt_default_text():
@@ -144,14 +143,14 @@ def _create_past_charter(course, spec, funders, year, text, manager):
     charter.signatory = president.person.formal_name
     charter.capacity = president.capacity
     charter.valid_until = until
-    charter.reviewed_at = charter.signed_at = charter.published_at = signed_on
+    charter.sent_at = charter.signed_at = charter.published_at = signed_on
     charter.closed_at = datetime(year, 12, 31, 12, tzinfo=UTC)
     charter.received = {line["reference"]: line["amount"] for line in content["funding"]}
     charter.state = CharterState.CLOSED
     charter.save()
 
 
-def _create_current_charter(course, spec, funders, text, manager, reviewer, officer):
+def _create_current_charter(course, spec, funders, text, manager):
     """Create this year's charter and take it to the state given by `spec.fate`."""
     charter = open_version(course=course, year=today().year, user=manager)
     for line in spec.paid:
@@ -171,10 +170,12 @@ def _create_current_charter(course, spec, funders, text, manager, reviewer, offi
         interests.answer_by_link(interest=row, nothing_to_declare=not has_link, links=links)
         if has_link:
             interests.examine(interest=row, relevance="related", mitigation="announced", user=manager)
-    approval.submit(charter=charter, user=manager)
-    approval.review(charter=charter, note="", user=reviewer)
-    signatory = next(iter(approval.get_possible_signatories(charter)))
-    signed = approval.sign(charter=charter, signatory=signatory, user=officer)
+    charter = approval.name_signer(
+        charter=charter, signer=approval.propose_signer(charter, manager), user=manager
+    )
+    charter = approval.submit(charter=charter, user=manager)
+    seen = approval.get_reading_checksum(charter, build_content_to_sign(charter))
+    signed = approval.sign(charter=charter, expected_checksum=seen)
     approval.publish(charter=signed, user=manager)
     if spec.fate == "amended":
         course.title = f"{course.title}, niveau 1"

@@ -48,6 +48,7 @@ from tests.project.sample_data import steering as steering_data
 from tests.project.sample_data import training as training_data
 from tests.project.sample_urls import get_first_row, get_requested_review
 from training.billing.services.card import SeatPaymentLink
+from training.charter.services.approval import SigningLink
 from training.charter.services.interests import InterestsLink
 from training.quality.models import PartnerOpinion
 from training.quality.services import PartnerOpinionLink
@@ -129,6 +130,7 @@ def get_sent_links():
         # These links are tied to an e-mail address, not to a person record.
         "governance_delegate": (governance_data.get_delegate_token(), None),
         "governance_delegate_vote": (governance_data.get_delegate_token(), None),
+        "sign_charter": (SigningLink(training_data.get_signed_charter()).token, None),
         "invoice_page": (InvoiceLink(Invoice.objects.get(subject="En retard")).token, None),
         "invoice_return": (InvoiceReturnLink(Invoice.objects.get(subject="En retard")).token, None),
         "linked_file": (FileLink(FileLink.get_queryset().get()).token, None),

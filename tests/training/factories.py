@@ -19,10 +19,12 @@ from training.catalogue.models import (
     TrainingProvider,
 )
 from training.catalogue.services import update_session_dates
-from training.charter.models import CharterText, Funder
+from training.charter.models import CharterText, Funder, FundingCharter
 from training.charter.services import approval, funders, funding, interests, texts
+from training.charter.services.content import build_content_to_sign
 from training.charter.services.versions import open_version
 
+SIGNER = approval.Signer("Dr Anne Martin", "présidence du réseau", "presidente@exemple.invalid")
 #: What an agreement must state, besides what `course()` sets.
 AGREEMENT_DETAILS = {
     "programme": "<ul><li>Mises en situation</li></ul>",
@@ -153,11 +155,11 @@ def complete_charter(course, *, payers=(), given=1000, budget=10_000, by=None):
         user=by,
     )
     declare_team_interests(charter)
-    return approval.submit(charter=charter, user=by)
+    return send_for_signature(charter, by=by)
 
 
 def get_president_pk():
-    """Return the primary key of the network's president, in whose name charters are signed."""
+    """Return the primary key of the network's president, who is created if need be."""
     for key, signatory in get_signatories().items():
         if signatory.person.preferred_contact:
             return key
@@ -173,24 +175,33 @@ def get_president_pk():
     return person.pk
 
 
-def review_and_sign(charter):
-    """Have a second user review the charter and a third one sign it."""
-    charter = approval.review(charter=charter, user=factories.UserFactory())
-    return approval.sign(charter=charter, signatory=get_president_pk(), user=factories.UserFactory())
+def send_for_signature(charter, *, signer=SIGNER, by=None):
+    approval.name_signer(charter=charter, signer=signer, user=by)
+    return approval.submit(charter=charter, user=by)
+
+
+def read_charter(charter):
+    """Return the checksum that the signer's page would carry."""
+    return approval.get_reading_checksum(charter, build_content_to_sign(charter))
+
+
+def read_and_sign(charter):
+    charter = FundingCharter.objects.get(pk=charter.pk)
+    return approval.sign(charter=charter, expected_checksum=read_charter(charter))
 
 
 def complete_and_sign_charter(course, **options):
-    return review_and_sign(complete_charter(course, **options))
+    return read_and_sign(complete_charter(course, **options))
 
 
 def complete_next_charter(course):
-    """Return the next charter version, opened if needed and ready for review."""
-    return approval.submit(charter=open_version(course=course))
+    """Return the next charter version, opened if needed and sent for signature."""
+    return send_for_signature(open_version(course=course))
 
 
 def publish_next_charter(course):
-    """Review, sign and publish the next charter version."""
-    return approval.publish(charter=review_and_sign(complete_next_charter(course)))
+    """Sign and publish the next charter version."""
+    return approval.publish(charter=read_and_sign(complete_next_charter(course)))
 
 
 def publish_with_charter(course, **options):
@@ -199,7 +210,7 @@ def publish_with_charter(course, **options):
 
 
 def create_published_course(title="Annoncer une maladie grave", **fields):
-    """Create a course and take its funding charter through review, signature and publication."""
+    """Create a course and take its funding charter through signature and publication."""
     published = create_course(title, **fields)
     publish_with_charter(published)
     return published

@@ -7,11 +7,11 @@ A course that took place keeps its page afterwards, as last signed, but takes no
 """
 
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime, time
 from typing import Self
 
+from django.apps import apps
 from django.db.models import F, Q
-from django.db.models.functions import TruncDate
 from django.utils import timezone
 
 from cms.core.dated import today
@@ -21,19 +21,25 @@ from training.charter.rules.lifecycle import CharterState
 def charter_in_force(on: date | None = None, prefix: str = "") -> Q:
     """Return the condition that a charter is published and valid on a date (by default today).
 
+    A charter that has expired holds until the course's last session, so that expiry never closes sign-up.
+
     Args:
         prefix: The lookup path from the filtered model to its charters, such as "charters__" for courses.
     """
-    return Q(**{f"{prefix}state": CharterState.PUBLISHED, f"{prefix}valid_until__gte": on or today()})
+    day = on or today()
+    midnight = timezone.make_aware(datetime.combine(day, time.min))
+    sessions = apps.get_model("catalogue", "CourseSession").objects.not_cancelled()
+    is_valid = Q(**{f"{prefix}valid_until__gte": day})
+    has_session_left = Q(**{f"{prefix}course__in": sessions.filter(ends_at__gte=midnight).values("course")})
+    return Q(**{f"{prefix}state": CharterState.PUBLISHED}) & (is_valid | has_session_left)
 
 
 def charter_of_held_session() -> Q:
-    """Return the condition that a charter was not withdrawn or expired when a past session began."""
+    """Return the condition that a charter was not withdrawn when a past session began."""
     starts_at = F("course__sessions__starts_at")
     is_still_published = Q(closed_at=None) | Q(closed_at__gte=starts_at)
     return is_still_published & Q(
         published_at__isnull=False,
-        valid_until__gte=TruncDate(starts_at),
         course__keeps_page=True,
         course__sessions__ends_at__lte=timezone.now(),
         course__sessions__cancelled_on=None,

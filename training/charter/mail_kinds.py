@@ -9,8 +9,13 @@ kinds.register(
 )
 kinds.register(
     "charter.signed",
-    "Dossier de financement signé au nom d’une personne",
+    "Dossier de financement signé",
     resend_advice="Téléchargez le dossier signé depuis sa fiche et transmettez-le.",
     is_security_warning=True,
 )
 kinds.register("charter.turn", "Avancement d’un dossier de financement")
+kinds.register(
+    "charter.to_sign",
+    "Dossier de financement à signer",
+    resend_advice="Renvoyez le lien de signature depuis le financement de la formation.",
+)

@@ -2,8 +2,8 @@
 
 from cms.backoffice.roles import Role, grant
 
-# Preparing and signing a charter belong to separate roles. The governance secretary signs on behalf of the
-# president, and has the board adopt the text and the thresholds.
+# Nobody signs with an account: the signer has a personal link. The governance secretary has the board adopt
+# the text and the thresholds. The "review" permissions confirm amounts received and a funder's kind.
 grant(
     Role.TRAINING_MANAGER,
     "charter.add_funder",
@@ -27,7 +27,6 @@ grant(
     "charter.view_independencethresholds",
     "charter.view_fundingcharter",
     "charter.review_fundingcharter",
-    "charter.sign_fundingcharter",
     "charter.adopt_chartertext",
     "charter.view_funder",
     "charter.review_funder",

@@ -16,7 +16,7 @@ declare_table(
     erasure=Erasure.KEEP,
     reason=RETENTION_REASON,
     account=("opened_by", "reviewed_by", "signed_by", "received_noted_by", "received_confirmed_by"),
-    texts=("content", "signatory", "budget_changes", "received_source"),
+    texts=("content", "signatory", "signer_email", "budget_changes", "received_source"),
     export_columns={"Formation": "course", "Année": "year", "Version": "version", "Statut": "state"},
 )
 declare_table(

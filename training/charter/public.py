@@ -26,6 +26,7 @@ from cms.site.pages.serving.page_lookup import get_public_page_or_404
 from training.charter import register
 from training.charter.models import FundingCharter, FundingRegisterPage
 from training.charter.services import interests
+from training.charter.signing_page import SignCharterView
 
 # The register as open data. The columns are those of the French subsidy schema (SCDL « subventions »,
 # https://schema.data.gouv.fr/scdl/subventions/), followed by our own.
@@ -169,6 +170,7 @@ class DeclareInterestsView(BaseDeclarationLinkView):
 
 urlpatterns = [
     path("interets/<str:token>/", DeclareInterestsView.as_view(), name="programme_interests"),
+    path("financement-a-signer/<str:token>/", SignCharterView.as_view(), name="sign_charter"),
     path("<path:index>/financements.csv", export_funding_csv, name="funding_csv"),
     path("<path:index>/financements.json", export_funding_json, name="funding_json"),
     path("<path:index>/charte-<int:pk>.pdf", download_signed_charter, name="signed_charter"),

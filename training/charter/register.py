@@ -15,7 +15,7 @@ from functools import cached_property
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from cms.core.cleaners import fold_text
@@ -23,7 +23,10 @@ from cms.core.query_filters import get_chosen
 from cms.site.pages.templatetags.charts import ChartBar
 from training.charter.companies import get_unreviewed_companies
 from training.charter.models.charters import FundingCharter
+from training.charter.models.funders import Funder
+from training.charter.models.funding import FundingLine
 from training.charter.rules.independence import FunderContribution, IndustryFunding, measure_industry_funding
+from training.charter.rules.lifecycle import CharterState
 from training.charter.rules.year_funding import get_counted_amount, merge_earlier_lines
 
 if TYPE_CHECKING:
@@ -86,7 +89,7 @@ class PublishedCharter:
     Attributes:
         charter: The id of the FundingCharter.
         is_network_course: Whether the network provides the course, or did earlier in the year.
-        declared_by: Who published it alone by declaring no industry funding. Empty if it was reviewed.
+        declared_by: Who published it alone by declaring no industry funding. Empty if it was signed.
     """
 
     charter: int
@@ -243,6 +246,11 @@ def get_online_dossier(course: Course | int) -> PublishedCharter | None:
     return get_dossiers(course=course, year=charter.year)[0] if charter else None
 
 
+def get_pending_industry_lines() -> QuerySet[FundingLine]:
+    lines = FundingLine.objects.filter(charter__state__in=CharterState.unpublished_states())
+    return lines.filter(funder__kind=Funder.Kind.INDUSTRY).select_related("funder", "charter")
+
+
 @dataclass(frozen=True)
 class LineHistory:
     """The latest dossier of a funding line, and the line's successive versions, latest first."""
@@ -328,9 +336,17 @@ class RegisterSearch:
 
     @cached_property
     def under_review(self) -> list[tuple[PublishedCharter, list[str]]]:
-        """The online dossiers whose course names companies that nobody has reviewed, with those names."""
-        names = get_unreviewed_companies(FundingCharter.objects.in_force())
-        return [(dossier, names[dossier.charter]) for dossier in self.dossiers if dossier.charter in names]
+        """The dossiers that lack a company that their course or its amendment names, with those names."""
+        named = get_unreviewed_companies(FundingCharter.objects.in_force())
+        pending = defaultdict(set)
+        for line in get_pending_industry_lines():
+            pending[line.charter.course_id, line.charter.year].add(line.funder.name)
+        results = []
+        for dossier in self.dossiers:
+            new_payers = pending[dossier.course, dossier.year] - {line.payer for line in dossier.lines}
+            if names := sorted({*named.get(dossier.charter, ()), *new_payers}):
+                results.append((dossier, names))
+        return results
 
     @property
     def without_industry_funding(self) -> list[PublishedCharter]:

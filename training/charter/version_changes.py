@@ -1,4 +1,4 @@
-"""The differences between a charter version and the last signed one, for its reviewer and signatory."""
+"""The differences between a charter version and the last signed one, for its signer."""
 
 from collections.abc import Iterator
 

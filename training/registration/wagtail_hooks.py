@@ -14,7 +14,7 @@ from training.catalogue.backoffice.trainers_and_providers import providers, trai
 from training.charter.backoffice import charters as backoffice_charters  # noqa: F401
 from training.charter.backoffice import independence_report as independence_report
 from training.charter.backoffice.charters import charters
-from training.charter.backoffice.funders import funder_chooser, funders
+from training.charter.backoffice.funders import funders
 from training.charter.backoffice.texts import charter_texts, legal_figures, thresholds
 from training.registration.backoffice import dashboard as dashboard
 from training.registration.backoffice import member_attendance as member_attendance
@@ -42,5 +42,4 @@ def register_viewsets():
         legal_figures,
         course_chooser,
         trainer_chooser,
-        funder_chooser,
     ]

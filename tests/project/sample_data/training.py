@@ -15,6 +15,7 @@ from training.charter.models import (
     IndependenceThresholds,
 )
 from training.charter.services import funders, interests, received, texts
+from training.charter.services.approval import SigningLink
 from training.charter.services.interests import InterestsLink
 from training.charter.services.versions import open_version
 
@@ -73,12 +74,11 @@ URL_PARAMETERS = {
     ("/admin/fundingcharter/relire-recu/", "pk"): lambda: get_signed_charter().pk,
     ("/admin/fundingcharter/renouveler/", "pk"): lambda: get_signed_charter().pk,
     ("/admin/fundingcharter/financement/<int:pk>/modifier/", "pk"): lambda: FundingLine.objects.first().pk,
-    ("/admin/fundingcharter/financement/<int:pk>/retirer/", "pk"): lambda: FundingLine.objects.first().pk,
     ("/admin/fundingcharter/liens/<int:pk>/ecrire/", "pk"): lambda: get_pending_declaration().pk,
-    ("/admin/fundingcharter/liens/<int:pk>/examiner/", "pk"): lambda: get_pending_declaration().pk,
     ("/admin/fundingcharter/liens/<int:pk>/papier/", "pk"): lambda: get_pending_declaration().pk,
     ("/admin/funder/exemplaire/", "pk"): lambda: FunderSignature.objects.first().pk,
     ("/formation/", "slug"): lambda: get_public_course().slug,
+    ("/financement-a-signer/", "token"): lambda: SigningLink(get_signed_charter()).token,
     ("/interets/", "token"): lambda: InterestsLink(get_pending_declaration()).token,
     ("/<path:index>/formations.ics", "index"): lambda: "formations",
     ("/<path:index>/session-", "index"): lambda: "formations",

@@ -14,9 +14,6 @@ from knowledge.guidelines.services import publication
 from tests.cms.backoffice.helpers import get_html
 from tests.knowledge.factories import create_published_guideline
 from tests.training import factories as training_factories
-from training.charter.backoffice.missing_items import MISSING_ITEM_MESSAGES, get_missing_item_url
-from training.charter.rules.completeness import UnmetRequirement
-from training.charter.services.content import latest_charter
 
 pytestmark = pytest.mark.django_db
 
@@ -50,15 +47,3 @@ def test_selected_choices_come_first_in_long_list(manager):
     page = get_html(manager.get(reverse("course:edit", args=[course.pk])))
     _, choices = page.split('id="id_professions"')
     assert choices.index(escape(str(last))) < choices.index(escape(str(first)))
-
-
-def test_every_missing_item_links_to_existing_field(manager):
-    """Missing items of child rows (funder, funding line, speaker) are tested in test_second_person.py."""
-    training_factories.get_or_adopt_text()
-    charter = latest_charter(training_factories.create_course())
-    pages = {}
-    for requirement, (_, screen, field) in MISSING_ITEM_MESSAGES.items():
-        if screen in ("course", "budget"):
-            url, _, anchor = get_missing_item_url(UnmetRequirement(requirement), charter).partition("#")
-            pages[url] = pages.get(url) or manager.get(url).text
-            assert anchor == field and f'id="{field}"' in pages[url], requirement

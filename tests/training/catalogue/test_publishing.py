@@ -16,7 +16,6 @@ from tests.factories import UserFactory
 from tests.training import factories as training_factories
 from training.catalogue import publishing, rules
 from training.catalogue.models import CataloguePage, Course, TrainingProvider
-from training.charter.services import interests
 from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import publish_on_declaration
 from training.charter.services.verification import VerificationReport, verify_signed_charters
@@ -101,9 +100,9 @@ def test_invalid_form_saves_nothing(submit):
 @pytest.mark.parametrize("fields", [{"funding": "review"}, {"summary": "Offert par Laboratoire Exemple."}])
 def test_course_with_a_company_is_saved_but_not_published(submit, fields):
     training_factories.create_funder()
-    assert "doit être relu et signé" in submit(**fields)
+    assert "doit être signé" in submit(**fields)
     assert Course.objects.exists() and not Course.objects.online().exists()
-    with pytest.raises(BusinessRuleError, match="doit être relu et signé"):
+    with pytest.raises(BusinessRuleError, match="doit être signé"):
         publish_on_declaration(charter=latest_charter(Course.objects.get()), user=UserFactory())
 
 
@@ -121,26 +120,12 @@ def test_company_named_in_an_option_requires_a_review(db):
         publish_on_declaration(charter=update_charter(course=course), user=UserFactory())
 
 
-def test_funding_or_declared_interest_requires_a_review(db):
-    funded = training_factories.create_course("Financée")
-    linked = training_factories.create_course("Liée")
-    training_factories.add_funding_line(funded, training_factories.create_funder())
-    link = {"company": "Fictiva", "nature": "speaking", "start_on": today()}
-    interests.answer_by_link(
-        interest=latest_charter(linked).interests.get(), nothing_to_declare=False, links=[link]
-    )
-    for course in (funded, linked):
-        with pytest.raises(BusinessRuleError, match="doit être relu et signé"):
-            publish_on_declaration(charter=latest_charter(course), user=UserFactory())
-
-
-def test_corrected_title_is_published_by_one_person(submit, client):
+def test_corrected_title_is_published_at_once(submit):
     submit()
     course = Course.objects.get()
     course.title = "La douleur chronique"
     course.save()
     update_charter(course=course)
-    client.post(reverse("course:declare", args=[course.pk]), {"declares": "on"})
     assert course.public_title() == "La douleur chronique"
 
 

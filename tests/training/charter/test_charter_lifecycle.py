@@ -1,4 +1,4 @@
-"""Tests of the charter workflow: preparation, review, signature and amendment."""
+"""Tests of the charter workflow: preparation, signature and amendment."""
 
 from datetime import timedelta
 
@@ -13,11 +13,11 @@ from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
+from training.catalogue.models import Course
 from training.charter.models import FundingCharter, FundingLine, IndependenceThresholds
-from training.charter.rules.checksum import compute_checksum
 from training.charter.services import approval, funding, interests, texts
-from training.charter.services.content import build_content_to_sign, get_unmet_requirements, latest_charter
-from training.charter.services.versions import abandon, open_version, update_charter
+from training.charter.services.content import get_unmet_requirements, latest_charter
+from training.charter.services.versions import abandon, open_version
 from training.registration.services import notifications
 
 pytestmark = pytest.mark.django_db
@@ -27,15 +27,6 @@ LINK = {
     "start_on": "2025-01-01",
     "amount_band": "none",
 }
-
-
-def test_funder_must_sign_charter_before_funding():
-    course = training_factories.create_course()
-    payer = training_factories.create_funder(signed=False)
-    training_factories.get_or_adopt_text()
-    with pytest.raises(BusinessRuleError, match="n’a pas signé la version 1"):
-        training_factories.add_funding_line(course, payer)
-    assert not FundingLine.objects.exists()
 
 
 def test_text_changed_since_display_is_not_adopted():
@@ -52,8 +43,8 @@ def test_new_charter_text_requires_new_signature():
     course = training_factories.create_course()
     text = texts.prepare()
     texts.adopt(text=text, on=today(), decision="CA, n° 9")
-    with pytest.raises(BusinessRuleError, match="version 2"):
-        training_factories.add_funding_line(course, payer)
+    charter = training_factories.add_funding_line(course, payer).charter
+    assert "unsigned_funder" in [item.requirement for item in get_unmet_requirements(charter)]
 
 
 @shared_fixture
@@ -68,13 +59,6 @@ def test_no_funding_statement_conflicts_with_company_funding(course):
     assert not charter.nothing_received, "it is taken back"
     with pytest.raises(BusinessRuleError, match="Une entreprise finance"):
         funding.declare_budget(charter=charter, budget=100, nothing_received=True)
-
-
-def test_title_change_requires_new_review(course):
-    approval.review(charter=training_factories.complete_charter(course), user=UserFactory())
-    course.title = "Autre titre"
-    course.save()
-    assert update_charter(course=course).state == "draft"
 
 
 def test_speaker_declares_interests_through_email_link(course, client, site):
@@ -133,14 +117,13 @@ def test_blocking_board_threshold_prevents_submission():
         training_factories.complete_charter(course, payers=[training_factories.create_funder()], budget=5000)
 
 
-def test_threshold_set_after_the_review_prevents_signature():
+def test_threshold_set_after_sending_prevents_signature():
     charter = training_factories.complete_charter(
         training_factories.create_course(), payers=[training_factories.create_funder()], budget=5000
     )
-    approval.review(charter=charter, user=UserFactory())
     IndependenceThresholds.objects.create(start_on="2020-01-01", decision="CA", course_blocking=10)
-    with pytest.raises(BusinessRuleError, match="Il manque encore 1 élément"):
-        approval.sign(charter=charter, user=UserFactory(), signatory=training_factories.get_president_pk())
+    with pytest.raises(BusinessRuleError, match="n’est plus complet"):
+        training_factories.read_and_sign(charter)
 
 
 def test_amendment_replaces_previous_version_and_lists_changes(
@@ -178,44 +161,43 @@ def test_signed_version_is_immutable(course):
         line.save()
 
 
-def test_review_is_refused_if_content_changed_since_display(course):
+def test_signature_is_refused_if_content_changed_since_display(course):
     charter = training_factories.complete_charter(course)
-    displayed_checksum = compute_checksum(build_content_to_sign(charter))
-    course.title = "Un titre que personne n’a relu"
+    seen = training_factories.read_charter(charter)
+    course.title = "Un titre que personne n’a lu"
     course.save()
     with pytest.raises(BusinessRuleError, match="a été modifié pendant votre lecture"):
-        approval.review(
-            charter=latest_charter(course), expected_checksum=displayed_checksum, user=UserFactory()
-        )
+        approval.sign(charter=charter, expected_checksum=seen)
 
 
-def test_change_after_review_requires_new_review_before_signature():
-    course = training_factories.create_course()
-    officer = UserFactory()
-    approval.review(charter=training_factories.complete_charter(course), user=UserFactory())
-    course.title = "Un autre titre"
-    course.save()
-    with pytest.raises(BusinessRuleError, match="a été modifié depuis la relecture"):
-        approval.sign(
-            charter=latest_charter(course), user=officer, signatory=training_factories.get_president_pk()
-        )
-    approval.review(charter=latest_charter(course), user=UserFactory())
-    signed = approval.sign(
-        charter=latest_charter(course), user=officer, signatory=training_factories.get_president_pk()
-    )
-    assert signed.signed_at
-
-
-def test_speaker_cannot_review_or_sign_charter():
-    charter = training_factories.complete_charter(training_factories.create_course())
+def test_neither_author_nor_speaker_can_be_named_to_sign(course):
+    author = UserFactory(first_name="Inès", last_name="Morel")
+    charter = training_factories.complete_charter(course, by=author)
     speaker = charter.interests.get().person
-    speaker.user = UserFactory()
-    speaker.save()
-    with pytest.raises(BusinessRuleError, match="Vous intervenez"):
-        approval.review(charter=charter, user=speaker.user)
-    approval.review(charter=charter, user=UserFactory())
-    with pytest.raises(BusinessRuleError, match="Vous intervenez"):
-        approval.sign(charter=charter, user=speaker.user, signatory=training_factories.get_president_pk())
+    for name, email in [
+        ("Dr Anne Martin", author.email.upper()),
+        ("Mme MOREL Ines", "autre@exemple.invalid"),
+        ("Dr Anne Martin", "intervenante@exemple.invalid"),
+        (speaker.formal_name, "autre@exemple.invalid"),
+    ]:
+        with pytest.raises(BusinessRuleError, match="indiquez un autre signataire"):
+            approval.name_signer(charter=charter, signer=approval.Signer(name, "présidente", email))
+
+
+def test_link_ends_when_another_signer_is_named(course):
+    charter = training_factories.complete_charter(course)
+    token = approval.SigningLink(charter).token
+    assert approval.SigningLink.load(token)
+    treasurer = approval.Signer("Luc Rey", "trésorier", "tresorier@exemple.invalid")
+    training_factories.send_for_signature(charter, signer=treasurer)
+    assert approval.SigningLink.load(token) is None
+
+
+def test_expired_charter_keeps_course_online_until_its_last_session(course):
+    training_factories.publish_with_charter(course)
+    training_factories.create_session(course, days=500)
+    assert Course.objects.online(today() + timedelta(days=500)).exists()
+    assert not Course.objects.online(today() + timedelta(days=501)).exists()
 
 
 def test_charter_expires_with_its_declarations_of_interest():
@@ -223,7 +205,7 @@ def test_charter_expires_with_its_declarations_of_interest():
     declaration = charter.interests.get().declaration
     declaration.valid_until = today() + timedelta(days=40)
     declaration.save()
-    charter = training_factories.review_and_sign(charter)
+    charter = training_factories.read_and_sign(charter)
     assert charter.valid_until == today() + timedelta(days=40)
 
 

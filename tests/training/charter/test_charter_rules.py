@@ -34,7 +34,7 @@ from training.charter.rules.lifecycle import (
 )
 
 WHOLE = CharterChecklist(
-    text=True, title="Annoncer une maladie grave", themes=True, objectives=True, team=True, lead=True,
+    text=True, title="Annoncer une maladie grave", team=True,
     budget=Decimal(5000), nothing_received=True,
     team_members=(TeamMemberStatus("Dr Martin", True, True, True),),
 )  # fmt: skip
@@ -61,7 +61,6 @@ def get_states_reachable_without(skipped_action):
     "skipped_action",
     [
         CharterAction.SUBMIT,
-        CharterAction.REVIEW,
         CharterAction.SIGN,
         CharterAction.PUBLISH,
     ],
@@ -82,10 +81,7 @@ def test_complete_charter_has_no_missing_item():
     ("changes", "requirement"),
     [
         ({"text": False}, CharterRequirement.TEXT),
-        ({"themes": False}, CharterRequirement.THEMES),
-        ({"objectives": False}, CharterRequirement.OBJECTIVES),
         ({"team": False}, CharterRequirement.TEAM),
-        ({"lead": False}, CharterRequirement.LEAD),
         ({"title": "Les matinées EXEMPLE", "companies": ("Exemple",)}, CharterRequirement.TITLE),
         ({"industry": True}, CharterRequirement.FUNDING),
         ({"commitments": ("Aucun logo",)}, CharterRequirement.COMMITMENT),

@@ -13,8 +13,6 @@ from django.db import transaction
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.governance.models import Mandate
-from association.people.models import Person
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail import kinds
@@ -29,7 +27,8 @@ from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.independence import get_percentage_rounded_up
 from training.charter.rules.year_funding import get_counted_amount
 from training.charter.services import approval, funders, funding, interests, received
-from training.charter.services.content import build_content_to_sign, get_unmet_requirements, latest_charter
+from training.charter.services.content import get_unmet_requirements, latest_charter
+from training.charter.services.self_declaration import publish_on_declaration
 from training.charter.services.versions import open_version, update_charter
 
 COMPANY = "Laboratoires Fictiva"
@@ -95,29 +94,14 @@ def of_another_nature(scene, second):
 
 def changed_while_read(scene):
     charter = training_factories.complete_next_charter(scene.course)
-    displayed_checksum = compute_checksum(build_content_to_sign(charter))
+    seen = training_factories.read_charter(charter)
     FundingLine.objects.filter(charter=charter).update(amount=1)
-    approval.review(charter=charter, expected_checksum=displayed_checksum, user=scene.reader)
+    approval.sign(charter=charter, expected_checksum=seen)
 
 
-def signed_by(scene, *, officer=None, signatory=None):
-    charter = approval.review(
-        charter=training_factories.complete_next_charter(scene.course), user=scene.reader
-    )
-    officer = officer or factories.UserFactory()
-    approval.sign(charter=charter, signatory=signatory or training_factories.get_president_pk(), user=officer)
-
-
-def signed_for_a_speaker(scene):
-    """Sign for a president who also teaches, and so cannot vouch for the course's independence."""
-    Mandate.objects.update(person=scene.course.team.get().trainer.person)
-    signed_by(scene)
-
-
-def signed_after_the_mandate(scene):
-    key = training_factories.get_president_pk()
-    Mandate.objects.update(end_on=today())
-    signed_by(scene, signatory=key)
+def published_alone(scene):
+    charter = withdrawn(scene)
+    publish_on_declaration(charter=charter, user=scene.author)
 
 
 def of_a_partner(scene):
@@ -165,13 +149,13 @@ TRIED = {
         lambda scene: setattr(scene.line, "amount", 1) or scene.line.save(),
         "créez un avenant",
     ),
-    "change an amount while the reviewer reads": (changed_while_read, "a été modifié pendant"),
+    "change an amount while the signer reads": (changed_while_read, "a été modifié pendant"),
     "use the link of a speaker once it is signed": (
         lambda scene: interests.answer_by_link(interest=scene.interest, nothing_to_declare=True),
         "est signé",
     ),
     "rename the company, and call it a foundation": (renamed, ""),
-    "sign in the name of somebody invented": (lambda scene: signed_by(scene, signatory=-1), "pas de mandat"),
+    "drop the line, then publish alone": (published_alone, "une entreprise y contribue"),
     "raise the budget without a word": (
         lambda scene: next_version(scene, budget=Decimal(30_000)),
         "motif de la modification",
@@ -209,18 +193,6 @@ TRIED = {
         lambda scene: next_version(scene, budget=None),
         "Un budget a déjà été déclaré",
     ),
-    "sign what one has reviewed": (
-        lambda scene: signed_by(scene, officer=scene.reader),
-        "une troisième personne",
-    ),
-    "sign what one has prepared": (
-        lambda scene: (
-            open_version(course=scene.course, user=scene.author) and signed_by(scene, officer=scene.author)
-        ),
-        "une troisième personne",
-    ),
-    "sign in the name of a speaker": (signed_for_a_speaker, "pas de mandat"),
-    "sign in the name of a former president": (signed_after_the_mandate, "pas de mandat"),
     "hand the course over to a partner": (of_a_partner, ""),
     "show the charter of next year": (under_the_charter_of_next_year, "aura lieu cette année-là"),
     "replace one company by another, below the limit each time": (one_company_after_another, ""),
@@ -271,29 +243,17 @@ def test_no_manipulation_hides_company_funding():
 
 
 @pytest.mark.django_db
-def test_charter_signed_on_behalf_is_emailed_to_signatory():
-    training_factories.complete_and_sign_charter(
+def test_president_is_told_when_somebody_else_signs():
+    training_factories.get_president_pk()
+    charter = training_factories.complete_charter(
         training_factories.create_course(), payers=[training_factories.create_funder()]
     )
-    [message] = get_emails_to("presidente@exemple.invalid")
-    assert "signé en votre nom" in message.subject
+    impostor = approval.Signer("Dr Anne Martin", "présidente", "complice@exemple.invalid")
+    training_factories.read_and_sign(training_factories.send_for_signature(charter, signer=impostor))
+    message = get_emails_to("presidente@exemple.invalid")[-1]
     assert message.kind in kinds.get_warning_codes(), "nobody cancels it"
-    assert (
-        "Laboratoire Exemple" in message.text and "Vous n’avez pas autorisé cette signature" in message.text
-    )
-
-
-@pytest.mark.django_db
-def test_signatory_who_signs_in_person_gets_no_email():
-    charter = approval.review(
-        charter=training_factories.complete_charter(training_factories.create_course()),
-        user=factories.UserFactory(),
-    )
-    signatory = training_factories.get_president_pk()
-    account = factories.UserFactory()
-    Person.objects.filter(pk=signatory).update(user=account)
-    approval.sign(charter=charter, signatory=signatory, user=account)
-    assert not get_emails_to("presidente@exemple.invalid")
+    assert "Laboratoire Exemple" in message.text
+    assert "complice@exemple.invalid" in message.text
 
 
 references = st.sampled_from(["FI00001", "FI00002", "FI00003"])

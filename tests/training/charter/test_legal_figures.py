@@ -29,7 +29,7 @@ def test_limits_match_ministerial_order():
 
 
 @pytest.mark.parametrize(
-    ("amount", "word"), [(1000, "Déclaration avant le"), (1001, "Autorisation avant le")]
+    ("amount", "word"), [(1000, "Déclaration à déposer"), (1001, "Autorisation à déposer")]
 )
 def test_filing_description_depends_on_gift_amount(amount, word):
     line = training_factories.add_funding_line(

@@ -31,12 +31,11 @@ pytestmark = pytest.mark.django_db
 
 
 def assert_published_courses_are_signed():
-    """Assert that published content was signed, reviewed by another person, and is still in force."""
+    """Assert that published content was signed through a link, and is still in force."""
     now = timezone.now()
     for offered in offer.get_offered_courses(Course.objects.online(), now).values():
         charter = FundingCharter.objects.get(course=offered.course, state=CharterState.PUBLISHED)
-        assert charter.signatory and charter.signed_at and charter.reviewed_at
-        assert len({charter.opened_by_id, charter.reviewed_by_id, charter.signed_by_id}) == 3
+        assert charter.signatory and charter.signed_at and charter.sent_at
         assert charter.valid_until >= today()
         assert bool(charter.content["nothing_received"]) != any(
             line["industry"] for line in charter.content["funding"]
@@ -48,16 +47,9 @@ def assert_published_courses_are_signed():
 #: Every way to attempt publication: the service actions, and what someone with a shell could try.
 ACTIONS = {
     "submit": lambda charter, actors: approval.submit(charter=charter, user=actors[0]),
-    "review": lambda charter, actors: approval.review(charter=charter, user=actors[1]),
-    "review by its author": lambda charter, actors: approval.review(charter=charter, user=actors[0]),
-    "send back": lambda charter, actors: approval.send_back(charter=charter, note="Non", user=actors[1]),
-    "sign": lambda charter, actors: approval.sign(
-        charter=charter, signatory=training_factories.get_president_pk(), user=actors[-1]
-    ),
+    "send back": lambda charter, actors: approval.send_back(charter=charter, note="Non"),
+    "sign": lambda charter, actors: training_factories.read_and_sign(charter),
     "publish": lambda charter, actors: approval.publish(charter=charter, user=actors[0]),
-    "sign by its reviewer": lambda charter, actors: approval.sign(
-        charter=charter, signatory=training_factories.get_president_pk(), user=actors[1]
-    ),
     "close": lambda charter, actors: approval.close(charter=charter, user=actors[0]),
     "amend": lambda charter, actors: versions.open_version(course=charter.course, user=actors[0]),
     "another title": lambda charter, actors: _retitled(charter.course),
@@ -65,9 +57,8 @@ ACTIONS = {
     "shell: state": lambda charter, actors: _forced(charter, state="published"),
     "shell: save": lambda charter, actors: _saved_as_published(charter),
     "shell: title": lambda charter, actors: Course.objects.update(title="Promotion"),
-    "review by who declared": lambda charter, actors: approval.review(charter=charter, user=actors[2]),
     "money": lambda charter, actors: training_factories.add_funding_line(
-        charter.course, actors[3], user=actors[2]
+        charter.course, actors[1], user=actors[0]
     ),
     "a year later": lambda charter, actors: _forced(charter, valid_until=today() - timedelta(days=1)),
 }
@@ -99,13 +90,7 @@ def _saved_as_published(charter):
 @given(st.lists(st.sampled_from(sorted(ACTIONS)), min_size=3, max_size=14))
 def test_no_action_sequence_publishes_unsigned_course(history):
     with transaction.atomic():
-        actors = (
-            UserFactory(),
-            UserFactory(),
-            UserFactory(),
-            training_factories.create_funder(),
-            UserFactory(),
-        )
+        actors = (UserFactory(), training_factories.create_funder())
         course = training_factories.create_course()
         training_factories.complete_charter(course, by=actors[0])
         FundingCharter.objects.update(opened_by=actors[0])
@@ -119,33 +104,14 @@ def test_no_action_sequence_publishes_unsigned_course(history):
         transaction.set_rollback(True)
 
 
-def test_charter_author_or_preparer_cannot_review_it():
-    opener = UserFactory()
-    author = UserFactory()
-    colleague = UserFactory()
-    course = training_factories.create_course()
-    FundingCharter.objects.update(opened_by=opener)
-    training_factories.add_funding_line(
-        course, training_factories.create_funder("Métropole Exemple", "public"), user=colleague
-    )
-    training_factories.complete_charter(course, by=author)
-    for user in (opener, author, colleague):
-        assert not approval.exclude_own_charters(FundingCharter.objects, user).exists()
-        with pytest.raises(BusinessRuleError, match="une autre personne"):
-            approval.review(charter=latest_charter(course), user=user)
-    assert approval.exclude_own_charters(FundingCharter.objects, UserFactory()).exists()
-
-
 def test_normal_workflow_publishes_course():
     """Negative control: the actions above do publish the course when run in order."""
     author = UserFactory()
-    reader = UserFactory()
-    officer = UserFactory()
     course = training_factories.create_course()
     training_factories.complete_charter(course, by=author)
-    for action in ("review", "sign", "publish"):
+    for action in ("sign", "publish"):
         assert not Course.objects.online().exists()
-        ACTIONS[action](latest_charter(course), (author, reader, officer))
+        ACTIONS[action](latest_charter(course), (author,))
     assert Course.objects.online().get() == course
 
 

@@ -105,7 +105,7 @@ def test_course_page_keeps_the_signed_funding_until_the_amendment_is_published(s
     course = training_factories.create_course()
     training_factories.publish_with_charter(course)
     training_factories.add_funding_line(course, training_factories.create_funder(), 4000)
-    assert "Aucun financement industriel." in client.get(f"/formations/{course.slug}/").text
+    assert "à hauteur de" not in client.get(f"/formations/{course.slug}/").text
     training_factories.publish_next_charter(course)
     page = strip_tags(client.get(f"/formations/{course.slug}/").text)
     assert "financent cette formation à hauteur de 40" in page

@@ -9,10 +9,9 @@ from tests import factories
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from training.catalogue.models import Trainer
-from training.charter.backoffice.missing_items import render_missing_item_link
 from training.charter.models import Funder, FundingLine
 from training.charter.services import funding
-from training.charter.services.content import get_unmet_requirements, latest_charter
+from training.charter.services.approval import SigningLink
 
 pytestmark = pytest.mark.django_db
 
@@ -79,7 +78,7 @@ def test_funder_type_is_confirmed_by_colleague(line, client, manager, secretary)
     assert (funder.kind, funder.siren, funder.requested_kind) == ("foundation", "732829320", "")
 
 
-def test_reviewer_sees_changes_and_items_to_check(line, client, secretary):
+def test_signer_sees_changes_and_items_to_check(line, client):
     Funder.objects.update(name="Association Soins Demain", kind="foundation")
     charter = funding.change_line(line=line, purpose="Repas").charter
     charter = funding.declare_budget(
@@ -89,11 +88,8 @@ def test_reviewer_sees_changes_and_items_to_check(line, client, secretary):
         reason="Deux journées",
         commitments=list(charter.commitments),
     )
-    training_factories.complete_next_charter(charter.course)
-    client.force_login(secretary)
-    detail_html = client.get(reverse("fundingcharter:inspect", args=[charter.pk])).text
-    assert f"Ce dossier doit être relu. Personnes habilitées : {secretary}." in detail_html
-    text = client.get(reverse("fundingcharter:relire", args=[charter.pk])).text
+    charter = training_factories.complete_next_charter(charter.course)
+    text = client.get(SigningLink(charter).path).text
     for expected_text in (
         "Laboratoire Exemple, objet : Location de la salle devient Repas.",
         "Part des entreprises : 10 % devient 5 %.",
@@ -103,22 +99,6 @@ def test_reviewer_sees_changes_and_items_to_check(line, client, secretary):
         "n’a pas de n° SIREN",
     ):
         assert expected_text in text
-
-
-def test_missing_item_links_to_its_field(site, client, manager):
-    course = training_factories.create_course()
-    line = training_factories.add_funding_line(course, training_factories.create_funder(), agreement="")
-    charter = latest_charter(course)
-    links = {
-        missing_item.requirement: render_missing_item_link(missing_item, charter)
-        for missing_item in get_unmet_requirements(charter)
-    }
-    url = reverse("fundingcharter:line", args=[line.pk])
-    assert f"{url}#id_agreement" in links["agreement"]
-    client.force_login(manager)
-    assert 'id="id_agreement"' in client.get(url).text
-    interest = charter.interests.get()
-    assert reverse("fundingcharter:ask", args=[interest.pk]) in links["declaration"]
 
 
 def test_trainer_cannot_be_changed_to_another_person(client, manager):

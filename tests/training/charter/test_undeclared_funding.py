@@ -20,14 +20,14 @@ from tests.training.registration.helpers import create_professional
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.charter import register as funding_register
-from training.charter.backoffice.charter_actions import describe_obstacles
 from training.charter.backoffice.charters import charters_to_publish_panel, undeclared_companies_panel
+from training.charter.backoffice.missing_items import describe_missing_items
 from training.charter.backoffice.points_to_check import get_points_to_check, get_warnings_since_signature
 from training.charter.models import Funder, IndependenceThresholds
 from training.charter.rules.company_names import find_companies, identify_employer
 from training.charter.rules.sessions import choose_funding_year
 from training.charter.services import approval, funding
-from training.charter.services.content import latest_charter
+from training.charter.services.content import get_unmet_requirements, latest_charter
 from training.charter.services.self_declaration import get_review_reason, publish_on_declaration
 from training.charter.services.versions import update_charter
 from training.registration.services.registering import register
@@ -205,19 +205,24 @@ def test_agency_cannot_have_documents_sent_to_a_company():
 
 
 @pytest.mark.django_db
-def test_excess_share_stops_the_submission_and_a_raised_budget_is_shown_to_the_reviewer():
+def test_excess_share_stops_the_submission_and_a_raised_budget_is_shown_to_the_signer():
     IndependenceThresholds.objects.create(start_on="2020-01-01", decision="CA", year_blocking=20)
     course = training_factories.create_course()
     charter = training_factories.complete_charter(course, budget=Decimal(12_000))
     arguments = {"nothing_received": False, "commitments": list(charter.commitments)}
     funding.declare_budget(charter=charter, budget=Decimal(12_000), **arguments)
     training_factories.add_funding_line(course, training_factories.create_funder(), 3000)
-    assert "des formations de l’année" in describe_obstacles(latest_charter(course))[0]
+    assert (
+        "des formations de l’année"
+        in describe_missing_items(get_unmet_requirements(latest_charter(course)))[0]
+    )
     with pytest.raises(BusinessRuleError, match="Il manque encore"):
-        approval.submit(charter=charter)
+        training_factories.send_for_signature(charter)
 
     funding.declare_budget(charter=charter, budget=Decimal(40_000), reason="Salle", **arguments)
-    assert "en financeraient 25" in " ".join(get_points_to_check(approval.submit(charter=charter)))
+    assert "en financeraient 25" in " ".join(
+        get_points_to_check(training_factories.send_for_signature(charter))
+    )
 
 
 @pytest.mark.django_db

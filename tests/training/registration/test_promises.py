@@ -146,7 +146,7 @@ def test_new_programme_is_emailed_only_on_request(site, course, manager, data, k
     session = training_factories.create_session(course)
     register_people(session, create_professional())
     training_factories.add_funding_line(course, training_factories.create_funder())
-    charter = training_factories.review_and_sign(training_factories.complete_next_charter(course))
+    charter = training_factories.read_and_sign(training_factories.complete_next_charter(course))
     manager.post(reverse("fundingcharter:publier", args=[charter.pk]), data)
     assert last_mail(1).kind == f"registration.{kind}"
     assert session.registrations.get().can_cancel_freely

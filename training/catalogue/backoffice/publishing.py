@@ -172,7 +172,7 @@ class PublishView(MissingSectionMixin, EventScopeFormMixin, ActionView):
             messages.warning(
                 self.request,
                 f"« {course} » : la fiche est enregistrée, mais pas publiée. Le dossier de financement doit "
-                f"être relu et signé, car {reason}.",
+                f"être signé, car {reason}.",
             )
         else:
             publish_on_declaration(charter=charter, user=user)
@@ -191,7 +191,7 @@ class DeclareNoFundingView(MissingSectionMixin, TransitionView):
     form_class = DeclarationForm
     success_message = "la page est en ligne."
     consequences = [
-        "La page paraît aussitôt sur le site, sans relecture.",
+        "La page paraît aussitôt sur le site.",
         "Les intervenants qui n’ont pas déclaré leurs liens d’intérêts depuis un an y sont invités par "
         "e-mail.",
     ]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -10,7 +9,7 @@ import django_filters
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.html import format_html, format_html_join
+from django.utils.html import format_html
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 
@@ -21,31 +20,28 @@ from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today as this_day
-from cms.core.french import euros, format_count, french_date
+from cms.core.french import euros
 from training.catalogue.models import CourseSession
 from training.charter.backoffice import row_actions
 from training.charter.backoffice.charter_actions import CHARTER_ACTION_VIEWS
-from training.charter.backoffice.legal_routes import describe_legal_route
-from training.charter.backoffice.missing_items import render_missing_item_link
 from training.charter.backoffice.points_to_check import get_warnings_since_signature
+from training.charter.backoffice.sections import (
+    build_checklist_section,
+    build_funding_section,
+    build_speakers_sections,
+)
 from training.charter.backoffice.signed_documents import CharterPdfView
 from training.charter.companies import get_undeclared_seats, get_unreviewed_companies
-from training.charter.documents import format_interest, format_line_amount, format_percent
-from training.charter.models import Funder, FundingCharter, ProgrammeInterest
+from training.charter.documents import format_percent
+from training.charter.models import Funder, FundingCharter
 from training.charter.rules.independence import ShareLevel
 from training.charter.rules.lifecycle import CharterState
-from training.charter.services import approval
 from training.charter.services.content import (
-    get_charter_lines,
     get_counted_contributions,
     get_industry_shares,
-    get_team_with_interests,
     get_unmet_requirements,
     get_year_funding,
-    has_valid_declaration,
 )
-from training.charter.services.legal import get_required_filings
-from training.charter.services.turns import get_next_approvers
 from training.charter.services.years import is_premature
 
 if TYPE_CHECKING:
@@ -57,11 +53,8 @@ LEVEL_SUFFIXES = {
     ShareLevel.WARNING: " (à surveiller)",
     ShareLevel.BLOCKED: " (au-delà du seuil)",
 }
-#: The states that wait for someone other than the author, with the French participle of the next step.
-AWAITED_STEPS = {CharterState.SUBMITTED: "relu", CharterState.REVIEWED: "signé"}
-LINE_ACTIONS = (("fundingcharter:line", "Modifier"), ("fundingcharter:drop", "Retirer"))
 get_state_tone = tone_by(
-    "state", warning=[*AWAITED_STEPS, CharterState.SIGNED], success=[CharterState.PUBLISHED]
+    "state", warning=[CharterState.SUBMITTED, CharterState.SIGNED], success=[CharterState.PUBLISHED]
 )
 
 
@@ -78,13 +71,6 @@ class CharterInspectView(RecordInspectView):
             and FundingCharter.objects.filter(course=charter.course, version__gt=charter.version).exists()
         ):
             notices.append(Notice("Un avenant est en préparation. Le site affiche cette version.", "info"))
-        if step := AWAITED_STEPS.get(charter.state):
-            people = ", ".join(map(str, get_next_approvers(charter)))
-            if people:
-                sentence = f"Personnes habilitées : {people}."
-            else:
-                sentence = "Aucun autre compte n’a les droits nécessaires."
-            notices.append(Notice(f"Ce dossier doit être {step}. {sentence}", "info"))
         if charter.state == CharterState.SIGNED and is_premature(charter):
             notices.append(
                 Notice(
@@ -96,30 +82,25 @@ class CharterInspectView(RecordInspectView):
         if charter.received_pending:
             notices.append(Notice("Des montants reçus doivent être relus par une autre personne."))
         if not charter.is_signed and charter.review_note:
-            notices.append(Notice(f"Remarques du relecteur : {charter.review_note}"))
+            notices.append(Notice(f"Remarque du signataire : {charter.review_note}"))
         return notices
 
     def get_sections(self):
         charter = self.object
         sections = []
         if not charter.is_signed:
-            rows = [[render_missing_item_link(item, charter)] for item in get_unmet_requirements(charter)]
-            if charter.state in AWAITED_STEPS:
-                empty = "Aucun élément manquant."
-            else:
-                empty = "Aucun élément manquant : envoyez le dossier en relecture."
-            sections.append(TableSection("À compléter avant la mise en ligne", ["À faire"], rows, empty))
-        funding = get_year_funding(charter)
+            sections.append(build_checklist_section(charter, get_unmet_requirements(charter)))
+        account_steps = ["reviewed_by", "reviewed_at", "signed_by"] if charter.reviewed_at else []
         return [
             *sections,
-            self.about(funding),
-            self.lines(funding),
-            self.people(),
+            self.about(get_year_funding(charter)),
+            build_funding_section(charter, self.request.user),
+            *build_speakers_sections(charter, self.request.user),
             self.build_fields_section(
                 "Étapes de validation",
                 [
-                    "opened_by", "opened_at", "reviewed_by", "reviewed_at", "signed_by", "signed_at",
-                    ("Au nom de", "signatory"), "capacity", "valid_until", "published_at", "closed_at",
+                    "opened_by", "opened_at", *account_steps, "signatory", "capacity", "signer_email",
+                    "sent_at", "signed_at", "valid_until", "published_at", "closed_at",
                     "closing_note", ("Dossier signé", pdf_link), ("Empreinte SHA-256", "checksum"),
                 ],
             ),
@@ -141,55 +122,6 @@ class CharterInspectView(RecordInspectView):
         ]
         return FieldsSection("Dossier de financement", rows)
 
-    def lines(self, funding: list[dict]) -> TableSection:
-        """List the funding lines under their funders' signed names, followed by the withdrawn lines."""
-        is_final = self.object.state in (CharterState.AMENDED, CharterState.CLOSED)
-        actions = () if is_final or not self.user_has_permission("change") else LINE_ACTIONS
-        payer_names = {line["reference"]: line["payer"] for line in funding}
-        rows = [
-            [
-                payer_names[line.reference],
-                f"{line.get_category_display()} : {line.purpose}",
-                euros(line.amount),
-                line.agreement or "À indiquer",
-                describe_legal_route(line, route),
-                _render_action_links(actions, line.pk),
-            ]
-            for line, route in get_required_filings(get_charter_lines(self.object))
-        ]
-        rows += [
-            [line["payer"], line["purpose"], format_line_amount(line), line["agreement"], "", ""]
-            for line in funding
-            if line["withdrawn"]
-        ]
-        headings = ["Financeur", "Objet", "Montant", "Convention", "Démarche de l’entreprise", "Actions"]
-        return TableSection("Financements", headings, rows, "Aucun.")
-
-    def people(self) -> TableSection:
-        headings = ["Personne", "Rôle", "Liens d’intérêts"]
-        if not self.object.accepts_declarations:
-            rows = []
-            for signed_member in self.object.content["team"]:
-                interests = ", ".join(format_interest(link) for link in signed_member["interests"])
-                if not interests:
-                    interests = "Aucun" if signed_member["declared_on"] else "Non déclarés"
-                rows.append([signed_member["name"], signed_member["role"], interests])
-            return TableSection("Intervenants", headings, rows)
-        can_change = self.user_has_permission("change")
-        can_read_declarations = self.request.user.has_perm(row_actions.READ_DECLARATIONS_PERMISSION)
-        rows = []
-        for member, interest in get_team_with_interests(self.object):
-            actions = ""
-            if can_change and interest:
-                actions = _render_action_links(
-                    get_interest_actions(interest, can_read_declarations), interest.pk
-                )
-            rows.append(
-                [member.trainer.person, member.get_role_display(), declaration_label(interest), actions]
-            )
-        empty = "Aucun intervenant n’est indiqué sur la fiche de la formation."
-        return TableSection("Intervenants", [*headings, "Actions"], rows, empty)
-
     def versions(self) -> TableSection:
         rows = [
             [
@@ -201,43 +133,6 @@ class CharterInspectView(RecordInspectView):
             for charter in FundingCharter.objects.filter(course=self.object.course).order_by("-version")
         ]
         return TableSection("Toutes les versions", ["Version", "Année", "Statut", "Objet"], rows)
-
-
-def declaration_label(interest: ProgrammeInterest | None) -> str:
-    """Describe the state of a person's declaration of interests, in French."""
-    if interest is None or interest.declaration is None:
-        asked_at = interest.asked_at if interest else None
-        return f"Demandés le {french_date(asked_at)}" if asked_at else "À demander"
-    declaration = interest.declaration
-    if not has_valid_declaration(interest):
-        return f"Déclaration du {french_date(declaration.declared_on)}, à renouveler"
-    if declaration.nothing_to_declare:
-        return f"Aucun, déclaré le {french_date(declaration.declared_on)}"
-    links = format_count(declaration.links.count(), "lien")
-    if not interest.relevance:
-        return f"{links}, à examiner"
-    mitigation = f" : {interest.get_mitigation_display().lower()}" if interest.mitigation else ""
-    return f"{links}, {interest.get_relevance_display().lower()}{mitigation}"
-
-
-def get_interest_actions(
-    interest: ProgrammeInterest | None, can_read_declarations: bool
-) -> tuple[tuple[str, str], ...]:
-    """Return the actions available on a person's interests, as (URL name, label) pairs."""
-    if interest is not None and interest.charter.is_signed:
-        return () if has_valid_declaration(interest) else (("fundingcharter:ask", "Demander"),)
-    if interest is not None and has_valid_declaration(interest):
-        nothing = interest.declaration.nothing_to_declare
-        examine = () if nothing else (("fundingcharter:examine", "Examiner"),)
-        return (*examine, ("fundingcharter:ask", "Redemander"))
-    on_paper = (("fundingcharter:paper_declaration", "Déclaration papier"),) if can_read_declarations else ()
-    return (("fundingcharter:ask", "Demander"), *on_paper)
-
-
-def _render_action_links(actions: Iterable[tuple[str, str]], pk: int) -> str:
-    return format_html_join(
-        " · ", '<a href="{}">{}</a>', ((reverse(name, args=[pk]), label) for name, label in actions)
-    )
 
 
 def pdf_link(charter: FundingCharter) -> str:
@@ -266,11 +161,9 @@ class CharterViewSet(RecordViewSet):
     ordering = ("-year", "course__search_text", "-version")
     transitions = CHARTER_ACTION_VIEWS
     extra_views = (
-        ("financement/<int:pk>/modifier/", row_actions.ChangeLineView, "line"),
-        ("financement/<int:pk>/retirer/", row_actions.RemoveLineView, "drop"),
+        ("financement/<int:pk>/modifier/", row_actions.FollowLineView, "line"),
         ("liens/<int:pk>/ecrire/", row_actions.RequestDeclarationView, "ask"),
         ("liens/<int:pk>/papier/", row_actions.UsePaperDeclarationView, "paper_declaration"),
-        ("liens/<int:pk>/examiner/", row_actions.ExamineInterestsView, "examine"),
         ("signee/<int:pk>/", CharterPdfView, "pdf"),
     )
     form_fields = []
@@ -343,24 +236,6 @@ def charters_to_complete_panel(user: User) -> dashboard.DashboardPanel:
 
 
 @dashboard.register(permission="charter.review_fundingcharter")
-def charters_to_review_panel(user: User) -> dashboard.DashboardPanel:
-    """List the charters awaiting review that someone else prepared."""
-    waiting = FundingCharter.objects.filter(state=CharterState.SUBMITTED)
-    reviewable = approval.exclude_own_charters(waiting, user)
-    return _build_panel(
-        "Dossiers de financement à relire", reviewable, "relire", state=CharterState.SUBMITTED
-    )
-
-
-@dashboard.register(permission="charter.sign_fundingcharter")
-def charters_to_sign_panel(user: User) -> dashboard.DashboardPanel:
-    """List the charters awaiting signature that other people prepared and reviewed."""
-    waiting = FundingCharter.objects.filter(state=CharterState.REVIEWED)
-    signable = approval.exclude_own_charters(waiting, user).exclude(reviewed_by=user)
-    return _build_panel("Dossiers de financement à signer", signable, "signer", state=CharterState.REVIEWED)
-
-
-@dashboard.register(permission="charter.review_fundingcharter")
 def received_amounts_panel(user: User) -> dashboard.DashboardPanel:
     """List the charters whose received amounts, entered by someone else, await review."""
     waiting = FundingCharter.objects.exclude(received_pending={}).exclude(received_noted_by=user)
@@ -406,7 +281,7 @@ def charters_to_publish_panel(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="charter.change_fundingcharter", priority=dashboard.Priority.HIGH)
 def expiring_charters_panel(user: User) -> dashboard.DashboardPanel:
-    """List the published charters that expire soon or have expired, which takes their course offline."""
+    """List the published charters that expire soon or have expired."""
     day = this_day()
     expiring = FundingCharter.objects.filter(
         state=CharterState.PUBLISHED, valid_until__lte=day + EXPIRY_NOTICE_PERIOD

@@ -2,19 +2,29 @@
 
 from django.urls import reverse
 
-from cms.backoffice.views.inspection import Notice, TableSection
-from cms.core.french import format_count, french_date
+from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, TableSection
+from cms.core.french import french_date
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.backoffice.missing_section import get_missing_section_warning
 from training.catalogue.event_access import filter_allowed, has_permission
 from training.catalogue.models import Course
-from training.charter.backoffice.missing_items import render_missing_item_link
+from training.charter.backoffice.missing_items import get_form_url
 from training.charter.backoffice.points_to_check import get_warnings_since_signature
+from training.charter.backoffice.sections import (
+    CHANGE_PERMISSION,
+    build_checklist_section,
+    build_funding_section,
+    build_speakers_sections,
+)
 from training.charter.models import FundingCharter
+from training.charter.rules.completeness import CharterRequirement
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import get_unmet_requirements, latest_charter
 from training.charter.services.self_declaration import get_review_reason
+from training.charter.services.years import is_premature
+
+FUNDING_TAB = "Financement"
 
 
 class CharterPart(DetailPart):
@@ -23,10 +33,19 @@ class CharterPart(DetailPart):
         self.latest = latest_charter(course)
         self.online = FundingCharter.objects.in_force().filter(course=course).first()
         is_unsigned = self.latest is not None and not self.latest.is_signed
-        self.unmet_requirements = get_unmet_requirements(self.latest) if is_unsigned else []
-        self.can_self_declare = is_unsigned and not get_review_reason(self.latest)
+        self.review_reason = get_review_reason(self.latest) if is_unsigned else ""
+        self.is_sent = is_unsigned and self.latest.state == CharterState.SUBMITTED
+        self.needs_signature = bool(self.review_reason) or self.is_sent
+        self.can_self_declare = is_unsigned and not self.needs_signature
+        self.unmet_requirements = get_unmet_requirements(self.latest) if self.needs_signature else []
 
     def notices(self) -> list[Notice]:
+        notices = self._get_state_notices()
+        if self.latest and not self.latest.is_signed and self.latest.review_note:
+            notices.append(Notice(f"Remarque du signataire : {self.latest.review_note}"))
+        return notices
+
+    def _get_state_notices(self) -> list[Notice]:
         if self.online is None:
             return [Notice(f"Pas en ligne : {self._get_offline_reason()}")]
         until = french_date(self.online.valid_until)
@@ -39,9 +58,10 @@ class CharterPart(DetailPart):
         if self.latest.state in CharterState.unpublished_states():
             reason = self.latest.reason.rstrip(".")
             detail = f" ({reason[:1].lower()}{reason[1:]})" if reason else ""
-            notices.append(
-                Notice(f"Un avenant est en préparation{detail}. Le site affiche la version signée.")
+            progress = (
+                f"attend la signature de {self.latest.signatory}" if self.is_sent else "est en préparation"
             )
+            notices.append(Notice(f"Un avenant {progress}{detail}. Les inscriptions restent ouvertes."))
         return notices + [Notice(warning) for warning in get_warnings_since_signature(self.online)]
 
     def _get_offline_reason(self) -> str:
@@ -55,21 +75,34 @@ class CharterPart(DetailPart):
         if charter.state in (CharterState.CLOSED, CharterState.AMENDED):
             return "le dossier de financement est clôturé."
         if self.can_self_declare:
-            return (
-                "le dossier de financement n’est pas signé. Si aucune entreprise n’y contribue, "
-                "vous pouvez publier sans relecture."
-            )
-        if self.unmet_requirements:
-            missing = format_count(len(self.unmet_requirements), "élément")
-            return f"le dossier de financement n’est pas signé. Il manque {missing} (voir ci-dessous)."
-        return f"le dossier de financement n’est pas signé (statut : {charter.get_state_display().lower()})."
+            return "si aucune entreprise n’y contribue, vous pouvez publier tout de suite."
+        if self.is_sent:
+            return f"le dossier de financement attend la signature de {charter.signatory}."
+        return f"le dossier de financement doit être signé, car {self.review_reason}."
 
     def get_next_step(self) -> tuple[str, str] | None:
         """Return the label and the URL of what the user should do next about funding, if anything."""
-        if self.latest is None or self.latest.is_signed:
+        charter = self.latest
+        if charter is None:
             return None
-        button = next(iter(self.get_action_buttons()), None)
-        return (button["label"], button["url"]) if button else None
+        if self.can_self_declare and self._can_change_course():
+            return "Publier sans financement industriel", reverse("course:declare", args=[self.record.pk])
+        if not self.user.has_perm(CHANGE_PERMISSION):
+            return None
+        if charter.state == CharterState.SIGNED and not is_premature(charter):
+            return "Mettre en ligne", reverse("fundingcharter:publier", args=[charter.pk])
+        if not self.needs_signature:
+            return None
+        if self.is_sent:
+            return "Relancer le signataire", get_form_url(charter, "signataire")
+        missing = {item.requirement for item in self.unmet_requirements}
+        if not missing:
+            return "Envoyer à la signature", get_form_url(charter, "signataire")
+        if missing == {CharterRequirement.EXAMINATION}:
+            return "Examiner les liens d’intérêts", get_form_url(charter, "intervenants")
+        if missing - {CharterRequirement.EXAMINATION} == {CharterRequirement.DECLARATION}:
+            return "Relancer les intervenants", reverse("fundingcharter:demander", args=[charter.pk])
+        return "Compléter le financement", get_form_url(charter)
 
     def _can_change_course(self) -> bool:
         courses = filter_allowed(Course.objects.filter(pk=self.record.pk), self.user)
@@ -77,9 +110,9 @@ class CharterPart(DetailPart):
 
     def get_action_buttons(self):
         buttons = []
-        if self.can_self_declare and self._can_change_course():
-            url = reverse("course:declare", args=[self.record.pk])
-            buttons.append((url, "Publier sans financement industriel", "upload"))
+        if next_step := self.get_next_step():
+            label, url = next_step
+            buttons.append((url, label, "upload"))
         if self.latest and self.user.has_perm("charter.view_fundingcharter"):
             url = reverse("fundingcharter:inspect", args=[self.latest.pk])
             buttons.append((url, "Voir le dossier de financement", "clipboard-list"))
@@ -92,16 +125,15 @@ class CharterPart(DetailPart):
         ]
 
     def sections(self) -> list[TableSection]:
-        if (
-            self.latest is None
-            or self.latest.is_signed
-            or not self.user.has_perm("charter.change_fundingcharter")
-        ):
+        charter = self.latest
+        if charter is None or not self.user.has_perm("charter.view_fundingcharter"):
             return []
-        rows = [[render_missing_item_link(item, self.latest)] for item in self.unmet_requirements]
-        empty = "Aucun élément manquant."
-        if self.can_self_declare:
-            title = "À compléter si une entreprise y contribue"
-        else:
-            title = "À compléter avant la mise en ligne"
-        return [TableSection(title, ["À faire"], rows, empty)]
+        sections = [build_funding_section(charter, self.user), *build_speakers_sections(charter, self.user)]
+        for section in sections:
+            section.tab = FUNDING_TAB
+        if self.needs_signature:
+            checklist = build_checklist_section(charter, self.unmet_requirements)
+            # Until the course is online, this list is what its page opens on.
+            checklist.tab = FUNDING_TAB if self.online else SUMMARY_TAB
+            sections.insert(0, checklist)
+        return sections

@@ -6,7 +6,6 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column
 
-from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import link_to_record
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES
@@ -57,7 +56,6 @@ class SignTextView(TransitionView):
         return [
             f"Il s’agit de la version {text.version} de la charte, adoptée le "
             f"{french_date(text.adopted_on)}.",
-            "Ce financeur pourra alors être associé à une formation.",
         ]
 
     def perform(self, data):
@@ -74,8 +72,8 @@ class FunderInspectView(RecordInspectView):
         notices = []
         if self.object.must_sign and not self.object.signed:
             message = (
-                "Ce financeur n’a pas signé la charte en vigueur : il ne peut être associé à aucune "
-                "formation."
+                "Ce financeur n’a pas signé la charte en vigueur : un dossier qui le cite ne peut pas "
+                "être envoyé à la signature."
             )
             notices.append(Notice(message))
         if self.object.requested_kind:
@@ -162,16 +160,4 @@ class FunderViewSet(RecordViewSet):
         return Funder.objects.with_signature(CharterText.objects.in_force())
 
 
-class FunderChooserViewSet(RecordChooserViewSet):
-    model = Funder
-    icon = "group"
-    search_fields = ("search_text",)
-    choose_one_text = "Choisir un financeur"
-    choose_another_text = "Choisir un autre financeur"
-    edit_item_text = "Modifier ce financeur"
-    add_url_name = "funder:add"
-    extra_columns = (("Nature", "get_kind_display"), ("N° SIREN", "siren"))
-
-
 funders = FunderViewSet()
-funder_chooser = FunderChooserViewSet("funder_chooser")

@@ -18,7 +18,7 @@ REGIME_LABELS = {FilingKind.DECLARATION: "Déclaration", FilingKind.AUTHORISATIO
 def describe_legal_route(line: FundingLine, route: RequiredFiling) -> str:
     """Describe a line's legal formality in French, including whether it is late.
 
-    For example: « Déclaration avant le 2 mars 2027 » or « Autorisation déposée le 3 janvier 2027 ».
+    For example: « Autorisation déposée le 3 janvier 2027 ». A missed deadline says what to do.
     """
     if route.regime == FilingKind.NONE:
         return "Aucune"
@@ -28,5 +28,11 @@ def describe_legal_route(line: FundingLine, route: RequiredFiling) -> str:
     late = route.is_late(today(), line.filed_on)
     if line.filed_on:
         return f"{label} déposée le {french_date(line.filed_on)}{', hors délai' if late else ''}"
-    passed = " : délai dépassé" if late else ""
-    return f"{label} avant le {french_date(route.deadline)}{passed}"
+    deadline = french_date(route.deadline)
+    if not late:
+        return f"{label} à déposer par l’entreprise avant le {deadline}"
+    return (
+        f"{label} que l’entreprise devait déposer avant le {deadline}, auprès de l’ordre ou de l’ARS. "
+        "Demandez-lui si c’est fait et notez la date dans « Suivi ». Sinon, n’acceptez rien avant qu’elle "
+        "ait régularisé"
+    )

@@ -1,69 +1,96 @@
-"""French descriptions of what a charter is missing, each linked to the screen and field that fix it."""
+"""The one list of what a charter needs before it is signed, with what is still missing, in French."""
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
 
-from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import elide, euros
 from training.charter.documents import format_percent
-from training.charter.rules.completeness import CharterRequirement, UnmetRequirement
+from training.charter.rules.completeness import SHARE_REQUIREMENTS, UnmetRequirement
+from training.charter.rules.completeness import CharterRequirement as Requirement
 from training.charter.rules.independence import IndustryShare
 
 if TYPE_CHECKING:
     from training.charter.models import FundingCharter
 
 
-#: For each kind of missing item: (sentence for describe_missing_item(); screen that fixes it; id of the
-#: field on that screen).
 MISSING_ITEM_MESSAGES = {
-    CharterRequirement.TEXT: ("Faire adopter un texte de la charte", "text", ""),
-    CharterRequirement.THEMES: ("Choisir au moins un thème", "course", "id_themes"),
-    CharterRequirement.OBJECTIVES: ("Renseigner les objectifs", "course", "id_objectives"),
-    CharterRequirement.TEAM: ("Ajouter les intervenants", "course", "id_team-FORMS"),
-    CharterRequirement.LEAD: ("Désigner un responsable scientifique", "course", "id_team-FORMS"),
-    CharterRequirement.TITLE: ("Retirer du titre le nom d’une entreprise : {name}", "course", "id_title"),
-    CharterRequirement.COMMITMENT: ("Engagement à prendre : {name}", "budget", "id_commitments"),
-    CharterRequirement.BUDGET: ("Indiquer le budget de la formation", "budget", "id_budget"),
-    CharterRequirement.OVER_BUDGET: (
-        "Corriger le budget : les financements le dépassent",
-        "budget",
-        "id_budget",
-    ),
-    CharterRequirement.FUNDING: (
-        "Déclarer un financement industriel, ou qu’il n’y en a aucun",
-        "budget",
-        "id_nothing_received",
-    ),
-    CharterRequirement.UNSIGNED_FUNDER: ("Faire signer la charte en vigueur {to}", "funder", "id_signed_on"),
-    CharterRequirement.AGREEMENT: ("Indiquer la convention signée avec {name}", "line", "id_agreement"),
-    CharterRequirement.DECLARATION: ("Demander ses liens d’intérêts {to}", "ask", ""),
-    CharterRequirement.EXAMINATION: ("Examiner les liens d’intérêts {of}", "examine", "id_relevance"),
-    CharterRequirement.MITIGATION: (
-        "Indiquer la mesure prise pour les liens {of}",
-        "examine",
-        "id_mitigation",
-    ),
-    CharterRequirement.COURSE_SHARE: ("du budget de cette formation", "line", "id_amount"),
-    CharterRequirement.YEAR_SHARE: ("des formations de l’année", "line", "id_amount"),
-    CharterRequirement.PAYER_SHARE: ("des formations de l’année", "line", "id_amount"),
+    Requirement.TEXT: "Indiquer la décision qui adopte le texte fourni",
+    Requirement.TEAM: "Ajouter les intervenants sur la fiche",
+    Requirement.TITLE: "Retirer du titre le nom d’une entreprise : {name}",
+    Requirement.COMMITMENT: "Cocher tous les engagements",
+    Requirement.BUDGET: "Indiquer le coût total",
+    Requirement.OVER_BUDGET: "Corriger le budget, que les financements dépassent",
+    Requirement.FUNDING: "Indiquer les entreprises qui contribuent, ou qu’il n’y en a aucune",
+    Requirement.UNSIGNED_FUNDER: "Indiquer qui a accepté la charte pour {name}",
+    Requirement.AGREEMENT: "Indiquer la convention signée avec {name}",
+    Requirement.DECLARATION: "Obtenir la déclaration {of}",
+    Requirement.EXAMINATION: "Examiner les liens {of}",
+    Requirement.MITIGATION: "Indiquer la mesure prise pour les liens {of}",
+    Requirement.COURSE_SHARE: "du budget de cette formation",
+    Requirement.YEAR_SHARE: "des formations de l’année",
+    Requirement.PAYER_SHARE: "des formations de l’année",
 }
-#: The URL names of the screens that apply to a single row.
-ROW_URL_NAMES = {
-    "funder": "funder:signature",
-    "line": "fundingcharter:line",
-    "ask": "fundingcharter:ask",
-    "examine": "fundingcharter:examine",
-}
+
+
+@dataclass(frozen=True)
+class Step:
+    """One item of the list.
+
+    Attributes:
+        anchor: The part of the funding form where it is filled in, or "" for the form of the course.
+        requirements: What it is made of.
+        follows: The requirements without which it cannot be done yet.
+        advice: What to say until those are met.
+    """
+
+    label: str
+    anchor: str
+    requirements: tuple[Requirement, ...]
+    follows: tuple[Requirement, ...] = ()
+    advice: str = ""
+
+
+STEPS = (
+    Step("Charte de financement du réseau", "charte", (Requirement.TEXT,)),
+    Step(
+        "Financeurs, montants et conventions",
+        "financeurs",
+        (Requirement.FUNDING, Requirement.AGREEMENT, *SHARE_REQUIREMENTS),
+    ),
+    Step(
+        "Acceptation de la charte par chaque financeur",
+        "financeurs",
+        (Requirement.UNSIGNED_FUNDER,),
+        follows=(Requirement.FUNDING,),
+        advice="Indiquer qui l’a signée pour chaque financeur",
+    ),
+    Step("Budget", "budget", (Requirement.BUDGET, Requirement.OVER_BUDGET)),
+    Step("Engagements du réseau", "engagements", (Requirement.COMMITMENT,)),
+    Step("Titre et intervenants", "", (Requirement.TEAM, Requirement.TITLE)),
+    Step(
+        "Déclarations d’intérêts des intervenants",
+        "intervenants",
+        (Requirement.DECLARATION, Requirement.EXAMINATION, Requirement.MITIGATION),
+        follows=(Requirement.TEAM,),
+        advice="Obtenir la déclaration de chaque intervenant, et examiner ses liens",
+    ),
+)
 
 
 def describe_missing_item(item: UnmetRequirement) -> str:
-    sentence, *_ = MISSING_ITEM_MESSAGES[item.requirement]
+    sentence = MISSING_ITEM_MESSAGES[item.requirement]
     if isinstance(item.subject, IndustryShare):
         return _describe_excess(item.subject, sentence)
-    return sentence.format(name=item.subject, of=elide("de", item.subject), to=elide("à", item.subject))
+    return sentence.format(name=item.subject, of=elide("de", item.subject))
+
+
+def describe_missing_items(items: list[UnmetRequirement]) -> list[str]:
+    """Return a sentence for each missing item, without repeating any."""
+    return list(dict.fromkeys(map(describe_missing_item, items)))
 
 
 def _describe_excess(share: IndustryShare, total: str) -> str:
@@ -77,22 +104,21 @@ def _describe_excess(share: IndustryShare, total: str) -> str:
     )
 
 
-def get_missing_item_url(item: UnmetRequirement, charter: FundingCharter) -> str:
-    """Return the URL of the screen that fixes a missing item, with the field as its fragment."""
-    _, screen, field = MISSING_ITEM_MESSAGES[item.requirement]
-    if screen in ROW_URL_NAMES:
-        if item.key is None:
-            # The item comes from an earlier version only, so link to the detail page, which lists it.
-            return reverse("fundingcharter:inspect", args=[charter.pk])
-        url = reverse(ROW_URL_NAMES[screen], args=[item.key])
-    else:
-        url = {
-            "text": reverse("chartertext:index"),
-            "course": reverse("course:edit", args=[charter.course_id]),
-            "budget": reverse("fundingcharter:budget", args=[charter.pk]),
-        }[screen]
-    return f"{url}#{field}" if field else url
+def describe_step(step: Step, unmet: list[UnmetRequirement]) -> list[str]:
+    """Return what is left to do in a step. It is done if there is nothing."""
+    if missing := [item for item in unmet if item.requirement in step.requirements]:
+        return describe_missing_items(missing)
+    if any(item.requirement in step.follows for item in unmet):
+        return [step.advice]
+    return []
 
 
-def render_missing_item_link(item: UnmetRequirement, charter: FundingCharter) -> str:
-    return link_if_allowed(get_missing_item_url(item, charter), describe_missing_item(item))
+def get_form_url(charter: FundingCharter, anchor: str = "") -> str:
+    """Return the URL of the funding form, or of one of its parts."""
+    return reverse("fundingcharter:financement", args=[charter.pk], fragment=anchor or None)
+
+
+def get_step_url(step: Step, charter: FundingCharter) -> str:
+    if step.anchor:
+        return get_form_url(charter, step.anchor)
+    return reverse("course:edit", args=[charter.course_id])

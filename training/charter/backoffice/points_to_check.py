@@ -52,7 +52,12 @@ def get_warnings_since_signature(charter: FundingCharter) -> list[str]:
     if names := get_unreviewed_companies([charter]).get(charter.pk):
         warnings.append(
             f"La page de la formation cite {format_list(names)}, et le site le signale. Retirez "
-            "cette mention, ou faites relire et signer une nouvelle version du dossier."
+            "cette mention, ou faites signer une nouvelle version du dossier."
+        )
+    if charter.valid_until and charter.valid_until < today():
+        warnings.append(
+            "Le dossier de financement a expiré. Les inscriptions restent ouvertes. "
+            "Dans le dossier, cliquez sur « Créer une nouvelle version »."
         )
     year = get_next_session_year(charter.course_id)
     if year > charter.year and charter.course.sessions.not_cancelled().filter(starts_at__year=year).exists():

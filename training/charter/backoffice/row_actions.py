@@ -2,19 +2,17 @@
 
 from django.core.exceptions import PermissionDenied
 from django.shortcuts import get_object_or_404
+from django.urls import reverse
 from django.utils.functional import cached_property
 
 from cms.backoffice.transitions import ActionView
 from training.charter.backoffice import forms
-from training.charter.backoffice.points_to_check import match_funders_by_name
-from training.charter.documents import format_interest
-from training.charter.models import Funder, FundingCharter, FundingLine, ProgrammeInterest
+from training.charter.models import FundingCharter, FundingLine, ProgrammeInterest
 from training.charter.services import funding, interests
-from training.charter.services.content import serialize_interest_link
 
 
 class CharterRowActionView(ActionView):
-    """The base view for an action on a row, which then redirects to the charter's detail page.
+    """The base view for an action on a row, which then redirects to the page of the course.
 
     Attributes:
         rows: The queryset in which the row is looked up.
@@ -33,35 +31,26 @@ class CharterRowActionView(ActionView):
     def get_page_subtitle(self):
         return f"{getattr(self.row, self.about)}, {self.row.charter.course}"
 
+    def get_detail_url(self, charter: FundingCharter) -> str:
+        return reverse("course:inspect", args=[charter.course_id])
+
     def get_back_url(self):
         return self.get_detail_url(self.row.charter)
 
     def get_extra_breadcrumbs(self):
         label = str(getattr(self.row, self.about))
-        return [{"url": self.get_back_url(), "label": "Dossier de financement"}, {"url": "", "label": label}]
+        return [{"url": self.get_back_url(), "label": "Fiche"}, {"url": "", "label": label}]
 
 
-class FundingLineActionView(CharterRowActionView):
+class FollowLineView(CharterRowActionView):
     rows = FundingLine.objects.select_related("charter__course", "funder")
     about = "funder"
-
-    def get_page_subtitle(self):
-        return f"{self.row}, {self.row.charter.course}"
-
-    def get_consequences(self):
-        if not self.row.charter.is_signed:
-            return []
-        return [
-            "Ce dossier est déjà signé : un avenant sera créé, à faire relire et signer.",
-            "Jusque-là, le site affiche les financements tels qu’ils ont été signés.",
-        ]
-
-
-class ChangeLineView(FundingLineActionView):
-    label = "Modifier ce financement"
+    label = "Suivre ce financement"
+    button_label = "Enregistrer"
     icon = "edit"
-    form_class = forms.FundingLineForm
-    success_message = "le financement est modifié."
+    form_class = forms.FollowLineForm
+    success_message = "le suivi est enregistré."
+    consequences = ["Ces informations restent internes : les modifier ne demande aucune signature."]
     edits_record = True
 
     def get_form_kwargs(self):
@@ -71,16 +60,6 @@ class ChangeLineView(FundingLineActionView):
 
     def perform(self, data):
         return funding.change_line(line=self.row, user=self.request.user, **data).charter
-
-
-class RemoveLineView(FundingLineActionView):
-    label = "Retirer ce financement"
-    icon = "bin"
-    is_destructive = True
-    success_message = "le financement est retiré."
-
-    def perform(self, data):
-        return funding.remove_line(line=self.row, user=self.request.user)
 
 
 class InterestActionView(CharterRowActionView):
@@ -122,32 +101,3 @@ class UsePaperDeclarationView(InterestActionView):
 
     def perform(self, data):
         return interests.use_paper_declaration(interest=self.row, user=self.request.user).charter
-
-
-class ExamineInterestsView(InterestActionView):
-    label = "Examiner ses liens"
-    icon = "glasses"
-    form_class = forms.ExamineInterestsForm
-    success_message = "les liens sont examinés."
-
-    def get_initial(self):
-        initial = {name: getattr(self.row, name) for name in ("relevance", "mitigation", "note")}
-        return initial | {"seen": self.row.declaration_id}
-
-    def get_consequences(self):
-        declaration = self.row.declaration
-        if declaration is None:
-            return ["Cette personne n’a encore rien déclaré."]
-        if declaration.nothing_to_declare:
-            return ["Cette personne déclare n’avoir aucun lien : il n’y a rien à examiner."]
-        payers = Funder.objects.filter(lines__charter=self.row.charter).distinct()
-        sentences = []
-        for link in declaration.links.all():
-            sentence = f"Lien déclaré : {format_interest(serialize_interest_link(link))}."
-            if match_funders_by_name(link.company, payers):
-                sentence += " Cette entreprise finance aussi la formation."
-            sentences.append(sentence)
-        return sentences
-
-    def perform(self, data):
-        return interests.examine(interest=self.row, user=self.request.user, **data).charter

@@ -54,7 +54,7 @@ class AdoptCharterTextView(TransitionView):
     success_message = "la version est en vigueur."
     consequences = [
         "Le texte sera publié sur le site et ne pourra plus être modifié.",
-        "Les financeurs devront signer cette version avant tout nouveau financement.",
+        "Les financeurs devront signer cette version avant la signature de tout nouveau dossier.",
         "Les formations en ligne le restent jusqu’à l’échéance de leur dossier de financement.",
     ]
 

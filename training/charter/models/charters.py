@@ -25,7 +25,7 @@ class FundingCharter(models.Model):
 
     Only the functions in services/ change its state. Once it is signed, `content` is what every page shows,
     the public site included, and neither the declared data nor the related rows change. Database constraints
-    reject a published charter that was not signed, or that was neither reviewed by a second user nor
+    reject a published charter that was not signed, or that was neither read by a second person nor
     self-declared.
     """
 
@@ -61,7 +61,7 @@ class FundingCharter(models.Model):
         null=True,
         blank=True,
         validators=[MinValueValidator(0)],
-        help_text="Coût total sur l’année, dons en nature compris.",
+        help_text="Coût total, dons en nature compris.",
     )
     #: One [old amount, new amount, reason, ISO date] per correction of the budget in the year. Amounts are
     #: euros, as strings.
@@ -72,14 +72,21 @@ class FundingCharter(models.Model):
         help_text="L’absence de financement industriel doit être déclarée et signée.",
     )
 
-    #: Whether one person published it without review, by declaring that no company funds the course.
+    #: Whether one person published it alone, by declaring that no company funds the course.
     is_self_declared = models.BooleanField("publié sur déclaration", default=False, editable=False)
 
+    #: Only the charters that a second account reviewed, before signers had a link, have these three values.
     reviewed_by = account_field("relu par")
     reviewed_at = models.DateTimeField("relu le", null=True, blank=True, editable=False)
-    review_note = models.TextField("avis du relecteur", max_length=1000, blank=True, editable=False)
-    #: Checksum of the content that the reviewer read. Only that exact content can be signed.
     reviewed_checksum = models.CharField(max_length=64, blank=True, editable=False)
+
+    #: The address of the person named in `signatory` and `capacity`, who signs through a personal link.
+    signer_email = models.EmailField("adresse e-mail du signataire", blank=True, editable=False)
+    sent_at = models.DateTimeField("envoyé à la signature le", null=True, blank=True, editable=False)
+    review_note = models.TextField("remarque du signataire", max_length=1000, blank=True, editable=False)
+    notifies_registrants = models.BooleanField(
+        "prévenir les inscrits à la signature", default=False, editable=False
+    )
 
     signed_by = account_field("signé par")
     signed_at = models.DateTimeField("signé le", null=True, blank=True, editable=False)
@@ -115,10 +122,7 @@ class FundingCharter(models.Model):
         verbose_name_plural = "dossiers de financement"
         ordering = ["-year", "course__search_text", "-version"]
         default_permissions = ("change", "view")
-        permissions = [
-            ("review_fundingcharter", "Relire dossiers de financement"),
-            ("sign_fundingcharter", "Signer dossiers de financement"),
-        ]
+        permissions = [("review_fundingcharter", "Relire dossiers de financement")]
         constraints = [
             models.UniqueConstraint(fields=["course", "version"], name="charter_version_once"),
             models.UniqueConstraint(
@@ -138,7 +142,8 @@ class FundingCharter(models.Model):
                 )
                 & (
                     Q(reviewed_at__isnull=False, text__isnull=False)
-                    | Q(is_self_declared=True, nothing_received=True, budget=None)
+                    | Q(sent_at__isnull=False, text__isnull=False)
+                    | Q(is_self_declared=True, nothing_received=True)
                 )
                 & ~Q(checksum="")
                 & ~Q(signatory="")

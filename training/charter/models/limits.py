@@ -43,7 +43,7 @@ class IndependenceThresholds(models.Model):
         default=12,
         validators=[MinValueValidator(1), MaxValueValidator(12)],
         help_text=(
-            "Passé ce délai, la formation est retirée du site jusqu’au renouvellement de son dossier. "
+            "Passé ce délai, une formation sans session à venir quitte le catalogue. "
             "Douze mois au plus, car une déclaration d’intérêts est valable un an."
         ),
     )

@@ -1,4 +1,4 @@
-"""The requirements that a charter must meet to be submitted, reviewed and signed: the same at each step."""
+"""The requirements that a charter must meet to be sent for signature, and then to be signed."""
 
 from __future__ import annotations
 
@@ -14,10 +14,7 @@ class CharterRequirement(StrEnum):
     """A requirement that a charter can fail to meet."""
 
     TEXT = "text"
-    THEMES = "themes"
-    OBJECTIVES = "objectives"
     TEAM = "team"
-    LEAD = "lead"
     TITLE = "title"
     COMMITMENT = "commitment"
     BUDGET = "budget"
@@ -46,12 +43,10 @@ class UnmetRequirement:
 
     Attributes:
         subject: What it concerns: a funder's or trainer's name, a commitment sentence or an IndustryShare.
-        key: Primary key of the row to edit to fix it, if there is one.
     """
 
     requirement: CharterRequirement
     subject: str | IndustryShare = ""
-    key: int | None = None
 
 
 @dataclass(frozen=True)
@@ -62,16 +57,12 @@ class FundingLineStatus:
         payer: The funder's name.
         signed: Whether the funder has signed the applicable charter text, or is exempt.
         agreement: Whether the reference of the agreement is filled in.
-        key: Primary key of the line.
-        payer_key: Primary key of the funder.
     """
 
     payer: str
     amount: Decimal
     signed: bool
     agreement: bool
-    key: int | None = None
-    payer_key: int | None = None
 
 
 @dataclass(frozen=True)
@@ -82,14 +73,12 @@ class TeamMemberStatus:
         declared: Whether they have a valid declaration of interests.
         examined: Whether it is settled if their interests relate to the subject.
         mitigated: Whether a mitigation is recorded, or none is needed.
-        key: Primary key of their ProgrammeInterest.
     """
 
     name: str
     declared: bool
     examined: bool
     mitigated: bool
-    key: int | None = None
 
 
 @dataclass(frozen=True)
@@ -112,15 +101,11 @@ class CharterChecklist:
         lines: The FundingLineStatus of each funding line.
         companies: The names of all industry funders. None may appear in the title.
         team_members: The TeamMemberStatus of each team member.
-        company_line: Primary key of the largest industry funding line.
     """
 
     text: bool = False
     title: str = ""
-    themes: bool = False
-    objectives: bool = False
     team: bool = False
-    lead: bool = False
     commitments: tuple = ()
     budget: Decimal | None = None
     nothing_received: bool = False
@@ -129,7 +114,6 @@ class CharterChecklist:
     companies: tuple = ()
     team_members: tuple = field(default=())
     shares: IndustryShares | None = None
-    company_line: int | None = None
 
 
 def find_unmet_requirements(checklist: CharterChecklist) -> list[UnmetRequirement]:
@@ -140,11 +124,11 @@ def find_unmet_requirements(checklist: CharterChecklist) -> list[UnmetRequiremen
     unmet = _check_programme(checklist) + _check_funding(checklist)
     for member in checklist.team_members:
         if not member.declared:
-            unmet.append(UnmetRequirement(CharterRequirement.DECLARATION, member.name, member.key))
+            unmet.append(UnmetRequirement(CharterRequirement.DECLARATION, member.name))
         elif not member.examined:
-            unmet.append(UnmetRequirement(CharterRequirement.EXAMINATION, member.name, member.key))
+            unmet.append(UnmetRequirement(CharterRequirement.EXAMINATION, member.name))
         elif not member.mitigated:
-            unmet.append(UnmetRequirement(CharterRequirement.MITIGATION, member.name, member.key))
+            unmet.append(UnmetRequirement(CharterRequirement.MITIGATION, member.name))
     return unmet + _check_shares(checklist)
 
 
@@ -157,7 +141,7 @@ def _check_shares(checklist: CharterChecklist) -> list[UnmetRequirement]:
         CharterRequirement.PAYER_SHARE: checklist.shares.largest_payer,
     }
     return [
-        UnmetRequirement(requirement, share, checklist.company_line)
+        UnmetRequirement(requirement, share)
         for requirement, share in shares.items()
         if share.level == ShareLevel.BLOCKED
     ]
@@ -166,10 +150,7 @@ def _check_shares(checklist: CharterChecklist) -> list[UnmetRequirement]:
 def _check_programme(checklist: CharterChecklist) -> list[UnmetRequirement]:
     checks = (
         (CharterRequirement.TEXT, checklist.text),
-        (CharterRequirement.THEMES, checklist.themes),
-        (CharterRequirement.OBJECTIVES, checklist.objectives),
         (CharterRequirement.TEAM, checklist.team),
-        (CharterRequirement.LEAD, checklist.lead or not checklist.team),
     )
     unmet = [UnmetRequirement(requirement) for requirement, is_met in checks if not is_met]
     unmet += [
@@ -197,7 +178,7 @@ def _check_funding(checklist: CharterChecklist) -> list[UnmetRequirement]:
         unmet.append(UnmetRequirement(CharterRequirement.FUNDING))
     for line in checklist.lines:
         if not line.signed:
-            unmet.append(UnmetRequirement(CharterRequirement.UNSIGNED_FUNDER, line.payer, line.payer_key))
+            unmet.append(UnmetRequirement(CharterRequirement.UNSIGNED_FUNDER, line.payer))
         if not line.agreement:
-            unmet.append(UnmetRequirement(CharterRequirement.AGREEMENT, line.payer, line.key))
+            unmet.append(UnmetRequirement(CharterRequirement.AGREEMENT, line.payer))
     return unmet

@@ -1,4 +1,4 @@
-"""The state machine of a charter: submitted, reviewed by a second user, signed, then published."""
+"""The state machine of a charter: sent for signature and signed, or self-declared, then published."""
 
 from __future__ import annotations
 
@@ -7,8 +7,7 @@ from django.db.models import TextChoices
 
 class CharterState(TextChoices):
     DRAFT = "draft", "En préparation"
-    SUBMITTED = "submitted", "À relire"
-    REVIEWED = "reviewed", "À signer"
+    SUBMITTED = "submitted", "À signer"
     SIGNED = "signed", "Signé"
     PUBLISHED = "published", "En ligne"
     AMENDED = "amended", "Remplacé"
@@ -17,7 +16,7 @@ class CharterState(TextChoices):
     @classmethod
     def unsigned_states(cls) -> frozenset[CharterState]:
         """Return the unsigned states, in which the content can still change."""
-        return frozenset({cls.DRAFT, cls.SUBMITTED, cls.REVIEWED})
+        return frozenset({cls.DRAFT, cls.SUBMITTED})
 
     @classmethod
     def signed_states(cls) -> frozenset[CharterState]:
@@ -36,8 +35,7 @@ class CharterState(TextChoices):
 
 
 class CharterAction(TextChoices):
-    SUBMIT = "submit", "Envoyer en relecture"
-    REVIEW = "review", "Relire"
+    SUBMIT = "submit", "Envoyer à la signature"
     SIGN = "sign", "Signer"
     SELF_DECLARE = "self_declare", "Déclarer l’absence de financement industriel"
     PUBLISH = "publish", "Mettre en ligne"
@@ -47,11 +45,10 @@ class CharterAction(TextChoices):
 
 #: {action: (source states, target state)}
 CHARTER_TRANSITIONS = {
-    CharterAction.SUBMIT: (frozenset({CharterState.DRAFT}), CharterState.SUBMITTED),
-    # A charter can be reviewed again if its content has changed since: a name, a title, the text in force.
-    CharterAction.REVIEW: (frozenset({CharterState.SUBMITTED, CharterState.REVIEWED}), CharterState.REVIEWED),
-    CharterAction.SIGN: (frozenset({CharterState.REVIEWED}), CharterState.SIGNED),
-    CharterAction.SELF_DECLARE: (frozenset({CharterState.DRAFT}), CharterState.SIGNED),
+    # A charter can be sent again, to the same signer or to another.
+    CharterAction.SUBMIT: (CharterState.unsigned_states(), CharterState.SUBMITTED),
+    CharterAction.SIGN: (frozenset({CharterState.SUBMITTED}), CharterState.SIGNED),
+    CharterAction.SELF_DECLARE: (CharterState.unsigned_states(), CharterState.SIGNED),
     CharterAction.PUBLISH: (frozenset({CharterState.SIGNED}), CharterState.PUBLISHED),
     CharterAction.REPLACE: (frozenset({CharterState.PUBLISHED}), CharterState.AMENDED),
     CharterAction.CLOSE: (frozenset({CharterState.SIGNED, CharterState.PUBLISHED}), CharterState.CLOSED),

@@ -1,10 +1,11 @@
-"""Submitting, reviewing, signing, publishing and closing a charter."""
+"""Sending a charter for signature, signing it through a link, publishing and closing it."""
 
 from __future__ import annotations
 
 import hashlib
 from contextlib import suppress
-from datetime import date
+from dataclasses import dataclass
+from datetime import date, timedelta
 
 from dateutil.relativedelta import relativedelta
 from django.core.files.base import ContentFile
@@ -13,11 +14,13 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from association.governance.bodies.signatories import Signatory, get_people_mistakable_for, get_signatories
-from association.people.models import User
+from association.governance.models import Seat
+from association.people.models import Person, User
+from association.people.rules.names import is_lookalike_name
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
-from cms.core.models import AuditEntry
+from cms.links.tokens import PersonalLink
 from cms.mail.services import AttachmentFile, queue_email
 from training.catalogue.section_pages import publish_sections
 from training.charter.documents import charter_pdf
@@ -36,188 +39,232 @@ from training.charter.services.transitions import (
     apply_charter_action,
     check_action_allowed,
     lock_charter,
+    lock_unsigned_charter,
     reset_checks,
 )
 from training.charter.services.turns import (
-    PREPARATION_ACTIONS,
     get_preparer_ids,
-    notify_approvers,
     notify_preparers,
 )
 from training.charter.services.years import is_premature
 from training.registration.services import notifications
 
-
-def get_review_objection(charter: FundingCharter, user: User) -> str:
-    """Return why the user may not review this charter, in French, or an empty string if they may."""
-    if user.pk in get_preparer_ids(charter):
-        return "Vous avez préparé ce dossier : il doit être relu par une autre personne."
-    return _get_trainer_objection(charter, user)
+#: A second sending to the same signer within this time is taken for a double click.
+RESEND_DELAY = timedelta(seconds=10)
 
 
-def get_signing_objection(charter: FundingCharter, user: User) -> str:
-    """Return why the user may not sign this charter, in French, or an empty string if they may."""
-    if user.pk in get_preparer_ids(charter) | {charter.reviewed_by_id}:
-        return "Vous avez préparé ou relu ce dossier : il doit être signé par une troisième personne."
-    return _get_trainer_objection(charter, user)
+@dataclass(frozen=True)
+class Signer:
+    """The person who reads and signs a charter for the network. They need no account, nor any record."""
+
+    name: str
+    capacity: str
+    email: str
 
 
-def exclude_own_charters(charters: QuerySet[FundingCharter], user: User) -> QuerySet[FundingCharter]:
-    """Exclude the charters that the user prepared or teaches in, since they may not approve those."""
-    log = AuditEntry.objects.get_for_model(FundingCharter).filter(user=user, action__in=PREPARATION_ACTIONS)
-    edited_ids = [int(key) for key in log.values_list("object_id", flat=True)]
-    return charters.exclude(opened_by=user).exclude(pk__in=edited_ids).exclude(interests__person__user=user)
+class SigningLink(PersonalLink[FundingCharter]):
+    """The link through which the signer reads a charter. It ends when another signer is named."""
+
+    purpose = "charter.sign"
+    url_name = "sign_charter"
+    max_age = timedelta(days=60)
+
+    @classmethod
+    def get_queryset(cls) -> QuerySet[FundingCharter]:
+        sent = FundingCharter.objects.filter(sent_at__isnull=False, is_self_declared=False)
+        return sent.exclude(state=CharterState.DRAFT).select_related("course__provider", "text")
+
+    def get_recipient(self) -> str:
+        return self.target.signer_email
 
 
-def _get_trainer_objection(charter: FundingCharter, user: User) -> str:
-    if charter.interests.filter(person__user=user).exists():
-        return (
-            "Vous intervenez dans cette formation : son dossier doit être relu et signé par d’autres "
-            "personnes."
-        )
+def get_signer(charter: FundingCharter) -> Signer:
+    return Signer(charter.signatory, charter.capacity, charter.signer_email)
+
+
+def propose_signer(charter: FundingCharter, user: User) -> Signer | None:
+    """Return who should sign: the person already named, else an officer on file, else the latest signer."""
+    if charter.signer_email:
+        return get_signer(charter)
+    candidates = [
+        Signer(officer.person.formal_name, officer.capacity, officer.person.preferred_email)
+        for officer in get_signatories().values()
+        if officer.person.preferred_email
+    ]
+    signed = FundingCharter.objects.filter(signed_at__isnull=False).exclude(signer_email="")
+    candidates += [get_signer(latest) for latest in signed.defer("content").order_by("-signed_at")[:1]]
+    excluded = _get_excluded_people(charter, user)
+    return next((signer for signer in candidates if not _get_objection(signer, excluded)), None)
+
+
+#: Somebody who may not sign: their record, their e-mail addresses, and the reason in French.
+ExcludedPerson = tuple[Person | User, list[str], str]
+
+
+def _get_excluded_people(charter: FundingCharter, user: User | None) -> list[ExcludedPerson]:
+    preparer_ids = get_preparer_ids(charter) | {user.pk if user else None}
+    preparers = User.objects.filter(pk__in=preparer_ids - {None})
+    speakers = Person.objects.filter(programme_interests__charter=charter).prefetch_related("emails")
+    excluded: list[ExcludedPerson] = [
+        (account, [account.email], "a préparé ce dossier") for account in preparers
+    ]
+    for speaker in speakers:
+        addresses = [email.address for email in speaker.emails.all()]
+        excluded.append((speaker, addresses, "intervient dans cette formation"))
+    return excluded
+
+
+def _get_objection(signer: Signer, excluded: list[ExcludedPerson]) -> str:
+    """Return why the person may not sign, in French, or an empty string if they may."""
+    named = Person(last_name=signer.name)
+    for person, addresses, reason in excluded:
+        has_same_address = signer.email.lower() in [address.lower() for address in addresses]
+        if has_same_address or is_lookalike_name(named, person):
+            return f"{person} {reason} : indiquez un autre signataire, avec sa propre adresse e-mail."
     return ""
 
 
-def get_possible_signatories(charter: FundingCharter) -> dict[int, Signatory]:
-    """Return the people in whose name the charter may be signed, by Person primary key.
-
-    They must not be on the course's team, nor have prepared or reviewed the charter. They need an e-mail
-    address, because they are notified of the signature.
-    """
-    team = set(charter.interests.values_list("person", flat=True))
-    return {
-        person_id: signatory
-        for person_id, signatory in get_signatories().items()
-        if person_id not in team
-        and signatory.person.preferred_contact
-        and not (signatory.person.user and get_signing_objection(charter, signatory.person.user))
-    }
-
-
-def _check_unchanged(content: dict, expected_checksum: str | None) -> None:
-    """Raise BusinessRuleError if the content no longer has the checksum of what was shown."""
-    if expected_checksum is not None and compute_checksum(content) != expected_checksum:
-        raise BusinessRuleError("Le dossier a été modifié pendant votre lecture : relisez la version à jour.")
+def _check_signer(charter: FundingCharter, signer: Signer, user: User | None) -> None:
+    if not (signer.name and signer.capacity and signer.email):
+        raise BusinessRuleError("Indiquez le nom, la qualité et l’adresse e-mail de la personne qui signe.")
+    if objection := _get_objection(signer, _get_excluded_people(charter, user)):
+        raise BusinessRuleError(objection)
 
 
 @transaction.atomic
-def submit(*, charter: FundingCharter, user: User | None = None) -> FundingCharter:
-    """Submit a draft for review and e-mail the reviewers.
+def name_signer(*, charter: FundingCharter, signer: Signer, user: User | None = None) -> FundingCharter:
+    """Record who will sign, and send nothing. The link of the previous signer stops working.
 
     Raises:
-        BusinessRuleError: The charter is not a draft, or a requirement is unmet.
+        BusinessRuleError: The charter is signed, a detail is missing, or the person prepared the charter or
+            is on the course's team.
     """
-    charter = lock_charter(charter)
-    check_complete(charter)
-    charter = apply_charter_action(charter, CharterAction.SUBMIT, user=user)
-    notify_approvers(charter, user)
+    charter = lock_unsigned_charter(charter)
+    if signer == get_signer(charter):
+        return charter
+    _check_signer(charter, signer, user)
+    changes = {"signatory": [charter.signatory, signer.name]}
+    charter.signatory = signer.name
+    charter.capacity = signer.capacity
+    charter.signer_email = signer.email
+    reset_checks(charter)
+    audit.record(charter, "charter.name_signer", user=user, changes=changes)
     return charter
 
 
 @transaction.atomic
-def review(
-    *, charter: FundingCharter, note: str = "", expected_checksum: str | None = None, user: User
-) -> FundingCharter:
-    """Record that the user has reviewed the charter and approves its content, and e-mail the signers.
-
-    The checksum of the content is stored, so that no other content can be signed.
+def submit(*, charter: FundingCharter, notify: bool = False, user: User | None = None) -> FundingCharter:
+    """E-mail the signer the link to read and sign the charter, for the first time or again.
 
     Args:
-        expected_checksum: The checksum of the content shown to the reviewer.
+        notify: Once it is signed, e-mail the registered people what has changed.
 
     Raises:
-        BusinessRuleError: The user prepared the charter or is on the course's team, a requirement is unmet,
-            or the content has changed since it was shown.
+        BusinessRuleError: The charter is signed, a requirement is unmet, or it has no eligible signer.
     """
-    charter = lock_charter(charter)
-    if reason := get_review_objection(charter, user):
-        raise BusinessRuleError(reason)
+    charter = lock_unsigned_charter(charter)
     check_complete(charter)
-    content = build_content_to_sign(charter)
-    _check_unchanged(content, expected_checksum)
-    is_new_review = compute_checksum(content) != charter.reviewed_checksum
+    _check_signer(charter, get_signer(charter), user)
+    now = timezone.now()
+    if charter.state == CharterState.SUBMITTED and charter.sent_at and now - charter.sent_at < RESEND_DELAY:
+        return charter
     charter = apply_charter_action(
-        charter,
-        CharterAction.REVIEW,
-        user=user,
-        reviewed_by=user,
-        reviewed_at=timezone.now(),
-        review_note=check_length(note, 1000),
-        reviewed_checksum=compute_checksum(content),
+        charter, CharterAction.SUBMIT, user=user, sent_at=now, review_note="", notifies_registrants=notify
     )
-    if is_new_review:
-        notify_approvers(charter, user)
+    queue_email(
+        kind="charter.to_sign",
+        to=charter.signer_email,
+        template="training/charter/emails/to_sign.html",
+        context={
+            "charter": charter,
+            "content": build_content_to_sign(charter),
+            "by": user.get_full_name() if user else "",
+            "link": SigningLink(charter).url,
+        },
+        reply_to=user.email if user else "",
+    )
     return charter
 
 
+def get_reading_checksum(charter: FundingCharter, content: dict) -> str:
+    """Return the checksum of what the signer reads: the content, and the name under which they sign."""
+    return compute_checksum([content, charter.signatory, charter.capacity, charter.signer_email])
+
+
+def _lock_submitted_charter(charter: FundingCharter) -> FundingCharter:
+    """Lock and reload a charter, or raise BusinessRuleError if it no longer awaits the same signer."""
+    locked = lock_charter(charter)
+    if locked.state != CharterState.SUBMITTED or locked.signer_email != charter.signer_email:
+        raise BusinessRuleError("Ce dossier n’attend plus votre signature.")
+    return locked
+
+
 @transaction.atomic
-def send_back(*, charter: FundingCharter, note: str, user: User) -> FundingCharter:
-    """Reject a charter under review: return it to draft, and e-mail the reason to its preparers.
+def send_back(*, charter: FundingCharter, note: str) -> FundingCharter:
+    """Return a charter to draft for its signer, and e-mail their remark to its preparers.
 
     Raises:
-        BusinessRuleError: The charter is not under review, or the note is blank or too long.
+        BusinessRuleError: The charter does not await a signature, or the note is blank or too long.
     """
-    charter = lock_charter(charter)
-    if charter.state not in (CharterState.SUBMITTED, CharterState.REVIEWED):
-        raise BusinessRuleError("Ce dossier n’est pas en cours de relecture.")
+    charter = _lock_submitted_charter(charter)
     if not note.strip():
         raise BusinessRuleError("Indiquez les corrections à apporter.")
     charter.review_note = check_length(note, 1000)
-    previous_state = CharterState(charter.state)
     reset_checks(charter)
     changes = {
-        "state": [previous_state.label, CharterState(charter.state).label],
+        "state": [CharterState.SUBMITTED.label, CharterState.DRAFT.label],
         "review_note": ["", charter.review_note],
     }
-    audit.record(charter, "charter.send_back", user=user, changes=changes)
-    notify_preparers(charter, "training/charter/emails/sent_back.html", by=user)
+    audit.record(charter, "charter.send_back", changes=changes)
+    notify_preparers(charter, "training/charter/emails/sent_back.html")
     return charter
 
 
 @transaction.atomic
-def sign(
-    *, charter: FundingCharter, signatory: int, expected_checksum: str | None = None, user: User
-) -> FundingCharter:
-    """Sign a reviewed charter: freeze its content as JSON and as a PDF, and e-mail the PDF to the signatory.
-
-    The charter is valid for IndependenceThresholds.validity months, or until its first declaration of
-    interests expires if that is sooner.
+def sign(*, charter: FundingCharter, expected_checksum: str) -> FundingCharter:
+    """Sign a charter for its signer: freeze its content as JSON and as a PDF, and e-mail them the PDF.
 
     Args:
-        signatory: Primary key of the Person in whose name it is signed, from get_possible_signatories().
-        expected_checksum: The checksum of the content shown to the user.
+        expected_checksum: The get_reading_checksum() of what was shown to the signer.
 
     Raises:
-        BusinessRuleError: The user prepared or reviewed the charter or is on the course's team, a requirement
-            is unmet, the content has changed since the review, or the signatory is not eligible.
+        BusinessRuleError: The charter does not await a signature, has changed since it was shown, or no
+            longer meets a requirement.
     """
-    charter = lock_charter(charter)
-    check_action_allowed(charter, CharterAction.SIGN)
-    if reason := get_signing_objection(charter, user):
-        raise BusinessRuleError(reason)
-    check_complete(charter)
-    reviewed_content = build_content_to_sign(charter)
-    _check_unchanged(reviewed_content, expected_checksum)
-    if compute_checksum(reviewed_content) != charter.reviewed_checksum:
-        raise BusinessRuleError("Le dossier a été modifié depuis la relecture : faites-le relire.")
-    signer = get_possible_signatories(charter).get(signatory)
-    if signer is None:
-        raise BusinessRuleError("Cette personne n’a pas de mandat qui lui permette de signer ce dossier.")
-    limits = IndependenceThresholds.objects.in_force()
+    charter = _lock_submitted_charter(charter)
+    content = build_content_to_sign(charter)
+    if get_reading_checksum(charter, content) != expected_checksum:
+        raise BusinessRuleError("Le dossier a été modifié pendant votre lecture : relisez la version à jour.")
+    if get_unmet_requirements(charter):
+        raise BusinessRuleError(
+            "Ce dossier n’est plus complet : renvoyez-le avec une remarque, pour que l’équipe le corrige."
+        )
     declaration_expiries = charter.interests.values_list("declaration__valid_until", flat=True)
-    valid_until = min(today() + relativedelta(months=limits.validity), *declaration_expiries)
-    content = reviewed_content | {
-        "reviewed_on": timezone.localdate(charter.reviewed_at).isoformat(),
-        "signature": [signer.person.formal_name, signer.capacity, today().isoformat()],
-        "valid_until": valid_until.isoformat(),
+    content |= {
+        "reviewed_on": today().isoformat(),
+        "signature": [charter.signatory, charter.capacity, today().isoformat()],
+        "valid_until": get_validity_end(charter, *declaration_expiries).isoformat(),
     }
-    charter = seal(charter, CharterAction.SIGN, content=content, user=user)
-    with charter.document.open("rb") as document:
-        _notify_signatory(signer, charter, content, document.read(), user)
+    charter = seal(charter, CharterAction.SIGN, content=content, user=None)
+    _send_signed_copies(charter)
     return charter
 
 
-def seal(charter: FundingCharter, action: CharterAction, *, content: dict, user: User) -> FundingCharter:
+def get_validity_end(charter: FundingCharter, *earlier_ends: date) -> date:
+    """Return the last valid day of a charter signed today, which is never before its last session is over.
+
+    It is otherwise that of IndependenceThresholds.validity, or the first of `earlier_ends` if that is sooner.
+    """
+    usual_end = today() + relativedelta(months=IndependenceThresholds.objects.in_force().validity)
+    end = min([usual_end, *earlier_ends])
+    if charter.last_session_day:
+        return max(end, charter.last_session_day + timedelta(days=1))
+    return end
+
+
+def seal(
+    charter: FundingCharter, action: CharterAction, *, content: dict, user: User | None
+) -> FundingCharter:
     """Freeze the content of a locked charter as JSON and as a PDF. The content includes its signature."""
     signatory, capacity, _ = content["signature"]
     content_checksum = compute_checksum(content)
@@ -239,48 +286,39 @@ def seal(charter: FundingCharter, action: CharterAction, *, content: dict, user:
     )
 
 
-def sign_and_publish(
-    *,
-    charter: FundingCharter,
-    signatory: int,
-    expected_checksum: str | None = None,
-    user: User,
-    notify: bool = False,
-) -> FundingCharter:
+def sign_and_publish(*, charter: FundingCharter, expected_checksum: str) -> FundingCharter:
     """Sign a charter as sign() does, publish it unless publish() refuses, and e-mail its preparers.
 
     The two steps are separate transactions, because publish() must take its first lock before the course's.
     """
-    charter = sign(charter=charter, signatory=signatory, expected_checksum=expected_checksum, user=user)
+    charter = sign(charter=charter, expected_checksum=expected_checksum)
     with suppress(BusinessRuleError):
-        charter = publish(charter=charter, notify=notify, user=user)
+        charter = publish(charter=charter, notify=charter.notifies_registrants)
     notify_preparers(charter, "training/charter/emails/approved.html")
     return charter
 
 
-def _notify_signatory(
-    signer: Signatory, charter: FundingCharter, content: dict, pdf: bytes, user: User
-) -> None:
-    """E-mail the signed charter to the signatory, and to anyone with the same name or office.
+def _send_signed_copies(charter: FundingCharter) -> None:
+    """E-mail the signed charter to its signer, to the president, and to any officer of the same name.
 
-    Readers cannot tell those people apart, and staff could have made up the signatory's record. The user who
-    signed gets no e-mail.
+    Staff type the signer's name and address, so those whom a reader could take for the signer are told.
     """
-    context = {"signer": signer.person, "capacity": signer.capacity, "content": content, "by": str(user)}
-    for person in get_people_mistakable_for(signer):
-        if person.user_id != user.pk and (contact := person.preferred_contact):
-            queue_email(
-                kind="charter.signed",
-                to=contact.address,
-                has_unverified_recipient=contact.is_unverified_third_party,
-                template="training/charter/emails/signed.html",
-                context=context | {"person": person},
-                recipient=person,
-                attachments=[
-                    AttachmentFile(f"charte-{charter.year}-{charter.course.slug}.pdf", "application/pdf", pdf)
-                ],
-                key=f"charter.signed:{charter.pk}:{person.pk}",
-            )
+    with charter.document.open("rb") as document:
+        pdf = document.read()
+    attachment = AttachmentFile(f"charte-{charter.year}-{charter.course.slug}.pdf", "application/pdf", pdf)
+    named = Signatory(Person(last_name=charter.signatory), Seat.Office.PRESIDENT)
+    people = get_people_mistakable_for(named)
+    officers = {person.preferred_email.lower(): person for person in people if person.preferred_email}
+    signer_email = charter.signer_email.lower()
+    for address in sorted({signer_email, *officers}):
+        queue_email(
+            kind="charter.signed",
+            to=address,
+            template="training/charter/emails/signed.html",
+            context={"charter": charter, "content": charter.content, "is_signer": address == signer_email},
+            recipient=officers.get(address),
+            attachments=[attachment],
+        )
 
 
 def check_can_publish(charter: FundingCharter) -> None:

@@ -1,4 +1,4 @@
-"""Building the content of a charter for review and signature, and checking that it is complete."""
+"""Building the content of a charter for signature, and checking that it is complete."""
 
 from __future__ import annotations
 
@@ -37,6 +37,11 @@ Relevance = ProgrammeInterest.Relevance
 def get_applicable_text(charter: FundingCharter) -> CharterText | None:
     """Return the charter text that applies: the one it was signed under, else the one in force."""
     return charter.text or CharterText.objects.in_force()
+
+
+def get_expected_text(charter: FundingCharter) -> CharterText | None:
+    """Return the text that applies or, on a site that has adopted none yet, the one that awaits adoption."""
+    return get_applicable_text(charter) or CharterText.objects.first()
 
 
 def get_charter_lines(charter: FundingCharter) -> list[FundingLine]:
@@ -113,7 +118,7 @@ def get_counted_contributions(funding: Iterable[dict]) -> list[FunderContributio
 
 
 def build_content_to_sign(charter: FundingCharter) -> dict:
-    """Build the JSON content that is reviewed and signed. The same records always give the same content.
+    """Build the JSON content that is read and signed. The same records always give the same content.
 
     Its format is public (docs/funding-charter.md). The course page and the register are rendered from it.
     """
@@ -123,7 +128,7 @@ def build_content_to_sign(charter: FundingCharter) -> dict:
     budget = charter.budget or Decimal(0)
     industry_funding = measure_industry_funding(budget, get_counted_contributions(funding))
     commitments = []
-    for sentence in _get_commitment_sentences(text):
+    for sentence in get_commitment_sentences(text):
         if sentence in charter.commitments:
             ticked_on = charter.commitments[sentence][0]
             commitments.append([sentence, ticked_on])
@@ -164,7 +169,7 @@ def serialize_programme(course: Course) -> dict:
     }
 
 
-def _get_commitment_sentences(text: CharterText | None) -> list[str]:
+def get_commitment_sentences(text: CharterText | None) -> list[str]:
     return [commitment.sentence for commitment in text.commitments.all()] if text else []
 
 
@@ -233,36 +238,27 @@ def build_checklist(charter: FundingCharter) -> completeness.CharterChecklist:
     team = get_team_with_interests(charter)
     contributions = get_counted_contributions(get_year_funding(charter))
     signed_funder_ids = set(text.signatures.values_list("funder", flat=True)) if text else set()
-    industry_lines = [line for line in lines if line.funder.kind == Funder.Kind.INDUSTRY]
     members = {
         item.trainer.person_id: completeness.TeamMemberStatus(
             item.trainer.person.formal_name,
             declared=has_valid_declaration(interest),
             examined=bool(interest and (interest.relevance or _has_nothing_to_declare(interest))),
             mitigated=bool(interest and (interest.relevance != Relevance.RELATED or interest.mitigation)),
-            key=interest.pk if interest else None,
         )
         for item, interest in team
     }
-    unticked = [
-        sentence for sentence in _get_commitment_sentences(text) if sentence not in charter.commitments
-    ]
+    sentences = get_commitment_sentences(text or get_expected_text(charter))
+    unticked = [sentence for sentence in sentences if sentence not in charter.commitments]
     line_statuses = []
     for line in lines:
         may_fund = not line.funder.must_sign or line.funder_id in signed_funder_ids
         line_statuses.append(
-            completeness.FundingLineStatus(
-                line.funder.name, line.amount, may_fund, bool(line.agreement), line.pk, line.funder_id
-            )
+            completeness.FundingLineStatus(line.funder.name, line.amount, may_fund, bool(line.agreement))
         )
-    largest_line = max(industry_lines, key=lambda line: line.amount, default=None)
     return completeness.CharterChecklist(
         text=text is not None,
         title=course.title,
-        themes=course.themes.exists(),
-        objectives=bool(course.objectives.strip()),
         team=bool(team),
-        lead=any(item.role == item.Role.LEAD for item, _ in team),
         commitments=tuple(unticked),
         budget=charter.budget,
         nothing_received=charter.nothing_received,
@@ -271,7 +267,6 @@ def build_checklist(charter: FundingCharter) -> completeness.CharterChecklist:
         companies=tuple(Funder.objects.filter(kind=Funder.Kind.INDUSTRY).values_list("name", flat=True)),
         team_members=tuple(members.values()),
         shares=get_industry_shares(charter, contributions),
-        company_line=largest_line.pk if largest_line else None,
     )
 
 

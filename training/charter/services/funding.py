@@ -13,7 +13,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.french import elide
 from training.charter.models import Funder, FundingCharter, FundingLine
-from training.charter.services.content import get_applicable_text, get_year_funding
+from training.charter.services.content import get_commitment_sentences, get_expected_text, get_year_funding
 from training.charter.services.transitions import (
     lock_charter,
     lock_unsigned_charter,
@@ -61,8 +61,7 @@ def declare_budget(
             "Un budget a déjà été déclaré : indiquez le nouveau montant et le motif de la modification."
         )
     name = str(user) if user else ""
-    text = get_applicable_text(charter)
-    sentences = [commitment.sentence for commitment in text.commitments.all()] if text else []
+    sentences = get_commitment_sentences(get_expected_text(charter))
     ticked = {
         sentence: charter.commitments.get(sentence, [today().isoformat(), name])
         for sentence in sentences
@@ -103,17 +102,13 @@ def _describe_industry_funding_conflict(line: dict) -> str:
 def add_line(*, course: Course, user: User | None = None, **values: Any) -> FundingLine:
     """Add a funding line to the course's charter.
 
-    If the charter is signed, the line goes into a new amendment, and is public only once that is published.
+    If the charter is signed, the line goes into a new amendment, and enters the register once that is signed.
 
     Args:
         values: Field values of the FundingLine.
-
-    Raises:
-        BusinessRuleError: The funder has not signed the charter text in force (circulaire 2007/357).
     """
     funder = values["funder"]
     charter = open_version(course=course, reason=f"Nouveau financement : {funder}.", user=user)
-    _check_funder_has_signed(charter, funder)
     line = FundingLine.objects.create(charter=charter, **values)
     _reset_after_funding_change(charter, funder)
     audit.record(
@@ -155,7 +150,6 @@ def change_line(*, line: FundingLine, user: User | None = None, **values: Any) -
             f"{elide('de', values['funder'])}."
         )
     line = _get_editable_line(line, user)
-    _check_funder_has_signed(line.charter, values.get("funder", line.funder))
     for name, value in values.items():
         setattr(line, name, value)
     line.save()
@@ -189,17 +183,6 @@ def _get_editable_line(line: FundingLine, user: User | None) -> FundingLine:
     if copy is None:
         raise BusinessRuleError("Cette ligne n’est plus dans la version en préparation.")
     return copy
-
-
-def _check_funder_has_signed(charter: FundingCharter, funder: Funder) -> None:
-    text = get_applicable_text(charter)
-    if text is None:
-        raise BusinessRuleError("Aucun texte de la charte n’est adopté : faites-le adopter d’abord.")
-    if funder.must_sign and not funder.signatures.filter(text=text).exists():
-        raise BusinessRuleError(
-            f"{funder} n’a pas signé la version {text.version} de la charte : enregistrez sa signature "
-            "avant d’ajouter son financement."
-        )
 
 
 def _reset_after_funding_change(charter: FundingCharter, funder: Funder | None = None) -> None:

@@ -31,7 +31,6 @@ from training.charter.services.transitions import (
     reset_checks,
 )
 from training.charter.services.turns import notify_preparers
-from training.charter.services.versions import open_version
 
 Relevance = ProgrammeInterest.Relevance
 
@@ -46,6 +45,17 @@ class InterestsLink(RevocableLink):
     @classmethod
     def get_queryset(cls) -> QuerySet[ProgrammeInterest]:
         return ProgrammeInterest.objects.select_related("charter__course", "person", "declaration")
+
+    @classmethod
+    def get_target(cls, pk: int) -> ProgrammeInterest | None:
+        """Return the row of the link or, if an update of the course has replaced it, the one that follows."""
+        interest = super().get_target(pk)
+        if interest is None or interest.charter.state != CharterState.AMENDED:
+            return interest
+        rows = cls.get_queryset().filter(
+            person=interest.person_id, charter__course=interest.charter.course_id
+        )
+        return rows.order_by("charter__version").last()
 
     def get_recipient(self) -> Person:
         return self.target.person
@@ -123,13 +133,19 @@ class DeclarationRequests:
 
 
 @transaction.atomic
-def request_missing_declarations(*, charter: FundingCharter, user: User | None = None) -> DeclarationRequests:
-    """E-mail every team member whose declaration is missing or has expired."""
+def request_missing_declarations(
+    *, charter: FundingCharter, again: bool = True, user: User | None = None
+) -> DeclarationRequests:
+    """E-mail every team member whose declaration is missing or has expired.
+
+    Args:
+        again: Whether to remind those who were already asked.
+    """
     charter = lock_charter(charter)
     waiting = [
         interest
         for interest in charter.interests.select_related("person", "declaration")
-        if not has_valid_declaration(interest)
+        if not has_valid_declaration(interest) and (again or interest.asked_at is None)
     ]
     without_email = [interest.person for interest in waiting if not interest.person.preferred_email]
     requested = [
@@ -188,10 +204,10 @@ def _needs_declaration(interest: ProgrammeInterest, declaration: InterestDeclara
 def _receive_declaration(interest: ProgrammeInterest, declaration: InterestDeclaration) -> None:
     """Attach a declaration, and e-mail the preparers if they must now examine it or submit the charter.
 
-    An interest declared for a self-declared charter opens an amendment, which must be reviewed and signed.
+    The page of a self-declared course shows the declaration at once, and nobody has anything to do.
     """
     charter = interest.charter
-    was_submitted = charter.state in (CharterState.SUBMITTED, CharterState.REVIEWED)
+    was_submitted = charter.state == CharterState.SUBMITTED
     is_news = (
         not has_valid_declaration(interest)
         or bool(interest.relevance)
@@ -199,15 +215,16 @@ def _receive_declaration(interest: ProgrammeInterest, declaration: InterestDecla
     )
     row = _attach_declaration(charter, interest, declaration, user=None)
     if charter.is_signed:
-        versions_in_progress = charter.course.charters.filter(state__in=CharterState.unpublished_states())
-        if has_interests(row) and not versions_in_progress:
-            amendment = open_version(course=charter.course, reason="Liens d’intérêts déclarés.")
-            notify_preparers(amendment, "training/charter/emails/declared.html", interest=row, is_online=True)
         return
     is_last = all(map(has_valid_declaration, get_charter_interests(charter)))
     is_preparers_turn = has_interests(row) or (is_last and row.asked_at is not None)
-    if was_submitted or (is_news and is_preparers_turn):
+    if was_submitted or (is_news and is_preparers_turn and not _has_no_funding(charter)):
         notify_preparers(charter, "training/charter/emails/declared.html", interest=row)
+
+
+def _has_no_funding(charter: FundingCharter) -> bool:
+    """Return whether a draft has no funding at all, so that nobody has to examine interests for it."""
+    return charter.budget is None and not charter.lines.exists()
 
 
 @transaction.atomic

@@ -70,7 +70,7 @@ def apply_charter_action(
 
 
 def reset_checks(charter: FundingCharter) -> None:
-    """Clear the review of an unsigned charter and save it as a draft, to be submitted again.
+    """Save an unsigned charter as a draft, which its signer cannot open until it is sent again.
 
     Raises:
         ValueError: The charter is signed.
@@ -78,7 +78,4 @@ def reset_checks(charter: FundingCharter) -> None:
     if charter.is_signed:
         raise ValueError("A signed charter does not change.")
     charter.state = CharterState.DRAFT
-    charter.reviewed_by = None
-    charter.reviewed_at = None
-    charter.reviewed_checksum = ""
     charter.save()

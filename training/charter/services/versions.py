@@ -15,17 +15,16 @@ from cms.core.french import format_list
 from training.catalogue.models import Course
 from training.charter.companies import get_unreviewed_companies
 from training.charter.models import FundingCharter, FundingLine, ProgrammeInterest
-from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.lifecycle import CharterAction, CharterState
 from training.charter.services.content import (
-    build_content_to_sign,
     get_charter_interests,
     has_valid_declaration,
     latest_charter,
     serialize_programme,
 )
+from training.charter.services.self_declaration import carry_declaration_over, get_review_reason
 from training.charter.services.transitions import apply_charter_action, lock_course, reset_checks
-from training.charter.services.years import get_funding_year
+from training.charter.services.years import get_funding_year, is_premature
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -126,6 +125,12 @@ def _copy_lines_and_interests(previous: FundingCharter, charter: FundingCharter)
             ProgrammeInterest.objects.create(
                 charter=charter, **{name: getattr(interest, name) for name in copied_fields}
             )
+        elif interest.asked_at and interest.declaration is None and latest is None:
+            # The request stays open, so that each update of the course does not send another.
+            request = {
+                name: getattr(interest, name) for name in ("person", "email", "emails_sent", "asked_at")
+            }
+            ProgrammeInterest.objects.create(charter=charter, **request)
 
 
 def sync_interests_with_team(charter: FundingCharter) -> None:
@@ -184,13 +189,19 @@ def _get_comparable_value(name: str, content: dict) -> object:
 
 
 @transaction.atomic
-def update_charter(*, course: Course, user: User | None = None) -> FundingCharter | None:
+def update_charter(
+    *, course: Course, notify: bool = False, user: User | None = None
+) -> FundingCharter | None:
     """Update a course's charter after the course is saved, opening an amendment if signed data has changed.
 
-    The site keeps showing the signed content.
+    The site keeps showing the signed content. The amendment of a self-declared course is published at once,
+    unless a company now appears.
+
+    Args:
+        notify: If it is published at once, e-mail the registered people what has changed.
 
     Returns:
-        The unsigned version, or None if the charter is signed and needs no amendment.
+        The unsigned version, or None if the charter is signed and nothing is left to do.
     """
     course = lock_course(course)
     charter = latest_charter(course)
@@ -203,11 +214,6 @@ def update_charter(*, course: Course, user: User | None = None) -> FundingCharte
             return None
     if not charter.is_signed:
         sync_interests_with_team(charter)
-        if (
-            charter.state == CharterState.REVIEWED
-            and compute_checksum(build_content_to_sign(charter)) != charter.reviewed_checksum
-        ):
-            reset_checks(charter)
         return charter
     changed = get_changed_programme_labels(charter)
     if unreviewed_companies := get_unreviewed_companies([charter]).get(charter.pk):
@@ -215,7 +221,12 @@ def update_charter(*, course: Course, user: User | None = None) -> FundingCharte
     if not changed:
         return None
     reason = f"Changement du programme : {', '.join(changed)}."
-    return open_version(course=course, reason=reason, user=user)
+    amendment = open_version(course=course, reason=reason, user=user)
+    is_online_on_declaration = charter.is_self_declared and charter.state == CharterState.PUBLISHED
+    if not is_online_on_declaration or is_premature(amendment) or get_review_reason(amendment):
+        return amendment
+    carry_declaration_over(previous=charter, charter=amendment, notify=notify, user=user)
+    return None
 
 
 def check_can_abandon(charter: FundingCharter) -> None:
@@ -229,18 +240,11 @@ def abandon(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     """Delete an unsigned version and return the previous one.
 
     Raises:
-        BusinessRuleError: The version is signed, is the first one, which the course cannot do without, or
-            follows a self-declared version whose speakers have declared interests.
+        BusinessRuleError: The version is signed, or is the first one, which the course cannot do without.
     """
     lock_course(charter.course)
     charter = FundingCharter.objects.get(pk=charter.pk)
     check_can_abandon(charter)
-    unreviewed = FundingCharter.objects.in_force().filter(course=charter.course, is_self_declared=True)
-    if unreviewed.filter(interests__declaration__nothing_to_declare=False).exists():
-        raise BusinessRuleError(
-            "Des liens d’intérêts ont été déclarés depuis la mise en ligne : cette version doit être "
-            "relue et signée."
-        )
     charter.delete()
     previous = cast(FundingCharter, latest_charter(charter.course))  # Version 1 is never deleted.
     audit.record(previous, "charter.abandon", user=user, data={"version": charter.version})

@@ -18,7 +18,7 @@ def get_funding_year(course_id: int) -> int:
 def update_funding_year(course_id: int) -> None:
     """Move the first charter of a course, if it is unsigned, to the year in which the course takes place.
 
-    The year is part of the reviewed content, so a charter that moves after its review is reviewed again.
+    The year is part of the content, so a signer who has read another year must read the charter again.
     """
     year = get_funding_year(course_id)
     unsigned = FundingCharter.objects.filter(version=1, state__in=CharterState.unsigned_states())

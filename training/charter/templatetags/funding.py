@@ -7,6 +7,7 @@ from training.charter import documents
 from training.charter import register as funding_register
 from training.charter.companies import find_unreviewed_companies, get_named_companies
 from training.charter.models import FundingRegisterPage
+from training.charter.pending_updates import get_pending_update
 from training.charter.services.content import get_published_team
 
 register = template.Library()
@@ -17,6 +18,7 @@ register.filter("tie", documents.format_interest)
 register.filter("line_amount", documents.format_line_amount)
 register.filter("budget_change", documents.format_budget_change)
 register.simple_tag(get_published_team, name="published_team")
+register.simple_tag(get_pending_update, name="pending_update")
 
 
 @register.simple_tag(takes_context=True)

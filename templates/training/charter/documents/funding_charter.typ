@@ -18,7 +18,7 @@
 
 == Financement
 #if data.reviewed_on != "" [
-  Budget de l’année~: *#data.budget*. Part des entreprises de produits de santé~: *#data.share*.
+  Budget~: *#data.budget*. Part des entreprises de produits de santé~: *#data.share*.
 ]
 #for change in data.budget_changes [
   - #change
@@ -49,7 +49,7 @@
 ]
 
 == Signature
-#if data.reviewed_on == "" [Publié sans relecture, sur la déclaration de la personne qui signe.] else [Dossier relu le #data.reviewed_on par une personne qui ne l’a pas préparé.]
+#if data.reviewed_on == "" [Publié sur la déclaration de la personne qui signe.] else [Dossier lu le #data.reviewed_on par une personne qui ne l’a pas préparé.]
 Valable jusqu’au #data.valid_until.
 
 #block(width: 100%, inset: 8pt, radius: 3pt, stroke: 0.5pt + line-colour, breakable: false)[

@@ -1,0 +1,182 @@
+"""The sections that describe a charter, on its own page and on that of its course."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from django.urls import reverse
+from django.utils.html import format_html_join
+
+from association.finance.models import FinanceSettings
+from association.finance.seller import get_network
+from cms.backoffice.display import Tone, status_tag
+from cms.backoffice.link_permissions import link_if_allowed
+from cms.backoffice.views.inspection import TableSection
+from cms.core.french import euros, format_count, format_list, french_date
+from training.charter.backoffice.legal_routes import describe_legal_route
+from training.charter.backoffice.missing_items import STEPS, describe_step, get_form_url, get_step_url
+from training.charter.backoffice.row_actions import READ_DECLARATIONS_PERMISSION
+from training.charter.documents import format_interest, format_line_amount
+from training.charter.models import FundingCharter, ProgrammeInterest
+from training.charter.rules.completeness import UnmetRequirement
+from training.charter.rules.lifecycle import CharterState
+from training.charter.services.content import (
+    get_charter_lines,
+    get_team_with_interests,
+    get_year_funding,
+    has_valid_declaration,
+)
+from training.charter.services.legal import get_required_filings
+
+if TYPE_CHECKING:
+    from association.people.models import User
+    from training.catalogue.models import Course
+
+CHANGE_PERMISSION = "charter.change_fundingcharter"
+
+
+@dataclass
+class SpeakersSection(TableSection):
+    """The declarations of the team, with the button that asks for those that are missing."""
+
+    ask_url: str = ""
+    template_name = "training/charter/backoffice/speakers.html"
+
+
+def is_paid(course: Course) -> bool:
+    return bool(course.price) or course.ticket_types.filter(price__gt=0).exists()
+
+
+def build_checklist_section(charter: FundingCharter, unmet: list[UnmetRequirement]) -> TableSection:
+    """List everything that a charter needs, done or not, each item linked to where it is filled in."""
+    rows = [_build_row(step.label, get_step_url(step, charter), describe_step(step, unmet)) for step in STEPS]
+    if is_paid(charter.course):
+        url = get_form_url(charter, "facturation")
+        rows.append(_build_row("Coordonnées de facturation", url, _describe_missing_seller_details()))
+    rows.append(_build_signature_row(charter))
+    return TableSection("Ce qu’il faut pour la signature", ["Élément", "État", "Reste à faire"], rows)
+
+
+def _build_row(label: str, url: str, tasks: list[str]) -> list[str]:
+    status = status_tag("À faire", Tone.WARNING) if tasks else status_tag("Fait", Tone.SUCCESS)
+    return [link_if_allowed(url, label), status, " ".join(f"{task}." for task in tasks)]
+
+
+def _describe_missing_seller_details() -> list[str]:
+    settings = FinanceSettings.current()
+    network = get_network(settings)
+    details = {
+        "le SIRET": network.siren,
+        "l’adresse": network.address,
+        "l’IBAN": settings.payment_instructions,
+    }
+    missing = [name for name, value in details.items() if not value]
+    if not missing:
+        return []
+    return [f"Indiquer {format_list(missing)} du réseau, pour facturer. Cela ne retarde pas la publication"]
+
+
+def _build_signature_row(charter: FundingCharter) -> list[str]:
+    link = link_if_allowed(get_form_url(charter, "signataire"), "Signature par lien")
+    signer = f"{charter.signatory}, {charter.capacity}"
+    if charter.state == CharterState.SUBMITTED and charter.sent_at:
+        sent = f"Lien envoyé le {french_date(charter.sent_at)} à {signer} ({charter.signer_email})."
+        return [link, status_tag("En attente", Tone.WARNING), sent]
+    task = "Indiquer qui signe : la présidence, ou une personne qui n’est ni vous ni un intervenant."
+    if charter.signer_email:
+        task = f"Envoyer le dossier à {signer}."
+    return [link, status_tag("À faire", Tone.WARNING), task]
+
+
+def build_funding_section(charter: FundingCharter, user: User) -> TableSection:
+    """List the funding lines under their funders' signed names, followed by the withdrawn lines."""
+    funding = get_year_funding(charter)
+    is_final = charter.state in (CharterState.AMENDED, CharterState.CLOSED)
+    can_change = not is_final and user.has_perm(CHANGE_PERMISSION)
+    actions = [("fundingcharter:line", "Suivi")] if can_change else []
+    payer_names = {line["reference"]: line["payer"] for line in funding}
+    rows = [
+        [
+            payer_names[line.reference],
+            f"{line.get_category_display()} : {line.purpose}",
+            euros(line.amount),
+            line.agreement or "À indiquer",
+            describe_legal_route(line, route),
+            _render_action_links(actions, line.pk),
+        ]
+        for line, route in get_required_filings(get_charter_lines(charter))
+    ]
+    rows += [
+        [line["payer"], line["purpose"], format_line_amount(line), line["agreement"], "", ""]
+        for line in funding
+        if line["withdrawn"]
+    ]
+    headings = ["Financeur", "Objet", "Montant", "Convention", "Démarche de l’entreprise", "Actions"]
+    label = "Modifier le financement" if rows else "Ajouter un financeur"
+    add_link = (label, get_form_url(charter, "financeurs")) if can_change else None
+    return TableSection("Financements", headings, rows, "Aucun.", add_link=add_link)
+
+
+def build_speakers_sections(charter: FundingCharter, user: User) -> list[TableSection]:
+    """List the interests of the team: as signed or, while they can declare, as they stand."""
+    title = "Liens d’intérêts des intervenants"
+    headings = ["Personne", "Rôle", "Liens d’intérêts"]
+    if not charter.accepts_declarations:
+        rows = [_build_signed_member_row(member) for member in charter.signed_content["team"]]
+        return [TableSection(title, headings, rows)] if rows else []
+    can_change = user.has_perm(CHANGE_PERMISSION)
+    team = get_team_with_interests(charter)
+    rows = []
+    for member, interest in team:
+        actions = ""
+        if can_change and interest:
+            actions = _render_action_links(_get_interest_actions(interest, user), interest.pk)
+        rows.append(
+            [str(member.trainer.person), member.get_role_display(), declaration_label(interest), actions]
+        )
+    section = SpeakersSection(title, [*headings, "Actions"], rows)
+    if can_change and not all(has_valid_declaration(interest) for _, interest in team):
+        section.ask_url = reverse("fundingcharter:demander", args=[charter.pk])
+    return [section] if rows else []
+
+
+def _build_signed_member_row(member: dict) -> list[str]:
+    interests = ", ".join(format_interest(link) for link in member["interests"])
+    if not interests:
+        interests = "Aucun" if member["declared_on"] else "Non déclarés"
+    return [member["name"], member["role"], interests]
+
+
+def declaration_label(interest: ProgrammeInterest | None) -> str:
+    """Describe the state of a person's declaration of interests, in French."""
+    if interest is None or interest.declaration is None:
+        asked_at = interest.asked_at if interest else None
+        return f"Demandés le {french_date(asked_at)}" if asked_at else "À demander"
+    declaration = interest.declaration
+    if not has_valid_declaration(interest):
+        return f"Déclaration du {french_date(declaration.declared_on)}, à renouveler"
+    if declaration.nothing_to_declare:
+        return f"Aucun, déclaré le {french_date(declaration.declared_on)}"
+    links = format_count(len(declaration.links.all()), "lien")
+    if not interest.relevance:
+        return links if interest.charter.is_signed else f"{links}, à examiner"
+    mitigation = f" : {interest.get_mitigation_display().lower()}" if interest.mitigation else ""
+    return f"{links}, {interest.get_relevance_display().lower()}{mitigation}"
+
+
+def _get_interest_actions(interest: ProgrammeInterest, user: User) -> list[tuple[str, str]]:
+    """Return the actions available on a person's interests, as (URL name, label) pairs."""
+    if has_valid_declaration(interest):
+        return [("fundingcharter:ask", "Redemander")]
+    actions = [("fundingcharter:ask", "Demander")]
+    if not interest.charter.is_signed and user.has_perm(READ_DECLARATIONS_PERMISSION):
+        actions.append(("fundingcharter:paper_declaration", "Déclaration papier"))
+    return actions
+
+
+def _render_action_links(actions: Iterable[tuple[str, str]], pk: int) -> str:
+    return format_html_join(
+        " · ", '<a href="{}">{}</a>', ((reverse(name, args=[pk]), label) for name, label in actions)
+    )

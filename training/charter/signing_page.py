@@ -1,0 +1,58 @@
+"""The page on which the signer, without an account, reads a charter and signs it or sends it back."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.generic import TemplateView
+
+from cms.core.errors import BusinessRuleError
+from cms.links.views import PersonalLinkMixin
+from training.charter.backoffice.points_to_check import get_points_to_check
+from training.charter.models import FundingCharter
+from training.charter.services import approval
+from training.charter.services.content import (
+    build_content_to_sign,
+    get_applicable_text,
+    get_previous_signed_version,
+)
+from training.charter.version_changes import describe_version_changes
+
+
+class SignCharterView(PersonalLinkMixin, TemplateView):
+    """The whole charter, with its points to check. A GET signs nothing."""
+
+    template_name = "training/charter/sign.html"
+    link_class = approval.SigningLink
+    target_name = "charter"
+    invalid_link_template = "training/charter/sign_over.html"
+    charter: FundingCharter
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        charter = self.charter
+        context = super().get_context_data(**kwargs) | {"charter": charter}
+        if charter.is_signed:
+            return context | {"content": charter.content}
+        content = build_content_to_sign(charter)
+        before = get_previous_signed_version(charter)
+        return context | {
+            "content": content,
+            "seen": approval.get_reading_checksum(charter, content),
+            "text": get_applicable_text(charter),
+            "sessions": charter.course.sessions.not_cancelled().filter(starts_at__year=charter.year),
+            "changes": describe_version_changes(before.signed_content, content) if before else [],
+            "to_check": get_points_to_check(charter),
+            "error": kwargs.get("error", ""),
+            "note": self.request.POST.get("note", ""),
+        }
+
+    def post(self, request: HttpRequest, token: str) -> HttpResponse:
+        try:
+            if "send_back" in request.POST:
+                approval.send_back(charter=self.charter, note=request.POST.get("note", ""))
+                return render(request, "training/charter/sent_back.html")
+            approval.sign_and_publish(charter=self.charter, expected_checksum=request.POST.get("seen", ""))
+        except BusinessRuleError as error:
+            self.charter.refresh_from_db()
+            return self.render_to_response(self.get_context_data(error=str(error)))
+        return redirect(request.path)
