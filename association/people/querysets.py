@@ -15,7 +15,7 @@ from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
-    from association.people.models import Person
+    from association.people.models import Person, User
 
 
 class PersonQuerySet(SearchTextQuerySet):
@@ -76,6 +76,22 @@ class PersonQuerySet(SearchTextQuerySet):
         """Filter to people who have this e-mail address, ignoring case. Only trusted addresses count."""
         addresses = self.model._meta.get_field("emails").related_model.objects.trusted()
         return self.filter(pk__in=addresses.filter(address=canonical_email(address)).values("person"))
+
+    def ordered_doubles_of(self, user: User) -> Self:
+        """Filter to the records that others created with the name and a verified address of an account.
+
+        They have no account, and their e-mails go to that address, so its reader already has their links.
+        """
+        email_model = self.model._meta.get_field("emails").related_model
+        verified = email_model.objects.filter(person__user=user, verified_at__isnull=False)
+        given = email_model.objects.trusted().filter(
+            address__in=verified.values("address"),
+            source=email_model.FROM_TRAINING,
+            verified_at=None,
+            preferred=True,
+        )
+        own_name = self.model.objects.filter(user=user).values("name_key")
+        return self.filter(pk__in=given.values("person"), name_key__in=own_name, user=None)
 
 
 class PersonEmailQuerySet(models.QuerySet):

@@ -21,6 +21,8 @@ MAIL_KIND_LABELS = {
     "replay": "Replay d’une formation ou d’un événement",
     "refused": "Inscription à une formation, non retenue",
     "cancelled": "Inscription à une formation, annulée",
+    "claimed": "Commande d’une place pour une personne déjà inscrite",
+    "order_summary": "Récapitulatif d’une commande",
     "order_changed": "Changement ou annulation, annoncé à qui a commandé",
 }
 

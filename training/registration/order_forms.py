@@ -2,6 +2,7 @@
 
 import re
 from collections import Counter
+from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any, Self, cast
 
@@ -18,10 +19,12 @@ from training.billing.models import Fee
 from training.billing.payer_fields import FIRST_PERSON_PAYER_CHOICES, PayerFields
 from training.catalogue.models import Course, CourseSession
 from training.registration.forms import CanonicalEmailField, ColleagueForm, NameField
+from training.registration.models import SignUpRequest
 from training.registration.question_fields import QuestionFields, get_questions
+from training.registration.rules.people_lists import ListedPerson, read_people_list
 from training.registration.rules.seats import MAX_PEOPLE_PER_ORDER
 from training.registration.services.options import count_places_taken, sum_prices
-from training.registration.services.orders import OrderLine
+from training.registration.services.orders import OrderLine, get_order_terms
 from training.registration.services.registering import get_employment_fields
 from training.registration.services.seats import count_open_seats
 from training.registration.workplace import WorkplaceField
@@ -58,7 +61,7 @@ class OrderLineForm(QuestionFields, OrderedPersonForm):
     def __init__(
         self, data: MultiValueDict, *, key: str, professions: dict[int, Profession], **kwargs: Any
     ) -> None:
-        super().__init__(data, prefix="" if key == "1" else f"p{key}", **kwargs)
+        super().__init__(data, prefix=get_line_prefix(key).rstrip("-"), **kwargs)
         if "profession" in self.fields:  # A ModelChoiceField would query the database for each person.
             self.fields["profession"] = forms.TypedChoiceField(
                 label="Profession",
@@ -77,12 +80,85 @@ class OrderLineForm(QuestionFields, OrderedPersonForm):
                 self.add_error(name, f"Il ne reste plus de place pour « {option} ».")
 
 
+class AddedPersonForm(QuestionFields, OrderedPersonForm):
+    """A person who joins a confirmed order."""
+
+    def __init__(self, *args: Any, order: SignUpRequest, **kwargs: Any) -> None:
+        super().__init__(*args, session=order.session, course=order.session.course, **kwargs)
+        self.order = order
+
+    @property
+    def price(self) -> Decimal | None:
+        """The price of the seat without its options, unless the form asks for a ticket."""
+        if "ticket_type" in self.fields:
+            return None
+        employer = get_order_terms(self.order).organisation
+        return self.order.session.course.get_price(self.get_ticket_type(employer))
+
+    def get_line(self) -> OrderLine:
+        return OrderLine(self.newcomer, self.get_choices())
+
+
+class OrderPayerForm(PayerFields):
+    """The order number and the billing details of a confirmed order."""
+
+    payers = ORDER_PAYER_CHOICES
+    field_order = ("order_number",)
+
+    def __init__(self, *args: Any, order: SignUpRequest, **kwargs: Any) -> None:
+        self.terms = get_order_terms(order)
+        kwargs["initial"] = self.terms.fee
+        super().__init__(*args, price=ZERO_EUROS, is_variable=True, **kwargs)
+        del self.fields["displayed_price"]
+        self.fields["billing_email"].help_text = f"Laissez vide pour les envoyer à {order.email}."
+
+    def clean(self) -> dict[str, Any]:
+        self.cleaned_data["organisation"] = self.terms.organisation  # Its address may be on file.
+        if self.cleaned_data.get("payer") == "":
+            self.add_error("payer", "Indiquez qui paie.")
+        return super().clean()
+
+
+def get_line_prefix(key: str) -> str:
+    return "" if key == "1" else f"p{key}-"
+
+
+def add_lines(
+    data: MultiValueDict, keys: list[str], people: Sequence[ListedPerson], copied: Sequence[str]
+) -> list[str]:
+    """Add people to the data of an order, and return its line keys. Blank lines give way to listed people.
+
+    Args:
+        copied: The fields that start as on the last line, since colleagues mostly make the same choices.
+    """
+    source = get_line_prefix(keys[-1])
+    next_key = max(map(int, keys)) + 1
+    if any(person.last_name for person in people):
+        keys = [key for key in keys if _has_name(data, key)]
+    for number, person in enumerate(people, next_key):
+        prefix = get_line_prefix(str(number))
+        for name in copied:
+            if values := data.getlist(f"{source}{name}"):
+                data.setlist(f"{prefix}{name}", values)
+        for name, value in person._asdict().items():
+            if value:
+                data[f"{prefix}{name}"] = value
+        keys = [*keys, str(number)]
+    return keys
+
+
+def _has_name(data: MultiValueDict, key: str) -> bool:
+    prefix = get_line_prefix(key)
+    return any(data.get(f"{prefix}{name}") for name in ListedPerson._fields)
+
+
 class OrderForm(PayerFields, HoneypotForm):
-    """An order. It is always bound: the buttons `add` and `remove` submit it to change its `lines`.
+    """An order. It is always bound: `add`, `paste` and `remove` submit it to change its `lines`.
 
     Attributes:
         lines: The form of each person. Each sees the places that the previous ones leave in the workshops.
         is_draft: The order is still being filled in, and shows no error.
+        left_out: How many people of a pasted list did not fit in the order.
     """
 
     ordered_by = NameField(label="Vos prénom et nom", max_length=160)
@@ -100,17 +176,22 @@ class OrderForm(PayerFields, HoneypotForm):
         prefetch_related_objects([session], "course__ticket_types", "slots")
         taken = count_places_taken(session)
         is_new = "line_keys" not in data
-        self.is_draft = is_new or "add" in data or "remove" in data
+        listed = read_people_list(data.get("people_list") or "")
+        self.is_draft = is_new or bool(listed) or any(name in data for name in ("add", "paste", "remove"))
         keys = [key for key in data.getlist("line_keys") if re.fullmatch("[0-9]{1,4}", key)]
         keys = [key for key in dict.fromkeys(keys) if key != data.get("remove")] or ["1"]
-        if "add" in data:
-            keys.append(str(max(map(int, keys)) + 1))
         data = data.copy()
+        questions = get_questions(session)
+        if listed or "add" in data:
+            copied = ["profession", "ticket_type"]
+            copied += [f"question_{question.pk}" for question in questions if question.has_options]
+            keys = add_lines(data, keys, listed or [ListedPerson()], copied)
+        self.left_out = max(len(keys) - MAX_PEOPLE_PER_ORDER, 0) if listed else 0
         data.setlist("line_keys", keys[:MAX_PEOPLE_PER_ORDER])
         shared: dict[str, Any] = {
             "session": session,
             "course": self.course,
-            "questions": get_questions(session),
+            "questions": questions,
             "open_seats": count_open_seats(session),
             "professions": Profession.objects.filter(in_use=True).in_bulk(),
         }

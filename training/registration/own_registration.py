@@ -18,7 +18,15 @@ from training.registration.forms import ColleagueForm, ParticipantNeedsForm
 from training.registration.models import Registration
 from training.registration.question_fields import QuestionFields
 from training.registration.rules.lifecycle import State
-from training.registration.services import cancelling, registering, replacing, seats, waiting_list
+from training.registration.services import (
+    cancelling,
+    order_amendments,
+    order_claims,
+    registering,
+    replacing,
+    seats,
+    waiting_list,
+)
 from training.registration.services.attendance import EXPECTED_STATES
 from training.registration.services.feedback import get_open_questionnaire
 from training.registration.services.invitations import get_calendar_events
@@ -46,6 +54,8 @@ SUCCESS_MESSAGES = {
     "cancel": "Votre inscription est annulée.",
     "say": "Vos informations sont enregistrées.",
     "choose": "Vos choix sont enregistrés.",
+    "join_order": "Votre place fait maintenant partie de cette commande.",
+    "stay_apart": "Votre inscription reste à part, telle quelle.",
     "replace": "Votre place a été transférée à {first_name} {last_name}, qui recevra un e-mail.",
 }
 
@@ -102,6 +112,7 @@ class RegistrationActionsMixin:
             "over": session.has_started(),
             "ended": session.has_ended(),
             "rank": self._get_waiting_rank(registration),
+            "claims": order_claims.get_claims_on(registration),
             "rule": terms.get_priority_display(),
             "can_add_to_calendar": can_add_to_calendar,
             "has_buttons": bool(certificate or questionnaire or can_add_to_calendar),
@@ -196,6 +207,12 @@ class RegistrationActionsMixin:
                 return self.done()
         return self.render_to_response(self.get_context_data())
 
+    def _answer_claim(self, *, accept: bool) -> None:
+        """Answer the order that the form names. After a double click, it no longer awaits an answer."""
+        for claim in order_claims.get_claims_on(self.registration):
+            if str(claim.pk) == self.request.POST.get("claim"):
+                order_amendments.answer_claim(claim=claim, accept=accept, user=self.account)
+
     @property
     def account(self) -> User | None:
         """The logged-in user, or None for an anonymous visitor who followed an e-mailed link."""
@@ -213,6 +230,8 @@ class RegistrationActionsMixin:
             return self._change_choices(form.get_choices())
         elif action == "replace":
             replacing.replace_by_colleague(registration=registration, newcomer=form.newcomer, user=user)
+        elif action in ("join_order", "stay_apart"):
+            self._answer_claim(accept=action == "join_order")
         elif action == "take":
             registering.claim_seat(registration=registration, user=user)
         elif action == "accept":

@@ -6,9 +6,11 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Self
 
 from django.db import models
+from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
 from association.organisations.models import Organisation
+from association.people.models import Person
 from training.registration.rules.lifecycle import State
 
 if TYPE_CHECKING:
@@ -25,8 +27,16 @@ class RegistrationQuerySet(models.QuerySet):
         return self.exclude(state__in=State.withdrawn())
 
     def visible_to(self, user: User) -> Self:
-        """Return the user's own registrations."""
-        return self.filter(person__user=user)
+        """Return the user's own registrations, even those that an order put on a record of its own."""
+        people = Person.objects.filter(user=user) | Person.objects.ordered_doubles_of(user)
+        return self.filter(person__in=people.values("pk"))
+
+    def awaiting_answer(self) -> Self:
+        """Return the lines of orders for people who have a seat of their own, and have yet to answer."""
+        own = self.model.objects.filter(
+            session=OuterRef("session"), person=OuterRef("person"), state__in=State.upcoming()
+        )
+        return self.filter(Exists(own), order__isnull=False).exclude(ordered_state="")
 
     def sent_by_organisations_of(self, user: User) -> Self:
         """Return the registrations, not erased, of the organisations that the user represents."""

@@ -42,6 +42,10 @@ class Person(CustomValuesModel, QuickClusterableModel):
     GENERAL_PUBLIC = "Inscription à un événement grand public"
     #: The `source` of a person whom the lead of a working group named.
     NAMED_BY_LEAD = "Invitation par l’animateur d’un groupe"
+    #: The `source` of a person whom their employer or a colleague registered for a course.
+    FROM_TRAINING = "Inscription à une formation"
+    #: The `source` values that a record may have if an order of seats created it.
+    ORDER_SOURCES = (SIGNED_UP, GENERAL_PUBLIC, FROM_TRAINING)
 
     class Title(models.TextChoices):
         DOCTOR = "dr", "Dr"
@@ -264,7 +268,7 @@ class PersonEmail(models.Model):
     FROM_SPACE = "Mon espace"
     #: The `source` values of addresses that a member or an applicant typed for somebody else. Such an address
     #: may be anybody's, so it is used only while no more reliable one is known.
-    FROM_TRAINING = "Inscription à une formation"
+    FROM_TRAINING = Person.FROM_TRAINING
     FROM_APPLICATION = "Candidature en ligne"
     THIRD_PARTY_SOURCES = (FROM_TRAINING, FROM_APPLICATION)
 

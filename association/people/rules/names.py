@@ -84,3 +84,12 @@ def split_full_name(name: str) -> FullName:
         last = words
         first = []
     return FullName(title=title[1] if title else "", last_name=" ".join(last), first_name=" ".join(first))
+
+
+def split_typed_name(name: str) -> FullName:
+    """Split a name like split_full_name(), or else take its first word for the first name."""
+    parts = split_full_name(name)
+    first_word, _, other_words = parts.last_name.partition(" ")
+    if parts.first_name or not other_words:
+        return parts
+    return FullName(title=parts.title, last_name=other_words, first_name=first_word)

@@ -152,13 +152,16 @@ def _find_people_by_email(addresses: list[str], user: User) -> QuerySet[Person] 
         name_key = make_person_name_key(user.last_name, user.first_name)
         guests = _lock_email_owners(
             PersonEmail.objects.filter(
-                address__in=addresses, source=PersonEmail.FROM_TRAINING, person__source=Person.SIGNED_UP
+                address__in=addresses,
+                source=PersonEmail.FROM_TRAINING,
+                person__source__in=Person.ORDER_SOURCES,
             )
         )
         owners = _lock_email_owners(reliable_emails)
         if any(is_same_name(name_key, owner.name_key) for owner in owners):
             return owners
-        return [guest for guest in guests if is_same_name(name_key, guest.name_key)] or owners
+        namesakes = [guest for guest in guests if is_same_name(name_key, guest.name_key)]
+        return _without_ordered_doubles(namesakes) or owners
     # Only third-party addresses are left. They identify nobody if the record was merged since, or if several
     # records have the address.
     candidates = [
@@ -168,14 +171,28 @@ def _find_people_by_email(addresses: list[str], user: User) -> QuerySet[Person] 
         candidates = [person for person in candidates if is_lookalike_name(person, user)]
         # Prefer applications, which staff review: any representative can enrol a colleague in a course.
         reviewed = [person for person in candidates if person.source != PersonEmail.FROM_TRAINING]
-        candidates = reviewed or candidates
+        candidates = _without_ordered_doubles(reviewed or candidates)
     return candidates if len(candidates) == 1 and _has_compatible_name(user, candidates[0]) else []
+
+
+def _without_ordered_doubles(people: list[Person]) -> list[Person]:
+    """Keep the oldest of several records that orders created under one name and one address.
+
+    Its account also opens the registrations of the others: see `PersonQuerySet.ordered_doubles_of()`.
+    """
+    names = {person.name_key for person in people}
+    are_from_orders = all(person.source in Person.ORDER_SOURCES for person in people)
+    return people[:1] if len(names) == 1 and are_from_orders else people
 
 
 def _has_compatible_name(user: User, person: Person) -> bool:
     """Return whether the sign-up name is empty or matches the person's, allowing typos and partial names."""
     sign_up_name_key = make_person_name_key(user.last_name, user.first_name)
-    return not sign_up_name_key or compare_name_keys(sign_up_name_key, person.name_key) is not None
+    if not sign_up_name_key:
+        return True
+    if person.source in Person.ORDER_SOURCES:  # Whoever ordered may be a relative who gave their own address.
+        return is_same_name(sign_up_name_key, person.name_key)
+    return compare_name_keys(sign_up_name_key, person.name_key) is not None
 
 
 def _lock_email_owners(emails: QuerySet[PersonEmail]) -> QuerySet[Person]:

@@ -1,10 +1,17 @@
 """The choice of the account that a code sent by e-mail signs in to."""
 
+from collections.abc import Callable
+
 from allauth.account.utils import has_verified_email
 from django.contrib.auth.hashers import make_password
 
 from association.people.accounts.password_attempts import find_account_by_email
 from association.people.models import Person, PersonEmail, User
+from association.people.rules.names import FullName, split_typed_name
+
+MAX_NAME_LENGTH = 80
+#: Functions of other apps that return the full name under which an address was confirmed, or "".
+NAME_FINDERS: list[Callable[[str], str]] = []
 
 
 def get_or_create_account(*, email: str) -> User | None:
@@ -24,16 +31,41 @@ def get_or_create_account(*, email: str) -> User | None:
 
 
 def _create_account(email: str) -> User | None:
-    emails = PersonEmail.objects.trusted().filter(address=email)
-    owners = list(Person.objects.filter(emails__in=emails)[:2])
-    if len(owners) != 1 or owners[0].user_id or owners[0].has_departed():
+    name = _find_reader_name(email)
+    if name is None:
         return None
-    if not emails.reliable().exists():
-        return None  # A third party may have mistyped the address, so its reader must give their own name.
     defaults = {
-        "first_name": owners[0].first_name,
-        "last_name": owners[0].last_name,
+        "first_name": name.first_name[:MAX_NAME_LENGTH],
+        "last_name": name.last_name[:MAX_NAME_LENGTH],
         "is_name_unverified": True,
         "password": make_password(None),
     }
     return User.objects.get_or_create(email=email, defaults=defaults)[0]
+
+
+def _find_reader_name(email: str) -> FullName | None:
+    """Return the name of whoever reads a mailbox, or None if they must give it by creating an account.
+
+    The person known to have the address comes first, then whoever has confirmed it under a name, then the
+    only person whom others have registered with it. So nobody takes the code away from a person by ordering
+    a seat at their address, and whoever orders is not taken for one of their participants.
+    """
+    emails = PersonEmail.objects.trusted().filter(address=email)
+    owners = list(Person.objects.filter(emails__in=emails.reliable())[:2])
+    if len(owners) == 1:
+        return _get_name_if_free(owners[0])
+    for find_name in NAME_FINDERS:
+        if full_name := find_name(email):
+            return split_typed_name(full_name)
+    if owners or emails.exclude(source=PersonEmail.FROM_TRAINING).exists():
+        return None
+    participants = list(Person.objects.filter(emails__in=emails).order_by("pk"))
+    names = {person.name_key for person in participants}
+    return _get_name_if_free(participants[0]) if len(names) == 1 else None
+
+
+def _get_name_if_free(person: Person) -> FullName | None:
+    """Return the name of a person who can be given an account, or else None."""
+    if person.user_id or person.has_departed():
+        return None
+    return FullName(title="", last_name=person.last_name, first_name=person.first_name)

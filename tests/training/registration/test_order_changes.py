@@ -111,7 +111,7 @@ def test_orderer_is_notified_once_of_a_move_and_of_a_cancellation(congress, role
         issue_to_all(send=False)
     notify_changes()
     before = len(get_emails_to(OFFICE))
-    assert before == (role == "participant")
+    assert before == (3 if role == "participant" else 2), "each order has its summary"
     move_session(session, 7)
     notify_changes()
     notify_changes()
@@ -128,10 +128,9 @@ def test_agreement_with_a_replaced_name_is_replaced_as_a_whole(congress, others,
     replace_in(order, "Aubry", "Costes")
     replace_in(order, "Costes", "Delmas")
     with time_machine.travel(congress.session.ends_at + timedelta(days=1) if is_over else timezone.now()):
-        [new] = issue_to_all(send=False)
         assert not issue_to_all(send=False)
+    new = BillingDocument.objects.get(replaced_by=None)
     assert [line.label for line in new.lines.all()] == [f"Anne {name}" for name in (*others, "Delmas")]
-    assert BillingDocument.objects.get(replaced_by=None) == new
 
 
 @pytest.mark.parametrize("is_still_owed", [False, True])

@@ -31,6 +31,7 @@ from training.catalogue.services import update_session_dates
 from training.catalogue.timetable import format_towns
 from training.registration.backoffice.detail_parts import RegistrationsPart
 from training.registration.backoffice.notification_recipients import describe_notified_registrants
+from training.registration.backoffice.orders import OrdersPart
 
 # The actions on a session: repeat and cancel.
 
@@ -190,7 +191,7 @@ class BaseSessionInspectView(RecordInspectView):
 
 
 #: training.quality appends the part that shows the quality evidence of a session.
-SESSION_PARTS = [RegistrationsPart, SalesPart]
+SESSION_PARTS = [RegistrationsPart, OrdersPart, SalesPart]
 
 
 class SessionInspectView(DetailPartsMixin, BaseSessionInspectView):

@@ -28,6 +28,7 @@ from training.registration.backoffice.attendance_grid import AttendanceGridView
 from training.registration.backoffice.detail_parts import link_to
 from training.registration.backoffice.listing import RegistrationIndexView, get_state_tone
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
+from training.registration.backoffice.orders import ORDER_ACTION_VIEWS
 from training.registration.backoffice.seat_assignment import WalkInView
 from training.registration.backoffice.session_views import (
     NotifyChangesView,
@@ -209,7 +210,7 @@ class RegistrationViewSet(EventScopeViewSet):
         "replaced_by__person",
     )
     ordering = ("-asked_at", "-pk")
-    transitions = REGISTRATION_ACTION_VIEWS
+    transitions = (*REGISTRATION_ACTION_VIEWS, *ORDER_ACTION_VIEWS)
     record_write_view_class = WriteToParticipantView
     write_view_class = WriteToParticipantsView
     extra_views = (

@@ -1,7 +1,9 @@
 """The page of an order, opened by its e-mailed link: first its summary, then its people and documents."""
 
+from typing import cast
+
+from django import forms
 from django.contrib import messages
-from django.db.models import QuerySet
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.urls import path
@@ -12,22 +14,31 @@ from association.finance.models import Invoice
 from association.finance.services.files import get_invoice_pdf
 from cms.backoffice.private_files import generated_file_response
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
+from cms.core.modules import is_available
 from cms.links.views import PersonalLinkMixin
 from training.billing.documents import get_billing_pdf
+from training.billing.models import Fee
 from training.billing.services.fees import get_order_documents
 from training.registration.forms import get_form_data
 from training.registration.models import Registration, SignUpRequest
-from training.registration.order_forms import OrderedPersonForm, OrderForm
+from training.registration.order_forms import AddedPersonForm, OrderedPersonForm, OrderForm, OrderPayerForm
 from training.registration.public.sign_up import SignUpPage
+from training.registration.question_fields import QuestionFields, get_questions
 from training.registration.rules.lifecycle import State
-from training.registration.services import cancelling, orders, replacing, seats
+from training.registration.services import (
+    cancelling,
+    order_amendments,
+    order_claims,
+    orders,
+    replacing,
+    seats,
+)
 from training.registration.services.guests import OrderLink
-
-CancellationReason = Registration.CancellationReason
 
 
 class OrderView(PersonalLinkMixin, SignUpPage):
-    """The page of an order. `?personne=ID` and `?document=NUMBER` open one of its parts."""
+    """The page of an order. `?personne=ID`, `?ajouter`, `?facturation` and `?document=NUMBER` open a part."""
 
     link_class = OrderLink
     target_name = "order"
@@ -52,7 +63,7 @@ class OrderView(PersonalLinkMixin, SignUpPage):
 
     def post(self, request, token):
         form = self.get_form()
-        act = self.change_person if self.order.confirmed_at else self.confirm
+        act = self.amend if self.order.confirmed_at else self.confirm
         try:
             if act(form):
                 return redirect(request.path)
@@ -60,11 +71,11 @@ class OrderView(PersonalLinkMixin, SignUpPage):
             messages.error(request, str(error))
         return self.render_form(form)
 
-    def get_form(self) -> OrderForm | OrderedPersonForm:
-        """Return the order, as corrected on this page or else as stored. Later, return a replacement."""
-        data = self.request.POST
+    def get_form(self) -> forms.Form | None:
+        """Return the order, as corrected on this page or else as stored. Later, return an amendment."""
         if self.order.confirmed_at:
-            return OrderedPersonForm(data if "last_name" in data else None, course=self.session.course)
+            return self.get_amendment_form()
+        data = self.request.POST
         answers = MultiValueDict(dict(data.lists()) if "line_keys" in data else self.order.form_data)
         answers["orderer_email"] = self.order.email
         form = OrderForm(answers, session=self.session)
@@ -72,7 +83,7 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         return form
 
     def get_context_data(self, form, **kwargs):
-        context = self.get_people_context() if self.order.confirmed_at else self.get_summary(form)
+        context = self.get_people_context(form) if self.order.confirmed_at else self.get_summary(form)
         return super().get_context_data(form=form, order=self.order, **kwargs) | context
 
     # Before confirmation.
@@ -109,7 +120,7 @@ class OrderView(PersonalLinkMixin, SignUpPage):
             )
         for existing in orders.confirm_order(order=self.order, user=self.account, **form.get_order_values()):
             messages.info(
-                self.request, f"{existing.person} a déjà une inscription, qui n’a pas été modifiée."
+                self.request, f"{existing.name_for_payer} a déjà une inscription, qui n’a pas été modifiée."
             )
         messages.success(
             self.request, "Votre commande est enregistrée. Chaque personne va recevoir un e-mail."
@@ -119,22 +130,51 @@ class OrderView(PersonalLinkMixin, SignUpPage):
     # After confirmation.
 
     @cached_property
-    def registrations(self) -> QuerySet[Registration]:
-        rows = self.order.registrations.exclude(person=None).exclude(
-            cancellation_reason=CancellationReason.REPLACED
-        )
-        rows = rows.select_related("session__course__sign_up_terms", "person", "fee")
-        return rows.prefetch_related("options").order_by("person__search_text", "pk")
+    def registrations(self) -> list[Registration]:
+        return order_claims.get_lines_for_orderer(self.order)
+
+    @cached_property
+    def can_amend(self) -> bool:
+        return order_amendments.can_amend(self.session)
 
     @cached_property
     def chosen(self) -> Registration | None:
-        """The registration to replace or cancel."""
+        """The registration to change, replace or cancel."""
         pk = self.request.GET.get("personne")
         return next(
             (row for row in self.registrations if str(row.pk) == pk and row.state in State.upcoming()), None
         )
 
-    def get_people_context(self) -> dict:
+    @cached_property
+    def can_correct_payer(self) -> bool:
+        return self.can_amend and is_available(Fee) and any(row.agreed_price for row in self.registrations)
+
+    def get_amendment_form(self) -> forms.Form | None:
+        """Return the form of the part that is open, if any. For a person, it is that of their replacement."""
+        data = self.request.POST if self.request.method == "POST" else None
+        if self.chosen:
+            is_submitted = "last_name" in self.request.POST
+            return OrderedPersonForm(data if is_submitted else None, course=self.session.course)
+        if "ajouter" in self.request.GET and self.can_amend:
+            return AddedPersonForm(data, order=self.order)
+        if "facturation" in self.request.GET and self.can_correct_payer:
+            return OrderPayerForm(data, order=self.order)
+        return None
+
+    @cached_property
+    def choices_form(self) -> QuestionFields | None:
+        """The ticket and options of the chosen person. The answers that they typed are theirs alone."""
+        if self.chosen is None:
+            return None
+        form = QuestionFields(
+            self.request.POST if "choose" in self.request.POST else None,
+            session=self.session,
+            registration=self.chosen,
+            questions=[question for question in get_questions(self.session) if question.has_options],
+        )
+        return form if form.fields else None
+
+    def get_people_context(self, form: forms.Form | None) -> dict:
         charged = [
             row
             for row in self.registrations
@@ -149,33 +189,67 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         return {
             "registrations": self.registrations,
             "charged": charged,
-            "open_states": () if self.session.has_started() else State.upcoming(),
+            "open_states": State.upcoming() if self.can_amend else (),
             "total": sum(row.agreed_price for row in charged),
             "documents": get_order_documents(self.order),
+            "terms": orders.get_order_terms(self.order),
+            "can_amend": self.can_amend,
+            "can_correct_payer": self.can_correct_payer,
+            "is_adding": isinstance(form, AddedPersonForm),
+            "is_correcting_payer": isinstance(form, OrderPayerForm),
             "chosen": chosen,
+            "choices_form": self.choices_form,
             "can_replace": can_replace,
             "is_late": is_late,
             "can_cancel": can_cancel,
             "needs_staff": needs_staff,
         }
 
-    def change_person(self, form: OrderedPersonForm) -> bool:
-        """Replace or cancel the chosen person, and return whether the form is done with.
+    def amend(self, form: forms.Form | None) -> bool:
+        """Make the change that was submitted, and return whether its form is done with.
 
         After a double click, nobody is chosen any more.
         """
-        if self.chosen is None:
+        if form is None:
             return True
-        if "cancel" in self.request.POST:
-            cancelling.cancel(registration=self.chosen, reason=CancellationReason.WORK, user=self.account)
-            messages.success(self.request, "L’inscription est annulée.")
-            return True
-        if form.is_valid():
-            replacement = replacing.replace_by_colleague(
-                registration=self.chosen, newcomer=form.newcomer, order=self.order, user=self.account
+        if self.chosen:
+            result = self.change_person(self.chosen, form)
+        elif not form.is_valid():
+            result = ""
+        elif isinstance(form, AddedPersonForm):
+            result = self.add_person(form)
+        else:
+            details = cast(OrderPayerForm, form).fee() or {}
+            issued = order_amendments.correct_order_payer(
+                order=self.order, details=details, user=self.account
             )
-            messages.success(self.request, f"{replacement.person} remplace {self.chosen.person}.")
-        return form.is_valid()
+            result = f"La facturation est corrigée. {issued}".strip()
+        if result:
+            messages.success(self.request, result)
+        return bool(result)
+
+    def add_person(self, form: AddedPersonForm) -> str:
+        line = order_amendments.add_to_order(order=self.order, line=form.get_line(), user=self.account)
+        return f"{line.name_for_payer} fait maintenant partie de la commande, et va recevoir un e-mail."
+
+    def change_person(self, line: Registration, form: forms.Form) -> str:
+        """Cancel, change or replace a line, and say so in French. Return "" if its form has errors."""
+        if "cancel" in self.request.POST:
+            order_amendments.cancel_line(line=line, user=self.account)
+            return "L’inscription est annulée."
+        if self.choices_form and self.choices_form.is_valid():
+            order_amendments.change_line(
+                line=line,
+                options=self.choices_form.get_chosen_options(),
+                ticket_type=self.choices_form.cleaned_data.get("ticket_type"),
+                user=self.account,
+            )
+            return f"Les choix {elide('de', line.name_for_payer)} sont enregistrés."
+        if not form.is_valid():
+            return ""
+        newcomer = cast(OrderedPersonForm, form).newcomer
+        order_amendments.replace_line(order=self.order, line=line, newcomer=newcomer, user=self.account)
+        return f"{newcomer['first_name']} {newcomer['last_name']} remplace {line.name_for_payer}."
 
     def download(self, number: str) -> HttpResponse:
         for document in get_order_documents(self.order):

@@ -87,6 +87,12 @@ class SignUpPage(TemplateView):
     def add_result_message(self, registration, created):
         if created:
             messages.success(self.request, SUCCESS_MESSAGES[registration.state])
+        elif order := registration.order:
+            messages.info(
+                self.request,
+                f"{order.ordered_by} a déjà commandé votre place à cette session. Si vous ne voulez pas de "
+                "cette commande, annulez cette inscription, puis inscrivez-vous de nouveau.",
+            )
         else:
             messages.info(
                 self.request, "Vous avez déjà une inscription à cette session. Elle n’a pas été modifiée."

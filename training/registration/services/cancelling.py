@@ -20,7 +20,7 @@ from training.registration.rules.lifecycle import RegistrationTransition, State
 from training.registration.services import attendance, seats, waiting_list
 from training.registration.services.notifications import get_cancellation_deadline
 from training.registration.services.order_notifications import notify_payers_and_orderers
-from training.registration.services.registering import check_session_not_started
+from training.registration.services.registering import add_to_order_documents, check_session_not_started
 from training.registration.services.transitions import (
     apply_transition,
     check_transition_allowed,
@@ -126,9 +126,11 @@ def accept(*, registration: Registration, user: User | None = None) -> Registrat
     check_session_not_started(session)
     if registration.state != State.OFFERED or registration.has_expired_offer(timezone.now()):
         raise BusinessRuleError("Cette proposition n’est plus valable.")
-    return apply_transition(
+    registration = apply_transition(
         registration, RegistrationTransition.ACCEPT, State.CONFIRMED, user=user, seat=registration.seat
     )
+    add_to_order_documents(registration, user)
+    return registration
 
 
 @transaction.atomic

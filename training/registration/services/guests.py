@@ -14,6 +14,7 @@ from association.people.models import Person, PersonEmail
 from association.people.rules.duplicates import is_same_name
 from association.people.rules.names import make_person_name_key
 from association.people.services.new_people import create_person
+from cms.core import merged_records
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
 from cms.mail.mailbox_limits import check_mailbox_limit, reset_mailbox_limit
@@ -254,7 +255,9 @@ def _get_or_create_guest(
     name_key = make_person_name_key(last_name, first_name)
     owners = list(Person.objects.not_erased().with_email(email).order_by("pk"))
     if namesakes := [person for person in owners if is_same_name(name_key, person.name_key)]:
-        return min(namesakes, key=lambda person: (person.name_key != name_key, person.may_be_impostor))
+        person = min(namesakes, key=lambda person: (person.name_key != name_key, person.may_be_impostor))
+        _verify_ordered_address(person, email)
+        return person
     is_general_public = sign_up_request.session.course.is_for_general_public
     person = create_person(
         last_name=last_name,
@@ -272,6 +275,17 @@ def _get_or_create_guest(
         verified_at=None if owners else timezone.now(),
     )
     return person
+
+
+def _verify_ordered_address(person: Person, email: str) -> None:
+    """Record that a person whom an order created has confirmed their address, unless it is somebody else's.
+
+    They are then known exactly as if they had signed up before being ordered for.
+    """
+    is_owned = PersonEmail.objects.reliable().filter(address=email).exists()
+    if is_owned or not person.may_be_impostor or merged_records.get_merged_pks(person):
+        return
+    person.emails.filter(address=email, source=PersonEmail.FROM_TRAINING).update(verified_at=timezone.now())
 
 
 def release_expired_holds() -> None:

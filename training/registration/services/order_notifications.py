@@ -14,6 +14,7 @@ from training.billing.services.sending import notify_payers
 from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.lifecycle import State
 from training.registration.services.guests import OrderLink
+from training.registration.services.order_claims import get_lines_for_orderer
 
 if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
@@ -37,6 +38,30 @@ def notify_payers_and_orderers(*, session: CourseSession) -> int:
         if _notify_orderer(orders[address], upcoming):
             count += 1
     return count
+
+
+def send_order_summary(order: SignUpRequest, news: str = "") -> None:
+    """E-mail its people and its total to the author of an order, once confirmed or after a change.
+
+    Args:
+        news: A French sentence that says what somebody else has changed.
+    """
+    lines = [line for line in get_lines_for_orderer(order) if line.state not in State.withdrawn()]
+    queue_email(
+        kind="registration.order_summary",
+        to=order.email,
+        template="training/registration/emails/order_summary.html",
+        context={
+            "order": order,
+            "title": order.session.course.public_title(),
+            "timetable": order.session.timetable,
+            "news": news,
+            "lines": lines,
+            "total": sum(line.agreed_price for line in lines if line.holds_seat),
+            "address": OrderLink(order).url,
+        },
+        reply_to=order.session.course.contact_email,
+    )
 
 
 def notify_unpaid_order(order: SignUpRequest | None) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from allauth.account.models import EmailAddress
 from django.db import transaction
@@ -16,20 +16,25 @@ from association.organisations.models import Organisation
 from association.people.models import Person, PersonEmail
 from association.people.rules.names import make_person_name_key
 from association.people.services.new_people import create_person
+from association.people.services.sign_in_codes import NAME_FINDERS
 from cms.core.errors import BusinessRuleError
 from cms.mail.mailbox_limits import reset_mailbox_limit
 from cms.mail.services import same_mailbox_q
 from training.billing.content import get_session_details
+from training.billing.models import Fee
+from training.billing.services.fees import PAYER_DETAIL_FIELDS
 from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.seats import is_large_order
-from training.registration.services import seats
+from training.registration.services import order_claims, seats
 from training.registration.services.guests import OrderLink, SignUpLink
+from training.registration.services.order_notifications import send_order_summary
 from training.registration.services.registering import check_open, register
 from training.registration.services.terms import get_sign_up_terms
 from training.registration.services.tickets import get_usual_capacity
 
 if TYPE_CHECKING:
     from association.people.models import User
+    from training.catalogue.models import CourseSession
 
 
 #: How many people somebody may name in 24 hours, replacements included, because each one gets an e-mail.
@@ -42,8 +47,24 @@ class OrderLine:
 
     #: Their name, e-mail address and profession, as keyword arguments for get_or_create_colleague().
     details: dict[str, Any]
-    #: Their `options` and `answers`, as keyword arguments for register().
+    #: Their `ticket_type`, `options` and `answers`, as keyword arguments for register().
     choices: dict[str, Any]
+
+
+@dataclass(frozen=True)
+class OrderTerms:
+    """What all the lines of an order share."""
+
+    organisation: Organisation | None
+    workplace: str
+    #: The payer's details, or None if they were not asked.
+    fee: dict[str, Any] | None
+
+
+class NamedPerson(NamedTuple):
+    person: Person
+    #: The name as it was typed, if the record existed: see `Registration.ordered_name`.
+    ordered_name: str
 
 
 def get_own_orders(user: User | None) -> QuerySet[SignUpRequest]:
@@ -67,8 +88,9 @@ def needs_approval(
     """Return whether staff must approve this number of people before they get seats."""
     if get_sign_up_terms(order.session.course).is_moderated:
         return True
-    earlier = order.session.registrations.not_withdrawn().filter(same_mailbox_q("order__email", order.email))
-    is_large = is_large_order(earlier.count() + people, get_usual_capacity(order.session))
+    lines = order.session.registrations.filter(same_mailbox_q("order__email", order.email))
+    earlier = lines.not_withdrawn().count() + lines.awaiting_answer().count()
+    is_large = is_large_order(earlier + people, get_usual_capacity(order.session))
     return is_large and not is_placed_by_employer(order, organisation, user)
 
 
@@ -102,7 +124,7 @@ def confirm_order(
         fee: The payer's details. Without a billing address, documents go to whoever orders.
 
     Returns:
-        The registrations that existed already. They are left as they are, outside the order.
+        The registrations that existed already, if whoever orders may know of them. They do not change.
 
     Raises:
         BusinessRuleError: register() refuses somebody, or the daily limit is reached.
@@ -118,69 +140,133 @@ def confirm_order(
         ip_key="",
         announced_session=get_session_details(order.session),
     )
-    is_pending = needs_approval(order, len(lines), organisation, user)
-    existing = []
-    is_by_employer = is_placed_by_employer(order, organisation, user)
+    order.refresh_from_db()
     if fee and not fee.get("billing_email"):
         fee = fee | {"billing_email": order.email}
+    terms = OrderTerms(organisation, workplace, fee)
+    is_pending = needs_approval(order, len(lines), organisation, user)
+    existing = []
     for line in lines:
-        registration, is_new = register(
-            session=order.session,
-            person=get_ordered_person(order, line.details, organisation, user),
-            order=order,
-            # The employer that a stranger names gives no priority on the waiting list.
-            sign_up_request=None if is_by_employer else order,
-            needs_approval=is_pending,
-            organisation=organisation,
-            workplace=workplace,
-            profession=line.details["profession"],
-            fee=fee,
-            user=user,
-            **line.choices,
-        )
+        registration, is_new = register_line(order, line, terms, is_pending=is_pending, user=user)
         if not is_new:
             existing.append(registration)
     check_daily_limit(same_mailbox_q("order__email", order.email))
     reset_mailbox_limit(purpose=SignUpLink.purpose, address=order.email)
+    send_order_summary(order)
     return existing
+
+
+def register_line(
+    order: SignUpRequest, line: OrderLine, terms: OrderTerms, *, is_pending: bool, user: User | None
+) -> tuple[Registration, bool]:
+    """Add a person to an order of a locked session, at its author's request. Return (registration, created).
+
+    A person who is registered already gets no second seat. Their registration is returned if the author of
+    the order may know of it. Otherwise they are asked what to do with it: see order_claims.py.
+    """
+    person, ordered_name = get_ordered_person(order, line.details, terms.organisation, user)
+    fields: dict[str, Any] = {
+        "order": order,
+        "ordered_name": ordered_name,
+        "organisation": terms.organisation,
+        "workplace": terms.workplace,
+        "profession": line.details["profession"],
+        "fee": terms.fee,
+        "user": user,
+        **line.choices,
+    }
+    claims = order.session.registrations.awaiting_answer()
+    if claim := claims.filter(person=person, order__email=order.email).first():
+        return claim, False
+    if has_seat_unknown_to(order, person):
+        return order_claims.create_claim(person=person, is_pending=is_pending, **fields), True
+    is_by_employer = is_placed_by_employer(order, terms.organisation, user)
+    return register(
+        session=order.session,
+        person=person,
+        # The employer that a stranger names gives no priority on the waiting list.
+        sign_up_request=None if is_by_employer else order,
+        needs_approval=is_pending,
+        **fields,
+    )
+
+
+def get_order_terms(order: SignUpRequest) -> OrderTerms:
+    """Return the employer and the payer that the lines of a confirmed order have today.
+
+    An order that has been free so far is billed to whoever placed it.
+    """
+    lines = order.registrations.select_related("organisation")
+    first = lines.order_by("pk").first()
+    fees = Fee.objects.filter(registration__order=order).exclude(payer__in=("", Fee.Payer.PERSON))
+    fee = fees.filter(registration__in=lines.not_withdrawn()).order_by("pk").first() or fees.last()
+    details = dict.fromkeys(PAYER_DETAIL_FIELDS, "") | {
+        "payer": Fee.Payer.EMPLOYER,
+        "billing_email": order.email,
+    }
+    if fee:
+        first = fee.registration
+        details = {name: getattr(fee, name) for name in PAYER_DETAIL_FIELDS}
+    if first is None:
+        return OrderTerms(None, "", details)
+    return OrderTerms(first.organisation, first.workplace, details)
+
+
+def has_seat_unknown_to(order: SignUpRequest, person: Person) -> bool:
+    """Return whether a person is registered, but neither by the author of an order nor at their address."""
+    if Person.objects.with_email(order.email).contains(person):
+        return False
+    registrations = order.session.registrations.filter(person=person)
+    return registrations.not_withdrawn().exclude(order__email=order.email).exists()
 
 
 def get_ordered_person(
     order: SignUpRequest, details: dict[str, Any], organisation: Organisation | None, user: User | None
-) -> Person:
-    """Return the person whom a line of an order names. One without an address gets that of the order.
-
-    An order reaches only the records that its author may know: those that have their own address, those that
-    their earlier orders created and that nobody has claimed since, and the staff of the organisation that
-    they represent. Anybody else gets a new record, so the order neither reads nor changes the existing one.
-    """
-    others = order.session.registrations.not_withdrawn().exclude(order__email=order.email)
-    created = Person.objects.filter(
-        registrations__order__email=order.email, user=None, to_confirm=Person.ToConfirm.IDENTITY
-    ).exclude(registrations__in=others)
-    known = Person.objects.with_email(order.email) | Person.objects.filter(pk__in=created)
+) -> NamedPerson:
+    """Return the person whom a line of an order names. One without an address gets that of the order."""
     source = Person.GENERAL_PUBLIC if order.session.course.is_for_general_public else Person.SIGNED_UP
     employer = organisation if is_placed_by_employer(order, organisation, user) else None
     if employer:
-        known = known | Person.objects.verified_working_at(employer)
-        source = PersonEmail.FROM_TRAINING
+        source = Person.FROM_TRAINING
     details = details | {"email": details["email"] or order.email}
-    return get_or_create_colleague(known, source=source, organisation=employer, user=user, **details)
+    return get_or_create_colleague(order.session, source=source, organisation=employer, user=user, **details)
 
 
 def get_or_create_colleague(
-    known: QuerySet[Person], *, last_name: str, first_name: str, email: str, **fields: Any
-) -> Person:
-    """Return the person of `known` who has this name and address, or create one whom staff must verify.
+    session: CourseSession, *, last_name: str, first_name: str, email: str, **fields: Any
+) -> NamedPerson:
+    """Return the person who has this name and this address, or create one whom staff must verify.
+
+    An existing record is neither changed nor shown: whoever named the person reads only what they typed. So
+    it is not used if registering it would be refused, or would bring a patient into the address book.
 
     Args:
         fields: The other arguments of create_person(), such as `profession`.
     """
     namesakes = Person.objects.with_email(email).filter(name_key=make_person_name_key(last_name, first_name))
-    if person := (namesakes & known).first():
-        return person
+    namesakes = namesakes.not_erased().filter(departed_on=None)
+    if not session.course.is_for_general_public:
+        namesakes = namesakes.in_address_book()
+    registered = namesakes.filter(registrations__in=session.registrations.not_withdrawn()).first()
+    if person := registered or min(namesakes.order_by("pk"), key=_rank_record, default=None):
+        return NamedPerson(person, f"{first_name} {last_name}".strip())
     person = create_person(
         last_name=last_name, first_name=first_name, to_confirm=Person.ToConfirm.IDENTITY, **fields
     )
     PersonEmail.objects.create(person=person, address=email, preferred=True, source=PersonEmail.FROM_TRAINING)
-    return person
+    return NamedPerson(person, "")
+
+
+def _rank_record(person: Person) -> tuple[bool, bool]:
+    """Return a sort key for the records of one person: that of their account, then a verified one."""
+    return person.user_id is None, person.may_be_impostor
+
+
+def get_orderer_name(email: str) -> str:
+    """Return the name under which an address last confirmed an order, or ""."""
+    confirmed = SignUpRequest.objects.filter(email=email, confirmed_at__isnull=False)
+    order = confirmed.order_by("confirmed_at").last()
+    return order.ordered_by if order else ""
+
+
+NAME_FINDERS.append(get_orderer_name)

@@ -12,6 +12,7 @@ from django.utils import timezone
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import same_mailbox_q
+from training.billing.services.corrections import reissue_documents
 from training.billing.services.fees import create_fee
 from training.catalogue.rules import SessionStatus
 from training.registration.models import Option, Registration, SignUpRequest
@@ -260,6 +261,12 @@ def update_preferences(*, registration: Registration, **fields: object) -> None:
         audit.record(registration, "registration.say")  # The values are confidential, so they are not logged.
 
 
+def add_to_order_documents(registration: Registration, user: User | None) -> None:
+    """Put a line of an order that has just got its seat on the invoice or agreement that the order has."""
+    if registration.order_id and registration.state == State.CONFIRMED:
+        reissue_documents(registrations=[registration], reason="Place ajoutée à la commande", user=user)
+
+
 def check_can_approve(registration: Registration) -> None:
     """Raise BusinessRuleError unless the registration is pending and its session is still to be held."""
     check_transition_allowed(registration, RegistrationTransition.APPROVE)
@@ -280,6 +287,7 @@ def approve(*, registration: Registration, user: User | None = None) -> Registra
     rows = seats.get_active_registration_rows(session)
     state, seat = _choose_state_and_seat(session, rows, registration.ticket_type_id)
     registration = apply_transition(registration, RegistrationTransition.APPROVE, state, user=user, seat=seat)
+    add_to_order_documents(registration, user)
     waiting_list.update(session, user=user)
     return registration
 
@@ -323,6 +331,7 @@ def place(*, registration: Registration, one_more: bool = False, user: User | No
     registration = apply_transition(
         registration, RegistrationTransition.PLACE, State.CONFIRMED, user=user, seat=seat
     )
+    add_to_order_documents(registration, user)
     waiting_list.update(session, user=user)
     return registration
 
@@ -348,5 +357,6 @@ def claim_seat(*, registration: Registration, user: User | None = None) -> Regis
     registration = apply_transition(
         registration, RegistrationTransition.PLACE, State.CONFIRMED, user=user, seat=seat
     )
+    add_to_order_documents(registration, user)
     waiting_list.update(session, user=user)
     return registration

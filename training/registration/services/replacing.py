@@ -7,16 +7,17 @@ from django.db.models import Q
 from django.utils import timezone
 
 from association.organisations.models import Organisation
-from association.people.models import Person, PersonEmail, User
+from association.people.models import Person, User
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide
 from cms.mail.services import same_mailbox_q
 from training.billing.models import Fee
+from training.billing.services.corrections import reissue_documents
 from training.catalogue.models import SessionSlot
 from training.registration.models import AttendanceMark, Registration, SignUpRequest
 from training.registration.rules.attendance import CHECK_IN_BEFORE_START
 from training.registration.rules.lifecycle import RegistrationTransition, State, is_transition_allowed
-from training.registration.services import attendance, orders, waiting_list
+from training.registration.services import attendance, cancelling, order_claims, orders, seats, waiting_list
 from training.registration.services.registering import get_employment_fields
 from training.registration.services.seat_assignment import assign_seat
 from training.registration.services.terms import get_sign_up_terms
@@ -164,21 +165,55 @@ def replace_by_colleague(
     organisation = registration.organisation
     if order and registration.order_id == order.pk and can_be_replaced_without_staff(registration):
         named_by_requester = same_mailbox_q("order__email", order.email)
-        person = orders.get_ordered_person(order, newcomer, organisation, user)
+        person, ordered_name = orders.get_ordered_person(order, newcomer, organisation, user)
     elif not order and can_transfer_own_seat(registration):
         named_by_requester = Q(replaces__person=registration.person)
         if registration.session.registrations.filter(named_by_requester).exists():
             raise BusinessRuleError(
                 "Vous avez déjà transféré une place à cette session : écrivez au contact de la formation."
             )
-        colleagues = Person.objects.working_at(cast(Organisation, organisation))
-        person = orders.get_or_create_colleague(
-            colleagues, source=PersonEmail.FROM_TRAINING, user=user, **newcomer
+        person, ordered_name = orders.get_or_create_colleague(
+            registration.session, source=Person.FROM_TRAINING, user=user, **newcomer
         )
     else:
         raise BusinessRuleError(
             "Cette place ne peut pas être transférée en ligne : écrivez au contact de la formation."
         )
-    replacement = replace(registration=registration, person=person, organisation=organisation, user=user)
+    seats.lock_session(registration.session_id)
+    if order and orders.has_seat_unknown_to(order, person):
+        replacement = _replace_by_claim(registration, order, person, user)
+    else:
+        replacement = replace(registration=registration, person=person, organisation=organisation, user=user)
+    if order and replacement.order_id == order.pk:
+        replacement.ordered_name = ordered_name
+        replacement.profession = newcomer["profession"]
+        replacement.save(update_fields=["ordered_name", "profession"])
+        reissue_documents(registrations=[replacement], reason="Place transférée", user=user)
     orders.check_daily_limit(named_by_requester)
     return replacement
+
+
+def _replace_by_claim(
+    registration: Registration, order: SignUpRequest, person: Person, user: User | None
+) -> Registration:
+    """Free the seat of an order, and ask the replacement, who has one already, to put theirs on it.
+
+    After the deadline the price stays owed, or naming any participant would be a free cancellation.
+    """
+    terms = orders.get_order_terms(order)
+    options = list(registration.options.all())
+    reason = Registration.CancellationReason.REPLACED
+    cancelling.cancel(registration=registration, reason=reason, by_staff=True, keeps_fee=True, user=user)
+    return order_claims.create_claim(
+        order=order,
+        person=person,
+        is_pending=False,
+        organisation=terms.organisation,
+        workplace=terms.workplace,
+        fee=terms.fee,
+        user=user,
+        ticket_type=registration.ticket_type,
+        options=options,
+        answers=registration.answers,
+        replaces=registration,
+    )

@@ -1,0 +1,180 @@
+"""Tests of amending a confirmed order, and of its lines for people who are registered already."""
+
+from datetime import timedelta
+
+import pytest
+import time_machine
+from django.urls import reverse
+
+from association.finance.models import Invoice, InvoiceLine
+from association.people.models import Profession
+from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
+from tests import factories
+from tests.cms.mail.helpers import get_emails_to
+from tests.shared_fixtures import shared_fixture
+from tests.training.billing.helpers import configure_invoicing
+from tests.training.registration.congress import make_congress
+from tests.training.registration.test_orders import FEE, OFFICE, build_details, create_confirmed_order
+from training.billing.services.issuing import issue
+from training.billing.services.payers import get_session_payers
+from training.catalogue.models import Course
+from training.registration.models import Option, Registration, SignUpTerms
+from training.registration.services import order_amendments
+from training.registration.services.guests import OrderLink
+from training.registration.services.links import RegistrationLink
+from training.registration.services.order_claims import get_lines_for_orderer
+from training.registration.services.orders import OrderLine
+from training.registration.services.registering import approve, register
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
+NURSE = "martin@chu.invalid"
+
+
+@shared_fixture
+def congress(site, course):
+    configure_invoicing()
+    congress = make_congress(course)
+    Course.objects.update(kind=Course.Kind.EVENT)
+    Option.objects.update(capacity=None)
+    congress.session.course.refresh_from_db()
+    return congress
+
+
+@pytest.fixture
+def own(congress):
+    """Return the registration of a nurse who signed up alone."""
+    person = factories.create_person(first_name="Anne", last_name="MARTIN", title="dr", email=NURSE)
+    return register(session=congress.session, person=person, fee={"payer": "person"})[0]
+
+
+def invoice_order(order):
+    [payer] = [payer for payer in get_session_payers(order.session) if payer.kind == "employer"]
+    return issue(session=order.session, payer=payer.key, kind="invoice", send=False)
+
+
+def get_live_invoice():
+    return (
+        Invoice.objects.filter(lines__in=InvoiceLine.objects.uncredited().filter(seat__isnull=False))
+        .distinct()
+        .get()
+    )
+
+
+def describe(order):
+    """Return what the author of an order reads of each line."""
+    return [(line.name_for_payer, line.state, line.agreed_price) for line in get_lines_for_orderer(order)]
+
+
+def build_form_data(congress, name):
+    workshop = {f"question_{congress.food.question_id}": congress.food.pk}
+    return build_details(name) | workshop | {"profession": Profession.objects.get(code="10").pk}
+
+
+def test_author_adds_a_colleague_changes_a_line_and_corrects_the_number_with_one_live_invoice(
+    client, congress
+):
+    order = create_confirmed_order(congress.session, "Aubry", fee=FEE, workplace="Clinique du Parc")
+    assert "Anne Aubry" in get_emails_to(OFFICE)[0].text
+    invoice_order(order)
+    link = OrderLink(order).path
+    for _ in range(2):
+        client.post(f"{link}?ajouter=1", build_form_data(congress, "Blanc"))
+    assert (get_live_invoice().total, get_live_invoice().order_number) == (160, "BC-12")
+    added = order.registrations.get(person__last_name="Blanc")
+    lunch = {f"question_{congress.lunch.question_id}": congress.lunch.pk, "choose": ""}
+    client.post(f"{link}?personne={added.pk}", build_form_data(congress, "") | lunch)
+    client.post(f"{link}?facturation=1", FEE | {"order_number": "BC-13"})
+    invoice = get_live_invoice()
+    assert (invoice.total, invoice.order_number, added.workplace) == (185, "BC-13", "Clinique du Parc")
+
+
+def test_added_line_of_a_stranger_still_needs_approval(congress):
+    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
+    SignUpTerms.objects.update(is_moderated=True)
+    order = OrderLink.get_queryset().get()
+    line = OrderLine(build_details("Blanc"), {})
+    invoice_order(order)
+    added = order_amendments.add_to_order(order=order, line=line)
+    assert (added.state, get_live_invoice().total) == ("pending", 80)
+    approve(registration=added)
+    assert get_live_invoice().total == 160
+
+
+def test_staff_amend_an_order_until_attendance_is_closed(client, congress, own, create_staff_user):
+    session = congress.session
+    order = create_confirmed_order(session, "Aubry", fee=FEE)
+    invoice_order(order)
+    manager = create_staff_user(Role.TRAINING_MANAGER)
+    client.force_login(manager)
+    url = reverse("registration:ajouter-a-la-commande", args=[order.registrations.get().pk])
+    assert url in client.get(session.get_backoffice_url()).text
+    client.post(url, build_form_data(congress, "Martin"))
+    assert Registration.objects.get(person=own.person).order == order
+    line = OrderLine(build_details("Blanc"), {"options": [congress.lunch], "answers": []})
+    with time_machine.travel(session.ends_at + timedelta(hours=1)):
+        order_amendments.add_to_order_by_staff(order=order, line=line, user=manager)
+        assert get_live_invoice().total == 265
+        session.registrations.update(state="attended")
+        with pytest.raises(BusinessRuleError, match="clôturée"):
+            order_amendments.add_to_order_by_staff(order=order, line=line, user=manager)
+
+
+def test_order_for_a_registered_person_looks_ordinary_but_takes_and_bills_no_seat(client, congress, own):
+    order = create_confirmed_order(congress.session, "Aubry", "Martin", fee=FEE)
+    assert describe(order) == [("Anne Aubry", "confirmed", 80), ("Anne Martin", "confirmed", 80)]
+    for text in (client.get(OrderLink(order).path).text, get_emails_to(OFFICE)[0].text):
+        assert "160" in text and "MARTIN" not in text and "déjà" not in text
+    assert (congress.session.registrations.holding().count(), invoice_order(order).total) == (2, 80)
+    assert "a commandé une place à votre nom" in get_emails_to(NURSE)[-1].text
+
+
+@pytest.mark.parametrize("action", ["change", "replace", "cancel"])
+def test_stranger_does_not_reach_her_seat_through_the_line(congress, own, action):
+    order = create_confirmed_order(congress.session, "Martin", fee=FEE)
+    line = order.registrations.get()
+    before = Registration.objects.values().get(pk=own.pk)
+    if action == "change":
+        order_amendments.change_line(line=line, options=[congress.lunch])
+        assert describe(order) == [("Anne Martin", "confirmed", 105)]
+    elif action == "replace":
+        order_amendments.replace_line(order=order, line=line, newcomer=build_details("Blanc"))
+        assert describe(order) == [("Anne Blanc", "confirmed", 80)]
+    else:
+        order_amendments.cancel_line(line=line)
+        assert describe(order) == [("Anne Martin", "cancelled", 80)]
+    assert Registration.objects.values().get(pk=own.pk) == before
+    assert not own.options.exists()
+
+
+def test_replacing_by_a_registered_person_reveals_nothing(congress, own):
+    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
+    order_amendments.replace_line(
+        order=order, line=order.registrations.get(), newcomer=build_details("Martin")
+    )
+    assert describe(order) == [("Anne Martin", "confirmed", 80)]
+    assert list(congress.session.registrations.holding()) == [own]
+
+
+@pytest.mark.parametrize(("operation", "total"), [("join_order", 160), ("stay_apart", 80)])
+def test_she_decides_whether_her_seat_goes_on_the_order(client, congress, own, operation, total):
+    order = create_confirmed_order(congress.session, "Aubry", "Martin", fee=FEE)
+    invoice_order(order)
+    answer = {"operation": operation, "claim": order.registrations.get(person=own.person).pk}
+    client.post(RegistrationLink(order.registrations.get(person__last_name="Aubry")).path, answer)
+    link = RegistrationLink(own).path
+    assert "Une place a été commandée pour vous" in client.get(link).text
+    page = client.post(link, answer, follow=True)
+    assert "Une place a été commandée pour vous" not in page.text
+    invoice = get_live_invoice()
+    assert invoice.total == total and not invoice.lines.filter(label__contains="Dr").exists()
+    assert describe(order)[0][1] == "confirmed" and len(describe(order)) == 2
+
+
+def test_only_staff_put_a_dearer_seat_on_an_order(congress, own):
+    claim = create_confirmed_order(congress.session, "Martin", fee=FEE).registrations.get()
+    type(own.fee).objects.filter(registration=own).update(price=105)
+    with pytest.raises(BusinessRuleError, match="la commande prévoit"):
+        order_amendments.answer_claim(claim=claim, accept=True)
+    order_amendments.answer_claim(claim=claim, accept=True, by_staff=True)
+    assert describe(claim.order) == [("Anne Martin", "confirmed", 105)]

@@ -1,0 +1,254 @@
+"""Amending a confirmed order, by its author or by staff. Its invoice and its agreement follow each change."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import TYPE_CHECKING, Any
+
+from django.db import transaction
+
+from cms.core import audit
+from cms.core.errors import BusinessRuleError
+from cms.core.french import euros
+from cms.mail.services import same_mailbox_q
+from training.billing.models import Fee
+from training.billing.services.corrections import reissue_documents
+from training.billing.services.fees import PAYER_DETAIL_FIELDS, correct_fee
+from training.registration.models import Option, Registration, SignUpRequest
+from training.registration.services import (
+    attendance,
+    cancelling,
+    order_claims,
+    orders,
+    replacing,
+    seats,
+    tickets,
+)
+from training.registration.services.options import (
+    Actor,
+    apply_change,
+    change_choices,
+    check_places_left,
+    plan_change,
+)
+from training.registration.services.order_notifications import send_order_summary
+from training.registration.services.orders import OrderLine
+from training.registration.services.registering import check_open, register
+from training.registration.services.transitions import lock_and_reload
+from training.registration.services.walk_ins import add_past_participant
+
+if TYPE_CHECKING:
+    from association.people.models import User
+    from training.catalogue.models import CourseSession, TicketType
+
+
+CancellationReason = Registration.CancellationReason
+
+
+def can_amend(session: CourseSession) -> bool:
+    """Return whether the orders of a session can still change."""
+    return not session.cancelled_on and not attendance.is_closed(session)
+
+
+def _lock_for_amendment(order: SignUpRequest) -> CourseSession:
+    session = seats.lock_session(order.session_id)
+    if not can_amend(session):
+        raise BusinessRuleError("Cette session est annulée ou clôturée : ses commandes ne changent plus.")
+    return session
+
+
+@transaction.atomic
+def add_to_order(*, order: SignUpRequest, line: OrderLine, user: User | None = None) -> Registration:
+    """Add a person to an order at its author's request, under the rules that applied to its first lines.
+
+    Raises:
+        BusinessRuleError: Sign-up is closed, the author has already registered the person, register()
+            refuses, or the daily limit is reached.
+    """
+    check_open(_lock_for_amendment(order))
+    terms = orders.get_order_terms(order)
+    is_pending = orders.needs_approval(order, 1, terms.organisation, user)
+    registration, is_new = orders.register_line(order, line, terms, is_pending=is_pending, user=user)
+    if not is_new:
+        name = f"{line.details['first_name']} {line.details['last_name']}"
+        raise BusinessRuleError(f"{name} a déjà une inscription à cette session.")
+    orders.check_daily_limit(same_mailbox_q("order__email", order.email))
+    reissue_documents(registrations=[registration], reason="Personne ajoutée à la commande", user=user)
+    return registration
+
+
+@transaction.atomic
+def add_to_order_by_staff(
+    *, order: SignUpRequest, line: OrderLine, notify: bool = True, user: User
+) -> Registration:
+    """Add a person to an order, even once sign-up is closed. One who is registered keeps their seat.
+
+    Args:
+        notify: Whether to e-mail the author of the order, and the new documents.
+
+    Raises:
+        BusinessRuleError: Attendance is closed, the person is in the order already, or register() refuses.
+    """
+    session = _lock_for_amendment(order)
+    terms = orders.get_order_terms(order)
+    person, ordered_name = orders.get_ordered_person(order, line.details, terms.organisation, user)
+    registration = session.registrations.not_withdrawn().filter(person=person).first()
+    if registration and registration.order_id == order.pk:
+        raise BusinessRuleError(f"{person} fait déjà partie de cette commande.")
+    if registration is None and session.has_ended():
+        registration = add_past_participant(session=session, person=person, user=user)
+        change = plan_change(registration, line.choices["options"], line.choices.get("ticket_type"))
+        apply_change(registration, change, answers=line.choices["answers"], actor=Actor.STAFF, user=user)
+    if registration:
+        _put_on_order(registration, order, ordered_name, user)
+    else:
+        registration, _ = register(
+            session=session,
+            person=person,
+            by_staff=True,
+            order=order,
+            ordered_name=ordered_name,
+            organisation=terms.organisation,
+            workplace=terms.workplace,
+            profession=line.details["profession"],
+            fee=terms.fee,
+            user=user,
+            **line.choices,
+        )
+    reason = "Personne ajoutée à la commande"
+    reissue_documents(registrations=[registration], reason=reason, notify=notify, user=user)
+    if notify:
+        send_order_summary(order, f"Le réseau a ajouté {registration.name_for_payer} à votre commande.")
+    return registration
+
+
+def _put_on_order(
+    registration: Registration, order: SignUpRequest, ordered_name: str, user: User | None
+) -> None:
+    """Give a registration of a locked session the employer and the payer of an order."""
+    terms = orders.get_order_terms(order)
+    registration.order = order
+    registration.ordered_name = ordered_name
+    registration.organisation = terms.organisation
+    registration.workplace = terms.workplace
+    registration.save(update_fields=["order", "ordered_name", "organisation", "workplace", "changed_at"])
+    if fee := Fee.objects.filter(registration=registration).first():
+        correct_fee(fee=fee, user=user, **(terms.fee or {}))
+    for claim in order.registrations.awaiting_answer().filter(person=registration.person_id):
+        order_claims.close_claim(claim, CancellationReason.DUPLICATE, user)
+    audit.record(registration, "registration.join_order", user=user, data={"order": order.pk})
+
+
+@transaction.atomic
+def answer_claim(
+    *,
+    claim: Registration,
+    accept: bool,
+    by_staff: bool = False,
+    notify: bool = True,
+    user: User | None = None,
+) -> None:
+    """Put a person's own seat on the order that named them, or keep it apart. Answering twice does nothing.
+
+    The seat keeps its choices and its price.
+
+    Args:
+        notify: Whether to e-mail the author of the order, and the new documents.
+
+    Raises:
+        BusinessRuleError: The seat costs more than what was ordered, and staff are not deciding.
+    """
+    session = seats.lock_session(claim.session_id)
+    seat = order_claims.get_claimed_seat(claim)
+    order = claim.order
+    if seat is None or order is None or not order_claims.is_open_claim(claim):
+        return
+    if not accept:
+        order_claims.close_claim(claim, CancellationReason.DECLINED, user)
+        news = f"{claim.name_for_payer} ne fait plus partie de votre commande : rien n’est dû pour sa place."
+    elif seat.agreed_price > claim.agreed_price and not by_staff:
+        raise BusinessRuleError(
+            f"Votre place coûte {euros(seat.agreed_price)}, et la commande prévoit "
+            f"{euros(claim.agreed_price)}. Modifiez d’abord vos choix, ou écrivez à "
+            f"{session.course.contact_email}."
+        )
+    else:
+        _put_on_order(seat, order, claim.ordered_name, user)
+        reissue_documents(
+            registrations=[seat], reason="Place mise sur une commande", notify=notify, user=user
+        )
+        news = f"{claim.name_for_payer} avait déjà une place, qui fait maintenant partie de votre commande."
+    if notify:
+        send_order_summary(order, news)
+
+
+@transaction.atomic
+def correct_order_payer(
+    *, order: SignUpRequest, details: Mapping[str, Any], notify: bool = True, user: User | None = None
+) -> str:
+    """Correct the order number and the billing details of a whole order, and return what was issued again.
+
+    Somebody whom staff have made pay for themselves still does.
+
+    Args:
+        details: Values for the fields in PAYER_DETAIL_FIELDS.
+    """
+    _lock_for_amendment(order)
+    values = {name: details[name] for name in PAYER_DETAIL_FIELDS}
+    values["billing_email"] = values["billing_email"] or order.email
+    fees = Fee.objects.filter(registration__order=order).exclude(payer=Fee.Payer.PERSON)
+    for fee in fees.select_related("registration").order_by("pk"):
+        correct_fee(fee=fee, user=user, **values)
+    reason = "Coordonnées de facturation corrigées"
+    lines = order.registrations.all()
+    return reissue_documents(registrations=lines, reason=reason, notify=notify, user=user).summary
+
+
+# The author of an order acts on a claim as on any other line, and never on the person's own seat.
+
+
+@transaction.atomic
+def change_line(
+    *,
+    line: Registration,
+    options: Collection[Option],
+    ticket_type: TicketType | None = None,
+    user: User | None = None,
+) -> None:
+    """Change the ticket and the options of a line, at the request of the order's author."""
+    line = lock_and_reload(line)
+    if not order_claims.is_open_claim(line):
+        change_choices(
+            registration=line, options=options, ticket_type=ticket_type, actor=Actor.ORDERER, user=user
+        )
+        return
+    change = plan_change(line, options, ticket_type)
+    check_places_left(line.session, change.added)
+    if change.has_new_ticket:
+        tickets.resolve_ticket_type(line.session, change.ticket_type, line.organisation)
+        tickets.check_ticket_left(line.session, change.ticket_type)
+    apply_change(line, change, actor=Actor.ORDERER, user=user)
+
+
+@transaction.atomic
+def cancel_line(*, line: Registration, user: User | None = None) -> None:
+    """Cancel a line at the request of the order's author."""
+    seats.lock_session(line.session_id)
+    if order_claims.is_open_claim(line):
+        order_claims.close_claim(line, CancellationReason.WORK, user)
+    else:
+        cancelling.cancel(registration=line, reason=CancellationReason.WORK, user=user)
+
+
+@transaction.atomic
+def replace_line(
+    *, order: SignUpRequest, line: Registration, newcomer: dict[str, Any], user: User | None = None
+) -> None:
+    """Give a line to somebody else at the request of the order's author. A claim has no seat to pass on."""
+    seats.lock_session(line.session_id)
+    if not order_claims.is_open_claim(line):
+        replacing.replace_by_colleague(registration=line, newcomer=newcomer, order=order, user=user)
+        return
+    choices = {"ticket_type": line.ticket_type, "options": list(line.options.all()), "answers": line.answers}
+    order_claims.close_claim(line, CancellationReason.DUPLICATE, user)
+    add_to_order(order=order, line=OrderLine(newcomer, choices), user=user)
