@@ -1,6 +1,7 @@
 """The pages where a customer pays without an account, and the URL that HelloAsso notifies."""
 
 import json
+from collections.abc import Callable
 from decimal import Decimal
 from typing import Any
 from uuid import UUID
@@ -10,13 +11,14 @@ from django.db.models import Model, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path
+from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST
 from django.views.generic import TemplateView
 
 from association.finance.card import helloasso
-from association.finance.card.models import Checkout
-from association.finance.card.services import read_checkouts, start_checkout
+from association.finance.card.models import MAX_CHECKOUT_DURATION, Checkout
+from association.finance.card.services import read_checkouts, read_soon, start_checkout
 from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import FinanceSettings, Invoice, Payment
 from association.finance.receipts import get_receipt_response
@@ -26,6 +28,12 @@ from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
+
+#: The page where a payer clicked on the card button. Only their browser knows it, and sends it to one page.
+ORIGIN_COOKIE = "payment_origin"
+#: By source, the function that finds the view which downloads the proof of what an invoice charges, or None if
+#: there is no such proof yet. The higher apps add theirs.
+proof_finders: dict[str, Callable[[Invoice], Callable[[HttpRequest], HttpResponse] | None]] = {}
 
 
 class PaymentPage(PersonalLinkMixin, TemplateView):
@@ -58,7 +66,24 @@ class PaymentPage(PersonalLinkMixin, TemplateView):
             "takes_cards": helloasso.is_configured(),
             "card_payments": payments.received().with_credit(),
             "how_to_pay": FinanceSettings.current().payment_instructions,
+            "origin": self.request.get_signed_cookie(ORIGIN_COOKIE, default=""),
         }
+
+    def remember_origin(self, response: HttpResponse) -> None:
+        """Let the page that HelloAsso returns to lead back to a personal page, whose link it must not learn."""
+        origin = self.request.POST.get("origin", "")
+        return_path = self.return_link_class(self.target).path
+        is_local = origin.startswith("/") and url_has_allowed_host_and_scheme(origin, allowed_hosts=None)
+        if is_local and origin != return_path:
+            response.set_signed_cookie(
+                ORIGIN_COOKIE,
+                origin,
+                max_age=MAX_CHECKOUT_DURATION,
+                path=return_path,
+                secure=self.request.is_secure(),
+                httponly=True,
+                samesite="Lax",
+            )
 
     def post(self, request: HttpRequest, token: str) -> HttpResponse:
         """Look for a payment that we have missed, then leave for HelloAsso if asked and still owed."""
@@ -77,6 +102,7 @@ class PaymentPage(PersonalLinkMixin, TemplateView):
                 # CSP `form-action` would cover a redirect, and each host that HelloAsso goes on to.
                 response = render(request, "association/finance/leaving.html", {"url": url})
                 response["Refresh"] = f"0; url={url}"
+                self.remember_origin(response)
                 return response
         except BusinessRuleError as error:
             messages.error(request, str(error))
@@ -100,7 +126,10 @@ class InvoiceReturnPage(PaymentPage):
 
 
 class InvoicePage(InvoiceReturnPage):
-    """An invoice or a call for dues, with its balance, its PDF (`?pdf`) and its receipts (`?recu=`)."""
+    """An invoice or a call for dues, with its balance, its PDF (`?pdf`) and its receipts (`?recu=`).
+
+    `?justificatifs` downloads the proof of what it charges.
+    """
 
     template_name = "association/finance/invoice.html"
     link_class = InvoiceLink
@@ -114,9 +143,15 @@ class InvoicePage(InvoiceReturnPage):
         number = request.GET.get("recu", "")
         if number and number.isprintable():
             return get_receipt_response(get_object_or_404(self.get_payments(), number=number))
+        find_proof = proof_finders.get(self.target.source)
+        download_proof = find_proof(self.target) if find_proof else None
+        if download_proof and "justificatifs" in request.GET:
+            return download_proof(request)
         latest = self.target.get_latest_version()
         replacement = None if latest == self.target else InvoiceLink(latest)
-        return super().get(request, payments=self.get_payments(), replacement=replacement)
+        return super().get(
+            request, payments=self.get_payments(), replacement=replacement, has_proof=bool(download_proof)
+        )
 
 
 @csrf_exempt
@@ -124,17 +159,22 @@ class InvoicePage(InvoiceReturnPage):
 def receive_notification(request: HttpRequest) -> HttpResponse:
     """Take a notification of HelloAsso, which is not signed, as a reason to read one checkout from its API.
 
-    Those of the network's other HelloAsso forms have no reference of ours, and are acknowledged too.
+    One without our reference may still name a payment of ours, which the job then reads. Those of the
+    network's other HelloAsso forms are acknowledged too.
     """
     try:
-        reference = UUID(str(json.loads(request.body)["metadata"]["reference"]))
-    except (ValueError, LookupError, TypeError, RecursionError):
+        notification = json.loads(request.body)
+        if not notification.get("metadata"):
+            read_soon(payment_number=int(notification["data"]["id"]))
+            return HttpResponse()
+        reference = UUID(str(notification["metadata"]["reference"]))
+    except (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError):
         return HttpResponse()
-    checkouts = Checkout.objects.filter(reference=reference, payment=None)
+    checkouts = Checkout.objects.filter(reference=reference)
     if checkouts and is_rate_limited(request, "card_payment", key=str(reference)):
         return too_many_requests(request)
     try:
-        read_checkouts(checkouts)  # This records the payment.
+        read_checkouts(checkouts)  # This records the payment, its refunds and its dispute.
     except BusinessRuleError:
         return HttpResponse(status=503)
     return HttpResponse()

@@ -10,6 +10,7 @@ from django.db import models
 from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
 from django.db.models.functions import Coalesce, Round
 
+from association.finance.card.models import Checkout
 from association.finance.rules import InvoiceState, Series, Source
 from association.organisations.models import Organisation
 from association.organisations.rules.sectors import PUBLIC_SIREN_PREFIXES
@@ -137,6 +138,12 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
     def late(self, on: date | None = None) -> Self:
         """Return the invoices whose `state` is LATE. Filtering on it would repeat seven subqueries."""
         return self.filter(due_on__lt=on or today()).with_balance(on).filter(outstanding_sum__gt=0)
+
+    def disputed(self) -> Self:
+        """Return the invoices that are unpaid because the holder of a card has disputed their payment."""
+        disputes = (Checkout.Dispute.OPEN, Checkout.Dispute.LOST)
+        invoices = self.model.objects.filter(allocations__payment__checkout__dispute__in=disputes)
+        return self.filter(pk__in=invoices.values("pk")).unpaid()
 
     def to_deposit(self) -> Self:
         """Return what public bodies, which accept invoices only there, await on Chorus Pro.

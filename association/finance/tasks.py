@@ -1,7 +1,6 @@
 """Periodic jobs of the ledger."""
 
-from association.finance.card.models import Checkout
-from association.finance.card.services import read_checkouts
+from association.finance.card.services import get_checkouts_to_read, read_checkouts
 from association.finance.models import Invoice
 from association.finance.rules import Series
 from association.finance.services.files import store_invoice_pdf
@@ -19,5 +18,5 @@ def store_missing_files() -> None:
 
 @periodic("finance.checkouts", label="Paiements par carte à vérifier", cron="*/5 * * * *")
 def read_open_checkouts() -> None:
-    """Record the payments whose notification was lost. The job fails while HelloAsso is unavailable."""
-    read_checkouts(Checkout.objects.to_read())
+    """Record what a lost notification would have announced. The job fails while HelloAsso is unavailable."""
+    read_checkouts(get_checkouts_to_read())

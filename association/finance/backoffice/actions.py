@@ -289,8 +289,8 @@ class RefundView(PaymentTransition):
     is_primary = True
     success_message = "le remboursement est enregistré."
     consequences = [
-        "Le remboursement est seulement noté ici. Faites le virement depuis votre banque ou, pour un "
-        "paiement par HelloAsso, remboursez-le dans votre compte HelloAsso."
+        "Le remboursement est seulement noté ici : faites le virement depuis votre banque.",
+        "Pour un paiement par carte, remboursez plutôt dans votre compte HelloAsso : il s’enregistrera seul.",
     ]
 
     def get_form(self, form_class=None):
@@ -312,8 +312,7 @@ class CancelPaymentView(PaymentTransition):
     is_destructive = True
     success_message = "la saisie est annulée."
     consequences = [
-        "Pour une erreur de saisie, un rejet de la banque ou un paiement par carte contesté. La ligne "
-        "reste visible, mais ne compte plus.",
+        "Pour une erreur de saisie ou un rejet de la banque. La ligne reste visible, mais ne compte plus.",
         "S’il s’agit d’un paiement, ses factures sont de nouveau à payer et son reçu n’est plus valable.",
         "Ce qui en a déjà été remboursé reste dû par le client.",
     ]

@@ -43,6 +43,17 @@ def rejected_invoices(user: User) -> dashboard.DashboardPanel:
     )
 
 
+@dashboard.register(permission="finance.manage_invoice")
+def disputed_invoices(user: User) -> dashboard.DashboardPanel:
+    return dashboard.build_panel(
+        "Paiements par carte contestés",
+        Invoice.objects.for_staff(user).disputed(),
+        reverse("invoice:index", query={"disputed": "yes"}),
+        is_urgent=True,
+        describe=lambda invoice: f"{invoice.customer_name}, {euros(invoice.outstanding)}",
+    )
+
+
 @dashboard.register(permission="finance.audit_invoice")
 @dashboard.until_changed
 def unknown_sectors() -> dashboard.DashboardPanel:

@@ -22,6 +22,7 @@ from association.finance.backoffice.chorus_pro import (
 )
 from association.finance.backoffice.customers import BillingDetailsView, SectorsView, link_to_billing_details
 from association.finance.backoffice.free_invoice import FreeInvoiceView
+from association.finance.card.models import Checkout
 from association.finance.factur_x import Variant
 from association.finance.models import Invoice, InvoiceFile, Payment
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
@@ -109,9 +110,25 @@ class InvoiceInspectView(RecordInspectView):
             )
         ]
 
+    def get_dispute_notices(self) -> list[Notice]:
+        notices = []
+        way_out = "Relancez le client, créez un avoir ou passez le solde en perte."
+        for checkout in Checkout.objects.filter(payment__allocations__invoice=self.object):
+            subject = f"Le paiement par carte n° {checkout.payment_number}"
+            if checkout.dispute == Checkout.Dispute.OPEN:
+                text = (
+                    f"{subject} est contesté : la facture est de nouveau due. Répondez à HelloAsso. Si le "
+                    f"réseau obtient gain de cause, le paiement sera rétabli. Sinon : {way_out.lower()}"
+                )
+                notices.append(Notice(text))
+            elif checkout.dispute == Checkout.Dispute.LOST:
+                notices.append(Notice(f"{subject} a été contesté, et rendu au payeur. {way_out}"))
+        return notices
+
     def get_notices(self):
         notices = self.get_deposit_notices()
         if self.object.outstanding:
+            notices += self.get_dispute_notices()
             notices += get_undelivered_notices(self.object)
         if credit := sum(payment.credit for payment in self.overpayments):
             notices.append(
@@ -208,6 +225,7 @@ def get_reminder_url(*sources: str) -> str:
 
 class InvoiceFilterSet(WagtailFilterSet):
     unpaid = checkbox_filter("Impayées", lambda queryset, name, value: queryset.unpaid())
+    disputed = checkbox_filter("Paiement contesté", lambda queryset, name, value: queryset.disputed())
     state = django_filters.MultipleChoiceFilter(
         label="Statut", choices=InvoiceState, widget=CHECKBOXES, distinct=False
     )

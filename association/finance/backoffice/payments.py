@@ -44,6 +44,7 @@ class PaymentInspectView(RecordInspectView):
             "received_on",
             "means",
             "reference",
+            ("Contestation", lambda _: payment.checkout.get_dispute_display() if payment.checkout else ""),
             "refunded_payment",
             ("Relevé bancaire", lambda _: describe_bank_lines(payment, self.request.user)),
             ("Reçu", lambda _: receipt if payment.has_receipt else ""),

@@ -5,7 +5,7 @@ from typing import Self
 from uuid import uuid4
 
 from django.db import models
-from django.db.models import F
+from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 #: HelloAsso's page expires well within this time. A checkout that is still unpaid after it was abandoned.
@@ -16,6 +16,11 @@ MAX_REUSE_AGE = timedelta(minutes=5)
 USUAL_CHECKOUT_DURATION = timedelta(minutes=15)
 #: How long we keep asking about a checkout that HelloAsso gives no answer for.
 MAX_READ_DELAY = timedelta(days=30)
+#: A cardholder has thirteen months to dispute a payment (Code monétaire et financier, L133-24).
+FOLLOW_UP_DURATION = timedelta(days=400)
+#: The least time between two readings of a payment by the job, and the same when news is expected.
+FOLLOW_UP_INTERVAL = timedelta(days=1)
+AWAITED_FOLLOW_UP_INTERVAL = timedelta(hours=1)
 
 
 class CheckoutQuerySet(models.QuerySet):
@@ -36,6 +41,22 @@ class CheckoutQuerySet(models.QuerySet):
             read_at__gt=F("created_at") + USUAL_CHECKOUT_DURATION,
             read_at__gte=timezone.now() - USUAL_CHECKOUT_DURATION,
         )
+
+    def paid(self) -> Self:
+        return self.filter(payment__isnull=False, payment_number__isnull=False)
+
+    def to_follow(self, overpayments: QuerySet) -> Self:
+        """Return the paid checkouts that are due to be read again, the longest unread first.
+
+        Args:
+            overpayments: The payments that wait for a refund. Like disputed ones, they are read more often.
+        """
+        now = timezone.now()
+        is_awaited = Q(payment__in=overpayments) | Q(dispute=Checkout.Dispute.OPEN)
+        is_due = Q(read_at__lte=now - FOLLOW_UP_INTERVAL)
+        is_due_early = is_awaited & Q(read_at__lte=now - AWAITED_FOLLOW_UP_INTERVAL)
+        recent = self.paid().filter(created_at__gt=now - FOLLOW_UP_DURATION)
+        return recent.filter(is_due | is_due_early, refunded_amount__lt=F("amount")).order_by("read_at", "pk")
 
 
 class Checkout(models.Model):

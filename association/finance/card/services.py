@@ -1,26 +1,30 @@
-"""Services that start a checkout, and record its payment once HelloAsso's API confirms it."""
+"""Services that start a checkout, then record what HelloAsso's API says: payment, refunds and dispute."""
 
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Model, QuerySet
+from django.db.models import Model, Sum
 from django.utils import timezone
 
 from association.finance.card import helloasso
-from association.finance.card.models import MAX_REUSE_AGE, Checkout
+from association.finance.card.models import FOLLOW_UP_INTERVAL, MAX_REUSE_AGE, Checkout
+from association.finance.card.rules import list_refunds
 from association.finance.models import Invoice, Payment
 from association.finance.rules import Source
-from association.finance.services.payments import record_payment, record_prepayment
+from association.finance.services.payments import cancel_payment, record_forced_refund, record_payment, record_prepayment, restore_payment
 from cms.core.dated import today
+from cms.core.french import ZERO_EUROS, round_to_cents
 
 logger = logging.getLogger(__name__)
 
+#: The job, which runs every five minutes, reads at most this many recorded payments again.
+MAX_FOLLOW_UPS_PER_RUN = 5
 #: For each kind of target, by model label, a function that takes its primary key when the money has arrived.
 #: It returns the invoice to settle, which it may issue. If nothing is owed any more, it returns an unsaved
 #: invoice that only names the customer, or None if the customer is unknown.
@@ -65,8 +69,23 @@ def start_checkout(*, target: Model, amount: Decimal, label: str, page_url: str)
     return intent["redirectUrl"]
 
 
-def read_checkouts(checkouts: QuerySet[Checkout]) -> None:
-    """Ask HelloAsso about some checkouts, and record the payments that it has authorised, each once.
+def get_checkouts_to_read() -> list[Checkout]:
+    """Return what one run of the job reads: the open checkouts that are due, then a few paid ones."""
+    if not helloasso.is_configured():
+        return []
+    overpayments = Payment.objects.filter(means=Payment.Means.HELLOASSO).unallocated().values("pk")
+    paid = Checkout.objects.to_follow(overpayments)[:MAX_FOLLOW_UPS_PER_RUN]
+    return [*Checkout.objects.to_read(), *paid]
+
+
+def read_soon(*, payment_number: int) -> None:
+    """Put a payment at the end of the job's queue. Anybody can guess its number, so this calls nothing."""
+    due_at = timezone.now() - FOLLOW_UP_INTERVAL
+    Checkout.objects.paid().filter(payment_number=payment_number, read_at__gt=due_at).update(read_at=due_at)
+
+
+def read_checkouts(checkouts: Iterable[Checkout]) -> None:
+    """Ask HelloAsso about some checkouts, and record their payments, refunds and disputes, each once.
 
     One that fails stays open, and its error is raised once the others are read. One that HelloAsso does not
     know counts as unpaid.
@@ -78,17 +97,36 @@ def read_checkouts(checkouts: QuerySet[Checkout]) -> None:
     for checkout in checkouts:
         asked_at = timezone.now()
         try:
-            intent = helloasso.call_checkouts("GET", f"/{checkout.intent_id}")
-            if paid := _find_payment(checkout, intent):
-                _record(checkout, paid)
+            if checkout.payment_number:
+                _read_payment(checkout, checkout.payment_number, asked_at)
             else:
-                Checkout.objects.filter(pk=checkout.pk).update(read_at=asked_at)
+                _read_intent(checkout, asked_at)
         except Exception as error:
             if (timezone.now() - asked_at).total_seconds() >= helloasso.TIMEOUT_SECONDS:
                 raise  # Waiting as long for each of the others would hold up the worker.
             failure = failure or error
     if failure:
         raise failure
+
+
+def _read_intent(checkout: Checkout, asked_at: datetime) -> None:
+    intent = helloasso.call_checkouts("GET", f"/{checkout.intent_id}")
+    if paid := _find_payment(checkout, intent):
+        _record(checkout, paid)
+    else:
+        Checkout.objects.filter(pk=checkout.pk).update(read_at=asked_at)
+
+
+def _read_payment(checkout: Checkout, number: int, asked_at: datetime) -> None:
+    """Read a recorded payment again. If this fails, it goes to the end of the queue all the same."""
+    rows = Checkout.objects.filter(pk=checkout.pk)
+    rows.update(read_at=asked_at)
+    paid = helloasso.get_payment(number)
+    with transaction.atomic():
+        locked = rows.select_for_update().get()
+        # An answer that a later reading has overtaken could end a dispute that has just begun.
+        if paid and locked.read_at <= asked_at:
+            _follow(locked, paid)
 
 
 def _find_payment(checkout: Checkout, intent: dict[str, Any]) -> dict[str, Any] | None:
@@ -117,7 +155,7 @@ def _get_local_day(text: str) -> date:
 @transaction.atomic
 def _record(checkout: Checkout, paid: dict[str, Any]) -> None:
     """Record a checkout's payment, unless it exists. What no invoice needs is a credit, to be refunded."""
-    Checkout.objects.select_for_update().get(pk=checkout.pk)
+    checkout = Checkout.objects.select_for_update().get(pk=checkout.pk)
     if Payment.objects.filter(checkout=checkout).exists():
         return
     invoice = INVOICE_GETTERS[checkout.target_model](checkout.target_id)
@@ -133,3 +171,51 @@ def _record(checkout: Checkout, paid: dict[str, Any]) -> None:
         unknown = Invoice(customer_name=values["reference"], source=Source.OTHER)
         payment = record_prepayment(customer=invoice or unknown, **values)
     Payment.objects.filter(pk=payment.pk).update(checkout=checkout)
+    checkout.payment_number = paid["id"]
+    checkout.read_at = timezone.now()
+    _follow(checkout, paid)
+
+
+def _follow(checkout: Checkout, paid: dict[str, Any]) -> None:
+    """Bring the ledger in line with a payment as HelloAsso describes it, and save the locked checkout.
+
+    HelloAsso takes disputed money back at once, so the payment is cancelled. The dispute is won if the payment
+    is authorised again, and lost if it is refunded.
+    """
+    payment = Payment.objects.select_for_update(of=("self",)).filter(checkout=checkout).first()
+    if payment is None:
+        return
+    state = paid["state"]
+    is_disputed = checkout.dispute == Checkout.Dispute.OPEN
+    if is_disputed and state == "Authorized":
+        checkout.dispute = Checkout.Dispute.WON
+        payment = restore_payment(payment=payment)
+    elif is_disputed and state == "Refunded":
+        checkout.dispute = Checkout.Dispute.LOST
+    if not payment.cancelled_on:
+        _record_refunds(checkout, payment, paid)
+    if state == "Contested" and checkout.dispute != Checkout.Dispute.LOST:
+        checkout.dispute = Checkout.Dispute.OPEN
+        if not payment.cancelled_on:
+            cancel_payment(payment=payment, reason="Contesté par le titulaire de la carte, selon HelloAsso.")
+    checkout.save()
+
+
+def _record_refunds(checkout: Checkout, payment: Payment, paid: dict[str, Any]) -> None:
+    """Record what HelloAsso has refunded beyond what was already read, or entered by staff."""
+    entered = payment.refunds.filter(cancelled_on=None, means=Payment.Means.HELLOASSO)
+    for refund in list_refunds(paid, int(checkout.amount * 100)):
+        total = Decimal(refund.cumulative_cents) / 100
+        if total <= checkout.refunded_amount:
+            continue
+        entered_total = entered.aggregate(total=Sum("amount", default=ZERO_EUROS))["total"]
+        missing = total - max(round_to_cents(entered_total), checkout.refunded_amount)
+        checkout.refunded_amount = total
+        if missing <= 0:
+            continue
+        day = _get_local_day(refund.made_at) if refund.made_at else today()
+        if record_forced_refund(payment=payment, amount=missing, on=day) < missing:
+            logger.error(
+                "Paiement HelloAsso n° %s remboursé deux fois : par HelloAsso, et par un autre moyen.",
+                checkout.payment_number,
+            )

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 
 from association.finance.journal import posting
-from association.finance.models import FinanceSettings, Invoice, InvoiceLine, WriteOff
+from association.finance.models import Allocation, FinanceSettings, Invoice, InvoiceLine, WriteOff
 from association.finance.querysets import build_balance
 from association.finance.rules import Series, Source, VatRegime, compute_vat, spread
 from association.finance.seller import describe_invoice_seller, get_network, get_seller
@@ -259,12 +259,17 @@ def _release_payments(invoice: Invoice, excess: Decimal, on: date) -> None:
     allocations = list(invoice.allocations.filter(payment__cancelled_on=None).order_by("-pk"))
     shares = spread(excess, (allocation.amount for allocation in allocations))
     for allocation, share in zip(allocations, shares, strict=True):
-        posting.post_reallocation(allocation.payment, {invoice: -share}, on)
-        allocation.amount -= share
-        if allocation.amount:
-            allocation.save(update_fields=["amount"])
-        else:
-            allocation.delete()
+        release_allocation(allocation, share, on)
+
+
+def release_allocation(allocation: Allocation, amount: Decimal, on: date) -> None:
+    """Give a payment back, as credit, some of what it settles of an invoice. The invoice must be locked."""
+    posting.post_reallocation(allocation.payment, {allocation.invoice: -amount}, on)
+    allocation.amount -= amount
+    if allocation.amount:
+        allocation.save(update_fields=["amount"])
+    else:
+        allocation.delete()
 
 
 @transaction.atomic

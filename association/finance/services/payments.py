@@ -13,7 +13,7 @@ from association.finance.journal import posting
 from association.finance.journal.models import Journal, JournalEntry
 from association.finance.models import Allocation, Invoice, Payment
 from association.finance.rules import Series, Source, spread
-from association.finance.services.invoices import check_amount, check_unchanged, lock_invoices
+from association.finance.services.invoices import check_amount, check_unchanged, lock_invoices, release_allocation
 from association.finance.services.numbering import take_number
 from cms.core import audit
 from cms.core.dated import check_not_future, today
@@ -192,6 +192,60 @@ def refund_payment(
     _save_numbered(refund, payment, Series.REFUND, user)
     posting.post_payment(refund)
     return refund
+
+
+@transaction.atomic
+def record_forced_refund(*, payment: Payment, amount: Decimal, on: date) -> Decimal:
+    """Record a refund that has already been made by the payment's own means, whether or not it was owed.
+
+    What the payment's credit does not cover is taken from its invoices, the latest settled first. They are
+    owed again.
+
+    Returns:
+        The euros recorded. They are fewer than `amount` if other refunds have left less of the payment.
+    """
+    _lock_payment(payment)
+    lock_invoices(Invoice.objects.filter(allocations__payment=payment))
+    payment = _lock_payment(payment)  # A credit note may have added to its credit meanwhile.
+    on = min(max(on, payment.received_on), today())
+    allocations = list(payment.allocations.select_related("invoice").order_by("-pk"))
+    amount = min(amount, payment.credit + sum(allocation.amount for allocation in allocations))
+    shortfall = max(amount - payment.credit, ZERO_EUROS)
+    shares = spread(shortfall, (allocation.amount for allocation in allocations))
+    for allocation, share in zip(allocations, shares, strict=True):
+        if share:
+            release_allocation(allocation, share, on)
+            audit.record(allocation.invoice, "finance.deallocate", changes={"amount": [share, None]})
+    if amount:
+        refund_payment(
+            payment=payment, amount=amount, received_on=on, means=payment.means, reference=payment.reference
+        )
+    return amount
+
+
+@transaction.atomic
+def restore_payment(*, payment: Payment) -> Payment:
+    """Record that the money of a cancelled payment has come back, as a new payment of today, and return it.
+
+    It settles what is still owed of the same invoices. The rest is the customer's credit.
+    """
+    invoices = lock_invoices(Invoice.objects.filter(allocations__payment=payment))
+    restored = Payment(
+        amount=payment.amount,
+        received_on=today(),
+        means=payment.means,
+        reference=payment.reference,
+        checkout_id=payment.checkout_id,
+        recorded_on=today(),
+    )
+    Payment.objects.filter(pk=payment.pk).update(checkout=None)
+    _save_numbered(restored, payment, Series.RECEIPT, None)
+    refunds = payment.refunds.filter(cancelled_on=None)
+    refunded = sum((refund.amount for refund in refunds), ZERO_EUROS)
+    _allocate(restored, restored.amount - refunded, invoices, None)
+    posting.post_payment(restored)
+    _recover_refunds(restored, None)
+    return restored
 
 
 @transaction.atomic

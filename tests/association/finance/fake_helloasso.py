@@ -7,8 +7,10 @@ from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qsl
 
+import requests
 from django.core.cache import cache
 from django.test import override_settings
+from django.urls import reverse
 from django.utils import timezone
 
 from association.finance.card.helloasso import TOKEN_CACHE_KEY
@@ -16,9 +18,15 @@ from tests.association.finance import helloasso_schema
 
 KEYS = {"grant_type": "client_credentials", "client_id": "reseau", "client_secret": "secret de test"}
 CHECKOUTS = "/v5/organizations/onco-exemple/checkout-intents"
+PAYMENT_NUMBER_OFFSET = 9000
 PAGE = """<!doctype html><html lang="fr"><meta charset="utf-8"><title>HelloAsso</title>
 <link rel="icon" href="data:,"><h1>{itemName}</h1><p>{totalAmount} centimes</p>
 <form method="post"><button>Payer</button></form><a href="{backUrl}">Retour</a>"""
+
+
+def format_now():
+    """Return the present instant as HelloAsso writes it, with seven decimals."""
+    return timezone.localtime().isoformat(timespec="microseconds").replace("+", "0+")
 
 
 class FakeHelloAsso(ThreadingHTTPServer):
@@ -29,6 +37,7 @@ class FakeHelloAsso(ThreadingHTTPServer):
         tokens: The valid access tokens.
         broken: The numbers of the checkouts for which it answers 500.
         is_down: Whether it answers 503 to everything.
+        refusal: The JSON with which it answers 400 to a new checkout, if any.
     """
 
     def __init__(self):
@@ -40,6 +49,7 @@ class FakeHelloAsso(ThreadingHTTPServer):
         self.invalid = []
         self.broken = set()
         self.is_down = False
+        self.refusal = None
         self.request_count = 0
         self.lock = threading.Lock()
 
@@ -48,18 +58,59 @@ class FakeHelloAsso(ThreadingHTTPServer):
         number = number or max(self.intents)
         intent = self.intents[number]
         self.payments[number] = {
-            "id": 9000 + number,
+            "id": PAYMENT_NUMBER_OFFSET + number,
             "amount": intent["totalAmount"],
             "amountTip": 300,
-            "date": f"{timezone.localdate()}T11:50:48.8859116+02:00",
+            "date": format_now(),
             "paymentMeans": "Card",
             "state": "Authorized",
+            "refundOperations": [],
         } | changes
-        return {"eventType": "Payment", "data": self.payments[number], "metadata": intent["metadata"]}
+        return self.get_notification(number)
+
+    def refund(self, euros=None, number=None, *, status="Processed", notify=""):
+        """Refund some of a checkout's payment, by default all of the last one. Return its notification.
+
+        The payment stays authorised until all of it is refunded, and its contribution with it.
+
+        Args:
+            notify: The URL of a running site, to which the notification is then posted.
+        """
+        number = number or max(self.payments)
+        paid = self.payments[number]
+        operations = paid["refundOperations"]
+        left = paid["amount"] - sum(row["amount"] for row in operations if row["status"] == "Processed")
+        cents = left if euros is None else int(euros * 100)
+        operations.append(
+            {
+                "id": 100 * number + len(operations),
+                "amount": cents,
+                "amountTip": paid["amountTip"] if cents == left else 0,
+                "status": status,
+                "meta": {"createdAt": format_now()},
+            }
+        )
+        if cents == left:
+            paid["state"] = "Refunded" if status == "Processed" else "Refunding"
+        notification = self.get_notification(number)
+        if notify:
+            requests.post(notify + reverse("helloasso_notification"), json=notification, timeout=30).raise_for_status()
+        return notification
+
+    def set_state(self, state, number=None):
+        """Change the state of a checkout's payment, as a dispute does. Return its notification."""
+        number = number or max(self.payments)
+        self.payments[number]["state"] = state
+        return self.get_notification(number)
+
+    def get_notification(self, number):
+        metadata = self.intents[number]["metadata"]
+        return {"eventType": "Payment", "data": self.payments[number], "metadata": metadata}
 
     def describe(self, number):
         intent = {"id": number, "redirectUrl": f"{self.url}/payer/{number}"}
-        if paid := self.payments.get(number):
+        paid = self.payments.get(number)
+        if paid and paid["state"] not in ("Refunded", "Refunding", "Contested"):
             order = {"id": number, "checkoutIntentId": number, "formType": "Checkout", "payments": [paid]}
             return intent | {"order": order, "metadata": self.intents[number]["metadata"]}
         return intent
@@ -91,6 +142,9 @@ class Handler(BaseHTTPRequestHandler):
         route = f"{self.command} {self.path}"
         body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
         number = int(found[1]) if (found := re.search(r"/(\d+)$", self.path)) else None
+        if route.startswith("GET /v5/payments/"):
+            number -= PAYMENT_NUMBER_OFFSET
+            route = "GET payment"
         service.request_count += 1
         if service.is_down:
             self.send(503)
@@ -111,6 +165,10 @@ class Handler(BaseHTTPRequestHandler):
             self.send(401)
         elif route == f"GET {CHECKOUTS}/{number}":
             self.send_json(service.describe(number), "CheckoutIntentResponse")
+        elif route == "GET payment":
+            self.send_json(service.payments[number], "PaymentDetail")
+        elif route == f"POST {CHECKOUTS}" and service.refusal:
+            self.send(400, json.dumps(service.refusal), Content_Type="application/json")
         elif route == f"POST {CHECKOUTS}" and service.is_valid(json.loads(body), "InitCheckoutBody"):
             number = max(service.intents, default=0) + 1
             service.intents[number] = json.loads(body)

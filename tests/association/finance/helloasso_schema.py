@@ -19,6 +19,13 @@ def int32(value):
 
 
 STATES = {"Pending", "Authorized", "Refused", "Refunded", "Refunding", "Contested"}
+REFUND = {
+    "id": int32,
+    "amount": int32,
+    "amountTip": int32,
+    "status": {"Processing", "Processed"},
+    "meta": {"createdAt": datetime.fromisoformat},
+}
 PAYMENT = {
     "id": int32,
     "amount": int32,
@@ -26,8 +33,10 @@ PAYMENT = {
     "date": datetime.fromisoformat,
     "paymentMeans": {"Card", "Sepa"},
     "state": STATES,
+    "refundOperations": [REFUND],
 }
 SHAPES = {
+    "PaymentDetail": PAYMENT,
     "InitCheckoutBody": {
         "totalAmount!": int32,
         "initialAmount!": int32,

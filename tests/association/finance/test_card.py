@@ -197,6 +197,111 @@ def test_wrong_keys_are_reported_without_the_secret(helloasso, settings, caplog)
     assert not Checkout.objects.exists()
 
 
+def test_explanation_of_a_refusal_is_logged_without_links_addresses_or_keys(helloasso, caplog):
+    message = "Url https://reseau.invalid/p/jeton/ refusée pour\neva@chu.invalid (secret de test)"
+    helloasso.refusal = {"errors": [{"code": "ArgumentInvalid", "message": message}]}
+    with pytest.raises(BusinessRuleError, match="indisponible"):
+        start(make_invoice())
+    assert "ArgumentInvalid Url … refusée pour … (…)" in caplog.text
+
+
+def read_again():
+    services.read_checkouts(Checkout.objects.all())
+
+
+def get_refunded():
+    return list(Payment.objects.exclude(refunded_payment=None).order_by("pk").values_list("amount", flat=True))
+
+
+@pytest.mark.parametrize("amount", [10000, 10300], ids=["tip beside", "tip inside"])
+def test_refunds_take_the_credit_then_make_the_invoice_owed_again(helloasso, amount):
+    invoice = start(make_invoice(100))
+    helloasso.pay(amount=amount)
+    read_open_checkouts()
+    issue_credit_note(invoice=invoice, reason="Déjeuner", amount=Decimal(20), send=False)
+    helloasso.refund(50, status="Processing")
+    for euros, owed in ((20, 0), (Decimal("10.50"), Decimal("10.50")), (None, 80)):
+        helloasso.refund(euros)
+        read_again()
+        read_again()
+        assert reload_invoice(invoice).outstanding == get_balance("customer") == owed
+    assert (get_refunded(), get_balance("card")) == ([20, Decimal("10.50"), Decimal("69.50")], 0)
+
+
+@pytest.mark.parametrize(("means", "expected"), [("helloasso", [30, 70]), ("transfer", [30, 30, 40])])
+def test_refund_that_staff_entered_is_not_doubled(helloasso, means, expected):
+    payment = pay_by_card(helloasso, 100)
+    issue_credit_note(invoice=payment.allocations.get().invoice, reason="Annulation", send=False)
+    refund_payment(payment=payment, amount=Decimal(30), received_on=today(), means=means)
+    helloasso.refund(30)
+    helloasso.refund()
+    read_again()
+    assert get_refunded() == expected
+
+
+@pytest.mark.parametrize(("outcome", "owed", "held"), [("Authorized", 0, 80), ("Refunded", 80, -20)])
+def test_dispute_makes_the_invoice_owed_until_it_is_won(helloasso, outcome, owed, held):
+    invoice = pay_by_card(helloasso, 100).allocations.get().invoice
+    issue_credit_note(invoice=invoice, reason="Déjeuner", amount=Decimal(20), send=False)
+    helloasso.refund(20)
+    helloasso.set_state("Contested")
+    read_again()
+    read_again()
+    assert Invoice.objects.disputed().get().outstanding == 80
+    helloasso.set_state(outcome)
+    read_again()
+    read_again()
+    assert (reload_invoice(invoice).outstanding, get_balance("card"), get_refunded()) == (owed, held, [20])
+    assert (Invoice.objects.disputed().exists(), Payment.objects.unallocated().exists()) == (bool(owed), False)
+
+
+def test_answer_that_a_later_reading_has_overtaken_is_dropped(helloasso):
+    def answer_late(number):
+        stale = dict(helloasso.payments[1])
+        helloasso.set_state("Contested")
+        advance_clock(timedelta(seconds=1))
+        patch.stop()
+        read_again()
+        return stale
+
+    pay_by_card(helloasso, 100)
+    patch = mock.patch.object(services.helloasso, "get_payment", answer_late)
+    patch.start()
+    read_again()
+    assert Checkout.objects.get().dispute == Checkout.Dispute.OPEN
+
+
+def test_job_finds_unannounced_refunds_a_few_at_a_time(helloasso, monkeypatch):
+    def count_readings(delay):
+        advance_clock(delay)
+        before = helloasso.request_count - len(helloasso.tokens)
+        read_open_checkouts()
+        return helloasso.request_count - len(helloasso.tokens) - before
+
+    monkeypatch.setattr(services, "MAX_FOLLOW_UPS_PER_RUN", 1)
+    _, awaited, _ = (pay_by_card(helloasso, price) for price in (10, 20, 30))
+    issue_credit_note(invoice=awaited.allocations.get().invoice, reason="Annulation", send=False)
+    helloasso.refund(number=2)
+    helloasso.refund(5, number=3)
+    assert [count_readings(timedelta(minutes=minutes)) for minutes in (5, 60, 60)] == [0, 1, 0]
+    assert [count_readings(timedelta(hours=hours)) for hours in (24, 1, 1)] == [1, 1, 0]
+    assert get_refunded() == [20, 5]
+    assert count_readings(timedelta(days=400)) == 0
+
+
+def test_refund_or_dispute_is_read_on_notification_and_shown_to_staff(helloasso, client, staff_client):
+    invoice = pay_by_card(helloasso, 100).allocations.get().invoice
+    forged = helloasso.get_notification(1) | {"data": {"id": 9001, "state": "Refunded"}}
+    assert (notify(client, forged), get_refunded()) == (200, [])
+    assert (notify(client, helloasso.refund(10) | {"metadata": None}), get_refunded()) == (200, [])
+    read_open_checkouts()
+    assert get_refunded() == [10]
+    notify(client, helloasso.set_state("Contested"))
+    accountant = staff_client(Role.ACCOUNTANT)
+    assert "est contesté" in accountant.get(invoice.get_backoffice_url()).text
+    assert "Paiements par carte contestés" in accountant.get(reverse("wagtailadmin_home")).text
+
+
 def test_revoked_token_is_replaced(helloasso):
     start(make_invoice())
     helloasso.pay()
@@ -304,7 +409,8 @@ def test_fund_pays_from_its_reminder_without_signing_in(helloasso, client):
 def test_link_given_to_helloasso_only_pays_and_expires(helloasso, client):
     set_finance_settings()
     invoice = make_invoice(100, customer=FUND, subject="Soirée des patients")
-    client.post(InvoiceLink(invoice).path, {"pay": ""})
+    origin = InvoiceLink(invoice).path
+    cookie = client.post(origin, {"pay": "", "origin": origin}).cookies["payment_origin"]
     url = helloasso.intents[1]["backUrl"]
     assert helloasso.intents[1]["returnUrl"] == helloasso.intents[1]["errorUrl"] == f"{url}?retour=1"
     page = client.get(url, {"pdf": ""}).text
@@ -312,7 +418,11 @@ def test_link_given_to_helloasso_only_pays_and_expires(helloasso, client):
     assert client.get(url.replace("/retour/", "/facture/")).status_code == 404
     assert client.post(url, {"pay": ""})["Refresh"] == f"0; url={helloasso.url}/payer/1"
     helloasso.pay()
-    assert "Paiement reçu" in client.post(url, follow=True).text
+    page = client.post(url, follow=True).text
+    assert "Paiement reçu" in page and origin in page
+    assert url.endswith(cookie["path"])
+    client.cookies.clear()
+    assert origin not in client.get(url).text
     with time_machine.travel(timezone.now() + timedelta(days=31)):
         assert client.get(url).status_code == 404
 
