@@ -27,12 +27,13 @@ from cms.backoffice.private_files import generated_file_response
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
+from cms.security import cookies
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
-#: The page where a payer clicked on the card button. Only their browser knows it, and sends it to one page.
-ORIGIN_COOKIE = "payment_origin"
-#: By source, the function that finds the view which downloads the proof of what an invoice charges, or None if
-#: there is no such proof yet. The higher apps add theirs.
+#: This cookie holds the path of the page where a payer clicked on the card button.
+ORIGIN_COOKIE = cookies.add_secure_prefix("payment_origin")
+#: By source, the function that finds the view which downloads the proof of what an invoice charges. It gives
+#: None while there is no such proof. The higher apps add theirs.
 proof_finders: dict[str, Callable[[Invoice], Callable[[HttpRequest], HttpResponse] | None]] = {}
 
 
@@ -52,6 +53,10 @@ class PaymentPage(PersonalLinkMixin, TemplateView):
     target: Model
     return_link_class: type[PersonalLink]
 
+    @property
+    def purchase_key(self) -> str:
+        return f"{self.return_link_class.purpose}:{self.target.pk}"
+
     def get_amount_due(self) -> Decimal:
         """Return the euros that a card may pay now, read afresh."""
         raise NotImplementedError
@@ -66,23 +71,22 @@ class PaymentPage(PersonalLinkMixin, TemplateView):
             "takes_cards": helloasso.is_configured(),
             "card_payments": payments.received().with_credit(),
             "how_to_pay": FinanceSettings.current().payment_instructions,
-            "origin": self.request.get_signed_cookie(ORIGIN_COOKIE, default=""),
+            "origin": self.request.get_signed_cookie(ORIGIN_COOKIE, default="", salt=self.purchase_key),
         }
 
     def remember_origin(self, response: HttpResponse) -> None:
-        """Let the page that HelloAsso returns to lead back to a personal page, whose link it must not learn."""
+        """Let the return page lead back to a personal page, whose link HelloAsso must not learn."""
         origin = self.request.POST.get("origin", "")
-        return_path = self.return_link_class(self.target).path
         is_local = origin.startswith("/") and url_has_allowed_host_and_scheme(origin, allowed_hosts=None)
-        if is_local and origin != return_path:
+        is_return_page = self.link_class is self.return_link_class and origin == self.request.path
+        if is_local and not is_return_page:
             response.set_signed_cookie(
                 ORIGIN_COOKIE,
                 origin,
+                salt=self.purchase_key,
                 max_age=MAX_CHECKOUT_DURATION,
-                path=return_path,
-                secure=self.request.is_secure(),
-                httponly=True,
-                samesite="Lax",
+                path="/paiement/",
+                **cookies.get_secure_options(),
             )
 
     def post(self, request: HttpRequest, token: str) -> HttpResponse:

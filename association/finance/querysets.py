@@ -143,7 +143,9 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         """Return the invoices that are unpaid because the holder of a card has disputed their payment."""
         disputes = (Checkout.Dispute.OPEN, Checkout.Dispute.LOST)
         invoices = self.model.objects.filter(allocations__payment__checkout__dispute__in=disputes)
-        return self.filter(pk__in=invoices.values("pk")).unpaid()
+        return self.filter(
+            Q(pk__in=invoices.values("pk")) | Q(pk__in=invoices.values("replaced_by"))
+        ).unpaid()
 
     def to_deposit(self) -> Self:
         """Return what public bodies, which accept invoices only there, await on Chorus Pro.

@@ -55,6 +55,7 @@ ACCOUNT_RATE_LIMITS = {
     # By personal link.
     "arrival_code": "5/10m/key",  # One code in a million is right.
     "card_payment": "30/h/key",  # Each request calls HelloAsso.
+    "payer_proof": "60/h/key",  # Each request builds an archive.
     "membership_signature": "60/h/key",
     "interest_declaration": "30/h/key",
     "guideline_review": "30/h/key",

@@ -10,7 +10,6 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import path
 from django.views.generic import TemplateView, View
 
-from association.finance.models import InvoiceLine
 from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
 from cms.backoffice.private_files import generated_file_response
@@ -18,6 +17,8 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.billing.documents import get_billing_pdf
 from training.billing.models import BillingDocument
+from training.billing.payer_proof import PayerProof
+from training.billing.proof_download import get_proof_response
 from training.billing.services.issuing import accept_document
 from training.registration.models import Certificate
 from training.registration.public.certificates import certificate_pdf_response
@@ -30,7 +31,7 @@ MAX_LISTED_ROWS = 100
 
 
 class BillingDocumentListView(PersonalAreaMixin, TemplateView):
-    title = "Devis et conventions"
+    title = "Conventions et justificatifs"
     template_name = "training/billing/espace/documents.html"
     needs_person = True
 
@@ -39,18 +40,26 @@ class BillingDocumentListView(PersonalAreaMixin, TemplateView):
         documents = list(visible.select_related("session__course")[:MAX_LISTED_ROWS])
         return super().get_context_data(**kwargs) | {
             "documents": [(document, document.awaits_agreement(today())) for document in documents],
+            "proof_years": get_proof(self.request.user).get_sessions_by_year(),
             "certificates": certificates_for(self.request.user)[:MAX_LISTED_ROWS],
         }
 
 
 def certificates_for(user: User) -> QuerySet[Certificate]:
     """Return the unrevoked certificates of trainees invoiced to an organisation that the user represents."""
-    employers = Organisation.objects.visible_to(user).order_by().values("pk")
-    invoiced = InvoiceLine.objects.uncredited().filter(seat__employer__in=employers)
-    rows = Certificate.objects.filter(revoked_at=None, registration__in=invoiced.values("seat__registration"))
-    # A registration has no person once their data has been erased.
-    rows = rows.exclude(registration__person=None)
-    return rows.select_related("registration__session__course").order_by("-issued_at", "-pk")
+    certificates = get_proof(user).certificates
+    return certificates.select_related("registration__session__course").order_by("-issued_at", "-pk")
+
+
+def get_proof(user: User) -> PayerProof:
+    return PayerProof.for_organisations(Organisation.objects.visible_to(user))
+
+
+class ProofView(PersonalAreaMixin, View):
+    needs_person = True
+
+    def get(self, request):
+        return get_proof_response(request, proof=get_proof(request.user), key=f"user:{request.user.pk}")
 
 
 class OwnBillingDocumentView(PersonalAreaMixin, View):
@@ -100,5 +109,6 @@ urlpatterns = [
     path("", BillingDocumentListView.as_view(), name="espace_billing_documents"),
     path("<int:pk>/", BillingDocumentPdfView.as_view(), name="espace_billing_document"),
     path("<int:pk>/accord/", AcceptDocumentView.as_view(), name="espace_billing_document_accept"),
+    path("justificatifs/", ProofView.as_view(), name="espace_payer_proof"),
     path("certificats/<int:pk>/", CertificateView.as_view(), name="espace_employee_certificate"),
 ]

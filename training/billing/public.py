@@ -1,6 +1,8 @@
-"""The page where the seats of an event are paid by card, before their invoice exists."""
+"""The page where seats are paid by card before their invoice exists, and the proof on an invoice's page."""
 
+from collections.abc import Callable
 from decimal import Decimal
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -8,8 +10,12 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import path
 
-from association.finance.public import PaymentPage
+from association.finance.models import Invoice
+from association.finance.public import PaymentPage, proof_finders
+from association.finance.rules import Source
 from training.billing.models import Fee
+from training.billing.payer_proof import PayerProof
+from training.billing.proof_download import get_proof_response
 from training.billing.services import card
 
 
@@ -37,5 +43,12 @@ class SeatPaymentPage(PaymentPage):
         messages.info(request, "Votre choix est enregistré.")
         return redirect(request.path)
 
+
+def find_invoice_proof(invoice: Invoice) -> Callable[[HttpRequest], HttpResponse] | None:
+    proof = PayerProof.for_invoice(invoice)
+    return partial(get_proof_response, proof=proof, key=f"invoice:{invoice.pk}") if proof.is_ready else None
+
+
+proof_finders[Source.TRAINING] = find_invoice_proof
 
 urlpatterns = [path("<str:token>/", SeatPaymentPage.as_view(), name="seat_payment")]

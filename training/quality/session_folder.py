@@ -1,16 +1,8 @@
-"""The ZIP archive of a session's evidence, for an auditor or the labour administration.
-
-It holds generated PDFs and uploaded files. MANIFESTE.txt lists the SHA-256 of each one, in the format that
-`sha256sum --check` reads.
-"""
+"""The ZIP archive of a session's evidence, for an auditor or the labour administration."""
 
 from __future__ import annotations
 
-import hashlib
-import io
-import zipfile
-from collections.abc import Collection, Iterable, Iterator
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator
 
 from django.db.models import Q, prefetch_related_objects
 from django.utils import timezone
@@ -21,7 +13,7 @@ from association.finance.services.files import get_invoice_pdf
 from cms.core.dated import today
 from cms.core.french import agree, euros, french_date
 from cms.documents import pdf
-from cms.documents.stored_pdfs import read_file
+from cms.documents.archives import build_zip, read_stored_file, sanitize_file_name
 from cms.mail import identity
 from cms.site.pages.templatetags.figures import figure
 from training.billing.documents import get_billing_pdf
@@ -32,7 +24,8 @@ from training.charter.models import FundingCharter
 from training.quality.models import Complaint, PartnerOpinion, WelcomeDocument
 from training.quality.rules import ProofKind
 from training.quality.session_proofs import get_session_proofs
-from training.registration.documents import attendance_pdf, certificate_pdf
+from training.registration.certificate_files import certificate_pdf
+from training.registration.documents import attendance_pdf
 from training.registration.models import AttendanceMark, Certificate, Registration, SlotSignature
 from training.registration.models.feedback import QuestionnaireStage
 from training.registration.rules.certificate_codes import format_certificate_code
@@ -41,38 +34,14 @@ from training.registration.rules.signed_documents import SignedDocumentKind
 from training.registration.services import feedback
 from training.registration.services.attendance import get_expected_registrations
 
-if TYPE_CHECKING:
-    from django.db.models.fields.files import FieldFile
-
-
-MANIFEST_FILE_NAME = "MANIFESTE.txt"
 ATTENDANCE_HEADINGS = ["Personne", "Créneau", "Présence", "Preuve", "Saisie"]
 NO_ANSWERS_MESSAGE = "Aucune réponse sur le site."
 
 
 def build_session_zip(session: CourseSession) -> bytes:
     prefetch_related_objects([session], "slots")
-    files: dict[str, bytes] = {}
     with identity.cache_identity():
-        for name, data in _iter_files(session):
-            files[make_unique_name(name, files)] = data
-    content = io.BytesIO()
-    with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
-        for name, data in files.items():
-            archive.writestr(name, data)
-        lines = [f"{hashlib.sha256(data).hexdigest()}  {name}\n" for name, data in files.items()]
-        archive.writestr(MANIFEST_FILE_NAME, "".join(lines))
-    return content.getvalue()
-
-
-def make_unique_name(name: str, taken: Collection[str]) -> str:
-    """Return the file name, numbered if it is already taken: "Convention (2).pdf"."""
-    stem, _, extension = name.rpartition(".")
-    rank = 1
-    while name in taken:
-        rank += 1
-        name = f"{stem} ({rank}).{extension}"
-    return name
+        return build_zip(_iter_files(session))
 
 
 def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
@@ -81,44 +50,32 @@ def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
         yield f"{title}.pdf", render_session_document(session, name)
     yield "Feuille de présence.pdf", attendance_pdf(session)
     if charter := _get_charter_in_force(session):
-        yield _read_stored_file("Dossier de financement", charter.document)
+        yield read_stored_file("Dossier de financement", charter.document)
     certificates = Certificate.objects.filter(registration__session=session, revoked_at=None)
     for certificate in certificates.select_related(
         "registration__person", "registration__session__course__provider"
     ):
-        name = _sanitize_file_name(
+        name = sanitize_file_name(
             f"{certificate.content['person']}, {format_certificate_code(certificate.code)}"
         )
         yield f"Certificats/{name}.pdf", certificate_pdf(certificate)
     for attachment in session.billing_documents.prefetch_related("lines").order_by("pk"):
-        name = _sanitize_file_name(
+        name = sanitize_file_name(
             f"{attachment}, {attachment.status_display.lower()}, {attachment.payer_name}"
         )
         yield f"Conventions et factures/{name}.pdf", get_billing_pdf(attachment)
         if attachment.signed:
-            yield _read_stored_file(f"Conventions et factures/{name}, signée", attachment.signed)
+            yield read_stored_file(f"Conventions et factures/{name}, signée", attachment.signed)
     for invoice in get_session_invoices(session):
-        name = _sanitize_file_name(f"{invoice}, {invoice.customer_name}")
+        name = sanitize_file_name(f"{invoice}, {invoice.customer_name}")
         yield f"Conventions et factures/{name}.pdf", get_invoice_pdf(invoice)
     for attachment in session.signed_documents.all():
-        yield _read_stored_file(
-            f"Documents signés/{_sanitize_file_name(attachment.get_kind_display())}", attachment.file
+        yield read_stored_file(
+            f"Documents signés/{sanitize_file_name(attachment.get_kind_display())}", attachment.file
         )
     for trainer in _get_trainer_roles(session):
         for attachment in trainer.documents.all():
-            yield _read_stored_file(f"CV et diplômes/{_sanitize_file_name(str(attachment))}", attachment.file)
-
-
-def _sanitize_file_name(text: str) -> str:
-    """Replace the characters that a file name cannot contain, and truncate to 120 characters."""
-    return "".join(
-        "-" if character in '/\\:*?"<>|' or not character.isprintable() else character for character in text
-    )[:120]
-
-
-def _read_stored_file(name: str, file: FieldFile) -> tuple[str, bytes]:
-    """Return `name` with the stored file's extension, and the file's content."""
-    return f"{name}.{file.name.rpartition('.')[2]}", read_file(file)
+            yield read_stored_file(f"CV et diplômes/{sanitize_file_name(str(attachment))}", attachment.file)
 
 
 def render_session_document(session: CourseSession, name: str) -> bytes:

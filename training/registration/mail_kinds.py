@@ -23,6 +23,7 @@ MAIL_KIND_LABELS = {
     "cancelled": "Inscription à une formation, annulée",
     "claimed": "Commande d’une place pour une personne déjà inscrite",
     "order_summary": "Récapitulatif d’une commande",
+    "order_proof": "Justificatifs d’une commande, prêts à télécharger",
     "order_changed": "Changement ou annulation, annoncé à qui a commandé",
 }
 

@@ -2,7 +2,7 @@
 
 from cms.documents.stored_pdfs import select_files_to_store, store_pdf
 from cms.ops.jobs.registry import periodic
-from training.registration.documents import render_certificate
+from training.registration.certificate_files import render_certificate
 from training.registration.models import Certificate
 from training.registration.services import cancelling, certificates, changes, feedback, guests, notifications
 

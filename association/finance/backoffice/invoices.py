@@ -113,7 +113,8 @@ class InvoiceInspectView(RecordInspectView):
     def get_dispute_notices(self) -> list[Notice]:
         notices = []
         way_out = "Relancez le client, créez un avoir ou passez le solde en perte."
-        for checkout in Checkout.objects.filter(payment__allocations__invoice=self.object):
+        versions = [self.object, *self.object.replaced_invoices.all()]
+        for checkout in Checkout.objects.filter(payment__allocations__invoice__in=versions).distinct():
             subject = f"Le paiement par carte n° {checkout.payment_number}"
             if checkout.dispute == Checkout.Dispute.OPEN:
                 text = (

@@ -17,7 +17,13 @@ from association.finance.card.models import FOLLOW_UP_INTERVAL, MAX_REUSE_AGE, C
 from association.finance.card.rules import list_refunds
 from association.finance.models import Invoice, Payment
 from association.finance.rules import Source
-from association.finance.services.payments import cancel_payment, record_forced_refund, record_payment, record_prepayment, restore_payment
+from association.finance.services.payments import (
+    cancel_payment,
+    record_forced_refund,
+    record_payment,
+    record_prepayment,
+    restore_payment,
+)
 from cms.core.dated import today
 from cms.core.french import ZERO_EUROS, round_to_cents
 
@@ -179,8 +185,8 @@ def _record(checkout: Checkout, paid: dict[str, Any]) -> None:
 def _follow(checkout: Checkout, paid: dict[str, Any]) -> None:
     """Bring the ledger in line with a payment as HelloAsso describes it, and save the locked checkout.
 
-    HelloAsso takes disputed money back at once, so the payment is cancelled. The dispute is won if the payment
-    is authorised again, and lost if it is refunded.
+    HelloAsso takes disputed money back at once, so the payment is cancelled. The dispute is won if the
+    payment is authorised again, and lost if it is refunded.
     """
     payment = Payment.objects.select_for_update(of=("self",)).filter(checkout=checkout).first()
     if payment is None:

@@ -13,7 +13,12 @@ from association.finance.journal import posting
 from association.finance.journal.models import Journal, JournalEntry
 from association.finance.models import Allocation, Invoice, Payment
 from association.finance.rules import Series, Source, spread
-from association.finance.services.invoices import check_amount, check_unchanged, lock_invoices, release_allocation
+from association.finance.services.invoices import (
+    check_amount,
+    check_unchanged,
+    lock_invoices,
+    release_allocation,
+)
 from association.finance.services.numbering import take_number
 from cms.core import audit
 from cms.core.dated import check_not_future, today
@@ -227,9 +232,10 @@ def record_forced_refund(*, payment: Payment, amount: Decimal, on: date) -> Deci
 def restore_payment(*, payment: Payment) -> Payment:
     """Record that the money of a cancelled payment has come back, as a new payment of today, and return it.
 
-    It settles what is still owed of the same invoices. The rest is the customer's credit.
+    It settles what is still owed of the same invoices, or of those that replace them. The rest is credit.
     """
-    invoices = lock_invoices(Invoice.objects.filter(allocations__payment=payment))
+    settled = Invoice.objects.filter(allocations__payment=payment)
+    invoices = lock_invoices(invoice.get_latest_version() for invoice in settled)
     restored = Payment(
         amount=payment.amount,
         received_on=today(),

@@ -94,7 +94,9 @@ class FakeHelloAsso(ThreadingHTTPServer):
             paid["state"] = "Refunded" if status == "Processed" else "Refunding"
         notification = self.get_notification(number)
         if notify:
-            requests.post(notify + reverse("helloasso_notification"), json=notification, timeout=30).raise_for_status()
+            requests.post(
+                notify + reverse("helloasso_notification"), json=notification, timeout=30
+            ).raise_for_status()
         return notification
 
     def set_state(self, state, number=None):
@@ -163,7 +165,12 @@ class Handler(BaseHTTPRequestHandler):
             self.send_json({"access_token": service.tokens[-1], "token_type": "bearer", "expires_in": 1800})
         elif self.headers.get("Authorization", "").removeprefix("Bearer ") not in service.tokens:
             self.send(401)
-        elif route == f"GET {CHECKOUTS}/{number}":
+        else:
+            self.answer_api(route, number, body)
+
+    def answer_api(self, route, number, body):
+        service = self.server
+        if route == f"GET {CHECKOUTS}/{number}":
             self.send_json(service.describe(number), "CheckoutIntentResponse")
         elif route == "GET payment":
             self.send_json(service.payments[number], "PaymentDetail")

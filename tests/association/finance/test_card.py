@@ -19,7 +19,7 @@ from association.finance.card import services
 from association.finance.card.helloasso import TIMEOUT_SECONDS
 from association.finance.card.models import Checkout
 from association.finance.journal.models import JournalLine
-from association.finance.links import InvoiceLink
+from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import BankLine, Invoice, Payment
 from association.finance.services.deletion import delete_invoices
 from association.finance.services.invoices import Customer, issue_credit_note
@@ -210,7 +210,9 @@ def read_again():
 
 
 def get_refunded():
-    return list(Payment.objects.exclude(refunded_payment=None).order_by("pk").values_list("amount", flat=True))
+    return list(
+        Payment.objects.exclude(refunded_payment=None).order_by("pk").values_list("amount", flat=True)
+    )
 
 
 @pytest.mark.parametrize("amount", [10000, 10300], ids=["tip beside", "tip inside"])
@@ -252,7 +254,10 @@ def test_dispute_makes_the_invoice_owed_until_it_is_won(helloasso, outcome, owed
     read_again()
     read_again()
     assert (reload_invoice(invoice).outstanding, get_balance("card"), get_refunded()) == (owed, held, [20])
-    assert (Invoice.objects.disputed().exists(), Payment.objects.unallocated().exists()) == (bool(owed), False)
+    assert (Invoice.objects.disputed().exists(), Payment.objects.unallocated().exists()) == (
+        bool(owed),
+        False,
+    )
 
 
 def test_answer_that_a_later_reading_has_overtaken_is_dropped(helloasso):
@@ -410,7 +415,7 @@ def test_link_given_to_helloasso_only_pays_and_expires(helloasso, client):
     set_finance_settings()
     invoice = make_invoice(100, customer=FUND, subject="Soirée des patients")
     origin = InvoiceLink(invoice).path
-    cookie = client.post(origin, {"pay": "", "origin": origin}).cookies["payment_origin"]
+    client.post(origin, {"pay": "", "origin": origin})
     url = helloasso.intents[1]["backUrl"]
     assert helloasso.intents[1]["returnUrl"] == helloasso.intents[1]["errorUrl"] == f"{url}?retour=1"
     page = client.get(url, {"pdf": ""}).text
@@ -420,7 +425,7 @@ def test_link_given_to_helloasso_only_pays_and_expires(helloasso, client):
     helloasso.pay()
     page = client.post(url, follow=True).text
     assert "Paiement reçu" in page and origin in page
-    assert url.endswith(cookie["path"])
+    assert origin not in client.get(InvoiceReturnLink(make_invoice()).path).text
     client.cookies.clear()
     assert origin not in client.get(url).text
     with time_machine.travel(timezone.now() + timedelta(days=31)):

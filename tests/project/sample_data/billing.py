@@ -43,6 +43,7 @@ URL_PARAMETERS = {
     ("/admin/billingdocument/", "pk"): lambda: get_agreement().pk,
     ("/admin/billingdocument/accord/", "pk"): lambda: get_agreement().pk,
     ("/admin/billingdocument/joindre/", "pk"): lambda: BillingDocument.objects.get(kind="quote").pk,
+    ("/admin/billingdocument/justificatifs/", "pk"): lambda: get_agreement().organisation_id,
     ("/admin/billingdocument/session/", "pk"): lambda: registration_data.get_session().pk,
     ("/espace/organisation/formations/", "pk"): lambda: get_agreement().pk,
     ("/espace/organisation/formations/certificats/", "pk"): lambda: (

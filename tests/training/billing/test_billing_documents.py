@@ -214,7 +214,7 @@ def test_only_employer_can_view_and_accept_its_documents(client, session):
     client.force_login(create_professional(7).user)
     assert client.get(url).status_code == 404
     client.force_login(representative.user)
-    assert "Devis et conventions" in client.get(reverse("espace_organisation"), follow=True).text
+    assert "Conventions et justificatifs" in client.get(reverse("espace_organisation"), follow=True).text
     page = client.get(reverse("espace_billing_documents")).text
     assert agreement.number in page
     assert client.get(url).content.startswith(b"%PDF")

@@ -7,7 +7,8 @@ import pytest
 import time_machine
 from django.utils import timezone
 
-from association.finance.card.services import start_checkout
+from association.finance.card.models import Checkout
+from association.finance.card.services import read_checkouts, start_checkout
 from association.finance.models import Invoice, Payment
 from association.finance.services.files import get_invoice_pdf
 from association.finance.services.invoices import issue_credit_note
@@ -31,6 +32,7 @@ from tests.training.registration.test_orders import (
 from training.billing.backoffice.detail_sections import PricePart, get_billing_statuses
 from training.billing.models import Fee
 from training.billing.services import card
+from training.billing.services.corrections import reissue_documents
 from training.billing.services.fees import correct_fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
@@ -281,6 +283,30 @@ def test_payments_on_both_sides_of_midnight_settle_their_own_invoices(helloasso,
     pay()
     assert [(row.total, row.paid) for row in Invoice.objects.with_balance()] == [(180, 180), (360, 360)]
     assert [row.received_on for row in Payment.objects.order_by("pk")] == [eve, eve + timedelta(days=1)]
+
+
+def test_refund_and_dispute_follow_a_payment_to_the_invoices_that_replace_the_first(helloasso, event):
+    def correct(price):
+        Fee.objects.update(price=price)
+        return reissue_documents(registrations=[registration], reason="Tarif", notify=False).invoices[0]
+
+    def read():
+        read_checkouts(Checkout.objects.all())
+        return [(row, row.outstanding) for row in Invoice.objects.unpaid()], get_refunds()
+
+    registration = sign_up(event)
+    start(registration.fee)
+    helloasso.pay()
+    read_open_checkouts()
+    second = correct(150)
+    helloasso.refund(40)
+    assert read() == ([(second, 10)], [])
+    helloasso.set_state("Contested")
+    assert read() == ([(second, 150)], [])
+    third = correct(140)
+    assert Invoice.objects.disputed().get() == third
+    helloasso.set_state("Authorized")
+    assert read() == ([], [])
 
 
 def test_transferred_seat_is_not_paid_again_and_hides_the_first_invoice(helloasso, event):

@@ -10,10 +10,28 @@ from tests import factories
 from training.catalogue.models import CourseSession
 from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.lifecycle import State
-from training.registration.services import changes, guests, notifications
+from training.registration.services import (
+    certificates,
+    changes,
+    feedback,
+    guests,
+    notifications,
+    proof_notifications,
+)
 from training.registration.services.registering import register
 
 announce = changes.notify_session_changes_later.func
+
+
+class InlineTask:
+    """A task that runs as soon as it is queued, whatever its delay."""
+
+    def __init__(self, func):
+        self.func = func
+        self.enqueue = func
+
+    def using(self, **options):
+        return self
 
 
 def run_notifications_inline(monkeypatch):
@@ -21,6 +39,12 @@ def run_notifications_inline(monkeypatch):
     monkeypatch.setattr(notifications, "notify_later", SimpleNamespace(enqueue=notifications.notify))
     monkeypatch.setattr(guests, "send_link_later", SimpleNamespace(enqueue=guests.send_link))
     monkeypatch.setattr(changes, "notify_session_changes_later", SimpleNamespace(enqueue=announce))
+    for module, name in (
+        (feedback, "send_thanks_later"),
+        (certificates, "send_correction_later"),
+        (proof_notifications, "announce_proofs_later"),
+    ):
+        monkeypatch.setattr(module, name, InlineTask(getattr(module, name).func))
 
 
 def create_professional(number=1, **fields):

@@ -17,6 +17,7 @@ from association.people.services.public_profiles import confirm_identity
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
+from cms.documents.archives import MANIFEST_FILE_NAME
 from tests import factories
 from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -25,10 +26,11 @@ from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import Course, CourseSession, TrainingProvider
 from training.catalogue.services import cancel_session as cancel_session
-from training.quality.session_folder import MANIFEST_FILE_NAME, build_session_zip
+from training.quality.session_folder import build_session_zip
 from training.quality.yearly_figures import get_trainee_rows
-from training.registration.documents import certificate_pdf
+from training.registration.certificate_files import certificate_pdf
 from training.registration.models import AttendanceMark, Certificate, FeedbackAnswer, SlotSignature
+from training.registration.rules.certificate_codes import format_certificate_code
 from training.registration.services import attendance, cancelling, feedback
 from training.registration.services.attendance_sheet_link import (
     AttendanceSheetLink,
@@ -192,6 +194,9 @@ def test_correction_after_signature_requires_reason(session):
     certificates = Certificate.objects.filter(registration=row).order_by("pk")
     in_force = [(issued.content["hours"], issued.revoked_at is None) for issued in certificates]
     assert in_force == [("7", False), ("3.5", True)]
+    attached = [email.attachments.get().content for email in get_emails_to("pro1@exemple.invalid")[-2:]]
+    for content, issued in zip(attached, certificates, strict=True):
+        assert format_certificate_code(issued.code) in parse_pdf(bytes(content)).words
     assert "Certificat corrigé" in get_emails_to("pro1@exemple.invalid")[-1].subject
 
 
@@ -258,6 +263,7 @@ def test_certificate_carries_signatory_stamp_and_employer(client, create_staff_u
     client.logout()
     client.force_login(factories.UserFactory(is_superuser=True))  # The first sign-in has expired by now.
     client.post(url, data | {"signatory": "Paul Blanc, président"})
+    Certificate.objects.update(file="")  # That of an earlier version may not be stored.
     assert "duplicata" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
 
 

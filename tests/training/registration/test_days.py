@@ -15,7 +15,8 @@ from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import CourseTrainer
 from training.catalogue.services import update_session_dates
-from training.registration.documents import attendance_pdf, certificate_pdf
+from training.registration.certificate_files import certificate_pdf
+from training.registration.documents import attendance_pdf
 from training.registration.models import Certificate
 from training.registration.services import attendance, changes, notifications
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink, get_session_trainers

@@ -23,6 +23,7 @@ from cms.backoffice.views.inspection import SUMMARY_TAB, RecordInspectView, Tabl
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import euros
+from training.billing.backoffice.payer_proof import OrganisationProofView
 from training.billing.backoffice.session_sales import SessionSalesView
 from training.billing.documents import get_billing_pdf
 from training.billing.models import BillingDocument
@@ -182,6 +183,7 @@ class BillingDocumentViewSet(RecordViewSet):
     transitions = (RecordAcceptanceView, AttachSignedCopyView, ResendDocumentView)
     extra_views = (
         ("pdf/<int:pk>/", BillingDocumentPdfView, "pdf"),
+        ("justificatifs/<int:pk>/", OrganisationProofView, "proof"),
         ("signe/<int:pk>/", SignedCopyDownloadView, "signed"),
         ("session/<int:pk>/", SessionSalesView, "session"),
     )

@@ -13,7 +13,7 @@ from cms.backoffice.private_files import generated_file_response
 from cms.core.cleaners import normalize_text
 from cms.core.unlisted_pages import forbid_caching_and_indexing
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
-from training.registration.documents import certificate_pdf
+from training.registration.certificate_files import certificate_pdf, get_certificate_file_name
 from training.registration.rules.certificate_codes import format_certificate_code, normalize_code
 from training.registration.services import certificates
 
@@ -47,8 +47,7 @@ class VerifyCertificateView(TemplateView):
 
 def certificate_pdf_response(certificate: Certificate) -> HttpResponse:
     """Return the PDF of a certificate as an uncached attachment."""
-    name = f"certificat-{format_certificate_code(certificate.code)}.pdf"
-    return generated_file_response(certificate_pdf(certificate), name)
+    return generated_file_response(certificate_pdf(certificate), get_certificate_file_name(certificate))
 
 
 urlpatterns = [

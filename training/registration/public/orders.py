@@ -19,6 +19,8 @@ from cms.core.modules import is_available
 from cms.links.views import PersonalLinkMixin
 from training.billing.documents import get_billing_pdf
 from training.billing.models import Fee
+from training.billing.payer_proof import PayerProof
+from training.billing.proof_download import get_proof_response
 from training.billing.services.fees import get_order_documents
 from training.registration.forms import get_form_data
 from training.registration.models import Registration, SignUpRequest
@@ -57,6 +59,10 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         return [f"training/registration/{'order' if self.order.confirmed_at else 'confirm_order'}.html"]
 
     def get(self, request, token):
+        if "justificatifs" in request.GET:
+            return get_proof_response(
+                request, proof=PayerProof.for_order(self.order), key=f"order:{self.order.pk}"
+            )
         if "document" in request.GET:
             return self.download(request.GET["document"])
         return self.render_form(self.get_form())

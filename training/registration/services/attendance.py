@@ -21,7 +21,7 @@ from cms.core.pacing import pace
 from training.registration.models import AttendanceMark, Registration, SlotSignature
 from training.registration.rules.attendance import CHECK_IN_BEFORE_START, is_check_in_open
 from training.registration.rules.lifecycle import RegistrationTransition, State
-from training.registration.services import certificates, feedback, seats
+from training.registration.services import certificates, feedback, proof_notifications, seats
 from training.registration.services.links import BADGE_SALT, get_current_registration
 from training.registration.services.transitions import apply_transition, lock_and_reload
 
@@ -406,6 +406,7 @@ def close(*, session: CourseSession, user: User | None = None) -> int:
     for registration in pace(confirmed):
         if _conclude_if_confirmed(registration, user):
             attendee_count += 1
+    proof_notifications.announce_proofs_later.enqueue(session.pk)
     return attendee_count
 
 

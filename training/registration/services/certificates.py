@@ -3,18 +3,27 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
+from django_tasks import task
 
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.documents.stored_pdfs import store_pdf
+from cms.mail.services import AttachmentFile
+from cms.ops.jobs.recovery import resumable
 from training.catalogue.models import Course, CourseSession, SessionSlot
 from training.catalogue.timetable import count_hours, get_attended_timetable
 from training.charter.rules.checksum import compute_checksum
+from training.registration.certificate_files import (
+    certificate_pdf,
+    get_certificate_file_name,
+    render_certificate,
+)
 from training.registration.models import Certificate, Registration
 from training.registration.rules import certificate_codes
 from training.registration.services.notifications import send_registration_email
@@ -40,9 +49,11 @@ def sync_certificate(
         return current
     if current:
         _revoke(current, "Présence corrigée.", user)
-    if registration.certificates.exists():
+    is_correction = registration.certificates.exists()
+    certificate = _issue(registration, slots, user) if slots else None
+    if is_correction:
         _notify_of_correction(registration)
-    return _issue(registration, slots, user) if slots else None
+    return certificate
 
 
 def get_valid_certificate(registration: Registration) -> Certificate | None:
@@ -94,8 +105,9 @@ def reissue_certificate(*, registration: Registration, user: User | None = None)
             "Aucune présence n’est enregistrée pour cette personne. Complétez d’abord l’émargement."
         )
     _revoke(current, "Nom ou organisation corrigés.", user)
+    certificate = _issue(registration, slots, user)
     _notify_of_correction(registration)
-    return _issue(registration, slots, user)
+    return certificate
 
 
 @transaction.atomic
@@ -135,8 +147,32 @@ def _issue(registration: Registration, slots: list[SessionSlot], user: User | No
 
 def _notify_of_correction(registration: Registration) -> None:
     """Queue a single e-mail for the next morning, covering all of today's corrections."""
+    send_correction_later.using(run_after=_get_tomorrow_morning()).enqueue(
+        registration.pk, today().isoformat()
+    )
+
+
+@resumable
+@task(backend="background")
+def send_correction_later(registration_id: int, day: str) -> None:
+    """E-mail a person the certificate that they have after the corrections of a day, if any."""
+    send_certificate_email(Registration.objects.get(pk=registration_id), "corrected", day)
+
+
+def send_certificate_email(
+    registration: Registration, template: str, key_suffix: str, **context: Any
+) -> None:
+    """Queue an e-mail with the valid certificate attached. Only the worker calls it: it renders a PDF."""
+    if registration.person is None:
+        return
+    attachments = []
+    if certificate := get_valid_certificate(registration):
+        if registration.session.course.provider.signatory:  # One that nobody signs is not stored yet.
+            store_pdf(certificate, render_certificate)
+        name = get_certificate_file_name(certificate)
+        attachments.append(AttachmentFile(name, "application/pdf", certificate_pdf(certificate)))
     send_registration_email(
-        registration, "corrected", today().isoformat(), not_before=_get_tomorrow_morning()
+        registration, template, key_suffix, attachments=attachments, certificate=certificate, **context
     )
 
 

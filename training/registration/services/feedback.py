@@ -8,14 +8,17 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.db.models import Case, F, QuerySet, When
 from django.utils import timezone
+from django_tasks import task
 
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
+from cms.ops.jobs.recovery import resumable
 from training.catalogue.models import Course
 from training.registration.models import FeedbackAnswer, FeedbackInvitation, Registration
 from training.registration.rules.feedback import FeedbackSummary, summarize_feedback
 from training.registration.rules.lifecycle import State
 from training.registration.services import notifications
+from training.registration.services.certificates import send_certificate_email
 
 if TYPE_CHECKING:
     from association.people.models import Person
@@ -33,7 +36,7 @@ QUESTIONS_BY_STAGE: dict[str, tuple[str, ...]] = {
     Stage.HOT: ("useful", "reached", "organised"),
     Stage.COLD: ("useful", "applied"),
 }
-TEMPLATE_BY_STAGE: dict[str, str] = {Stage.BEFORE: "before", Stage.HOT: "thanks", Stage.COLD: "afterwards"}
+TEMPLATE_BY_STAGE: dict[str, str] = {Stage.BEFORE: "before", Stage.COLD: "afterwards"}
 
 
 class FeedbackLink(PersonalLink):
@@ -55,11 +58,24 @@ class FeedbackLink(PersonalLink):
 def send_questionnaire(*, registration: Registration, stage: str) -> FeedbackInvitation:
     """E-mail a participant the questionnaire for a stage, unless it has already been sent."""
     invitation, created = FeedbackInvitation.objects.get_or_create(registration=registration, stage=stage)
-    if created:
+    if created and stage == Stage.HOT:
+        send_thanks_later.enqueue(invitation.pk)
+    elif created:
         notifications.send_registration_email(
             registration, TEMPLATE_BY_STAGE[stage], stage, token=FeedbackLink(invitation).token
         )
     return invitation
+
+
+@resumable
+@task(backend="background")
+def send_thanks_later(invitation_id: int) -> None:
+    """E-mail a participant their certificate and the questionnaire, unless since found absent."""
+    invitation = FeedbackLink.get_queryset().filter(pk=invitation_id).first()
+    if invitation and invitation.registration.state == State.ATTENDED:
+        send_certificate_email(
+            invitation.registration, "thanks", Stage.HOT, token=FeedbackLink(invitation).token
+        )
 
 
 @transaction.atomic

@@ -137,15 +137,14 @@ def send_registration_email(
     template: str,
     key_suffix: str | int,
     *,
-    not_before: datetime | None = None,
     previous_snapshot: dict | None = None,
+    attachments: Sequence[AttachmentFile] = (),
     **extra_context: object,
 ) -> Message | None:
     """Queue an e-mail about a registration, or return None if the person has no e-mail address.
 
     Args:
         key_suffix: The end of the deduplication key. A registration gets one e-mail per template and suffix.
-        not_before: The earliest time to send it.
         previous_snapshot: The session as the person knew it. The days that it has lost are cancelled.
     """
     person = registration.person
@@ -168,10 +167,9 @@ def send_registration_email(
     if template in TEMPLATES_WITH_DAYS and not is_withheld:
         for invitation in invitations[1:]:
             send_day_invitation(registration, invitation, to=email.address)
-    attachments = []
     if template in CONVOCATION_TEMPLATES and registration.has_entry_code:
         image = qr_code_png(get_badge_url(registration))
-        attachments.append(AttachmentFile("code-d-entree.png", "image/png", image))
+        attachments = [*attachments, AttachmentFile("code-d-entree.png", "image/png", image)]
     return queue_email(
         kind=kind,
         to=email.address,
@@ -182,7 +180,6 @@ def send_registration_email(
         attachments=attachments,
         invitation=invitations[0] if invitations else None,
         key=f"registration:{registration.pk}:{template}:{key_suffix}",
-        not_before=not_before,
         reply_to=session.course.contact_email,
     )
 

@@ -10,6 +10,7 @@ from association.finance.models import FinanceSettings, Invoice
 from association.people.espace.pages import get_linked_person
 from cms.core.modules import is_available
 from training.billing.models import Fee
+from training.billing.payer_proof import PayerProof
 from training.billing.services.card import CardOffer, get_card_offer, get_purchase_invoices
 from training.billing.services.fees import fees_to_invoice
 from training.catalogue.models import CourseSession
@@ -56,6 +57,11 @@ def free_cancellation_deadline(session: CourseSession) -> datetime | None:
     """Return the time until which a paid seat can be cancelled for free. It may have passed already."""
     terms = get_sign_up_terms(session.course).deadline_settings
     return compute_cancellation_deadline(session.starts_at, terms) if session.starts_at else None
+
+
+@register.simple_tag
+def is_proof_ready(order: SignUpRequest) -> bool:
+    return PayerProof.for_order(order).is_ready
 
 
 @dataclass(frozen=True)

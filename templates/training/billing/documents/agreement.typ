@@ -67,12 +67,16 @@ La présence est relevée à chaque créneau. #if data.course.evaluation != "" [
 
 #v(10pt)
 #block(sticky: true, below: 16pt)[Fait le #day(data.issued_on), en deux exemplaires.]
-#grid(
+// Each party has a frame that holds a stamp and a signature. It is never split or shortened by the end of a page.
+#block(breakable: false, grid(
   columns: (1fr, 1fr),
+  rows: (auto, 35mm),
   column-gutter: 10mm,
+  row-gutter: 3mm,
   [*Pour l’organisme* \ #data.seller.signatory],
   [*Pour #client* \ #if data.agreed != "" [#data.agreed] else [Nom, qualité, signature~:]],
-)
+  ..(rect(width: 100%, height: 100%, stroke: 0.5pt + soft),) * 2,
+))
 
 #pagebreak()
 == Programme~: #data.course.title

@@ -1,5 +1,5 @@
 // A quote. See training/billing/documents.py for what `data` holds.
-#import "/cms/documents/letterhead.typ": data, day, letter
+#import "/cms/documents/letterhead.typ": data, day, letter, soft
 #import "/association/finance/documents/sale.typ": amounts, parties
 
 #show: letter.with(title: data.title, reference: day(data.issued_on))
@@ -21,4 +21,9 @@ Ce devis est valable jusqu’au *#day(data.due_on)*.
 ] else [Seules les heures suivies sont facturées.]
 
 #v(8pt)
-#if data.agreed != "" [#data.agreed] else [Bon pour accord, date, nom et signature~:]
+#if data.agreed != "" [#data.agreed] else {
+  block(breakable: false)[
+    Bon pour accord, date, nom et signature~:
+    #rect(width: 50%, height: 35mm, stroke: 0.5pt + soft)
+  ]
+}

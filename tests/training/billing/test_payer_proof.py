@@ -1,0 +1,113 @@
+"""Tests of the ZIP that proves to a payer what it has paid for, and of who is in it."""
+
+import io
+import zipfile
+
+import pytest
+from django.urls import reverse
+from django_tasks_db.models import DBTaskResult
+
+from association.finance.links import InvoiceLink
+from association.finance.models import Invoice
+from association.finance.services.invoices import issue_credit_note
+from association.organisations.models import Organisation
+from tests import factories
+from tests.clock import advance_clock
+from tests.cms.documents.pdf_parser import parse_pdf
+from tests.cms.mail.helpers import get_emails_to
+from tests.training.billing.helpers import create_employer, mark_attended, register_employees
+from tests.training.registration.helpers import create_professional
+from tests.training.registration.test_orders import FEE, OFFICE, create_confirmed_order
+from training.billing.models import Fee
+from training.billing.payer_proof import PayerProof
+from training.billing.services.issuing import issue
+from training.billing.services.payers import get_session_payers
+from training.registration.models import Certificate
+from training.registration.services import attendance
+from training.registration.services.guests import OrderLink
+from training.registration.services.registering import register
+
+pytestmark = pytest.mark.django_db
+
+
+def issue_to_all(session, kind):
+    payers = [payer for payer in get_session_payers(session) if payer.can_be_issued(kind)]
+    return [issue(session=session, payer=payer.key, kind=kind, send=False) for payer in payers]
+
+
+def close(session, absent=""):
+    advance_clock(session.ends_at)
+    for slot in session.slots.all():
+        for row in attendance.get_expected_registrations(session):
+            row.marks.create(slot=slot, present=row.person.last_name != absent)
+        attendance.sign(slot=slot, signatory="Dr Anne Martin")
+    attendance.close(session=session, user=factories.UserFactory())
+
+
+def open_zip(response):
+    return zipfile.ZipFile(io.BytesIO(response.content))
+
+
+def test_order_gets_one_email_and_the_proof_of_the_seats_that_it_pays(
+    session, client, immediate_notifications
+):
+    order = create_confirmed_order(session, "Barault", "Costier", "Delmy", "Hugy", "Vidier", fee=FEE)
+    Fee.objects.filter(registration__person__last_name="Vidier").update(billed_to="Autre clinique\nAlbi")
+    create_confirmed_order(session, "Vidy", email="autre@chu.invalid", fee=FEE)
+    Fee.objects.filter(registration__person__last_name="Delmy").update(
+        payer="person", billed_to="1 rue\nAlbi"
+    )
+    Fee.objects.filter(registration__person__last_name="Hugy").update(price=0)
+    issue_to_all(session, "agreement")
+    assert not PayerProof.for_order(order).is_ready
+    close(session, absent="Costier")
+    attendance.close(session=session)
+    issue_to_all(session, "invoice")
+    assert sum("Vos justificatifs" in email.subject for email in get_emails_to(OFFICE)) == 1
+    assert "?justificatifs" in client.get(OrderLink(order).path).text
+    archive = open_zip(client.get(OrderLink(order).path, {"justificatifs": ""}))
+    kinds = [name.split()[0] for name in archive.namelist()]
+    assert kinds == ["Certificats/Anne", "Convention", "Facture", "Relevé", "MANIFESTE.txt"]
+    text = parse_pdf(archive.read("Relevé des présences.pdf")).words
+    names = ["Barault", "Costier", "Delmy", "Hugy", "Vidier", "Vidy"]
+    assert [name for name in names if name in text] == names[:2]
+
+
+def test_closing_leaves_the_certificates_and_their_emails_to_the_worker(session):
+    register(session=session, person=create_professional())
+    close(session)
+    assert not Certificate.objects.get().file
+    assert DBTaskResult.objects.filter(task_path__endswith="send_thanks_later").count() == 1
+
+
+def test_employer_and_invoice_prove_only_the_seats_that_they_are_charged(session):
+    hospital, _ = create_employer()
+    paid, credited = register_employees(hospital, session, 2)
+    own_fee = {"payer": "person", "billed_to": "3 rue Privée\n81000 Albi"}
+    own = register(session=session, person=create_professional(3), organisation=hospital, fee=own_fee)[0]
+    mark_attended(paid, credited, own)
+    proof = PayerProof.for_organisations(Organisation.objects.filter(pk=hospital.pk))
+    assert not proof.is_ready
+    issue_to_all(session, "invoice")
+    invoice = Invoice.objects.get(organisation=hospital)
+    line = credited.invoiced_seats.get().line
+    issue_credit_note(invoice=invoice, reason="Erreur", line_amounts={line.pk: line.total}, send=False)
+    for scope in (proof, PayerProof.for_invoice(invoice)):
+        assert (list(scope.concluded), scope.invoices.count()) == ([paid], 2)
+    assert not PayerProof.for_invoice(Invoice.objects.get(person=own.person)).is_ready
+
+
+def test_representative_downloads_a_session_or_a_year_and_the_invoice_its_seats(session, client):
+    hospital, director = create_employer()
+    register_employees(hospital, session)
+    close(session)
+    [invoice] = issue_to_all(session, "invoice")
+    assert len(open_zip(client.get(InvoiceLink(invoice).path, {"justificatifs": ""})).namelist()) == 4
+    url = reverse("espace_payer_proof")
+    year = session.slots.first().day.year
+    client.force_login(director.user)
+    assert f"{url}?annee={year}" in client.get(reverse("espace_billing_documents")).text
+    assert len(open_zip(client.get(url, {"annee": year})).namelist()) == 4
+    assert client.get(url, {"annee": year - 1}).status_code == 404
+    client.force_login(create_professional(2).user)
+    assert client.get(url, {"session": session.pk}).status_code == 404

@@ -1,0 +1,72 @@
+"""The PDF of a certificate."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from typing import TYPE_CHECKING
+
+from django.conf import settings
+from django.urls import reverse
+
+from cms.core.dated import today
+from cms.core.french import agree, french_date
+from cms.documents import pdf
+from cms.documents.qr_codes import qr_code_svg
+from cms.documents.stored_pdfs import read_file
+from cms.site.pages.templatetags.figures import figure
+from training.registration.rules.certificate_codes import format_certificate_code
+
+if TYPE_CHECKING:
+    from training.registration.models import Certificate
+
+
+def get_certificate_file_name(certificate: Certificate) -> str:
+    return f"certificat-{format_certificate_code(certificate.code)}.pdf"
+
+
+def certificate_pdf(certificate: Certificate) -> bytes:
+    """Return the stored PDF of a certificate, unless it was revoked or its holder's name verified since."""
+    is_verified_since = certificate.content.get("declared", False) and not certificate.has_self_declared_name
+    if certificate.file and not certificate.revoked_at and not is_verified_since:
+        return read_file(certificate.file)
+    return render_certificate(certificate)
+
+
+def render_certificate(certificate: Certificate) -> bytes:
+    """Render a certificate from the content frozen when it was issued.
+
+    The provider's current signatory and stamp are printed. If the signatory has changed since, the document
+    is a duplicate dated today. A revoked certificate has no stamp.
+    """
+    content = certificate.content
+    code = format_certificate_code(certificate.code)
+    check_url = f"{settings.SITE_URL}{reverse('certificate_check', args=[code])}"
+    hours = Decimal(content["hours"])
+    first = date.fromisoformat(content["from"])
+    last = date.fromisoformat(content["to"])
+    dates = f"le {french_date(first)}" if first == last else f"du {french_date(first)} au {french_date(last)}"
+    provider = certificate.registration.session.course.provider
+    is_training = content.get("is_training", True)
+    is_duplicate = provider.signatory != content.get("signatory", "")
+    data = content | {
+        "title": "Certificat de réalisation" if is_training else "Attestation de participation",
+        "is_training": is_training,
+        "declared": certificate.has_self_declared_name,
+        "dates": dates,
+        "hours": f"{figure(hours)} {agree(hours, 'heure', 'heures')}",
+        "signatory": provider.signatory,
+        "city": provider.signing_city,
+        "has_stamp": bool(provider.stamp) and not certificate.revoked_at,
+        "issued_on": french_date(certificate.issued_at),
+        "duplicated_on": french_date(today()) if is_duplicate else "",
+        "revoked": f"Retiré le {french_date(certificate.revoked_at)}." if certificate.revoked_at else "",
+        "code": code,
+        "address": check_url,
+        "qr": qr_code_svg(check_url),
+    }
+    with pdf.temporary_template_folder() as folder:
+        if data["has_stamp"]:
+            with provider.stamp.storage.open(provider.stamp.name) as stamp:
+                (folder / "stamp.png").write_bytes(stamp.read())
+        return pdf.compile("training/registration/documents/certificate.typ", data, folder=folder)
