@@ -17,7 +17,7 @@ from training.billing.services.door import collect_payment, get_payment_statuses
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course, CourseSession, TicketType
-from training.registration.services import walk_ins
+from training.registration.services import replacing, walk_ins
 from training.registration.services.registering import register
 
 pytestmark = pytest.mark.django_db
@@ -53,6 +53,28 @@ def test_what_a_participant_owes_is_collected_once(congress):
     for registration in (nurse, employee):
         with pytest.raises(BusinessRuleError, match="plus rien à payer"):
             collect_payment(registration=registration, amount=105, means="cash", user=user)
+
+
+def test_colleague_takes_the_seat_and_the_invoice_at_the_door(congress):
+    session = congress.session
+    [holder] = register_employees(create_employer()[0], session)
+    holder.options.add(congress.pain)
+    old_invoice = invoice_first_payer(session)
+    morning = session.slots.first()
+    user = factories.UserFactory()
+    colleague = factories.create_person(last_name="Remplaçante")
+    with time_machine.travel(morning.ends_at):
+        replacement = replacing.replace_by_staff(
+            registration=holder, person=colleague, slot=morning, user=user
+        )
+        with pytest.raises(BusinessRuleError, match="est déjà enregistrée"):
+            replacing.replace_by_staff(registration=replacement, person=holder.person, user=user)
+    assert (replacement.ticket_type, list(replacement.options.all())) == (holder.ticket_type, [congress.pain])
+    assert replacement.get_attended_slots() == [morning]
+    invoice = get_payment_statuses(session)[replacement.pk].invoice
+    assert invoice != old_invoice
+    assert (invoice.customer_name, invoice.total) == (old_invoice.customer_name, old_invoice.total)
+    assert invoice.lines.get().label == colleague.formal_name
 
 
 def test_newcomer_is_found_by_address_and_name_and_a_namesake_gets_no_new_address(congress):
@@ -99,6 +121,10 @@ def test_walk_in_joins_a_full_room_and_pays_and_only_billing_staff_collect(congr
         page = manager.get(door, {"q": "zola"})
         assert (page.context["present_count"], page.context["expected_count"]) == (2, 2)
         assert "Plein tarif · Douleur · Déjeuner" in page.text
+        correction = reverse(
+            "registration:correct", args=[seated.pk], query={"demi-journee": session.slots.first().pk}
+        )
+        assert manager.get(correction).context["back_url"] == door
         officer = staff_client(Role.COMMUNICATION_OFFICER)
         assert officer.post(door, {"collect": f"{seated.pk} cash 80.00"}).url == "/admin/"
     assert Payment.objects.count() == 2

@@ -171,7 +171,6 @@ class CheckInView(CourseSessionActionView):
             "can_copy_morning": is_open and morning_count > 0 and not is_filtered,
             "can_add": has_permission(user, Registration, "add"),
             "means": DoorMeans.choices if user.has_perms(COLLECT_PERMISSIONS) else [],
-            "check_in_url": get_check_in_url(self.slot),
         }
 
     @transaction.atomic

@@ -7,13 +7,13 @@ from django.forms import BoundField, model_to_dict
 
 from association.finance.models import Invoice
 from association.people.models import User
-from cms.backoffice.transitions import TransitionView
 from cms.core.french import euros
 from cms.core.modules import is_available
 from training.billing.models import Fee
 from training.billing.payer_fields import PayerFields, make_fee_formfield
 from training.billing.services.corrections import get_documents_in_force, get_live_lines
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
+from training.registration.backoffice.seat_assignment import DoorActionView
 from training.registration.forms import NameField
 from training.registration.models import Registration
 from training.registration.question_fields import QuestionFields
@@ -126,7 +126,7 @@ class CorrectionForm(QuestionFields, PayerFields):
         }
 
 
-class CorrectRegistrationView(TransitionView):
+class CorrectRegistrationView(DoorActionView):
     slug = "correct"
     label = "Modifier l’inscription"
     button_label = "Enregistrer"

@@ -12,6 +12,7 @@ from cms.backoffice.transitions import TransitionView
 from cms.core.french import euros, format_count
 from training.billing.models import Fee
 from training.billing.services.door import COLLECT_PERMISSIONS, DoorMeans, collect_payment
+from training.billing.services.fees import get_replacement_fee
 from training.catalogue.models import CourseSession, SessionSlot
 from training.registration.backoffice.session_views import CourseSessionActionView
 from training.registration.forms import CanonicalEmailField
@@ -29,6 +30,17 @@ def get_check_in_url(slot: SessionSlot) -> str:
     is_current = slot == attendance.get_current_slot(slot.session)
     query = {} if is_current else {"demi-journee": slot.pk}
     return reverse("registration:check_in", args=[slot.session_id], query=query)
+
+
+class DoorActionView(TransitionView):
+    """The base view for an action on a registration. With `?demi-journee=`, it returns to the door."""
+
+    @cached_property
+    def door_slot(self) -> SessionSlot | None:
+        return get_requested_slot(self.request, self.object.session.slots.all())
+
+    def get_detail_url(self, record):
+        return get_check_in_url(self.door_slot) if self.door_slot else super().get_detail_url(record)
 
 
 def describe_namesake(person: Person) -> str:
@@ -85,8 +97,8 @@ class ReplaceParticipantForm(NewcomerFields):
     )
 
 
-class ReplaceParticipantView(TransitionView):
-    """The action that gives a seat to a colleague. With `?demi-journee=`, it returns to the check-in list."""
+class ReplaceParticipantView(DoorActionView):
+    """The action that gives a seat to a colleague."""
 
     slug = "remplacer"
     label = "Remplacer par un collègue"
@@ -101,10 +113,6 @@ class ReplaceParticipantView(TransitionView):
         return replacing.can_be_replaced(registration)
 
     @cached_property
-    def door_slot(self) -> SessionSlot | None:
-        return get_requested_slot(self.request, self.object.session.slots.all())
-
-    @cached_property
     def slot(self) -> SessionSlot | None:
         """The half-day at which the colleague can be checked in."""
         slot = self.door_slot or attendance.get_current_slot(self.object.session)
@@ -112,11 +120,15 @@ class ReplaceParticipantView(TransitionView):
 
     def get_consequences(self):
         sentences = ["La personne indiquée ci-dessous reprend la place, le billet et les options."]
-        if self.object.agreed_price:
-            sentences.append(
-                "Le payeur et ce qu’il a payé ne changent pas. Les documents déjà établis pour un employeur "
-                "ou un financeur sont refaits avec le nouveau nom."
-            )
+        if not self.object.agreed_price:
+            return sentences
+        details = get_replacement_fee(self.object).payer_details or {}
+        if details.get("payer") == Fee.Payer.PERSON:
+            sentences.append("Ce qui est déjà facturé ou payé vaut pour elle.")
+        elif details.get("payer"):
+            sentences.append("Le payeur reste le même. Ses documents sont refaits avec le nouveau nom.")
+        else:
+            sentences.append("Vous indiquerez ensuite son payeur, par « Modifier l’inscription ».")
         return sentences
 
     def get_form(self, form_class=None):
@@ -142,9 +154,6 @@ class ReplaceParticipantView(TransitionView):
         if data.get("has_arrived"):
             self.success_message = "place transférée, arrivée enregistrée."
         return replacement.person if self.door_slot else replacement
-
-    def get_detail_url(self, record):
-        return get_check_in_url(self.door_slot) if self.door_slot else super().get_detail_url(record)
 
 
 class WalkInForm(NewcomerFields, QuestionAndPayerFields):

@@ -133,6 +133,7 @@ def replace_by_staff(
         registration=registration, person=person, organisation=organisation, notify=notify, user=user
     )
     reason = "Place transférée"
+    reissue_documents(registrations=[replacement], reason=reason, notify=notify, user=user)
     if slot:
         attendance.record_attendance(
             registration=replacement,
