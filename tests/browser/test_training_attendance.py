@@ -80,9 +80,9 @@ def test_staff_roll_call_stays_on_screen_without_a_connection(session, open_page
 
     manager.context.set_offline(True)
     manager.get_by_role("button", name="Enregistrer", exact=True).click()
-    expect(manager.get_by_text("la liste n’est pas enregistrée")).to_be_visible()
+    expect(manager.get_by_role("dialog", name="Le site ne répond pas")).to_be_visible()
     assert not AttendanceMark.objects.exists()
     manager.context.set_offline(False)
-    manager.get_by_role("button", name="Enregistrer", exact=True).click()
+    manager.get_by_role("button", name="Continuer").click()
     expect(manager.get_by_text("2 présences enregistrées")).to_be_visible()
     assert sorted(attendance.get_presences(session).values()) == [True, True]

@@ -42,14 +42,4 @@ form.addEventListener("change", ({ target }) => {
   showGroups();
 });
 
-// Without a network, the browser would replace the grid with its error page.
-form.addEventListener("submit", (event) => {
-  if (!navigator.onLine) {
-    event.preventDefault();
-    const notice = document.getElementById("attendance-not-saved");
-    notice.hidden = false;
-    notice.scrollIntoView({ block: "center" });
-  }
-});
-
 showGroups();
