@@ -55,3 +55,12 @@ class SummaryBar:
 
     def _format_share(self, weight: int) -> str:
         return f"{weight / max(self.total, 1):.2%}"
+
+
+@dataclass
+class BarsSection:
+    """A section of a detail page that shows bars, each with its title and its figures."""
+
+    heading: str
+    bars: list[SummaryBar]
+    template_name = "cms/backoffice/sections/bars.html"

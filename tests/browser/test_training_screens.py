@@ -76,7 +76,7 @@ def test_funding_is_added_and_its_amendment_is_reviewed_accessibly(
 
 def test_profession_is_found_by_partial_name(course, open_page_as_role):
     manager = open_page_as_role(Role.TRAINING_MANAGER)
-    manager.goto(reverse("course:edit", args=[course.pk]))
+    manager.goto(reverse("course:edit", args=[course.pk], query={"complet": 1}))
     professions = manager.locator("#id_professions")
     professions.get_by_role("searchbox").fill("infirm")
     expect(professions.get_by_label("Infirmier", exact=True)).to_be_visible()

@@ -22,7 +22,7 @@ TITLE = "Thérapies orales à domicile"
 def test_one_person_publishes_a_webinar_in_one_screen(
     site, open_page_as_user, create_staff_user, assert_accessible
 ):
-    """It takes eleven clicks from the dashboard: the link, seven fields, two boxes and the button."""
+    """It takes twelve clicks: the link, seven fields, a folded group, two boxes and the button."""
     publish(site.home, CataloguePage(title="Formations", slug="formations"))
     publish(site.home, FundingRegisterPage(title="Financements", slug="financements"))
     network = NetworkSettings.current()
@@ -44,7 +44,8 @@ def test_one_person_publishes_a_webinar_in_one_screen(
         "Places": "100",
     }.items():
         page.get_by_label(label).first.fill(value)
-    page.get_by_label(str(speaker)).check()
+    page.get_by_text("Intervenants", exact=True).last.click()
+    page.get_by_role("checkbox", name=str(speaker)).check()
     page.get_by_label("Je déclare qu’aucune entreprise").check()
     assert_accessible(page, fits=True)
     page.set_viewport_size(NARROW)

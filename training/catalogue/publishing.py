@@ -1,13 +1,15 @@
-"""The services that create a course together with its session: from one form, or as a copy."""
+"""The services that save a course together with its only session: from one form, or as a copy."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import date
+from itertools import zip_longest
 from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
 
+from cms.backoffice.changes import diff_values, get_editable_values, get_stored_values
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.models import NetworkSettings, Theme
@@ -20,10 +22,11 @@ from training.catalogue.models import (
     Trainer,
     TrainingProvider,
 )
-from training.catalogue.services import repeat_session, update_session_dates
+from training.catalogue.services import repeat_session, unassign_former_trainers, update_session_dates
 from training.catalogue.timetable import count_hours
 from training.charter.services.versions import update_charter
 from training.registration.models import SignUpTerms
+from training.registration.services.attendance import get_marked_slot_ids
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -52,6 +55,7 @@ def create_course_with_session(
     session: CourseSession,
     periods: Sequence[rules.Slot],
     speakers: Iterable[Trainer] = (),
+    leads: Collection[Trainer] = (),
     themes: Iterable[Theme] = (),
     user: User,
 ) -> Course:
@@ -61,6 +65,7 @@ def create_course_with_session(
         course: The unsaved course. Its provider and its length are set here.
         session: The unsaved session. Its modality follows from its venue and its link.
         periods: The hours of each day, which are split into half-days if needed.
+        leads: The speakers who are scientific leads.
 
     Raises:
         BusinessRuleError: A course with this title already takes place on that day.
@@ -76,14 +81,9 @@ def create_course_with_session(
     slots = [SessionSlot(**slot._asdict()) for period in periods for slot in rules.split_into_slots(period)]
     course.hours = count_hours(slots)
     course.themes = themes
-    course.team = [
-        CourseTrainer(trainer=trainer, sort_order=rank)
-        for rank, trainer in enumerate(dict.fromkeys(speakers))
-    ]
+    _set_team(course, speakers, leads)
     course.save()
-    if session.remote_link:
-        has_venue = session.place or session.city
-        session.modality = session.Modality.HYBRID if has_venue else session.Modality.REMOTE
+    session.modality = _infer_modality(session)
     session.course = course
     session.slots = slots
     session.save()
@@ -92,6 +92,124 @@ def create_course_with_session(
         audit.record(record, "wagtail.create", user=user)
     update_charter(course=course, user=user)
     return course
+
+
+def get_only_session(course: Course) -> CourseSession | None:
+    """Return the session of a course of the network that has one date. They are one record on screen."""
+    sessions = list(course.sessions.all()[:2]) if course.provider.is_network else []
+    return sessions[0] if len(sessions) == 1 and sessions[0].starts_at else None
+
+
+@transaction.atomic
+def update_course_with_session(
+    *,
+    course: Course,
+    session: CourseSession,
+    periods: Sequence[rules.Slot],
+    speakers: Iterable[Trainer],
+    leads: Collection[Trainer],
+    notify: bool = False,
+    user: User,
+) -> Course:
+    """Save a course and its only session, log what changed, and bring its funding charter in line.
+
+    Args:
+        course: The changed course, which the caller read under a lock, after that of the session.
+        periods: The hours of each day. A day that keeps its hours keeps its half-days.
+        notify: E-mail a change of programme to the registered people, if it is published at once.
+
+    Raises:
+        BusinessRuleError: A half-day that has attendance would change.
+    """
+    course_before = get_stored_values(Course, course.pk)
+    session_before = get_stored_values(CourseSession, session.pk)
+    if _move_slots(session, periods):
+        course.hours = count_hours(session.slots.all())
+    _set_team(course, speakers, leads)
+    course.save()
+    if any(session_before[name] != getattr(session, name) for name in ("place", "city", "remote_link")):
+        session.modality = _infer_modality(session)
+    session.save()
+    for record, before in ((course, course_before), (session, session_before)):
+        if changes := diff_values(record, before, get_editable_values(record)):
+            audit.record(record, "backoffice.edit", changes=changes, user=user)
+    update_session_dates(session)
+    unassign_former_trainers(course)
+    update_charter(course=course, notify=notify, user=user)
+    return course
+
+
+def _infer_modality(session: CourseSession) -> str:
+    if not session.remote_link:
+        return session.Modality.ON_SITE
+    return session.Modality.HYBRID if session.place or session.city else session.Modality.REMOTE
+
+
+def _set_team(course: Course, speakers: Iterable[Trainer], leads: Collection[Trainer]) -> None:
+    """Set the unsaved team of a course. Those who stay keep their rank, their subject and their role."""
+    Role = CourseTrainer.Role
+    trainers = {trainer.pk: trainer for trainer in (*speakers, *leads)}
+    lead_ids = {trainer.pk for trainer in leads}
+    members = [member for member in course.team.all() if member.trainer_id in trainers]
+    kept_ids = {member.trainer_id for member in members}
+    members += [CourseTrainer(trainer=trainer) for key, trainer in trainers.items() if key not in kept_ids]
+    team: dict[tuple[int, str], CourseTrainer] = {}
+    for member in members:
+        roles = {other.role for other in members if other.trainer_id == member.trainer_id}
+        if member.trainer_id in lead_ids and Role.LEAD not in roles:
+            member.role = Role.LEAD
+        elif member.trainer_id not in lead_ids and member.role == Role.LEAD:
+            if Role.SPEAKER in roles:
+                continue
+            member.role = Role.SPEAKER
+        member.sort_order = len(team)
+        team[member.trainer_id, member.role] = member
+    course.team = list(team.values())
+
+
+def _move_slots(session: CourseSession, periods: Sequence[rules.Slot]) -> bool:
+    """Make the unsaved half-days of a session match the hours of each day, and return whether any changed.
+
+    A half-day that moves keeps its own venue and trainers.
+    """
+    slots = list(session.slots.all())
+    stored = rules.merge_into_periods(slot.as_period for slot in slots)
+    old_periods = [period for period in stored if period not in periods]
+    new_periods = [period for period in periods if period not in stored]
+    if not (old_periods or new_periods):
+        return False
+    marked_ids = get_marked_slot_ids(session.pk)
+    old_slots = {period: [slot for slot in slots if slot.day == period.day] for period in old_periods}
+    kept = [slot for slot in slots if all(slot.day != period.day for period in old_periods)]
+    for old, new in zip_longest(old_periods, new_periods):
+        day_slots = old_slots.get(old, [])
+        for slot, hours in zip_longest(day_slots, _get_new_hours(day_slots, old, new)):
+            if slot and slot.pk in marked_ids and slot.as_period != hours:
+                raise BusinessRuleError(
+                    f"Le créneau du {slot.day:%d/%m/%Y} ne peut plus être modifié : des présences y sont "
+                    "enregistrées. Rétablissez ses horaires."
+                )
+            if hours:
+                moved = slot or SessionSlot()
+                moved.day, moved.start, moved.end = hours
+                kept.append(moved)
+    session.slots = kept
+    return True
+
+
+def _get_new_hours(
+    slots: Sequence[SessionSlot], old: rules.Slot | None, new: rules.Slot | None
+) -> list[rules.Slot]:
+    """Return the half-days of a changed day. Its breaks stay where they are if they still fit."""
+    if new is None:
+        return []
+    if old is not None:
+        hours = [slot.as_period._replace(day=new.day) for slot in slots]
+        hours[0] = hours[0]._replace(start=new.start)
+        hours[-1] = hours[-1]._replace(end=new.end)
+        if not rules.get_slots_error(hours):
+            return hours
+    return rules.split_into_slots(new)
 
 
 @transaction.atomic

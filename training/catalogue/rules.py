@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from html.parser import HTMLParser
@@ -40,6 +40,14 @@ def split_into_slots(period: Slot) -> list[Slot]:
         middle = datetime.combine(period.day, period.start) + duration / 2
         pause = resume = middle.time().replace(second=0, microsecond=0)
     return split_into_slots(period._replace(end=pause)) + split_into_slots(period._replace(start=resume))
+
+
+def merge_into_periods(slots: Iterable[Slot]) -> list[Slot]:
+    """Return the hours of each day, from the start of its first slot to the end of its last."""
+    periods: dict[date, Slot] = {}
+    for slot in sorted(slots):
+        periods[slot.day] = periods.get(slot.day, slot)._replace(end=slot.end)
+    return list(periods.values())
 
 
 def get_slots_error(slots: Sequence[Slot]) -> str:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from django.db.models import Model
 from django.http import HttpRequest, HttpResponseBase
+from wagtail.admin.utils import get_valid_next_url_from_request
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -48,3 +49,18 @@ class ViewSetMixin:
     viewset = cast("RecordViewSet", None)
     model: type[Model]
     request: AuthenticatedRequest
+
+
+class ReturnToNextMixin:
+    """Mixin for a Wagtail edit view that returns, once saved, to the page named by `?next=`."""
+
+    request: AuthenticatedRequest
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        context = super().get_context_data(**kwargs)  # type: ignore[misc]
+        if get_valid_next_url_from_request(self.request):
+            context["action_url"] = self.request.get_full_path()
+        return context
+
+    def get_success_url(self) -> str:
+        return get_valid_next_url_from_request(self.request) or super().get_success_url()  # type: ignore[misc]

@@ -16,7 +16,7 @@ from wagtail.admin.widgets.button import Button
 
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.trash import snapshot
-from cms.backoffice.views.base import ViewSetMixin
+from cms.backoffice.views.base import ReturnToNextMixin, ViewSetMixin
 from cms.forms.views import ConcurrentEditsMixin
 
 
@@ -74,7 +74,7 @@ class RecordDeleteView(generic.DeleteView):
         return super().dispatch(request, *args, **kwargs)
 
 
-class RecordEditView(RecordFormMixin, ConcurrentEditsMixin, generic.EditView):  # type: ignore[misc]
+class RecordEditView(ReturnToNextMixin, RecordFormMixin, ConcurrentEditsMixin, generic.EditView):  # type: ignore[misc]
     """Edit view that keeps what somebody else saved since the form was displayed."""
 
     page_title = "Modifier"

@@ -2,13 +2,16 @@
 
 from typing import Any
 
+from django.db.models import Model, QuerySet
 from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
 from django.urls import resolve
 from wagtail.contrib.settings import views as settings
+from wagtail.contrib.settings.models import BaseGenericSetting
 from wagtail.documents.views import documents
 from wagtail.images.views import images
 
+from cms.backoffice.views.base import ReturnToNextMixin
 from cms.forms.views import ConcurrentEditsMixin
 
 
@@ -21,8 +24,12 @@ class WagtailEditMixin(ConcurrentEditsMixin):
         super().setup(request, *args, **kwargs)
 
 
-class SettingEditView(WagtailEditMixin, settings.EditView):
-    pass
+class SettingEditView(ReturnToNextMixin, WagtailEditMixin, settings.EditView):
+    def get_object(self, queryset: QuerySet | None = None) -> Model:
+        """Open the only row of a generic setting, even from a link that was made before it existed."""
+        if issubclass(self.model, BaseGenericSetting) and not self.model.objects.filter(pk=self.pk).exists():
+            self.pk = self.model.load().pk
+        return super().get_object(queryset)
 
 
 class FileEditMixin(WagtailEditMixin):

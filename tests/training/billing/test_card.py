@@ -344,7 +344,7 @@ def test_card_is_neither_offered_nor_awaited_while_the_network_cannot_invoice(he
     set_finance_settings(iban="")
     assert "by_card" not in build_sign_up_form(event, None).fields
     assert sign_up(event).fee.card_deadline is None
-    assert "ni facturées ni payées par carte" in PricePart(event.course, None).notices()[0].text
+    assert "Pour facturer les places" in PricePart(event.course, None).notices()[0].text
 
 
 def test_invoice_issued_for_a_card_payment_is_receipted_and_not_to_deposit(helloasso, event):

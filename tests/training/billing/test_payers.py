@@ -100,8 +100,8 @@ def test_seats_sold_leave_out_the_waiting_list(staff_client, session):
     waiting = register_employees(create_employer()[0], session, number=3)[-1]
     Registration.objects.filter(pk=waiting.pk).update(state="waiting", seat=None)
     sections = staff_client(Role.TRAINING_MANAGER).get(session.get_backoffice_url()).context["sections"]
-    [billing] = [section for section in sections if section.heading == "Facturation"]
-    assert dict(billing.rows)["Places vendues"] == euros(360)
+    [payments] = [section for section in sections if section.heading == "Paiements"]
+    assert payments.bars[0].title.endswith(euros(360))
 
 
 def test_employer_pays_for_substitute_colleague(session):

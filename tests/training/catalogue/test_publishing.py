@@ -1,26 +1,35 @@
-"""Publishing in one screen on one person's declaration, and duplicating a course."""
+"""The one form and the one page of an event, publishing on one person's declaration, and duplicating."""
 
 from datetime import date, time, timedelta
 
 import pytest
+import time_machine
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
+from association.people.models import User
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
-from tests.factories import UserFactory
+from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
+from tests.factories import PersonFactory, UserFactory
+from tests.images import make_photograph
 from tests.training import factories as training_factories
+from tests.training.catalogue.helpers import build_rows, read_form
 from training.catalogue import publishing, rules
-from training.catalogue.models import CataloguePage, Course, TrainingProvider
+from training.catalogue.models import CataloguePage, Course, CourseSession, TrainingProvider
 from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import publish_on_declaration
 from training.charter.services.verification import VerificationReport, verify_signed_charters
 from training.charter.services.versions import update_charter
 from training.registration.models import Option, Question, SignUpTerms
+from training.registration.services.registering import register
 
 MINUTES = st.builds(time, st.integers(0, 23), st.integers(0, 59))
 
@@ -41,7 +50,9 @@ def submit(client, create_staff_user, site):
         "day": today() + timedelta(days=500), "start": "09:00", "end": "17:00", "funding": "none",
         "contact_email": "formations@exemple.invalid", "accessibility_contact": "Écrivez-nous.",
     }  # fmt: skip
-    return lambda **fields: client.post(reverse("course:publish"), data | fields, follow=True).text
+    url = reverse("course:publish")
+    data = read_form(client, url) | data
+    return lambda **fields: client.post(url, data | fields, follow=True).text
 
 
 def test_form_submitted_twice_publishes_one_course_until_its_date(submit):
@@ -62,18 +73,17 @@ def test_course_is_not_said_to_be_online_without_a_live_catalogue_page(submit, c
     warning = "Rien n’est visible sur le site"
     page = submit()
     assert "la page est en ligne" in page and warning not in page
-    CataloguePage.objects.update(live=False)
+    CataloguePage.objects.update(live=False, first_published_at=timezone.now())
     page = submit(title="Le sommeil")
     assert page.count(warning) == 2 and "est en ligne" not in page and "En ligne." not in page
-    assert f'{reverse("site_sections:index")}">Créez-la' in admin_client.get(reverse("course:publish")).text
+    assert f'{reverse("site_sections:index")}">Publiez-la' in admin_client.get(reverse("course:publish")).text
 
 
 def test_second_day_has_its_own_hours_and_counts_in_the_length(submit):
     day = today() + timedelta(days=500)
-    for fields in ({"second_day": day}, {"second_end": "12:00"}):
-        assert "postérieure au premier jour" in submit(**fields)
-    assert "La fin doit suivre" in submit(second_day=day + timedelta(days=7), second_start="18:00")
-    submit(second_day=day + timedelta(days=7), second_end="12:00")
+    assert "postérieure à celle du jour précédent" in submit(day_2=day)
+    assert "La fin doit suivre" in submit(day_2=day + timedelta(days=7), start_2="18:00")
+    submit(day_2=day + timedelta(days=7), end_2="12:00")
     course = Course.objects.get()
     slots = [((slot.day - day).days, slot.start.hour) for slot in course.sessions.get().slots.all()]
     assert (course.hours, slots) == (10, [(0, 9), (0, 13), (7, 9)])
@@ -100,7 +110,7 @@ def test_invalid_form_saves_nothing(submit):
 @pytest.mark.parametrize("fields", [{"funding": "review"}, {"summary": "Offert par Laboratoire Exemple."}])
 def test_course_with_a_company_is_saved_but_not_published(submit, fields):
     training_factories.create_funder()
-    assert "doit être signé" in submit(**fields)
+    assert "enregistrée, mais pas publiée" in submit(**fields)
     assert Course.objects.exists() and not Course.objects.online().exists()
     with pytest.raises(BusinessRuleError, match="doit être signé"):
         publish_on_declaration(charter=latest_charter(Course.objects.get()), user=UserFactory())
@@ -127,6 +137,96 @@ def test_corrected_title_is_published_at_once(submit):
     course.save()
     update_charter(course=course)
     assert course.public_title() == "La douleur chronique"
+
+
+def build_congress_data():
+    tickets = [{"label": "Sur place", "price": 80}, {"label": "À distance", "price": 30, "is_remote": "on"}]
+    speaker = {"last_name": "Roux", "qualifications": "Oncologue", "is_lead": "on"}
+    return {
+        "kind": "event",
+        "remote_link": "https://visio.exemple.invalid/",
+        **build_rows("ticket_types", *(ticket | {"access": "everybody"} for ticket in tickets)),
+        **build_rows("programme_items", {"start": "09:00", "title": "Ouverture"}),
+        **build_rows("new_speakers", speaker),
+        **build_rows("terms-questions", {"label": "Repas", "kind": "many"}),
+        **build_rows("terms-questions-0-options", {"label": "Déjeuner", "price": 20}),
+    }
+
+
+def test_one_form_saves_a_whole_congress_as_a_private_draft_then_publishes_it(submit, client):
+    text = submit(**build_congress_data(), end="08:00")
+    assert all(f'value="{typed}"' in text for typed in ("À distance", "Ouverture", "Roux", "Déjeuner"))
+    picture = SimpleUploadedFile("congres.jpg", make_photograph(300, 200))
+    text = submit(**build_congress_data(), picture=picture, funding="", draft="1")
+    assert "Saisir l’IBAN du réseau" in text and not Course.objects.online().exists()
+    course = Course.objects.get()
+    assert [(str(row.trainer.person.last_name), row.role) for row in course.team.all()] == [("Roux", "lead")]
+    picture_url = course.image.get_rendition("max-240x120").url
+    assert Client().get(picture_url).status_code == 404
+
+    url = reverse("course:edit_event", args=[course.pk])
+    slot_ids = set(course.sessions.get().slots.values_list("pk", flat=True))
+    day = today() + timedelta(days=30)
+    changes = {"day": day, "end": "16:00", "funding": "none", "terms-questions-0-options-0-price": 25}
+    page = client.post(url, read_form(client, url) | changes, follow=True)
+    course = Course.objects.online().get()
+    session = course.sessions.get()
+    assert (session.starts_on, session.modality, course.hours) == (day, "hybrid", 6)
+    assert set(session.slots.values_list("pk", flat=True)) == slot_ids
+    assert (course.ticket_types.count(), course.programme_items.count(), course.team.get().role) == (
+        2,
+        1,
+        "lead",
+    )
+    assert Option.objects.get().price == 25
+    assert Client().get(picture_url).status_code == 200
+    assert page.context["primary_action"]["label"] == "Voir sur le site"
+
+
+def test_edit_keeps_what_a_colleague_saved_meanwhile(submit, client):
+    submit()
+    url = reverse("course:edit_event", args=[Course.objects.get().pk])
+    opened = read_form(client, url)
+    client.post(url, opened | {"city": "Rodez", "summary": "Autre résumé."})
+    client.post(url, opened | {"title": "Le sommeil"})
+    course = Course.objects.get()
+    assert (course.public_title(), course.summary, course.sessions.get().city) == (
+        "Le sommeil",
+        "Autre résumé.",
+        "Rodez",
+    )
+
+
+def test_first_published_event_brings_its_section_and_menu_entry(submit, client, site):
+    site.catalogue.delete()
+    settings = MenuAndFooterSettings.load()
+    settings.menu = [("entry", {"label": "Financements", "page": site.register, "links": []})]
+    settings.save()
+    submit(title="Brouillon", draft="1")
+    assert not CataloguePage.objects.live().exists()
+    submit()
+    assert CataloguePage.objects.live().get().show_in_menus
+    assert [entry.value["label"] for entry in MenuAndFooterSettings.load().menu] == [
+        "Financements",
+        "Formations",
+    ]
+
+
+def test_page_of_an_event_opens_on_its_next_step(submit, client):
+    submit(kind="event", day=today() + timedelta(days=5))
+    session = CourseSession.objects.get()
+    register(session=session, person=PersonFactory())
+    url = reverse("course:inspect", args=[session.course_id])
+    steps = {
+        -timedelta(days=1): "Inscriptions",
+        -timedelta(hours=1): "Accueil",
+        timedelta(hours=9): "Présences et certificats",
+    }
+    for delay, label in steps.items():
+        with time_machine.travel(session.starts_at + delay):
+            client.force_login(User.objects.filter(groups__isnull=False).latest("pk"))
+            context = client.get(url, follow=True).context
+        assert (context["next_step"].label, context["primary_action"]) == (label, context["next_step"].action)
 
 
 def test_duplicate_has_team_questions_and_session_but_no_funding(db):

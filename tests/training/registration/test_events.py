@@ -87,13 +87,13 @@ def test_communication_officer_reaches_events_but_not_training(course, workshop,
     for session, status in ((workshop, 200), (lesson, 404)):
         [registration] = register_people(session, create_professional(session.pk))
         for url_names, pk in (
-            ("course:inspect course:edit", session.course_id),
+            ("course:inspect course:edit course:edit_event", session.course_id),
             ("coursesession:inspect coursesession:edit", session.pk),
             ("registration:check_in registration:badges registration:replay", session.pk),
             ("registration:inspect registration:annuler", registration.pk),
         ):
             for url_name in url_names.split():
-                assert officer.get(reverse(url_name, args=[pk])).status_code == status, url_name
+                assert officer.get(reverse(url_name, args=[pk]), follow=True).status_code == status, url_name
         page = officer.get(reverse("registration:index"), {"session": session.pk})
         assert (str(registration.person) in page.text) is (status == 200)
         assert (session.course.title in page.text) is (status == 200)
@@ -108,7 +108,8 @@ def test_communication_officer_reaches_events_but_not_training(course, workshop,
 
 def test_communication_officer_chooses_speakers_from_a_list_of_names(workshop, staff_client):
     speaker = Trainer.objects.create(person=factories.create_person(), qualifications="Oncologue")
-    page = staff_client(Role.COMMUNICATION_OFFICER).get(reverse("course:edit", args=[workshop.course_id]))
+    url = reverse("course:edit", args=[workshop.course_id], query={"complet": 1})
+    page = staff_client(Role.COMMUNICATION_OFFICER).get(url)
     assert f'<option value="{speaker.pk}">{escape(speaker)}</option>' in page.text
     assert reverse("trainer_chooser:choose") not in page.text
 

@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
+from django.utils.functional import cached_property
+from django.utils.html import format_html, format_html_join
 
-from association.finance.models import Invoice, InvoiceLine
+from association.finance.models import Invoice, InvoiceLine, Payment
 from association.finance.rules import InvoiceState
-from association.finance.services.invoices import check_can_invoice
-from cms.backoffice.display import link
-from cms.backoffice.views.inspection import FieldsSection, Notice
-from cms.core.errors import get_refusal
+from cms.backoffice.bars import BarPart, BarsSection, SummaryBar
+from cms.backoffice.display import Tone, link, link_to_record
+from cms.backoffice.link_permissions import link_if_allowed
+from cms.backoffice.views.inspection import FieldsSection, Notice, TableSection
 from cms.core.french import ZERO_EUROS, elide, euros, format_count
 from cms.core.modules import is_available
+from training.billing.backoffice.prerequisites import list_invoicing_prerequisites
 from training.billing.models import Fee
-from training.billing.rules import BillingDocumentKind
 from training.billing.services.fees import fees_to_invoice, get_outdated_invoice_lines, get_session_invoices
 from training.billing.services.payers import UNKNOWN_PAYER_LABEL, get_session_payers
 from training.catalogue.backoffice.detail_parts import DetailPart
@@ -27,16 +31,26 @@ if TYPE_CHECKING:
     from training.registration.models import Registration
 
 
+BILLING_TAB = "Facturation"
+#: The label and the colour of each amount in the bar of payments.
+AMOUNT_PARTS = {
+    "paid": ("Payé", Tone.SUCCESS),
+    "invoiced": ("Facturé, à encaisser", Tone.INFO),
+    "to_invoice": ("À facturer", Tone.WARNING),
+    "to_refund": ("À rembourser", Tone.DANGER),
+}
+
+
 class PricePart(DetailPart):
-    """The warning, on a course's detail page, that its price cannot be invoiced."""
+    """The list, on the page of a course or an event, of all that is missing to invoice its seats."""
 
     def notices(self):
-        is_sold = self.record.price and self.record.provider.is_network and is_available(Fee)
-        if not is_sold:
+        back_url = reverse("course:inspect", args=[self.record.pk])
+        items = list_invoicing_prerequisites(self.record, back_url)
+        if not items:
             return []
-        if reason := get_refusal(check_can_invoice):
-            return [Notice(f"Les places ne peuvent être ni facturées ni payées par carte. {reason}")]
-        return []
+        links = format_html_join(" · ", "{}", ((link_if_allowed(url, label),) for label, url in items))
+        return [Notice(format_html("Pour facturer les places et les faire payer par carte : {}", links))]
 
 
 class SalesPart(DetailPart):
@@ -46,7 +60,7 @@ class SalesPart(DetailPart):
         super().__init__(record, user)
         can_manage = user.has_perm("billing.manage_billingdocument")
         self.payers = get_session_payers(record) if can_manage else []
-        self.invoices = get_session_invoices(record) if self.payers else []
+        self.invoices = list(get_session_invoices(record)) if can_manage and is_available(Fee) else []
         self.outdated_lines = get_outdated_invoice_lines(record) if can_manage else []
 
     def notices(self):
@@ -83,25 +97,84 @@ class SalesPart(DetailPart):
         url = reverse("billingdocument:session", args=[self.record.pk])
         return [{"url": url, "label": "Devis et factures", "icon": "tag"}]
 
+    @cached_property
+    def amounts(self) -> dict[str, Decimal]:
+        """The euros that are paid, invoiced and unpaid, not invoiced yet, and to refund."""
+        if not self.payers and not self.invoices:
+            return {}
+        invoices = [invoice for invoice in self.invoices if not invoice.is_credit_note]
+        return {
+            "paid": sum((invoice.paid for invoice in invoices), ZERO_EUROS),
+            "invoiced": sum((invoice.outstanding for invoice in invoices), ZERO_EUROS),
+            "to_invoice": self._sum_to_invoice(),
+            "to_refund": self._sum_to_refund(invoices),
+        }
+
+    def _sum_to_invoice(self) -> Decimal:
+        """Add up the seats that are owed, and the confirmed ones that are invoiced after the session."""
+        owed_ids = set(
+            fees_to_invoice().filter(registration__session=self.record).values_list("pk", flat=True)
+        )
+        total = ZERO_EUROS
+        for payer in self.payers:
+            for fee in payer.fees:
+                is_due_later = not fee.is_flat and fee.registration.state == State.CONFIRMED
+                if is_due_later or fee.pk in owed_ids:
+                    total += fee.amount_due
+        return total
+
+    def _sum_to_refund(self, invoices: list[Invoice]) -> Decimal:
+        """Add up the credit of the customers who got a credit note, up to what it credited them."""
+        credited: dict[tuple, Decimal] = defaultdict(Decimal)
+        for invoice in invoices:
+            if invoice.credited:
+                credited[_get_customer_key(invoice)] += invoice.credited
+        credits: dict[tuple, Decimal] = defaultdict(Decimal)
+        for payment in Payment.objects.unallocated() if credited else ():
+            credits[_get_customer_key(payment)] += payment.credit
+        return sum((min(amount, credits[key]) for key, amount in credited.items()), ZERO_EUROS)
+
     def sections(self):
-        if not self.payers:
+        if not any(self.amounts.values()) and not self.payers:
             return []
-        # The payers also count those who wait for a seat, because they may need a quote.
-        fees = [fee for payer in self.payers for fee in payer.fees]
-        sold = [
-            fee
-            for fee in fees
-            if fee.registration.state == State.CONFIRMED or fee.can_be_listed_on(BillingDocumentKind.INVOICE)
+        parts = [
+            BarPart(label, euros(self.amounts[name]), int(self.amounts[name] * 100), tone=tone)
+            for name, (label, tone) in AMOUNT_PARTS.items()
         ]
-        sales = sum((fee.amount_due for fee in sold), ZERO_EUROS)
-        invoiced = sum((invoice.sign(invoice.total) for invoice in self.invoices), ZERO_EUROS)
-        outstanding = sum((invoice.outstanding for invoice in self.invoices), ZERO_EUROS)
+        sales = self.amounts["paid"] + self.amounts["invoiced"] + self.amounts["to_invoice"]
+        bar = SummaryBar(f"Places vendues : {euros(sales)}", parts)
+        return [BarsSection("Paiements", [bar]), self._build_payers_table(), self._build_invoices_table()]
+
+    def _build_payers_table(self) -> TableSection:
+        rows = [[str(payer), len(payer.fees), euros(payer.total)] for payer in self.payers]
+        url = reverse("billingdocument:session", args=[self.record.pk])
+        return TableSection(
+            "Payeurs",
+            ["Payeur", "Places", "Montant"],
+            rows,
+            "Aucune place payante.",
+            tab=BILLING_TAB,
+            add_link=("Établir des devis ou des factures", url),
+        )
+
+    def _build_invoices_table(self) -> TableSection:
         rows = [
-            ("Places vendues", euros(sales)),
-            ("Facturé", euros(invoiced)),
-            ("Reste dû", euros(outstanding)),
+            [
+                link_to_record(invoice),
+                invoice.customer_name,
+                euros(invoice.sign(invoice.total)),
+                invoice.status_display,
+            ]
+            for invoice in self.invoices
         ]
-        return [FieldsSection("Facturation", rows)]
+        headings = ["Document", "Client", "Montant", "Statut"]
+        return TableSection("Factures et avoirs", headings, rows, "Aucune facture.", tab=BILLING_TAB)
+
+
+def _get_customer_key(record: Invoice | Payment) -> tuple:
+    if record.organisation_id:
+        return ("organisation", record.organisation_id)
+    return ("person", record.person_id) if record.person_id else ("name", record.customer_name)
 
 
 def describe_payer(fee: Fee) -> str:

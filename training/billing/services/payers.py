@@ -115,9 +115,12 @@ class Payer:
         if kind == BillingDocumentKind.AGREEMENT and not self.is_training:
             return []
         fees = [fee for fee in self.fees if fee.can_be_listed_on(kind)]
+        invoiced = {line.seat.registration_id for line in self.invoice_lines}
         if kind == BillingDocumentKind.INVOICE:
-            invoiced = {line.seat.registration_id for line in self.invoice_lines}
             return [fee for fee in fees if fee.registration_id not in invoiced]
+        if kind == BillingDocumentKind.QUOTE and not self.outdated_documents:
+            # A quote comes before the invoice, which a payment by card issues at once.
+            fees = [fee for fee in fees if fee.registration_id not in invoiced]
         covered = {
             (line.registration_id, line.total)
             for line in self.issued_lines

@@ -1,6 +1,7 @@
 """The back-office list, form and detail page of courses (« Formations »)."""
 
 import django_filters
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.filters import WagtailFilterSet
@@ -22,13 +23,22 @@ from cms.site.pages.models import Theme
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from training.billing.backoffice.detail_sections import PricePart
 from training.catalogue.backoffice.detail_parts import BUTTON_DEFAULTS, DetailPartsMixin
-from training.catalogue.backoffice.event_scope import EventScopeCreateView, EventScopeViewSet
-from training.catalogue.backoffice.publishing import DeclareNoFundingView, DuplicateCourseView, PublishView
+from training.catalogue.backoffice.event_scope import (
+    EventScopeCreateView,
+    EventScopeEditView,
+    EventScopeViewSet,
+)
+from training.catalogue.backoffice.publishing import (
+    CreateEventView,
+    DeclareNoFundingView,
+    DuplicateCourseView,
+    EditEventView,
+)
 from training.catalogue.backoffice.session_status import render_session_status
 from training.catalogue.backoffice.ticket_types import TICKET_TYPES_PANEL
 from training.catalogue.event_access import has_permission
 from training.catalogue.models import Course, CourseSession, TrainingProvider
-from training.catalogue.publishing import get_course_defaults
+from training.catalogue.publishing import get_course_defaults, get_only_session
 from training.catalogue.section_pages import create_sections
 from training.catalogue.services import apply_ticket_types, unassign_former_trainers
 from training.charter.backoffice.course_part import CharterPart
@@ -87,24 +97,28 @@ COURSE_FORM_PANELS = [
 ]
 
 
+def get_guideline_notices(course: Course) -> list[Notice]:
+    """Warn about the guidelines taught in a course that are withdrawn or overdue for review."""
+    taught = GuidelineLifecycle.objects.filter(page__in=course.guidelines.all())
+    notices = []
+    for guideline in taught.select_related("page", "current_version"):
+        if guideline.withdrawn_on:
+            problem = f"est retiré depuis le {french_date(guideline.withdrawn_on)}"
+        elif guideline.is_overdue_on(today()):
+            problem = f"devait être révisé avant le {french_date(guideline.current_version.review_due)}"
+        else:
+            continue
+        notices.append(Notice(f"Le référentiel « {guideline} », enseigné ici, {problem}."))
+    return notices
+
+
 class BaseCourseInspectView(RecordInspectView):
     def get_summary(self):
         course = self.object
         return " · ".join([course.get_kind_display(), str(course.provider), course.reference])
 
     def get_notices(self):
-        """Warn about the guidelines taught in the course that are withdrawn or overdue for review."""
-        taught = GuidelineLifecycle.objects.filter(page__in=self.object.guidelines.all())
-        notices = []
-        for guideline in taught.select_related("page", "current_version"):
-            if guideline.withdrawn_on:
-                problem = f"est retiré depuis le {french_date(guideline.withdrawn_on)}"
-            elif guideline.is_overdue_on(today()):
-                problem = f"devait être révisé avant le {french_date(guideline.current_version.review_due)}"
-            else:
-                continue
-            notices.append(Notice(f"Le référentiel « {guideline} », enseigné ici, {problem}."))
-        return notices
+        return get_guideline_notices(self.object)
 
     def get_action_buttons(self):
         if not has_permission(self.request.user, CourseSession, "add"):
@@ -175,6 +189,13 @@ def get_course_guidelines(course):
 class CourseInspectView(DetailPartsMixin, BaseCourseInspectView):
     part_classes = (CharterPart, TermsPart, PricePart)
 
+    def get(self, request, *args, **kwargs):
+        """Lead to the page of the event if the course has one date."""
+        session = get_only_session(self.object)
+        if session and has_permission(request.user, CourseSession, "view"):
+            return redirect(session.get_backoffice_url())
+        return super().get(request, *args, **kwargs)
+
 
 class CourseFilterSet(WagtailFilterSet):
     online = django_filters.ChoiceFilter(
@@ -207,15 +228,22 @@ class CourseIndexView(RecordIndexView):
         buttons = super().header_buttons
         if not self.user_has_permission("add"):
             return buttons
-        return [
-            HeaderButton("Publier en un écran", url=reverse("course:publish"), icon_name="upload"),
-            *buttons,
-        ]
+        publish = HeaderButton(CreateEventView.label, url=reverse("course:publish"), icon_name="upload")
+        return [publish, *buttons]
 
 
 class CourseCreateView(EventScopeCreateView):
     def get_initial(self):
         return get_course_defaults()
+
+
+class CourseEditView(EventScopeEditView):
+    def get(self, request, *args, **kwargs):
+        """Lead to the event's form if the course has one date, unless every field is asked for."""
+        can_edit_event = has_permission(request.user, CourseSession, "change")
+        if can_edit_event and "complet" not in request.GET and get_only_session(self.object):
+            return redirect("course:edit_event", self.object.pk)
+        return super().get(request, *args, **kwargs)
 
 
 class CourseViewSet(EventScopeViewSet):
@@ -224,10 +252,12 @@ class CourseViewSet(EventScopeViewSet):
     add_label = "Ajouter une formation"
     index_view_class = CourseIndexView
     add_view_class = CourseCreateView
+    edit_view_class = CourseEditView
     inspect_view_class = CourseInspectView
     transitions = (DuplicateCourseView,)
     extra_views = (
-        ("publier/", PublishView, "publish"),
+        ("publier/", CreateEventView, "publish"),
+        ("modifier/<int:pk>/", EditEventView, "edit_event"),
         ("publier/<int:pk>/", DeclareNoFundingView, "declare"),
     )
     filterset_class = CourseFilterSet

@@ -37,6 +37,7 @@ class DetailPart:
         return []
 
 
+TASKS_HEADING = "Tâches restantes"
 #: The default options of an action button.
 BUTTON_DEFAULTS = {"is_destructive": False, "is_primary": False}
 
@@ -61,7 +62,7 @@ class DetailPartsMixin:
 
     def get_sections(self):
         task_rows = [[link(*task)] for part in self.parts for task in part.to_do()]
-        sections = [TableSection("Tâches restantes", ["À faire"], task_rows)] if task_rows else []
+        sections = [TableSection(TASKS_HEADING, ["À faire"], task_rows)] if task_rows else []
         for part in self.parts:
             sections += part.sections()
         return sections + super().get_sections()

@@ -1,173 +1,130 @@
-"""The screens that publish a course or an event in one step, and that duplicate one."""
+"""The screens that create, edit and publish a course or an event that has one date, and that copy one."""
 
-from datetime import date, timedelta
+from datetime import date
+from typing import Any
 
 from django import forms
-from django.core.exceptions import ValidationError
+from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.functional import cached_property
 from wagtail.admin import messages
-from wagtail.admin.forms.models import formfield_for_dbfield
 
 from cms.backoffice import dashboard
-from cms.backoffice.fields import DateField, SearchableCheckboxSelect
+from cms.backoffice.changes import diff_values, get_editable_values, get_stored_values
+from cms.backoffice.fields import DateField
 from cms.backoffice.transitions import ActionView, TransitionView
+from cms.core import audit
 from cms.core.dated import today
-from cms.site.pages.audiences import Audience
-from training.catalogue import publishing, rules
+from training.catalogue import publishing
+from training.catalogue.backoffice.event_form import (
+    DATE_INPUT,
+    DECLARATION_NOTICE,
+    PAST_DAY_MESSAGE,
+    EventForm,
+    get_event_form_class,
+)
 from training.catalogue.backoffice.event_scope import EventScopeFormMixin
 from training.catalogue.backoffice.missing_section import MissingSectionMixin
-from training.catalogue.backoffice.trainers_and_providers import trainer_chooser
-from training.catalogue.models import Course, CourseSession, Trainer
+from training.catalogue.event_access import filter_allowed, has_permission
+from training.catalogue.models import Course, CourseSession
+from training.catalogue.section_pages import create_sections
+from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import latest_charter
-from training.charter.services.self_declaration import DECLARATION, publish_on_declaration, require_review
-from training.registration.backoffice.notification_recipients import add_notify_field
-
-DECLARATION_NOTICE = "Votre nom figure avec cette déclaration dans le registre public des financements."
-COURSE_FIELDS = (
-    "kind",
-    "audience",
-    "title",
-    "summary",
-    "price",
-    "objectives",
-    "contact_email",
-    "accessibility_contact",
+from training.charter.services.self_declaration import (
+    DECLARATION,
+    get_review_reason,
+    publish_on_declaration,
+    require_review,
 )
-SESSION_FIELDS = ("place", "city", "remote_link", "capacity")
-#: How many speakers can be created from the form. Each chooser appears once the previous one is filled.
-MAX_NEW_SPEAKERS = 4
-MIN_DURATION = timedelta(minutes=15)
+from training.registration.backoffice.notification_recipients import add_notify_field
+from training.registration.backoffice.terms import terms as terms_viewset
+from training.registration.models import SignUpTerms
+
+#: The rows that one click adds to the form, as the values of their fields.
+PRESETS = {
+    "tickets": [
+        {"label": "Sur place"},
+        {"label": "À distance", "is_remote": True},
+        {"label": "Étudiant"},
+        {"label": "Intervenant", "access": "staff"},
+    ],
+    "workshops": [{"label": "Votre atelier", "kind": "one", "required": True, "options": [{}, {}]}],
+    "meal": [{"label": "Repas", "kind": "many", "required": False, "options": [{"label": "Déjeuner"}]}],
+}
 
 
 class UpcomingDayField(DateField):
-    widget = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
+    widget = DATE_INPUT
 
-    def validate(self, day):
+    def validate(self, day: date | None) -> None:
         super().validate(day)
         if day and day < today():
-            raise ValidationError("Cette date est passée.")
+            raise ValidationError(PAST_DAY_MESSAGE)
 
 
-class PublishForm(forms.Form):
-    day = UpcomingDayField(label="Date")
-    start = forms.TimeField(label="Début", widget=forms.TimeInput(attrs={"type": "time"}))
-    end = forms.TimeField(label="Fin", widget=forms.TimeInput(attrs={"type": "time"}))
-    second_day = UpcomingDayField(label="Deuxième jour", required=False)
-    second_start = forms.TimeField(label="Début du deuxième jour", required=False, widget=start.widget)
-    second_end = forms.TimeField(label="Fin du deuxième jour", required=False, widget=end.widget)
-    speakers = forms.ModelMultipleChoiceField(
-        label="Intervenants",
-        queryset=Trainer.objects.filter(in_use=True).select_related("person"),
-        required=False,
-        widget=SearchableCheckboxSelect,
-        help_text="Ceux qui n’ont pas déclaré leurs liens d’intérêts depuis un an y sont invités par e-mail.",
-    )
-    funding = forms.ChoiceField(
-        label="Financement",
-        choices=[
-            ("none", DECLARATION),
-            ("review", "Une entreprise y contribue : enregistrer, puis remplir le dossier de financement."),
-        ],
-        widget=forms.RadioSelect,
-        help_text=DECLARATION_NOTICE,
-    )
+class EventFormView(MissingSectionMixin, EventScopeFormMixin, ActionView):
+    """The base of the two screens of the event's form."""
 
-    def __init__(self, *args, user, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields |= forms.fields_for_model(
-            Course,
-            [*COURSE_FIELDS, "themes"],
-            localized_fields=["price"],
-            widgets={"themes": SearchableCheckboxSelect, "objectives": forms.Textarea(attrs={"rows": 3})},
-        )
-        self.fields |= forms.fields_for_model(
-            CourseSession,
-            SESSION_FIELDS,
-            formfield_callback=formfield_for_dbfield,
-            labels={"place": "Lieu (salle, adresse)"},
-        )
-        self.fields["kind"].help_text = (
-            "Un webinaire d’information est un événement. Les autres natures relèvent de Qualiopi et du "
-            "bilan pédagogique et financier."
-        )
-        self.fields["audience"].choices = Audience.choices
-        if not self.fields["speakers"].queryset.exists():
-            del self.fields["speakers"]
-        count = MAX_NEW_SPEAKERS if trainer_chooser.user_can_create(user) else 0
-        self.new_speaker_names = [f"new_speaker_{rank}" for rank in range(count)]
-        for name in self.new_speaker_names:
-            self.fields[name] = forms.ModelChoiceField(
-                Trainer.objects.all(),
-                label="Nouvel intervenant",
-                required=False,
-                widget=trainer_chooser.widget_class(
-                    choose_one_text="Ajouter une personne absente de la liste"
-                ),
-            )
-
-    @property
-    def new_speaker_fields(self) -> list[forms.BoundField]:
-        return [self[name] for name in self.new_speaker_names]
-
-    @property
-    def option_fields(self) -> list[forms.BoundField]:
-        """The fields whose default usually suits. They are folded away."""
-        names = ("price", "objectives", "themes", "contact_email", "accessibility_contact")
-        return [self[name] for name in names]
-
-    @property
-    def shows_options(self) -> bool:
-        return any(field.errors for field in self.option_fields) or not self["contact_email"].value()
-
-    def clean(self):
-        data = super().clean()
-        first = rules.Slot(data.get("day", date.min), data.get("start"), data.get("end"))
-        periods = {"end": first}
-        day = data.get("second_day")
-        start = data.get("second_start")
-        end = data.get("second_end")
-        if day or start or end:
-            periods["second_end"] = rules.Slot(day or date.min, start or first.start, end or first.end)
-            if periods["second_end"].day <= first.day:
-                self.add_error("second_day", "Indiquez une date postérieure au premier jour.")
-        for end_field, period in periods.items():
-            if all(period) and rules.get_slot_duration(period) < MIN_DURATION:
-                self.add_error(end_field, "La fin doit suivre le début d’au moins un quart d’heure.")
-        if all(data.get(name) == "" for name in ("place", "city", "remote_link")):
-            self.add_error("remote_link", "Indiquez un lieu, un lien de visioconférence, ou les deux.")
-        return data | {"periods": list(periods.values())}
-
-
-class PublishView(MissingSectionMixin, EventScopeFormMixin, ActionView):
-    """The one screen that creates a course or an event with its session, and publishes it."""
-
-    label = "Publier une formation ou un événement"
+    form: EventForm
+    template_name = "training/catalogue/backoffice/event_form.html"
     button_label = "Publier"
-    permission_required = "add"
-    form_class = PublishForm
-    template_name = "training/catalogue/backoffice/publish.html"
-    success_message = "la page est en ligne et les inscriptions sont ouvertes."
+    #: Whether the form asks who pays, and offers to publish or to keep a draft.
+    asks_funding = True
 
-    def get_initial(self):
-        return publishing.get_course_defaults() | {"kind": Course.Kind.EVENT}
+    def get_form_class(self) -> type[EventForm]:
+        return get_event_form_class()
 
-    def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"user": self.request.user}
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"user": self.request.user, "asks_funding": self.asks_funding}
 
-    @transaction.atomic
-    def perform(self, data):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(**kwargs) | {"presets": PRESETS, "session": None}
+
+    def get_detail_url(self, record: Course) -> str:
+        return self.form.session_form.instance.get_backoffice_url()
+
+    def get_event_values(self) -> dict[str, Any]:
+        """Save the new speakers and the picture, and return the arguments that both services take."""
+        speakers, leads = self.form.save_speakers()
+        session_form = self.form.session_form
+        return {
+            "course": self.form.build_course(),
+            "session": session_form.save(commit=False),
+            "periods": session_form.cleaned_data["periods"],
+            "speakers": speakers,
+            "leads": leads,
+            "user": self.request.user,
+        }
+
+    def save_terms(self, course: Course) -> None:
+        """Save the sign-up terms and the questions if they changed, as their own screen does."""
+        form = self.form.terms_form
+        if form is None or not form.has_changed():
+            return
         user = self.request.user
-        new_speakers = filter(None, (data[name] for name in self.form.new_speaker_names))
-        course = publishing.create_course_with_session(
-            course=Course(**{name: data[name] for name in COURSE_FIELDS}),
-            session=CourseSession(**{name: data[name] for name in SESSION_FIELDS}),
-            periods=data["periods"],
-            speakers=[*data.get("speakers", ()), *new_speakers],
-            themes=data["themes"],
-            user=user,
-        )
+        before = get_stored_values(SignUpTerms, form.instance.pk) if form.instance.pk else None
+        form.instance.course = course
+        terms = form.save()
+        if before is None:
+            audit.record(terms, "wagtail.create", user=user)
+        else:
+            changes = diff_values(terms, before, get_editable_values(terms))
+            audit.record(terms, "backoffice.edit", changes=changes, user=user)
+        terms_viewset.after_save(terms, user)
+
+    def publish(self, course: Course, data: dict[str, Any]) -> None:
+        """Publish on the user's declaration, unless the event is a draft or its funding must be signed."""
+        user = self.request.user
         charter = latest_charter(course)
-        if reason := require_review(charter=charter, has_company=data["funding"] != "none", user=user):
+        create_sections(course, user)
+        if charter.is_signed:
+            return
+        reason = require_review(charter=charter, has_company=data.get("funding") == "review", user=user)
+        if self.form.is_draft:
+            self.success_message = "le brouillon est enregistré. Rien n’est publié."
+        elif reason:
             self.shows_success_message = False
             messages.warning(
                 self.request,
@@ -175,7 +132,96 @@ class PublishView(MissingSectionMixin, EventScopeFormMixin, ActionView):
                 f"être signé, car {reason}.",
             )
         else:
-            publish_on_declaration(charter=charter, user=user)
+            publish_on_declaration(charter=charter, notify=data.get("notify", False), user=user)
+            self.success_message = "la page est en ligne."
+
+
+class CreateEventView(EventFormView):
+    label = "Publier une formation ou un événement"
+    permission_required = "add"
+
+    def get_initial(self) -> dict[str, Any]:
+        return publishing.get_course_defaults() | {"kind": Course.Kind.EVENT}
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"instance": Course(), "session": CourseSession()}
+
+    @transaction.atomic
+    def perform(self, data: dict[str, Any]) -> Course:
+        course = publishing.create_course_with_session(themes=data["themes"], **self.get_event_values())
+        self.save_terms(course)
+        self.publish(course, data)
+        return course
+
+
+class EditEventView(EventFormView):
+    label = "Modifier"
+    permission_required = "change"
+    edits_record = True
+    success_message = "les modifications sont enregistrées."
+
+    @cached_property
+    def object(self) -> Course:
+        courses = filter_allowed(Course.objects.with_next_session(), self.request.user)
+        return get_object_or_404(courses.select_related("provider"), pk=self.kwargs["pk"])
+
+    @cached_property
+    def session(self) -> CourseSession | None:
+        return publishing.get_only_session(self.object)
+
+    @cached_property
+    def can_self_declare(self) -> bool:
+        charter = latest_charter(self.object)
+        return charter is None or not (charter.state == CharterState.SUBMITTED or get_review_reason(charter))
+
+    @property
+    def asks_funding(self) -> bool:  # type: ignore[override]
+        return self.can_self_declare and not (self.object.is_online or self.session.has_ended())
+
+    @property
+    def button_label(self) -> str:  # type: ignore[override]
+        return "Publier" if self.asks_funding else "Enregistrer"
+
+    @transaction.atomic
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        """Lock the rows before reading them, so that saving undoes no sign-up made meanwhile."""
+        if not (self.user_has_permission("change") and has_permission(request.user, CourseSession, "change")):
+            raise PermissionDenied
+        if request.method == "POST":
+            sessions = CourseSession.objects.filter(course=kwargs["pk"]).order_by("pk")
+            list(sessions.select_for_update(of=("self",), no_key=True))
+            list(Course.objects.filter(pk=kwargs["pk"]).select_for_update(of=("self",), no_key=True))
+        if self.session is None:
+            return redirect("course:edit", self.object.pk)
+        return super().dispatch(request, *args, **kwargs)
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"instance": self.object, "session": self.session}
+
+    def get_form(self, form_class: type[forms.BaseForm] | None = None) -> forms.BaseForm:
+        form = super().get_form(form_class)
+        return add_notify_field(form, self.object) if self.can_self_declare else form
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(**kwargs) | {"session": self.session}
+
+    def get_page_subtitle(self) -> str:
+        return str(self.object)
+
+    def get_back_url(self) -> str:
+        return self.session.get_backoffice_url()
+
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
+        return [{"url": self.get_back_url(), "label": "Fiche"}, {"url": "", "label": self.label}]
+
+    @transaction.atomic
+    def perform(self, data: dict[str, Any]) -> Course:
+        asks_funding = self.asks_funding
+        notify = data.get("notify", False)
+        course = publishing.update_course_with_session(notify=notify, **self.get_event_values())
+        self.save_terms(course)
+        if asks_funding:
+            self.publish(course, data)
         return course
 
 
@@ -237,5 +283,5 @@ class DuplicateCourseView(TransitionView):
 
 
 dashboard.register_quick_link(
-    PublishView.label, "course:publish", icon="plus", permission="catalogue.add_course"
+    CreateEventView.label, "course:publish", icon="plus", permission="catalogue.add_course"
 )

@@ -1,37 +1,64 @@
 """The back-office list, detail page and actions of sessions (« Sessions »)."""
 
+from typing import Any, TypeVar
+
 import django_filters
 from django import forms
 from django.db.models import Case, Q, When
+from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 
+from cms.backoffice.bars import BarsSection
 from cms.backoffice.display import AbsoluteDateColumn, display_value
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.search import Number
+from cms.backoffice.steps import Step, get_next_step
 from cms.backoffice.transitions import TransitionView
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import (
+    SUMMARY_TAB,
+    ActionButton,
+    Notice,
+    RecordInspectView,
+    TableSection,
+    get_transition_buttons,
+)
 from cms.core.french import french_date, french_time
 from cms.site.pages.templatetags.figures import figure
-from training.billing.backoffice.detail_sections import SalesPart
+from training.billing.backoffice.detail_sections import PricePart, SalesPart
 from training.catalogue import services
+from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.backoffice.course_chooser import CreateForCourseView
-from training.catalogue.backoffice.detail_parts import DetailPartsMixin
+from training.catalogue.backoffice.courses import courses, get_guideline_notices
+from training.catalogue.backoffice.detail_parts import (
+    BUTTON_DEFAULTS,
+    TASKS_HEADING,
+    DetailPart,
+    DetailPartsMixin,
+)
 from training.catalogue.backoffice.event_scope import EventScopeViewSet
+from training.catalogue.backoffice.event_sections import get_content_sections, get_price_sections
 from training.catalogue.backoffice.session_form import EDIT_HANDLER
 from training.catalogue.backoffice.session_status import render_session_status
+from training.catalogue.backoffice.session_steps import SessionSteps
 from training.catalogue.conflicts import get_schedule_conflicts
-from training.catalogue.event_access import filter_allowed
+from training.catalogue.event_access import filter_allowed, has_permission
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.needs_and_offer import get_session_departments
+from training.catalogue.publishing import get_only_session
 from training.catalogue.rules import SessionStatus
 from training.catalogue.services import update_session_dates
 from training.catalogue.timetable import format_towns
+from training.charter.backoffice.course_part import CharterPart
 from training.registration.backoffice.detail_parts import RegistrationsPart
 from training.registration.backoffice.notification_recipients import describe_notified_registrants
 from training.registration.backoffice.orders import OrdersPart
+from training.registration.backoffice.participants_part import ParticipantsPart
+
+Part = TypeVar("Part", bound=DetailPart)
 
 # The actions on a session: repeat and cancel.
 
@@ -128,12 +155,6 @@ class BaseSessionInspectView(RecordInspectView):
                     "info",
                 )
             )
-        elif not session.course.is_online:
-            notices.append(
-                Notice(
-                    "La formation n’est pas en ligne : son dossier de financement n’est pas signé.", "info"
-                )
-            )
         if session.status() not in (SessionStatus.PAST, SessionStatus.CANCELLED):
             notices += [Notice(warning) for warning in get_schedule_conflicts(session, session.slots.all())]
         return notices + self.get_duration_notices()
@@ -154,19 +175,24 @@ class BaseSessionInspectView(RecordInspectView):
 
     def get_object(self, queryset=None):
         session = super().get_object(queryset)
-        session.course = Course.objects.with_next_session().get(pk=session.course_id)
+        session.course = (
+            Course.objects.with_next_session().select_related("provider").get(pk=session.course_id)
+        )
         return session
 
     def get_sections(self):
-        return [
-            self.build_fields_section("Session", ["course", ("Dates", "when"), "code"]),
+        return self.get_date_sections()
+
+    def get_date_sections(self) -> list:
+        sign_up_fields = ["opens_at", "closes_at", "registration_url"]
+        sections = [
             self.half_days(),
             self.build_fields_section("Lieu", [*VENUE_DISPLAY_FIELDS, *self.get_restricted_fields()]),
-            self.build_fields_section(
-                "Inscriptions",
-                [("Places", "seats_display"), "opens_at", "closes_at", "registration_url"],
-            ),
-        ]  # fmt: skip
+            self.build_fields_section("Période d’inscription", sign_up_fields),
+        ]
+        for section in sections:
+            section.tab = "Date et lieu"
+        return sections
 
     def half_days(self) -> TableSection:
         team = [
@@ -191,11 +217,152 @@ class BaseSessionInspectView(RecordInspectView):
 
 
 #: training.quality appends the part that shows the quality evidence of a session.
-SESSION_PARTS = [RegistrationsPart, OrdersPart, SalesPart]
+SESSION_PARTS = [ParticipantsPart, RegistrationsPart, OrdersPart, SalesPart]
 
 
 class SessionInspectView(DetailPartsMixin, BaseSessionInspectView):
+    """The page of a session. If it is the only one of its course, it is the page of the whole event."""
+
     part_classes = SESSION_PARTS
+
+    def get_template_names(self) -> list[str]:
+        return ["training/catalogue/backoffice/session.html"]
+
+    @cached_property
+    def is_whole_event(self) -> bool:
+        return has_permission(self.request.user, Course, "view") and bool(
+            get_only_session(self.object.course)
+        )
+
+    @cached_property
+    def funding(self) -> CharterPart:
+        return CharterPart(self.object.course, self.request.user)
+
+    @cached_property
+    def public_url(self) -> str:
+        course = self.object.course
+        catalogue_url = get_catalogue_url() if course.is_online else ""
+        return f"{catalogue_url}{course.slug}/" if catalogue_url else ""
+
+    def get_part(self, part_class: type[Part]) -> Part:
+        return next(part for part in self.parts if isinstance(part, part_class))
+
+    def can_change_course(self) -> bool:
+        courses = filter_allowed(Course.objects.filter(pk=self.object.course_id), self.request.user)
+        return has_permission(self.request.user, Course, "change") and courses.exists()
+
+    def get_edit_url(self) -> str | None:
+        url = super().get_edit_url()
+        return (
+            reverse("course:edit_event", args=[self.object.course_id]) if url and self.can_edit_event else url
+        )
+
+    @cached_property
+    def can_edit_event(self) -> bool:
+        return self.is_whole_event and self.can_change_course()
+
+    def get_summary(self) -> str:
+        if not self.is_whole_event:
+            return super().get_summary()
+        session = self.object
+        kind = session.course.get_kind_display() if session.course.is_training else "Événement"
+        return " · ".join([kind, session.when, format_session_towns(session), session.course.reference])
+
+    def get_notices(self) -> list[Notice]:
+        course = self.object.course
+        if not self.is_whole_event:
+            return super().get_notices() + self.get_offline_notices()
+        # The steps already say that it is online.
+        funding = [
+            notice for notice in self.funding.notices() if notice.tone != "info" or not course.is_online
+        ]
+        # The list of a funding file that awaits its first signature has the same items, to fill in place.
+        is_listed = self.funding.needs_signature and not (course.is_online or course.is_training)
+        prices = [] if is_listed else PricePart(course, self.request.user).notices()
+        return [*funding, *prices, *get_guideline_notices(course), *super().get_notices()]
+
+    def get_offline_notices(self) -> list[Notice]:
+        if self.object.course.is_online or self.object.starts_at is None:
+            return []
+        return [
+            Notice("La formation n’est pas en ligne : son dossier de financement n’est pas signé.", "info")
+        ]
+
+    def get_action_buttons(self) -> list[ActionButton]:
+        buttons = super().get_action_buttons()
+        if not self.is_whole_event:
+            return buttons
+        repeat_url = reverse("coursesession:reprendre", args=[self.object.pk])
+        buttons = [
+            button | {"label": "Ajouter une date", "icon": "date"} if button["url"] == repeat_url else button
+            for button in buttons
+        ]
+        funding = [BUTTON_DEFAULTS | button for button in self.funding.get_action_buttons()]
+        copies = get_transition_buttons(courses, self.object.course, self.request.user)
+        return [*funding, *buttons, *copies]
+
+    def get_sections(self) -> list:
+        sections = super().get_sections()
+        # The tasks come first, then the bars of seats and payments side by side.
+        tasks = [section for section in sections if section.heading == TASKS_HEADING]
+        bars = [section for section in sections if isinstance(section, BarsSection)]
+        others = [section for section in sections if section not in (*tasks, *bars)]
+        if not self.is_whole_event:
+            return [*tasks, *bars, *others]
+        course = self.object.course
+        details = [*get_content_sections(course, can_change=self.can_edit_event), *get_price_sections(course)]
+        funding = self.funding.sections()
+        checklists = [section for section in funding if getattr(section, "tab", "") == SUMMARY_TAB]
+        funding = [section for section in funding if section not in checklists]
+        return [*tasks, *checklists, *bars, *others, *details, *funding]
+
+    def get_date_sections(self) -> list:
+        sections = super().get_date_sections()
+        if not self.is_whole_event:
+            return [self.build_fields_section("Session", ["course", ("Dates", "when"), "code"]), *sections]
+        if self.can_edit_event:
+            half_days = sections[0]
+            half_days.add_link = (
+                "Régler les demi-journées",
+                reverse("coursesession:edit", args=[self.object.pk]),
+            )
+        return sections
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        """Add the steps, make the next one the main button, and keep the actions of steps out of the menu."""
+        context = super().get_context_data(**kwargs)
+        session = self.object
+        actions = [action for action in (context["primary_action"], *context["other_actions"]) if action]
+        steps = self.build_steps(actions)
+        next_step = get_next_step(steps)
+        if steps:
+            step_urls = {step.action["url"] for step in steps if step.action}
+            others = [action for action in actions if action["url"] not in step_urls]
+            edit = next((action for action in others if action["url"] == self.get_edit_url()), None)
+            context["primary_action"] = next_step.action if next_step else edit
+            context["other_actions"] = [
+                action for action in others if action is not context["primary_action"]
+            ]
+        is_shared = self.public_url and session.status().accepts_registrations
+        return context | {
+            "title": session.course.title if self.is_whole_event else str(session),
+            "steps": steps,
+            "next_step": next_step,
+            "share_url": self.request.build_absolute_uri(self.public_url) if is_shared else "",
+        }
+
+    def build_steps(self, actions: list[ActionButton]) -> list[Step]:
+        session = self.object
+        if session.cancelled_on or session.starts_at is None or not session.course.provider.is_network:
+            return []
+        return SessionSteps(
+            session,
+            actions,
+            funding=self.funding,
+            registrations=self.get_part(RegistrationsPart),
+            sales=self.get_part(SalesPart),
+            public_url=self.public_url,
+        ).build()
 
 
 def status_label(session: CourseSession) -> str:

@@ -44,9 +44,9 @@ def fund_course(drill: Drill) -> None:
     manager.submit(url("trainer:add"), {"person": speaker})
     form = manager.get(url("course:publish")).form(field="themes")
     theme = choose(drill, form.controls["themes"].options, "theme")
-    team = {"speakers": Trainer.objects.get(person=speaker), "themes": theme}
+    trainer = Trainer.objects.get(person=speaker)
+    team = {"speakers": trainer, "lead": trainer, "themes": theme}
     course = _publish(drill, drill.today + timedelta(days=20), team | {"funding": "review"}).course
-    manager.submit(url("course:edit", course), {"team-0-role": "lead"})
     charter = FundingCharter.objects.filter(course=course).latest("pk")
     grant = {
         "funder": funder,

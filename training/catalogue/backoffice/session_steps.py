@@ -1,0 +1,127 @@
+"""The steps of a session of the network, from its publication to its slides."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from django.urls import reverse
+from django.utils import timezone
+
+from cms.backoffice.steps import Step
+from cms.backoffice.views.inspection import ActionButton
+from cms.core.french import euros, format_count, french_date
+from training.billing.backoffice.detail_sections import SalesPart
+from training.catalogue.models import CourseSession
+from training.charter.backoffice.course_part import CharterPart
+from training.registration.backoffice.detail_parts import RegistrationsPart
+from training.registration.rules.lifecycle import State
+
+
+def build_button(label: str, url: str, icon: str) -> ActionButton:
+    return {"url": url, "label": label, "icon": icon, "is_destructive": False, "is_primary": False}
+
+
+class SessionSteps:
+    """The builder of the steps of a session.
+
+    Args:
+        actions: The actions that its page offers to the user.
+        public_url: The URL of its public page, or "" if it has none.
+    """
+
+    def __init__(
+        self,
+        session: CourseSession,
+        actions: Iterable[ActionButton],
+        *,
+        funding: CharterPart,
+        registrations: RegistrationsPart,
+        sales: SalesPart,
+        public_url: str,
+    ) -> None:
+        self.session = session
+        self.actions = {action["url"]: action for action in actions}
+        self.funding = funding
+        self.registrations = registrations
+        self.sales = sales
+        self.public_url = public_url
+        today = timezone.localdate()
+        self.is_day_reached = session.starts_on <= today
+        self.is_over = session.has_ended()
+        states = registrations.states
+        self.expected_count = states[State.CONFIRMED]
+        self.is_closed = not self.expected_count and bool(states[State.ATTENDED] or states[State.ABSENT])
+
+    def build(self) -> list[Step]:
+        """Return the steps that apply to the session, in their order."""
+        steps = [
+            self.publication(),
+            self.sign_ups(),
+            self.check_in(),
+            self.attendance(),
+            self.invoices(),
+            self.materials(),
+        ]
+        return [step for step in steps if step]
+
+    def get_action(self, url_name: str) -> ActionButton | None:
+        return self.actions.get(reverse(url_name, args=[self.session.pk]))
+
+    def publication(self) -> Step:
+        next_step = self.funding.get_next_step()
+        action = None
+        if next_step:
+            label, url = next_step
+            action = build_button(label, url, "upload")
+        if self.session.course.is_online:
+            return Step("Publication", "En ligne", not next_step, action, can_wait=self.is_day_reached)
+        if self.is_over:
+            return Step("Publication", "Terminée", True)
+        return Step("Publication", "Pas en ligne", False, action)
+
+    def sign_ups(self) -> Step:
+        session = self.session
+        detail = format_count(session.taken, "inscrit") if session.taken else session.status().label
+        if not (session.course.is_online or session.taken):
+            return Step("Inscriptions", "", False)
+        action = self.actions.get(reverse("registration:index", query={"session": session.pk}))
+        if action is None and self.public_url and not self.is_day_reached:
+            action = build_button("Voir sur le site", self.public_url, "link-external")
+        return Step("Inscriptions", detail, self.is_day_reached, action)
+
+    def check_in(self) -> Step | None:
+        session = self.session
+        if not session.has_on_site_slot:
+            return None
+        detail = f"Le {french_date(session.starts_on, 'j F')}"
+        action = self.get_action("registration:check_in")
+        return Step("Accueil", detail, self.is_over, action, can_wait=not self.is_day_reached)
+
+    def attendance(self) -> Step | None:
+        if self.session.course.is_for_general_public:
+            return None
+        label = "Présences et certificats"
+        action = self.get_action("registration:roll")
+        if self.is_closed:
+            return Step(
+                label, format_count(self.registrations.states[State.ATTENDED], "présent"), True, action
+            )
+        return Step(label, "À clôturer" if action and self.is_over else "", False, action)
+
+    def invoices(self) -> Step | None:
+        if not self.sales.payers:
+            return None
+        action = self.get_action("billingdocument:session")
+        amounts = self.sales.amounts
+        if amounts["to_invoice"]:
+            detail = f"{euros(amounts['to_invoice'])} à facturer"
+            return Step("Factures", detail, False, action, can_wait=not self.is_over)
+        detail = f"{euros(amounts['invoiced'])} à encaisser" if amounts["invoiced"] else "À jour"
+        return Step("Factures", detail, True, action)
+
+    def materials(self) -> Step:
+        session = self.session
+        is_shared = bool(session.replay_url) or session.materials.exists()
+        action = self.get_action("registration:replay")
+        detail = "Partagés" if is_shared else ""
+        return Step("Supports et replay", detail, is_shared, action, can_wait=not self.is_over)
