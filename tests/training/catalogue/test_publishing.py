@@ -11,7 +11,6 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.people.models import User
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -179,7 +178,8 @@ def test_one_form_saves_a_whole_congress_as_a_private_draft_then_publishes_it(su
         "lead",
     )
     assert Option.objects.get().price == 25
-    assert Client().get(picture_url).status_code == 200
+    response = Client().get(picture_url)
+    assert response.status_code == 200 and response.getvalue()
     assert page.context["primary_action"]["label"] == "Voir sur le site"
 
 
@@ -212,7 +212,7 @@ def test_first_published_event_brings_its_section_and_menu_entry(submit, client,
     ]
 
 
-def test_page_of_an_event_opens_on_its_next_step(submit, client):
+def test_page_of_an_event_opens_on_its_next_step(submit, staff_client):
     submit(kind="event", day=today() + timedelta(days=5))
     session = CourseSession.objects.get()
     register(session=session, person=PersonFactory())
@@ -224,8 +224,7 @@ def test_page_of_an_event_opens_on_its_next_step(submit, client):
     }
     for delay, label in steps.items():
         with time_machine.travel(session.starts_at + delay):
-            client.force_login(User.objects.filter(groups__isnull=False).latest("pk"))
-            context = client.get(url, follow=True).context
+            context = staff_client(Role.TRAINING_MANAGER).get(url, follow=True).context
         assert (context["next_step"].label, context["primary_action"]) == (label, context["next_step"].action)
 
 
