@@ -17,10 +17,10 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
+from tests.cms.forms.helpers import read_form
 from tests.factories import PersonFactory, UserFactory
 from tests.images import make_photograph
 from tests.training import factories as training_factories
-from tests.training.catalogue.helpers import build_rows, read_form
 from training.catalogue import publishing, rules
 from training.catalogue.models import CataloguePage, Course, CourseSession, TrainingProvider
 from training.charter.services.content import latest_charter
@@ -50,7 +50,7 @@ def submit(client, create_staff_user, site):
         "contact_email": "formations@exemple.invalid", "accessibility_contact": "Écrivez-nous.",
     }  # fmt: skip
     url = reverse("course:publish")
-    data = read_form(client, url) | data
+    data = read_form(client.get(url)) | data
     return lambda **fields: client.post(url, data | fields, follow=True).text
 
 
@@ -138,6 +138,14 @@ def test_corrected_title_is_published_at_once(submit):
     assert course.public_title() == "La douleur chronique"
 
 
+def build_rows(prefix: str, *rows: dict) -> dict:
+    """Return the data of the new rows of a formset that had none."""
+    data = {f"{prefix}-TOTAL_FORMS": len(rows), f"{prefix}-INITIAL_FORMS": 0}
+    for rank, row in enumerate(rows):
+        data |= {f"{prefix}-{rank}-{name}": value for name, value in row.items()}
+    return data
+
+
 def build_congress_data():
     tickets = [{"label": "Sur place", "price": 80}, {"label": "À distance", "price": 30, "is_remote": "on"}]
     speaker = {"last_name": "Roux", "qualifications": "Oncologue", "is_lead": "on"}
@@ -167,7 +175,7 @@ def test_one_form_saves_a_whole_congress_as_a_private_draft_then_publishes_it(su
     slot_ids = set(course.sessions.get().slots.values_list("pk", flat=True))
     day = today() + timedelta(days=30)
     changes = {"day": day, "end": "16:00", "funding": "none", "terms-questions-0-options-0-price": 25}
-    page = client.post(url, read_form(client, url) | changes, follow=True)
+    page = client.post(url, read_form(client.get(url)) | changes, follow=True)
     course = Course.objects.online().get()
     session = course.sessions.get()
     assert (session.starts_on, session.modality, course.hours) == (day, "hybrid", 6)
@@ -186,7 +194,7 @@ def test_one_form_saves_a_whole_congress_as_a_private_draft_then_publishes_it(su
 def test_edit_keeps_what_a_colleague_saved_meanwhile(submit, client):
     submit()
     url = reverse("course:edit_event", args=[Course.objects.get().pk])
-    opened = read_form(client, url)
+    opened = read_form(client.get(url))
     client.post(url, opened | {"city": "Rodez", "summary": "Autre résumé."})
     client.post(url, opened | {"title": "Le sommeil"})
     course = Course.objects.get()

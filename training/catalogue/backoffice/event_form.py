@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.core.files.uploadedfile import UploadedFile
+from django.db.models import Model
+from django.utils.text import capfirst
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import ObjectList
 from wagtail.images.models import Image
@@ -51,6 +53,14 @@ TEACHING_FIELDS = (
 CONTACT_FIELDS = ("contact_email", "accessibility_contact")
 
 
+def build_image_field(model: type[Model], name: str) -> SafeImageField:
+    """Return the upload of an image. It is built for each form, because Wagtail translates it at once."""
+    model_field = model._meta.get_field(name)
+    field = SafeImageField(label=capfirst(model_field.verbose_name), required=False)
+    field.help_text = model_field.help_text
+    return field
+
+
 def create_image(upload: UploadedFile, title: str, user: User) -> Image:
     """Add an upload to the library. It is served only while a public page shows it."""
     return Image.objects.create(file=upload, title=title, uploaded_by_user=user)
@@ -64,12 +74,12 @@ def needs_attention(*fields: forms.BoundField) -> bool:
 class SpeakerForm(NewTrainerForm):
     """A speaker who is typed in place."""
 
-    portrait = SafeImageField(label="Portrait", required=False)
     is_lead = forms.BooleanField(label="Responsable scientifique", required=False)
-    field_order = ["title", "first_name", "last_name", "email", "qualifications", "portrait", "is_lead"]
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.fields["portrait"] = build_image_field(Trainer, "portrait")
+        self.order_fields(["title", "first_name", "last_name", "email", "qualifications", "portrait"])
         for name in ("profession", "workplace"):
             self.fields[name].widget = forms.HiddenInput()
 
@@ -173,9 +183,6 @@ class EventForm(WagtailAdminModelForm):
         asks_funding: Whether the form can publish the event, and so asks who pays for it.
     """
 
-    picture = SafeImageField(
-        label="Image", required=False, help_text=Course._meta.get_field("image").help_text
-    )
     removes_picture = forms.BooleanField(label="Retirer l’image", required=False)
     speakers = forms.ModelMultipleChoiceField(
         label="Déjà enregistrés",
@@ -237,6 +244,7 @@ class EventForm(WagtailAdminModelForm):
         can_add_speakers = trainer_chooser.user_can_create(user)
         self.new_speakers = SpeakerFormSet(prefix="new_speakers", **bound) if can_add_speakers else None
         self.subforms = [form for form in (self.session_form, self.terms_form) if form is not None]
+        self.fields["picture"] = build_image_field(Course, "image")
         self.fields["audience"].choices = Audience.choices
         self.fields["funding"].required = not self.is_draft
         if not asks_funding:
