@@ -240,9 +240,10 @@ class CourseCreateView(EventScopeCreateView):
 class CourseEditView(EventScopeEditView):
     def get(self, request, *args, **kwargs):
         """Lead to the event's form if the course has one date, unless every field is asked for."""
+        course = self.get_object()
         can_edit_event = has_permission(request.user, CourseSession, "change")
-        if can_edit_event and "complet" not in request.GET and get_only_session(self.object):
-            return redirect("course:edit_event", self.object.pk)
+        if can_edit_event and "complet" not in request.GET and get_only_session(course):
+            return redirect("course:edit_event", course.pk)
         return super().get(request, *args, **kwargs)
 
 
