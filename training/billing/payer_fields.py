@@ -37,6 +37,7 @@ class PayerFields(forms.Form):
     """A base form that asks who pays `price` euros, unless that is 0 or the billing module is off.
 
     With `is_variable`, the amount depends on other fields, and a subclass overrides get_total_price().
+    A change to any of the `ticket_prices` is then pointed out, like a change to `price`.
     If a subclass has an `organisation` field, that is the employer, whose postal address may already be on
     file.
     """
@@ -59,10 +60,12 @@ class PayerFields(forms.Form):
     needs_personal_address = True
     course: Course
 
-    def __init__(self, *args, price, is_variable=False, **kwargs):
+    def __init__(self, *args, price, is_variable=False, ticket_prices=(), **kwargs):
         super().__init__(*args, **kwargs)
         self.current_price = price
-        self.fields["displayed_price"].initial = f"{price:.2f}"
+        self.displayed_prices = " ".join(f"{amount:.2f}" for amount in ticket_prices or [price])
+        self.has_ticket_prices = len(ticket_prices) > 1
+        self.fields["displayed_price"].initial = self.displayed_prices
         if (price or is_variable) and is_available(Fee):
             self.fields["payer"].label = "Qui paie ?" if is_variable else f"Qui paie les {euros(price)} ?"
             self.fields["payer"].choices = self.payers
@@ -129,13 +132,14 @@ class PayerFields(forms.Form):
 
     def _check_displayed_price(self) -> None:
         """Refuse the form once if the price has changed since the page was displayed."""
-        current = f"{self.current_price:.2f}"
+        current = self.displayed_prices
         if self.cleaned_data.get("displayed_price") not in ("", None, current):
             self.data = self.data.copy()
             self.data[self.add_prefix("displayed_price")] = current
+            price = self.get_total_price() if self.has_ticket_prices else self.current_price
             self.add_error(
                 None,
-                f"Le prix vient de changer : il est maintenant de {euros(self.current_price)}. "
+                f"Le prix vient de changer : il est maintenant de {euros(price)}. "
                 "Validez de nouveau pour confirmer.",
             )
 

@@ -228,7 +228,14 @@ class QuestionAndPayerFields(QuestionFields, PayerFields):
         )
         prices = [kind.price for kind in self.get_offered_ticket_types(session)] or [course.price]
         self.is_variable = has_paid_options or len(set(prices)) > 1
-        super().__init__(*args, session=session, price=max(prices), is_variable=self.is_variable, **kwargs)
+        super().__init__(
+            *args,
+            session=session,
+            price=max(prices),
+            is_variable=self.is_variable,
+            ticket_prices=prices,
+            **kwargs,
+        )
         # A subclass's `field_order` lists the fields that come before the questions.
         first = [name for name in self.field_order or () if name not in PAYER_DETAIL_FIELDS]
         self.order_fields(

@@ -18,7 +18,7 @@ from tests.cms.imports.helpers import count_states, get_row_messages
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
-from training.catalogue.models import CourseSession
+from training.catalogue.models import CourseSession, TicketType
 from training.catalogue.services import cancel_session
 from training.registration.models import Registration
 from training.registration.services import cancelling
@@ -53,6 +53,15 @@ def line(session, person, **cells):
 
 def signed_up():
     return [(row.person.last_name, row.state) for row in Registration.objects.order_by("pk")]
+
+
+def test_ticket_column_is_read_and_a_sold_out_ticket_leads_to_the_waiting_list(session, people):
+    TicketType.objects.create(course=session.course, label="Plein tarif", sort_order=0)
+    student = TicketType.objects.create(course=session.course, label="Étudiant", capacity=1, sort_order=1)
+    assert count_states(staged(line(session, people[0], Billet="VIP"))) != {"new": 1}
+    imported(*(line(session, person, Billet="etudiant") for person in people[:2]))
+    assert signed_up() == [("Anne", "confirmed"), ("Bea", "waiting")]
+    assert student.registrations.count() == 2
 
 
 def test_people_are_registered_in_row_order_and_notified(session, people):

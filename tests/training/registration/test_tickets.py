@@ -21,6 +21,7 @@ from training.catalogue.services import apply_ticket_types, update_session_dates
 from training.registration.models import Option, Question, SignUpTerms
 from training.registration.question_fields import QuestionAndPayerFields
 from training.registration.services import cancelling, guests, registering, replacing, seats, tickets
+from training.registration.services.changes import get_unnotified_changes
 from training.registration.services.invitations import get_calendar_events
 from training.registration.services.notifications import notify
 
@@ -151,6 +152,9 @@ def test_remote_participant_gets_the_link_and_the_other_the_room_and_an_entry_co
         assert ("Salle Garonne" in message.text, "Salle Garonne" in day.place) == (comes, comes)
         assert (LINK in message.text, day.url == LINK) == (not comes, not comes)
         assert message.attachments.filter(name="code-d-entree.png").exists() == comes
+    event.session.place = "Salle Pastel"
+    event.session.save()
+    assert list(get_unnotified_changes(CourseSession.objects.get(pk=event.session.pk))) == [in_room]
 
 
 def test_form_asks_the_ticket_first_and_no_lunch_of_a_remote_participant(event):
@@ -170,6 +174,17 @@ def test_form_asks_the_ticket_first_and_no_lunch_of_a_remote_participant(event):
     assert list(build(event.room).errors) == [f"question_{event.lunch.question_id}"]
     assert "ticket_type" in build(event.speaker).errors
     assert seats.count_available_seats(event.session) is None
+
+
+def test_new_price_of_a_ticket_is_pointed_out_before_it_is_charged(event):
+    data = {"ticket_type": str(event.remote.pk), "displayed_price": "80.00 20.00"}
+    assert "30,00" in QuestionAndPayerFields(data, session=event.session).non_field_errors()[0]
+
+
+def test_ticket_named_remote_is_not_doubled(event):
+    TicketType.objects.filter(pk=event.remote.pk).update(is_remote=False)
+    tickets.ensure_ticket_types(event.session)
+    assert list(TicketType.objects.filter(is_remote=True)) == [event.remote]
 
 
 def test_ticket_that_was_taken_cannot_be_deleted(event):

@@ -61,7 +61,7 @@ def get_unnotified_changes(
     if session.has_started():
         upcoming = upcoming.filter(state=State.CONFIRMED)
     changes = {}
-    for registration in upcoming.select_related("fee").prefetch_related("options"):
+    for registration in upcoming.select_related("fee", "ticket_type").prefetch_related("options"):
         own_snapshot = add_agreed_price(snapshot, registration.agreed_price)
         if automatic and not _must_be_notified(registration, own_snapshot):
             continue
@@ -70,8 +70,16 @@ def get_unnotified_changes(
     return changes
 
 
+def _get_known_details(registration: Registration) -> dict:
+    """Return the snapshot last sent to a person, without the room if they attend remotely."""
+    snapshot = registration.notified_snapshot
+    if registration.is_remote:
+        return {name: value for name, value in snapshot.items() if name != "where"}
+    return snapshot
+
+
 def _must_be_notified(registration: Registration, snapshot: dict) -> bool:
-    before = registration.notified_snapshot
+    before = _get_known_details(registration)
     if registration.state != State.CONFIRMED:
         return must_be_announced(_without_video_link(before), snapshot)
     chosen = [str(option.pk) for option in registration.options.all()]
@@ -80,7 +88,7 @@ def _must_be_notified(registration: Registration, snapshot: dict) -> bool:
 
 def _describe_changes(registration: Registration, snapshot: dict) -> list[str]:
     """Describe the changes since the last notification. Links and workshops concern confirmed people."""
-    before = registration.notified_snapshot
+    before = _get_known_details(registration)
     if registration.state != State.CONFIRMED:
         return describe_session_changes(_without_video_link(before), snapshot)
     chosen = {str(option.pk): option.label for option in registration.options.all()}

@@ -22,10 +22,15 @@ USUAL_LABELS = {False: "Sur place", True: "À distance"}
 
 @transaction.atomic
 def ensure_ticket_types(session: CourseSession) -> None:
-    """Give the course of a hybrid session the on-site or remote ticket that it lacks, at the usual price."""
+    """Give the course of a hybrid session the on-site or remote ticket that it lacks, at the usual price.
+
+    If no ticket is marked as remote, those whose label says « à distance » are taken to be.
+    """
     if not session.is_hybrid or session.has_ended():
         return
     course = Course.objects.select_for_update(no_key=True).get(pk=session.course_id)
+    if not course.ticket_types.filter(is_remote=True).exists():
+        course.ticket_types.filter(label__icontains="distanc").update(is_remote=True)
     existing = list(course.ticket_types.all())
     usual = seats.get_usual_ticket_type([kind for kind in existing if kind.is_public])
     for rank, (is_remote, label) in enumerate(USUAL_LABELS.items(), len(existing)):
