@@ -7,6 +7,7 @@ from typing import Any
 
 from django import forms
 from django.db.models import prefetch_related_objects
+from django.utils.functional import SimpleLazyObject, lazy
 
 from association.organisations.models import Organisation
 from cms.core.cleaners import normalize_line
@@ -88,7 +89,8 @@ class QuestionFields(forms.Form):
         if registration:
             self._add_ticket_change(session, registration, open_seats)
         elif tickets.needs_choice(self.ticket_types):
-            self.open_seats = open_seats or seats.count_open_seats(session)
+            # Seats are counted only if the form is displayed, which a valid one is not.
+            self.open_seats = open_seats or SimpleLazyObject(lambda: seats.count_open_seats(session))
             self.fields["ticket_type"] = build_ticket_field(self.ticket_types, self.open_seats)
         questions = get_questions(session) if questions is None else questions
         if self.ticket_types and all(kind.is_remote for kind in self.ticket_types):
@@ -257,9 +259,10 @@ class QuestionAndPayerFields(QuestionFields, PayerFields):
 def build_ticket_field(ticket_types: Collection[TicketType], open_seats: FreeSeats) -> forms.ChoiceField:
     """Return the choice of a ticket. One that is sold out can be chosen, and leads to the waiting list."""
     by_id = {kind.pk: kind for kind in ticket_types}
+    describe = lazy(lambda kind: describe_ticket(kind, open_seats.count(kind.pk)), str)
     field = forms.TypedChoiceField(
         label="Billet",
-        choices=[(kind.pk, describe_ticket(kind, open_seats.count(kind.pk))) for kind in ticket_types],
+        choices=[(kind.pk, describe(kind)) for kind in ticket_types],
         coerce=lambda pk: by_id[int(pk)],
         empty_value=None,
         widget=TicketRadios,

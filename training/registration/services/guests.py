@@ -114,7 +114,8 @@ def request_sign_up(
     Raises:
         BusinessRuleError: The session is not open, or too many requests are unconfirmed.
     """
-    is_moderated = get_sign_up_terms(session.course).is_moderated
+    course = session.course
+    is_moderated = get_sign_up_terms(course).is_moderated
     now = timezone.now()
     if SignUpRequest.objects.filter(ip_key=ip_key).count() >= MAX_UNCONFIRMED_PER_IP_ADDRESS:
         raise BusinessRuleError(
@@ -123,6 +124,7 @@ def request_sign_up(
         )
     with transaction.atomic():
         session = seats.lock_session(session.pk)
+        session.course = course
         check_open(session)
         if replaces and replaces.email != email:
             SignUpRequest.objects.filter(UNCONFIRMED, pk=replaces.pk).delete()
@@ -155,9 +157,8 @@ def _can_hold_seat(session: CourseSession, ticket_type: TicketType | None) -> bo
     if session.capacity is not None:
         answers.append(can_hold_seat(session.places_left, len(held)))
     if ticket_type and ticket_type.capacity is not None:
-        holds = held.count(ticket_type.pk)
-        left = seats.count_open_seats(session).count_tickets(ticket_type.pk) or 0
-        answers.append(can_hold_seat(left + holds, holds))
+        free = seats.count_open_seats(session, with_holds=False)
+        answers.append(can_hold_seat(free.count_tickets(ticket_type.pk), held.count(ticket_type.pk)))
     return bool(answers) and all(answers)
 
 

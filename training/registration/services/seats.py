@@ -129,10 +129,12 @@ def count_free_seats(
     return free
 
 
-def count_open_seats(session: CourseSession, rows: Collection[RegistrationRow] | None = None) -> FreeSeats:
+def count_open_seats(
+    session: CourseSession, rows: Collection[RegistrationRow] | None = None, *, with_holds: bool = True
+) -> FreeSeats:
     """Count the seats that a newcomer can get: the free ones, less those reserved for the waiting list."""
     rows = get_active_registration_rows(session) if rows is None else rows
-    free = count_free_seats(session, rows)
+    free = count_free_seats(session, rows, with_holds=with_holds)
     free.reserve(_get_awaited_tickets(session, rows))
     return free
 
