@@ -57,10 +57,11 @@ def test_staff_correct_everything_on_one_screen_and_a_second_click_does_nothing(
     Fee.objects.all().delete()
     registration = sign_up(congress, 1, congress.food)
     pay(issue_document(congress.session), 80)
-    manager = staff_client(Role.TRAINING_MANAGER)
+    manager = staff_client(Role.NETWORK_ADMINISTRATOR)
     url = reverse("registration:correct", args=[registration.pk])
     assert "un avoir annulera" in manager.get(url).text
     data = {f"question_{congress.pain.question_id}": congress.pain.pk, "price": "50", "payer": "person"}
+    data["last_name"] = registration.person.last_name  # Its digit is refused only in a new name.
     assert "ne reste plus de place" in manager.post(url, data).text
     assert "doit rembourser 30,00" in manager.post(url, data | {"may_overfill": "on"}, follow=True).text
     assert "Aucun document" in manager.post(url, data, follow=True).text

@@ -98,6 +98,12 @@ class CorrectionForm(QuestionFields, PayerFields):
             names.append("for_whole_order")
         return names
 
+    def clean(self) -> dict[str, Any]:
+        for name in NAME_FIELDS:
+            if name not in self.changed_data:  # An imported name may be one that the field would refuse.
+                self.errors.pop(name, None)
+        return super().clean()
+
     @property
     def sections(self) -> list[tuple[str, list[BoundField]]]:
         """The heading and the fields of each part of the screen that has any."""
