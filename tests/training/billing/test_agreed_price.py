@@ -108,9 +108,12 @@ def test_sign_up_asks_again_if_the_price_changed_while_the_form_was_open(session
 
 def test_staff_see_no_price_while_billing_is_off(session, disable_modules):
     (registration,) = register_employees(create_employer()[0], session)
-    assert get_fee_section(registration).rows and get_billing_statuses(session)
+    assert get_fee_section(registration, registration.person.user).rows and get_billing_statuses(session)
     disable_modules(Module.BILLING)
-    assert (get_fee_section(registration).rows, get_billing_statuses(session)) == ([], {})
+    assert (get_fee_section(registration, registration.person.user).rows, get_billing_statuses(session)) == (
+        [],
+        {},
+    )
 
 
 def test_sign_up_does_not_ask_who_pays_while_billing_is_off(session, client, disable_modules):
