@@ -14,7 +14,7 @@ The last line is one JSON object: for each page, requests per second (…_rps), 
 queries of a page rendered uncached, and
 
     hello_to_uncached   how many times slower than a bare view (goal: 70 at most for the home page, 40 for the
-                        list of news, an article and a course)
+                        list of news, an article and the congress)
     cached_to_hello     the page from memory over a bare view (goal: 0.5 at least)
     proxied_to_nginx    through nginx as shipped over the same HTML as a static file (goal: 0.7 at least)
     served_by_nginx     whether nginx found the page as a file; a search never is one

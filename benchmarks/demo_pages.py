@@ -16,6 +16,7 @@ django.setup()
 from django.apps import apps  # noqa: E402
 from django.core.cache import cache  # noqa: E402
 from django.db import connection  # noqa: E402
+from django.db.models import Count  # noqa: E402
 from django.test import Client  # noqa: E402
 from django.test.utils import CaptureQueriesContext  # noqa: E402
 from wagtail.models import Site  # noqa: E402
@@ -51,18 +52,19 @@ def measured():
     paths = {name: get_first_page_url(apps.get_model(label)) for name, label in MEASURED.items()}
     paths |= {
         "article": get_first_page_url(apps.get_model("pages.NewsPage"), image__isnull=False),
-        "course": get_open_course_url(),
+        "course": get_congress_url(),
         "guideline": get_first_page_url(apps.get_model("knowledge.GuidelinePage"), slug=LONG_GUIDELINE_SLUG),
         "search": SEARCH,
     }
     return {name: (path, queries(path)) for name, path in paths.items() if path}
 
 
-def get_open_course_url():
-    """Return the URL of the catalogue's first course whose page asks a guest for a workplace, or None."""
+def get_congress_url():
+    """Return the URL of the online course that has the longest timetable, the congress, or None."""
     catalogue = get_first_page_url(apps.get_model("catalogue.CataloguePage"))
-    links = re.findall(rf'href="({catalogue}[\w-]+/)"', client.get(catalogue).text) if catalogue else []
-    return next((url for url in links if 'name="organisation"' in client.get(url).text), None)
+    courses = apps.get_model("catalogue.Course").objects.online()
+    course = courses.alias(rows=Count("programme_items")).order_by("-rows", "pk").first()
+    return f"{catalogue}{course.slug}/" if catalogue and course else None
 
 
 def queries(path):

@@ -194,6 +194,7 @@ def _create_data(begin):
     bank_statements.create_bank_statement()
     quality.create_quality_records(teacher)
     congress.create_congress(posts)
+    catalogue.add_pictures(pictures)
     if is_full_size():
         dues.close_first_year()
     begin("Newsletters")

@@ -10,7 +10,7 @@ MAX_PUBLIC_PAGE_QUERIES = 12
 #: Extra queries allowed for the paths that start with a pattern, with the reason.
 EXTRA_QUERIES_BY_PATH = {
     "/formations/": 5,  # half-days, funders, related guidelines, participant feedback
-    "/formations/.": 5,  # the sign-up form (four queries), and the companies that the text names
+    "/formations/.": 5,  # the timetable, the pictures, and the companies that the text names
     "/etablissements/.": 4,  # licences, associated sites, boards, services
     "/aide/.": 1,  # whether an active crisis enables the directory
     "/rcp/.": 2,  # links to the facilities and the DCC; a second search in the finder

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 import uuid
+from pathlib import PurePath
 from typing import TYPE_CHECKING
 
 from django import forms
@@ -14,6 +16,7 @@ from django.shortcuts import get_object_or_404
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.html import format_html
+from django.utils.text import capfirst
 from django.views.generic import View
 from wagtail.admin.forms import WagtailAdminModelForm
 
@@ -28,6 +31,10 @@ if TYPE_CHECKING:
 
 MAX_DOCUMENT_BYTES = 20 * 1024 * 1024
 CONTENT_TYPES = {"pdf": "application/pdf", "png": "image/png", "jpg": "image/jpeg"} | OFFICE_CONTENT_TYPES
+#: Suffixes that operating systems add to the name of a copy: « (1) », « – copie ».
+COPY_SUFFIX_PATTERN = re.compile(r"(\s*\(\d+\)|\s*[-–]\s*copie)+$", re.IGNORECASE)
+#: French elisions whose apostrophe was dropped from a file name: « rapport_d_activité ».
+ELISION_PATTERN = re.compile(r"\b([cdjlmnst]|qu) (?=[aàâeéèêhiîoôuyœ])", re.IGNORECASE)
 
 
 def clean_uploaded_document(upload: UploadedFile) -> UploadedFile:
@@ -68,6 +75,33 @@ class DocumentField(forms.FileField):
 
 class MultipleFileInput(forms.FileInput):
     allow_multiple_selected = True
+
+
+def suggest_document_title(file_name: str) -> str:
+    """Derive a title: « rapport_d_activité 2026 (1).pdf » gives « Rapport d’activité 2026 »."""
+    words = ELISION_PATTERN.sub("\\1’", " ".join(PurePath(file_name).stem.replace("_", " ").split()))
+    return capfirst(COPY_SUFFIX_PATTERN.sub("", words) or words)[:150] or "Document"
+
+
+class MultipleFileField(forms.FileField):
+    """A field for several uploads. It cleans to a list of (title derived from the file name, file)."""
+
+    widget = MultipleFileInput
+
+    def clean(self, data, initial=None):
+        if not data and not self.required:
+            return []
+        if not data:
+            return [super().clean(data, initial)]
+        return [(suggest_document_title(upload.name), self.accepted(upload)) for upload in data]
+
+    def accepted(self, upload: UploadedFile) -> UploadedFile:
+        """Validate one upload. An error names the file, and rejects the whole submission."""
+        name = upload.name
+        try:
+            return clean_uploaded_document(super().clean(upload))
+        except forms.ValidationError as error:
+            raise forms.ValidationError([f"« {name} » : {message}" for message in error.messages]) from None
 
 
 class StoredFileInput(forms.ClearableFileInput):

@@ -33,6 +33,16 @@ from training.charter.services.self_declaration import publish_on_declaration
 TRAINERS = 14
 #: The small demonstration keeps the sessions that are closer to today than this.
 SMALL_SIZE_DAYS = 100
+#: The name of a picture, by the first word of the course's title.
+PICTURES = {
+    "Annoncer": "consultation",
+    "Congrès": "congres",
+    "Oncogériatrie": "aines",
+    "Pharmaciens": "pharmacie",
+    "Prélèvements": "recherche",
+    "Rencontre": "concertation",
+    "Soins": "ecoute",
+}
 MORNING = (time(9), time(12, 30))
 AFTERNOON = (time(13, 30), time(17))
 #: The slug and introduction of each training page.
@@ -92,14 +102,23 @@ def _create_trainers(posts):
     )
 
 
+def add_pictures(pictures):
+    """Illustrate some of the courses. The others show the drawing in the network's colours."""
+    for first_word, name in PICTURES.items():
+        for course in Course.objects.filter(title__startswith=first_word):
+            course.image = pictures[name]
+            course.save(update_fields=["image"])
+
+
 def _create_course(spec, provider, trainers, rank):
+    steps = "".join(f"<li>{step}</li>" for step in spec.programme)
     course = Course(
         kind=spec.kind,
         title=apply_typography(spec.title),
         provider=provider,
         summary=apply_typography(spec.summary),
         objectives=apply_typography(spec.objectives),
-        programme="<ul>" + "".join(f"<li>{step}</li>" for step in spec.programme) + "</ul>",
+        programme=f"<ul>{steps}</ul>" if steps else "",
         hours=Decimal(spec.hours),
         price=Decimal(spec.price),
         teaching_methods="Exposés courts, cas cliniques en petits groupes et supports remis",

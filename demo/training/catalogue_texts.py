@@ -136,7 +136,7 @@ COURSES = [
         CONGRESS, ("parcours-de-soins",), (),
         "Une journée de plénières et d’ateliers pour tous les professionnels de la région.",
         "Connaître les travaux de l’année\nÉchanger en atelier", (), price=80, kind="event", budget=28000,
-        programme=("Plénière d’ouverture", "Ateliers du matin", "Déjeuner", "Ateliers de l’après-midi"),
+        programme=(),
     ),
 ]  # fmt: skip
 #: (subject, theme, profession, number of people).

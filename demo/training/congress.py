@@ -15,7 +15,7 @@ from demo.utils.randomness import seeded_random
 from training.billing.content import get_session_details
 from training.billing.models import Fee
 from training.billing.services.fees import create_fee
-from training.catalogue.models import Course, CourseSession, SessionSlot, TicketType
+from training.catalogue.models import Course, CourseSession, ProgrammeItem, SessionSlot, TicketType
 from training.catalogue.services import update_session_dates
 from training.registration.models import Option, Question, SignUpRequest, SignUpTerms
 from training.registration.rules.lifecycle import State
@@ -38,6 +38,16 @@ TICKET_TYPES = [
 ]
 HOURS = [(time(11), time(12, 30)), (time(14), time(15, 30))]
 ROOMS = ["Salle Garonne", "Salle Pastel", "Amphithéâtre"]
+#: (start, end, title, room).
+TIMETABLE = [
+    (time(9), time(9, 45), "Ouverture : une année de travail en commun", "Amphithéâtre"),
+    (time(9, 45), time(10, 45), "Ce que les patients aimeraient nous dire", "Amphithéâtre"),
+    (time(11), time(12, 30), "Ateliers du matin, au choix", ""),
+    (time(12, 30), time(14), "Déjeuner et visite des posters", ""),
+    (time(14), time(15, 30), "Ateliers de l’après-midi, au choix", ""),
+    (time(15, 45), time(16, 45), "Table ronde : bien soigner loin des grandes villes", "Amphithéâtre"),
+    (time(16, 45), time(17), "Prix du public et clôture", ""),
+]
 
 
 def create_congress(posts):
@@ -46,6 +56,7 @@ def create_congress(posts):
     TicketType.objects.bulk_create(
         TicketType(course=course, sort_order=rank, **fields) for rank, fields in enumerate(TICKET_TYPES)
     )
+    _create_timetable(course)
     terms = SignUpTerms.objects.create(course=course, asks_diet=True)
     workshops = []
     speakers = cycle(member.trainer.person.formal_name for member in course.team.all())
@@ -71,6 +82,22 @@ def create_congress(posts):
     session = _create_session(course)
     _register(session, posts, workshops, lunch)
     _group_into_an_order(session)
+
+
+def _create_timetable(course):
+    speakers = cycle(member.trainer.person.formal_name for member in course.team.all())
+    ProgrammeItem.objects.bulk_create(
+        ProgrammeItem(
+            course=course,
+            sort_order=rank,
+            start=start,
+            end=end,
+            title=title,
+            room=room,
+            speakers=next(speakers) if room else "",
+        )
+        for rank, (start, end, title, room) in enumerate(TIMETABLE)
+    )
 
 
 def _create_session(course):

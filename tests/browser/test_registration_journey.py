@@ -44,7 +44,8 @@ def test_cancelled_seat_goes_to_first_on_waiting_list(
     cancelling_page.goto("/formations/")
     cancelling_page.get_by_role("link", name=TITLE).click()
     assert_accessible(cancelling_page, fits=True)
-    cancelling_page.get_by_role("button", name="M’inscrire").click()  # One tap is enough.
+    cancelling_page.get_by_role("link", name="S’inscrire").click()
+    cancelling_page.get_by_role("button", name="M’inscrire").click()  # There is nothing to fill in.
     expect(cancelling_page.get_by_text("Votre place est réservée")).to_be_visible()
     [email] = get_emails_to("pro1@exemple.invalid")
     assert [file.name for file in email.attachments.all()] == ["rendez-vous.ics"]
@@ -52,6 +53,7 @@ def test_cancelled_seat_goes_to_first_on_waiting_list(
     page = open_page_as_user(second.user)
     page.goto(f"/formations/{session.course.slug}/")
     assert_accessible(page, fits=True)
+    page.get_by_role("link", name="Rejoindre la liste d’attente").click()
     page.get_by_role("button", name="Rejoindre la liste d’attente").click()
     expect(page.get_by_text("sur la liste d’attente")).to_be_visible()
     assert_accessible(page, fits=True)

@@ -101,9 +101,9 @@ def test_congress_from_sign_up_to_replay(
         desk.get_by_role("button", name="Présent").click()
         expect(desk.locator("#check-in-count")).to_contain_text("1 sur 2")
 
-        desk.goto(reverse("registration:replay", args=[session.pk]))
+        desk.goto(reverse("coursesession:materials", args=[session.pk]))
         desk.get_by_label("Lien du replay").fill("https://video.exemple.invalid/congres")
-        desk.get_by_role("button", name="Partager le replay").click()
+        desk.get_by_role("button", name="Enregistrer").click()
         expect(desk.get_by_text("le replay est partagé")).to_be_visible()
         visitor.goto(extract_link(get_emails_to(ADDRESS)[-1], "/inscription/"))
         expect(visitor.get_by_role("link", name="Voir le replay")).to_be_visible()

@@ -1,5 +1,6 @@
 """Course registration on mobile without an account, with the taps and fields counted."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -51,16 +52,17 @@ def course(live_server, monkeypatch):
     return new_course
 
 
-def open_course_page(open_page, course):
+def open_sign_up_form(open_page, course):
     page = open_page(NARROW)
     page.goto(f"/formations/{course.slug}/")
+    page.get_by_role("link", name=re.compile("S’inscrire|Rejoindre la liste d’attente")).click()
     return MobileUser(page)
 
 
 def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, open_page, assert_accessible):
     session = training_factories.create_session(course, capacity=20)
     hospital = factories.OrganisationFactory(finess="810000331", display_name="Centre hospitalier d’Albi")
-    nurse = open_course_page(open_page, course)
+    nurse = open_sign_up_form(open_page, course)
     page = nurse.page
     expect(page.get_by_role("form", name="Inscription")).to_contain_text("Gratuit · 20 places disponibles")
     nurse.fill("Prénom", "Anne")

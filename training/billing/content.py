@@ -11,7 +11,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import agree, elide, euros, format_list, french_date, french_time
 from cms.site.pages.templatetags.figures import figure
 from training.billing.models import Fee
-from training.catalogue.rules import as_text
+from training.catalogue.programme import format_programme
 from training.catalogue.timetable import build_timetable, count_hours, get_attended_timetable
 
 if TYPE_CHECKING:
@@ -92,7 +92,7 @@ def list_missing_agreement_details(course: Course) -> list[str]:
     """Name what an agreement must state and the course does not (Code du travail, L6353-4 and D6353-1)."""
     details = {
         "les objectifs": course.objectives.strip(),
-        "le programme": as_text(course.programme).strip(),
+        "le programme": format_programme(course),
         "les méthodes pédagogiques": course.teaching_methods,
         "l’évaluation": course.evaluation,
         "les intervenants": course.team.teaching().exists(),
@@ -173,7 +173,7 @@ def _get_course_details(course: Course) -> dict:
     return {
         "title": course.public_title(),
         "objectives": objectives,
-        "programme": as_text(course.programme),
+        "programme": format_programme(course),
         "prerequisites": course.prerequisites,
         "professions": [str(profession) for profession in course.professions.all()],
         "evaluation": course.evaluation,

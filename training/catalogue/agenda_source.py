@@ -56,17 +56,17 @@ def build_session_entry(session: CourseSession, catalogue_url: str) -> agenda.Ag
         audience=Audience(session.course.audience),
         organiser="" if session.course.provider.is_network else session.course.provider.name,
         cancelled=session.cancelled_on is not None,
+        image=session.course.image,
         changed_at=session.updated_at,
     )
 
 
 def get_agenda_sessions(search: agenda.AgendaQuery) -> QuerySet[CourseSession]:
     """Return the past or upcoming sessions for an agenda search, in display order."""
-    sessions = (
-        CourseSession.objects.online().dated().with_other_venue_flag().select_related("course__provider")
-    ).only(
+    public = CourseSession.objects.with_page() if search.past else CourseSession.objects.online()
+    sessions = public.dated().with_other_venue_flag().select_related("course__provider").only(
         "uid", "starts_at", "ends_at", "cancelled_on", "updated_at", "modality", "place", "address", "city",
-        "course__slug", "course__kind", "course__summary", "course__audience",
+        "course__slug", "course__kind", "course__summary", "course__audience", "course__image",
         "course__provider__name", "course__provider__is_network",
     )  # fmt: skip
     if search.past:
@@ -85,12 +85,13 @@ def get_session_entries(search: agenda.AgendaQuery, request: HttpRequest | None)
     if search.audiences:
         sessions = sessions.filter(course__audience__in=search.audiences)
     if search.theme:
-        if not (signed := Course.objects.filter(sessions__in=sessions.values("pk")).signed_programmes()):
+        if not (signed := Course.objects.filter(sessions__in=sessions.values("pk")).page_programmes()):
             return []
         slug = Theme.objects.filter(pk=search.theme).values_list("slug", flat=True).first()
         sessions = sessions.filter(course__in=[key for key, item in signed.items() if slug in item.themes])
     listed = list(sessions[: search.limit])
     prefetch_related_objects([item for item in listed if has_several_parts(item)], "slots")
+    prefetch_related_objects([item.course for item in listed if item.course.image_id], "image__renditions")
     return [build_session_entry(item, catalogue_url) for item in listed]
 
 

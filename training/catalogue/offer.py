@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime
 from typing import NamedTuple
 
 from django.db.models import (
@@ -26,12 +26,15 @@ from django.utils import timezone
 from django.utils.dates import MONTHS
 
 from cms.core.cleaners import fold_text, normalize_text
+from cms.core.french import french_date
 from cms.site.pages.audiences import Audience
+from cms.site.pages.templatetags.figures import figure
 from knowledge.facets import FacetedFilter
 from training.catalogue.models.courses import Course
 from training.catalogue.models.sessions import CourseSession
 from training.catalogue.models.slots import SessionSlot
 from training.catalogue.models.trainers import Trainer
+from training.catalogue.models.venues import Venue
 from training.catalogue.public_courses import SignedProgramme
 from training.catalogue.rules import SessionStatus, SessionStatusInputs, get_session_status, places_left
 from training.catalogue.timetable import (
@@ -39,6 +42,7 @@ from training.catalogue.timetable import (
     build_timetable,
     format_sitting_days,
     format_towns,
+    get_common_place,
     group_into_sittings,
 )
 
@@ -49,8 +53,8 @@ DEPARTMENT = "departement"
 MODALITY = "modalite"
 MONTH = "mois"
 CATALOGUE_FACETS = (THEME, PROFESSION, DEPARTMENT, MODALITY, MONTH, PROVIDER)
-#: How long a course page goes on showing past sessions.
-PAST_SESSIONS_WINDOW = timedelta(days=365)
+#: A course page shows its past sessions for ever.
+BEFORE_ANY_SESSION = datetime(1970, 1, 1, tzinfo=UTC)
 MODALITY_LABELS = dict(CourseSession.Modality.choices)
 
 
@@ -94,6 +98,27 @@ class ListedSession(NamedTuple):
     def days(self) -> str:
         """The days in French, as in « 28 et 29 janvier 2027 »."""
         return format_sitting_days(self.sittings)
+
+    @property
+    def has_ended(self) -> bool:
+        return self.status == SessionStatus.PAST
+
+    @property
+    def long_days(self) -> str:
+        """The days in French, with the weekday if there is only one: « jeudi 28 janvier 2027 »."""
+        if timezone.localdate(self.ends_at) == self.first_day or not self.sittings:
+            return french_date(self.first_day, "l j F Y")
+        return self.days
+
+    @property
+    def only_sitting(self) -> Sitting | None:
+        """The sitting of a session that is held in one go and at one venue."""
+        return self.sittings[0] if len(self.sittings) == 1 else None
+
+    @property
+    def venue(self) -> Venue | None:
+        """The venue, unless it changes during the session."""
+        return self.sittings[0].venue if get_common_place(self.sittings) else None
 
     @property
     def towns(self) -> str:
@@ -169,11 +194,16 @@ def load_sittings(sessions: Collection[ListedSession]) -> None:
 
 @dataclass
 class OfferedCourse:
-    """A public course, with its signed programme and its ListedSessions (`dates`)."""
+    """A public course, with its signed programme and its ListedSessions (`dates`).
+
+    Attributes:
+        is_online: Whether its charter is in force. If not, it only has a page because it took place.
+    """
 
     course: Course
     signed: SignedProgramme
     dates: list = field(default_factory=list)
+    is_online: bool = True
 
     @property
     def title(self) -> str:
@@ -195,12 +225,65 @@ class OfferedCourse:
         return [date for date in self.upcoming_sessions if date.status != SessionStatus.CANCELLED]
 
     @property
+    def is_over(self) -> bool:
+        """Whether it took place and has no other date."""
+        return bool(self.past_sessions) and not self.scheduled_sessions
+
+    @property
+    def is_recurring(self) -> bool:
+        """Whether it is a training that is still offered and was given several times, so may come back."""
+        return self.is_online and self.course.is_training and len(self.past_sessions) > 1
+
+    @property
+    def is_past_event(self) -> bool:
+        return self.is_over and not self.is_recurring
+
+    @property
+    def featured_session(self) -> ListedSession | None:
+        """The session at the top of the page: an open one, or else the next, the last or a cancelled one."""
+        if self.scheduled_sessions:
+            return self.first_open_session or self.next_session
+        if self.is_recurring:
+            return None
+        return next(iter(self.past_sessions or reversed(self.dates)), None)
+
+    @property
+    def other_date_count(self) -> int:
+        """The number of scheduled sessions besides the first one shown."""
+        return max(len(self.scheduled_sessions) - 1, 0)
+
+    @property
+    def has_choice_of_dates(self) -> bool:
+        return sum(date.status.accepts_registrations for date in self.dates) > 1
+
+    @property
+    def lists_dates(self) -> bool:
+        """Whether the top of the page cannot say all about the days and venues to come."""
+        return any(date != self.featured_session or not date.only_sitting for date in self.upcoming_sessions)
+
+    @property
+    def programme_dates(self) -> list[date]:
+        """The dates that name the days of the programme, unless there are several sessions to choose from."""
+        if self.other_date_count or not self.featured_session:
+            return []
+        return list(dict.fromkeys(sitting.day for sitting in self.featured_session.sittings))
+
+    @property
+    def price_range(self) -> str:
+        """The price of the public tickets in French: « Gratuit », « 80 € » or « de 0 à 80 € »."""
+        prices = [ticket.price for ticket in self.course.public_ticket_types] or [self.course.price]
+        if not max(prices):
+            return "Gratuit"
+        highest = f"{figure(max(prices))} €"
+        return highest if min(prices) == max(prices) else f"de {figure(min(prices))} à {highest}"
+
+    @property
     def next_session(self) -> ListedSession | None:
         return next(iter(self.scheduled_sessions), None)
 
     @property
     def first_open_session(self) -> ListedSession | None:
-        """The session whose sign-up form the course page shows: if possible, one that is not full."""
+        """The session that a visitor is offered first: if possible, one that is not full."""
         dates = [date for date in self.dates if date.status.accepts_registrations]
         return min(dates, key=lambda date: date.status == SessionStatus.FULL, default=None)
 
@@ -229,9 +312,9 @@ class OfferedCourse:
     @property
     def timetables(self):
         """A (session, Timetable) pair for each session that is not past."""
+        names = self.public_trainer_names if self.lists_dates else set()
         return [
-            (date, build_timetable(date.sittings, allowed_names=self.public_trainer_names))
-            for date in self.upcoming_sessions
+            (date, build_timetable(date.sittings, allowed_names=names)) for date in self.upcoming_sessions
         ]
 
 
@@ -245,28 +328,47 @@ class SearchRow(NamedTuple):
 def get_offered_courses(
     courses: QuerySet[Course], now: datetime, since: datetime | None = None
 ) -> dict[int, OfferedCourse]:
-    """Return the given courses that are online, by course id, in three queries.
+    """Return the given courses that are online, by course id, in two queries.
 
     Args:
         since: Include the sessions that end after this time. Defaults to `now`.
     """
-    signed = courses.signed_programmes(timezone.localdate(now))
+    online = courses.online(timezone.localdate(now)).annotate(signed_content=F("charters__content"))
     offered = {
-        course.pk: OfferedCourse(course, signed[course.pk])
-        for course in courses.filter(pk__in=signed).select_related("provider", "sign_up_terms")
+        course.pk: OfferedCourse(course, SignedProgramme.from_content(course.signed_content))
+        for course in online.select_related("provider", "sign_up_terms", "image__credit")
     }
     for session in get_listed_sessions(CourseSession.objects.filter(course__in=offered), now, since):
         offered[session.course].dates.append(session)
     return offered
 
 
+def get_held_courses(courses: QuerySet[Course], now: datetime) -> dict[int, OfferedCourse]:
+    """Return the given courses that took place and have a page, by course id, with their past sessions."""
+    rows = courses.filter(pk__in=CourseSession.objects.held().values("course")).with_signed_content()
+    held = {
+        course.pk: OfferedCourse(course, SignedProgramme.from_content(course.signed_content), is_online=False)
+        for course in rows.select_related("provider", "image")
+        if course.signed_content
+    }
+    sessions = CourseSession.objects.held().filter(course__in=held)
+    for session in get_listed_sessions(sessions, now, BEFORE_ANY_SESSION):
+        held[session.course].dates.append(session)
+    return held
+
+
 def get_offered_course(slug: str | Subquery, now: datetime) -> OfferedCourse | None:
-    """Return the course with this slug, with its sessions since a year ago, or None if it is not online."""
-    matches = get_offered_courses(Course.objects.filter(slug=slug), now, now - PAST_SESSIONS_WINDOW)
+    """Return the course with this slug, with its past and future sessions, or None if it has no page."""
+    courses = Course.objects.filter(slug=slug)
+    matches = get_offered_courses(courses, now, BEFORE_ANY_SESSION) or get_held_courses(courses, now)
     offered = next(iter(matches.values()), None)
     if offered:
+        current = [date for date in offered.dates if date.has_ended or date.ends_at > now]
+        # An old cancellation only matters if there is no other date to show.
+        offered.dates = current or offered.dates[-1:]
         load_sittings(offered.dates)
-        if offered.public_trainer_names:
+        prefetch_related_objects([offered.course], "ticket_types")
+        if offered.public_trainer_names and offered.lists_dates:
             slots = [
                 slot
                 for session in offered.upcoming_sessions
@@ -282,17 +384,20 @@ class CourseSearch:
 
     def __init__(self, query: Mapping[str, str], now: datetime) -> None:
         self.text = normalize_text(query.get("q", ""))[:100]
-        self.all = get_offered_courses(
-            Course.objects.filter(audience=Audience.PROFESSIONALS).defer("programme"), now
-        )
+        courses = Course.objects.filter(audience=Audience.PROFESSIONALS).defer("programme")
+        self.all = get_offered_courses(courses, now)
+        past = self._set_past_events_apart(courses, now)
         add_departments(self.all.values())
         self._themes = {
             slug: name for offered in self.all.values() for slug, name in offered.signed.themes.items()
         }
         words = fold_text(self.text).split()
+        self.has_past_events = bool(past)
+        #: The past events that match the text, most recent first. The facets are about what is to come.
+        self.past_events = [offered for offered in past if self._matches(offered, words)]
         rows: list[SearchRow] = []
         for offered in self.all.values():
-            if all(word in self._get_search_text(offered) for word in words):
+            if self._matches(offered, words):
                 dated_rows = [SearchRow(offered, date) for date in offered.scheduled_sessions]
                 rows += dated_rows or [SearchRow(offered, None)]
         self._facets = FacetedFilter(
@@ -309,10 +414,24 @@ class CourseSearch:
         )
         self.courses = self._get_results()
 
+    def _set_past_events_apart(self, courses: QuerySet[Course], now: datetime) -> list[OfferedCourse]:
+        """Return the past events, most recent first, and take them out of the offer."""
+        scheduled = [key for key, offered in self.all.items() if offered.scheduled_sessions]
+        past = []
+        for key, offered in get_held_courses(courses.exclude(pk__in=scheduled), now).items():
+            offered.is_online = key in self.all
+            if offered.is_past_event:
+                self.all.pop(key, None)
+                past.append(offered)
+        return sorted(past, key=lambda offered: offered.dates[-1].starts_at, reverse=True)
+
     @staticmethod
-    def _get_search_text(offered: OfferedCourse) -> str:
+    def _matches(offered: OfferedCourse, words: Collection[str]) -> bool:
+        if not words:
+            return True
         themes = " ".join(offered.signed.themes.values())
-        return fold_text(f"{offered.title} {offered.course.summary} {offered.course.objectives} {themes}")
+        text = fold_text(f"{offered.title} {offered.course.summary} {offered.course.objectives} {themes}")
+        return all(word in text for word in words)
 
     def _get_results(self) -> list[OfferedCourse]:
         """Return the matching courses, each with its matching sessions only, ordered by next session."""

@@ -1,19 +1,21 @@
-"""The public views of the catalogue that are not Wagtail pages: the iCalendar files."""
+"""The public views of the catalogue that are not Wagtail pages: the iCalendar files and the slides."""
 
 from datetime import timedelta
 
-from django.http import HttpRequest, HttpResponse
+from django.http import FileResponse, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import path
 from django.utils import timezone
+from django.views.decorators.cache import never_cache
 
+from cms.backoffice.uploaded_documents import document_response
 from cms.mail.calendar import MEDIA_TYPE, build_calendar
 from cms.site.pages.agenda import AgendaQuery
 from cms.site.pages.agenda.calendar_events import to_calendar_events
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.serving.page_lookup import get_public_page_or_404
 from training.catalogue import agenda_source
-from training.catalogue.models import CataloguePage, CourseSession
+from training.catalogue.models import CataloguePage, Course, CourseSession, SessionMaterial
 
 #: Past sessions stay in the feed for this long, so that they do not vanish from subscribers' calendars as
 #: soon as they end.
@@ -46,7 +48,19 @@ def session_calendar(request: HttpRequest, index: str, pk: int) -> HttpResponse:
     return response
 
 
+@never_cache
+def public_material(request: HttpRequest, index: str, pk: int) -> FileResponse:
+    """Serve <catalogue>/support-<pk>.fichier, a file that staff made public, while its course has a page."""
+    get_public_page_or_404(request, index, CataloguePage)
+    materials = SessionMaterial.objects.filter(
+        is_public=True, session__cancelled_on=None, session__course__in=Course.objects.with_page()
+    )
+    material = get_object_or_404(materials, pk=pk)
+    return document_response(material.file, material.title)
+
+
 urlpatterns = [
+    path("<path:index>/support-<int:pk>.fichier", public_material, name="public_material"),
     path("<path:index>/formations.ics", catalogue_calendar, name="courses_calendar"),
     path("<path:index>/session-<int:pk>.ics", session_calendar, name="session_calendar"),
 ]

@@ -32,10 +32,14 @@ class CourseQuerySet(models.QuerySet):
         """Filter to the courses that have a public page: those that are online or that took place."""
         return self.filter(Exists(self._get_page_charters()))
 
+    def with_signed_content(self) -> Self:
+        """Annotate `signed_content`: what the public page shows, as last signed, or None without a page."""
+        charters = self._get_page_charters().order_by("-version")
+        return self.annotate(signed_content=Subquery(charters.values("content")[:1]))
+
     def page_programmes(self) -> dict[int, SignedProgramme]:
         """Return the programme as last signed of each course that has a page, by course id, in one query."""
-        content = Subquery(self._get_page_charters().order_by("-version").values("content")[:1])
-        rows = self.annotate(signed_content=content).values_list("pk", "signed_content")
+        rows = self.with_signed_content().values_list("pk", "signed_content")
         return {course: SignedProgramme.from_content(content) for course, content in rows if content}
 
     def _get_page_charters(self) -> models.QuerySet:
@@ -60,6 +64,17 @@ class CourseSessionQuerySet(models.QuerySet):
         """Filter to the sessions of courses that are public on a date, and annotate signed_title."""
         rows = self.filter(charter_in_force(on, "course__charters__"))
         return rows.annotate(signed_title=KeyTextTransform("title", "course__charters__content"))
+
+    def with_page(self) -> Self:
+        """Filter to the sessions of courses that have a public page, and annotate signed_title."""
+        courses = self.model._meta.get_field("course").related_model.objects
+        content = courses.filter(pk=OuterRef("course")).with_signed_content().values("signed_content")
+        rows = self.filter(course__in=courses.with_page())
+        return rows.annotate(signed_title=KeyTextTransform("title", Subquery(content)))
+
+    def held(self) -> Self:
+        """Filter to the sessions that took place."""
+        return self.not_cancelled().filter(ends_at__lte=timezone.now())
 
     def network_training(self) -> Self:
         """Filter to the network's own training, which Qualiopi and the yearly declaration (BPF) cover."""

@@ -1,4 +1,4 @@
-"""The site search source for online courses, indexed under their signed title and themes."""
+"""The site search source for online and past courses, indexed under their signed title and themes."""
 
 from collections.abc import Collection, Iterator
 
@@ -14,11 +14,11 @@ COURSE_SEARCH_KIND = SearchKind("formations", "Formations", order=45, icon="cale
 
 
 def get_course_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
-    """Yield an entry for each given course whose charter is in force, if the catalogue is public."""
+    """Yield an entry for each given course that has a page, if the catalogue is public."""
     catalogue_url = get_catalogue_url()
     if not catalogue_url:
         return
-    signed = Course.objects.filter(pk__in=ids).signed_programmes()
+    signed = Course.objects.filter(pk__in=ids).page_programmes()
     themes = dict(Theme.objects.values_list("slug", "pk"))
     for course in Course.objects.filter(pk__in=signed).select_related("provider"):
         programme = signed[course.pk]

@@ -240,10 +240,9 @@ def measure_dossiers(versions: Collection[PublishedCharter]) -> IndustryFunding:
     return measure_industry_funding(sum((dossier.budget for dossier in versions), Decimal(0)), paid)
 
 
-def get_online_dossier(course: Course | int) -> PublishedCharter | None:
-    """Return the dossier of a course that is online, or None, in two queries."""
-    charter = FundingCharter.objects.in_force().filter(course=course).only("year").first()
-    return get_dossiers(course=course, year=charter.year)[0] if charter else None
+def get_signed_dossier(course: Course, content: dict) -> PublishedCharter:
+    """Return the published version of a course's charter that has this signed content, in one query."""
+    return get_dossiers(course=course, year=content["year"], version__lte=content["version"])[0]
 
 
 def get_pending_industry_lines() -> QuerySet[FundingLine]:

@@ -171,7 +171,9 @@ def get_objectives_evidence() -> Evidence:
 @evidence_for_indicator(6)
 def get_contents_evidence() -> Evidence:
     gaps = list_course_gaps(
-        get_published_network_courses().filter(programme=""), "n’a pas de programme", "programme"
+        get_published_network_courses().filter(programme="", programme_items=None),
+        "n’a pas de programme",
+        "programme",
     )
     return Evidence([get_courses_link()] if get_published_network_courses().exists() else [], gaps)
 

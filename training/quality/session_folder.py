@@ -19,7 +19,7 @@ from cms.site.pages.templatetags.figures import figure
 from training.billing.documents import get_billing_pdf
 from training.billing.services.fees import get_session_invoices
 from training.catalogue.models import CourseSession, Trainer
-from training.catalogue.rules import as_text
+from training.catalogue.programme import format_programme
 from training.charter.models import FundingCharter
 from training.quality.models import Complaint, PartnerOpinion, WelcomeDocument
 from training.quality.rules import ProofKind
@@ -120,7 +120,7 @@ def _programme(session: CourseSession) -> Iterator[dict]:
         "Objectifs": course.objectives,
         "Public": ", ".join(map(str, course.professions.all())) or "Tout professionnel.",
         "Prérequis": course.prerequisites or "Aucun.",
-        "Programme": as_text(course.programme),
+        "Programme": format_programme(course),
         "Méthodes pédagogiques": course.teaching_methods,
         "Évaluation": course.evaluation,
         "Accessibilité": course.accessibility_contact,

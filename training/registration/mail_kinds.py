@@ -18,7 +18,7 @@ MAIL_KIND_LABELS = {
     "before": "Questionnaire avant une formation",
     "thanks": "Certificat d’une formation, et questionnaire",
     "afterwards": "Questionnaire trois mois après une formation",
-    "replay": "Replay d’une formation ou d’un événement",
+    "replay": "Supports ou replay d’une formation ou d’un événement",
     "refused": "Inscription à une formation, non retenue",
     "cancelled": "Inscription à une formation, annulée",
     "claimed": "Commande d’une place pour une personne déjà inscrite",

@@ -6,14 +6,19 @@ from typing import TYPE_CHECKING
 
 from django import forms
 from django.contrib import messages
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest
+from django.shortcuts import get_object_or_404
 
+from cms.backoffice.uploaded_documents import document_response
 from cms.core.errors import BusinessRuleError
 from cms.core.french import euros
+from cms.core.primary_keys import parse_pk
 from cms.documents.qr_codes import qr_code_data_url
 from cms.mail.calendar import make_download_response
 from training.billing.models import Fee
 from training.catalogue.agenda_source import get_catalogue_url
+from training.catalogue.models import Course, SessionMaterial
 from training.registration.forms import ColleagueForm, ParticipantNeedsForm
 from training.registration.models import Registration
 from training.registration.question_fields import QuestionFields
@@ -24,7 +29,6 @@ from training.registration.services import (
     order_claims,
     registering,
     replacing,
-    seats,
     waiting_list,
 )
 from training.registration.services.attendance import EXPECTED_STATES
@@ -78,13 +82,21 @@ class RegistrationActionsMixin:
     refused = ""
 
     def get(self, request, *args, **kwargs):
-        """Show the page or, with `?agenda=1`, download the calendar file of the first day."""
+        """Show the page, or download a day's calendar file (`?agenda=1`) or slides (`?support=12`)."""
+        if "support" in request.GET:
+            material = get_object_or_404(self.get_materials(), pk=parse_pk(request.GET["support"]))
+            return document_response(material.file, material.title)
         if "agenda" not in request.GET:
             return super().get(request, *args, **kwargs)
         for number, event in enumerate(get_calendar_events(self.registration), 1):
             if request.GET["agenda"] == str(number):
                 return make_download_response(event)
         raise Http404
+
+    def get_materials(self) -> QuerySet[SessionMaterial]:
+        """Return the files of the session, which are for those who had a seat."""
+        materials = SessionMaterial.objects.filter(session=self.registration.session)
+        return materials if self.registration.state in EXPECTED_STATES else materials.none()
 
     def get_context_data(self, **kwargs):
         registration = self.registration
@@ -108,6 +120,7 @@ class RegistrationActionsMixin:
             "timetable": registration.timetable,
             "connections": session.connections if is_confirmed else {},
             "replay_url": session.replay_url if registration.state in EXPECTED_STATES else "",
+            "materials": self.get_materials() if session.has_started() else [],
             "course_address": self._get_course_url(session),
             "over": session.has_started(),
             "ended": session.has_ended(),
@@ -187,8 +200,9 @@ class RegistrationActionsMixin:
 
     @staticmethod
     def _get_course_url(session: CourseSession) -> str:
-        """Return the URL of the course page, or "" while the course is unpublished."""
-        return f"{get_catalogue_url()}{session.course.slug}/" if seats.is_online(session) else ""
+        """Return the URL of the course page, or "" if it has none."""
+        has_page = Course.objects.filter(pk=session.course_id).with_page().exists()
+        return f"{get_catalogue_url()}{session.course.slug}/" if has_page else ""
 
     def post(self, request, *args, **kwargs):
         action = request.POST.get("operation", "")

@@ -5,7 +5,7 @@ from wagtail.models import Page
 
 from tests import factories
 from tests.training import factories as training_factories
-from training.catalogue.models import CataloguePage, Course, CourseSession, TrainingNeed
+from training.catalogue.models import CataloguePage, Course, CourseSession, SessionMaterial, TrainingNeed
 from training.charter.models import (
     CharterText,
     FunderSignature,
@@ -29,7 +29,11 @@ def populate(canary):
     home.add_child(instance=CataloguePage(title="Formations", slug="formations"))
     home.add_child(instance=FundingRegisterPage(title="Financements", slug="financements"))
     published_course = training_factories.create_course(ONLINE)
-    training_factories.create_session(published_course, remote_link=f"https://exemple.invalid/{canary}")
+    session = training_factories.create_session(
+        published_course, remote_link=f"https://exemple.invalid/{canary}"
+    )
+    slides = ContentFile(b"%PDF", "support.pdf")
+    SessionMaterial.objects.create(session=session, title="Diapositives", file=slides, size=4, is_public=True)
     funder = training_factories.create_funder()
     funder.notes = canary
     funder.save()
@@ -83,6 +87,8 @@ URL_PARAMETERS = {
     ("/<path:index>/formations.ics", "index"): lambda: "formations",
     ("/<path:index>/session-", "index"): lambda: "formations",
     ("/<path:index>/session-", "pk"): lambda: CourseSession.objects.get().pk,
+    ("/<path:index>/support-", "index"): lambda: "formations",
+    ("/<path:index>/support-", "pk"): lambda: SessionMaterial.objects.get().pk,
     ("/<path:index>/financements.", "index"): lambda: "financements",
     ("/<path:index>/charte-", "index"): lambda: "financements",
     ("/<path:index>/charte-", "pk"): lambda: get_signed_charter().pk,

@@ -51,7 +51,7 @@ def test_course_page_shows_trainers_and_funders(offer, client):
     for expected_text in (
         "Aucun lien d’intérêts déclaré",
         "Aucun financement industriel",
-        "relu, puis signé",
+        "lu et signé",
         "Référente handicap",
         "Albi",
     ):

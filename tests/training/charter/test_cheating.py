@@ -109,7 +109,7 @@ def of_a_partner(scene):
     scene.course.save()
     update_charter(course=scene.course, user=scene.author)
     training_factories.publish_next_charter(scene.course)
-    assert register.get_online_dossier(scene.course).is_network_course, (
+    assert register.get_dossiers(course=scene.course)[0].is_network_course, (
         "its money stays in the year of the network"
     )
 

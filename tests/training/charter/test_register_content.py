@@ -43,15 +43,14 @@ def get_payers(**query):
 
 def test_register_has_the_charters_that_are_or_were_published(courses):
     funded, unfunded, unpublished = courses
-    assert register.get_online_dossier(unpublished) is None
-    assert register.get_online_dossier(unfunded).title == "Sans industrie"
+    assert not register.get_dossiers(course=unpublished)
+    assert register.get_signed_dossier(unfunded, unfunded.charters.get().content).title == "Sans industrie"
     unpublished.charters.update(published_at=funded.charters.get().published_at)
     assert {charter.course for charter in FundingCharter.objects.in_public_register()} == {funded, unfunded}
     unpublished.charters.update(published_at=None)
     for course in (funded, unpublished):
         approval.close(charter=course.charters.get(), note="Fin")
     assert {dossier.course for dossier in register.get_dossiers()} == {funded.pk, unfunded.pk}
-    assert register.get_online_dossier(funded) is None
 
 
 def test_register_filters_by_funder_and_year_and_refuses_unknown_values(courses):

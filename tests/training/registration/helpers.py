@@ -6,8 +6,10 @@ from types import SimpleNamespace
 from django.utils import timezone
 
 from association.people.models import Profession
+from cms.core.dated import today
 from tests import factories
 from training.catalogue.models import CourseSession
+from training.catalogue.services import update_session_dates
 from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.lifecycle import State
 from training.registration.services import (
@@ -90,3 +92,8 @@ def get_counts(session):
     """Return the stored capacity, seats booked elsewhere and seats taken on the site."""
     rows = CourseSession.objects.values_list("capacity", "external_seats_taken", "registered_seats")
     return rows.get(pk=session.pk)
+
+
+def move_to_past(session, days=2):
+    session.slots.update(day=today() - timedelta(days=days))
+    return update_session_dates(CourseSession.objects.get(pk=session.pk))

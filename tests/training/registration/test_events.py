@@ -10,24 +10,19 @@ from django.utils.html import escape
 from association.people.models import Person
 from association.privacy.services.purge import purge
 from cms.backoffice.roles import Role
-from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
-from cms.mail.models import Message
 from cms.site.pages.agenda import AgendaQuery
 from cms.site.pages.audiences import Audience
 from tests import factories
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
-from tests.training.registration.helpers import create_professional, register_people
+from tests.training.registration.helpers import create_professional, move_to_past, register_people
 from training.catalogue import agenda_source
-from training.catalogue.models import Course, CourseSession, Trainer
+from training.catalogue.models import Course, Trainer
 from training.catalogue.offer import CourseSearch
-from training.catalogue.services import update_session_dates
 from training.quality import evidence, yearly_figures
 from training.registration.models import Registration
-from training.registration.services import attendance, cancelling
-from training.registration.services.links import RegistrationLink, make_badge_code
-from training.registration.services.replay import share_replay
+from training.registration.services import attendance
+from training.registration.services.links import make_badge_code
 
 
 @shared_fixture
@@ -36,11 +31,6 @@ def workshop():
     return training_factories.create_session(
         training_factories.create_published_course("Atelier sommeil", kind="event", audience="patients")
     )
-
-
-def move_to_past(session, days=2):
-    session.slots.update(day=today() - timedelta(days=days))
-    return update_session_dates(CourseSession.objects.get(pk=session.pk))
 
 
 def test_event_is_in_the_agenda_of_its_audience_and_in_the_catalogue_only_for_professionals(
@@ -89,7 +79,7 @@ def test_communication_officer_reaches_events_but_not_training(course, workshop,
         for url_names, pk in (
             ("course:inspect course:edit course:edit_event", session.course_id),
             ("coursesession:inspect coursesession:edit", session.pk),
-            ("registration:check_in registration:badges registration:replay", session.pk),
+            ("registration:check_in registration:badges coursesession:materials", session.pk),
             ("registration:inspect registration:annuler", registration.pk),
         ):
             for url_name in url_names.split():
@@ -160,15 +150,3 @@ def test_check_in_finds_a_person_by_name_or_badge_and_records_the_arrival(worksh
     for status, count in (("present", 1), ("present", 1), ("absent", 0)):
         assert officer.post(url, {status: helene.pk}, follow=True).context["present_count"] == count
     assert helene.marks.count() == 2
-
-
-def test_replay_is_announced_once_and_shown_only_to_those_who_had_a_seat(workshop, site, client):
-    seated, cancelled = register_people(workshop, create_professional(1), create_professional(2))
-    cancelling.cancel(registration=cancelled, reason="personal")
-    with pytest.raises(BusinessRuleError, match="n’a pas eu lieu"):
-        share_replay(session=workshop, replay_url="https://video.invalid/1")
-    for number in (1, 2):
-        share_replay(session=move_to_past(workshop), replay_url=f"https://video.invalid/{number}")
-    assert Message.objects.get(kind="registration.replay").address == "pro1@exemple.invalid"
-    assert "https://video.invalid/2" in client.get(RegistrationLink(seated).path).text
-    assert "video.invalid" not in client.get(RegistrationLink(cancelled).path).text

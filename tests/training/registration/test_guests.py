@@ -101,9 +101,10 @@ def test_home_page_shows_the_next_session_however_far(client, session):
     assert [reverse("espace_registration", args=[row.pk]) in home for row in registrations] == [True, False]
 
 
-def test_course_page_with_guest_form_can_be_cached(client, session):
+def test_course_page_leads_to_the_guest_form_and_can_be_cached(client, session):
     response = client.get(f"/formations/{session.course.slug}/")
-    assert "M’inscrire" in response.text and "csrfmiddlewaretoken" not in response.text
+    assert reverse("session_sign_up", args=[session.pk]) in response.text
+    assert "csrfmiddlewaretoken" not in response.text
     assert not response.cookies
 
 
@@ -187,7 +188,7 @@ def test_holds_take_at_most_half_of_the_seats_and_are_honoured(session):
 def test_site_does_not_offer_held_seats(client, session):
     course_url = f"/formations/{session.course.slug}/"
     request = ask(session)
-    assert "3&nbsp;places disponibles" in client.get(course_url).text
+    assert "3&nbsp;places disponibles" in client.get(reverse("session_sign_up", args=[session.pk])).text
     register_people(session, *map(create_professional, (1, 2, 3)))
     for url in ("/formations/", course_url):
         assert "Complète" in client.get(url).text

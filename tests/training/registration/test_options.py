@@ -198,7 +198,7 @@ def test_export_names_workplace_and_payer_and_counts_only_the_lunches_of_seats(c
 
 
 def test_paid_option_is_announced_beside_the_price_and_detailed_on_the_invoice(congress, site, client):
-    assert "hors options" in client.get(f"/formations/{congress.session.course.slug}/").text
+    assert "hors options" in client.get(f"/formation/session/{congress.session.pk}/").text
     text = describe_options(choose(congress, 1, congress.pain, congress.lunch).fee)
     assert (
         " ".join(text.split())
@@ -211,7 +211,8 @@ def test_workshop_details_are_in_the_programme_the_form_and_the_answers(congress
     Option.objects.filter(pk=congress.pain.pk).update(**details)
     text = "14 h à 15 h 30 · Salle A · Dr Roux"
     page = client.get(f"/formations/{congress.session.course.slug}/").text
-    assert "<h3>Atelier de 14" in page and "<h3>Repas" not in page
+    assert "Atelier de 14" in page and "Salle A" in page
+    assert "Repas" not in page
     assert f"Douleur : {text} (encore" in str(QuestionFields(session=congress.session))
     assert choose(congress, 1, congress.pain).get_answers() == [("Atelier de 14 h", f"Douleur : {text}")]
 

@@ -122,6 +122,6 @@ class SessionSteps:
     def materials(self) -> Step:
         session = self.session
         is_shared = bool(session.replay_url) or session.materials.exists()
-        action = self.get_action("registration:replay")
+        action = self.get_action("coursesession:materials")
         detail = "Partagés" if is_shared else ""
         return Step("Supports et replay", detail, is_shared, action, can_wait=not self.is_over)

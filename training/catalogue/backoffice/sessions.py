@@ -54,6 +54,7 @@ from training.catalogue.services import update_session_dates
 from training.catalogue.timetable import format_towns
 from training.charter.backoffice.course_part import CharterPart
 from training.registration.backoffice.detail_parts import RegistrationsPart
+from training.registration.backoffice.materials import MaterialsPart, MaterialsView
 from training.registration.backoffice.notification_recipients import describe_notified_registrants
 from training.registration.backoffice.orders import OrdersPart
 from training.registration.backoffice.participants_part import ParticipantsPart
@@ -217,7 +218,7 @@ class BaseSessionInspectView(RecordInspectView):
 
 
 #: training.quality appends the part that shows the quality evidence of a session.
-SESSION_PARTS = [ParticipantsPart, RegistrationsPart, OrdersPart, SalesPart]
+SESSION_PARTS = [ParticipantsPart, RegistrationsPart, OrdersPart, SalesPart, MaterialsPart]
 
 
 class SessionInspectView(DetailPartsMixin, BaseSessionInspectView):
@@ -433,6 +434,7 @@ class SessionViewSet(EventScopeViewSet):
     select_related = ("course", "department")
     ordering = ("rank", "starts_at", "pk")
     transitions = SESSION_ACTION_VIEWS
+    extra_views = (("supports/<int:pk>/", MaterialsView, "materials"),)
     edit_handler = EDIT_HANDLER
     list_display = [
         "course",

@@ -3,6 +3,7 @@
 from django import template
 from django.db.models import Subquery
 from django.utils import timezone
+from wagtail.images.models import Image
 
 from cms.site.pages.layout.navigation import MenuItem
 from cms.site.pages.models import Theme
@@ -57,3 +58,8 @@ def courses_about(context: template.Context, theme: Theme | None) -> list[MenuIt
         for slug, programme in programmes.items()
         if theme.slug in programme.themes
     ]
+
+
+@register.filter
+def portrait_of(portraits: dict[str, Image], name: str) -> Image | None:
+    return portraits.get(name)

@@ -133,6 +133,8 @@ class CloseCharterView(CharterActionView):
     consequences = [
         "La formation sera retirée du catalogue. Ses financements resteront au registre public, avec les "
         "montants reçus.",
+        "Si elle a déjà eu lieu, sa page reste parmi les événements passés, sans inscription. Pour la "
+        "retirer aussi, ouvrez « Supports et replay ».",
         "Pour la remettre en ligne, il faudra une nouvelle version de son dossier de financement.",
     ]
 

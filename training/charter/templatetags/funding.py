@@ -29,9 +29,9 @@ def register_address(context: template.Context) -> str:
 
 
 @register.simple_tag
-def funding_online(course):
-    """Return the public funding data of a published course (see register.py)."""
-    return funding_register.get_online_dossier(course)
+def funding_online(course, content):
+    """Return the public funding data of the version of a charter that has this content (see register.py)."""
+    return funding_register.get_signed_dossier(course, content)
 
 
 @register.simple_tag

@@ -54,7 +54,9 @@ class ProofsPart(DetailPart):
     def sections(self):
         if self.proofs is None:
             return []
-        rows = [["Programme", COMPLETE if self.record.course.programme else LACKING, self.pdf("programme")]]
+        course = self.record.course
+        has_programme = course.programme or course.programme_items.exists()
+        rows = [["Programme", COMPLETE if has_programme else LACKING, self.pdf("programme")]]
         attachments = list(self.record.signed_documents.all())
         for proof, links in self.get_proof_links().items():
             files = [

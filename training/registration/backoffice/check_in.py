@@ -1,4 +1,4 @@
-"""The screens for the day of a session and after it: check-in list, badges and replay link."""
+"""The screens for the day of a session: check-in list and badges."""
 
 from dataclasses import dataclass
 from decimal import Decimal
@@ -11,7 +11,6 @@ from django.utils.functional import cached_property
 
 from cms.backoffice.display import Tone
 from cms.backoffice.search import search_words
-from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.french import euros
 from cms.core.modules import is_available
 from cms.core.primary_keys import parse_pk
@@ -32,7 +31,6 @@ from training.registration.documents import badges_pdf
 from training.registration.models import AttendanceMark, Registration
 from training.registration.public.attendance_sheet import get_requested_slot
 from training.registration.services import attendance, replacing
-from training.registration.services.replay import share_replay
 
 SEARCH_FIELDS = ("person__search_text", "organisation__search_text", "workplace")
 
@@ -219,34 +217,3 @@ class CheckInView(CourseSessionActionView):
 class BadgesPdfView(SessionDownloadView):
     def build_file(self):
         return f"badges-{self.session.pk}.pdf", "application/pdf", badges_pdf(self.session)
-
-
-class ReplayForm(forms.Form):
-    replay_url = forms.URLField(
-        label="Lien du replay",
-        max_length=MAX_URL_LENGTH,
-        required=False,
-        assume_scheme="https",
-        help_text="Adresse de la vidéo. Videz ce champ pour retirer le replay.",
-    )
-
-
-class ShareReplayView(CourseSessionActionView):
-    label = "Partager le replay"
-    icon = "link"
-    form_class = ReplayForm
-    consequences = [
-        "Les personnes inscrites, présentes ou non, trouvent le lien sur la page de leur inscription.",
-        "Elles sont prévenues par e-mail, une seule fois. Le lien n’est pas publié sur le site.",
-    ]
-    edits_record = True
-
-    def get_initial(self):
-        return {"replay_url": self.session.replay_url}
-
-    def perform(self, data):
-        share_replay(session=self.session, user=self.request.user, **data)
-        self.success_message = (
-            "le replay est partagé." if data["replay_url"] else "aucun replay n’est partagé."
-        )
-        return self.session

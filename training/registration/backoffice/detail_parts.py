@@ -126,9 +126,6 @@ class RegistrationsPart(DetailPart):
         if self.states and self.record.has_on_site_slot and not self.record.has_ended():
             url = reverse("registration:check_in", args=url_args)
             actions.append({"url": url, "label": "Accueil des participants", "icon": "group"})
-        if self.states and self.record.has_started() and not self.record.cancelled_on:
-            url = reverse("registration:replay", args=url_args)
-            actions.append({"url": url, "label": "Partager le replay", "icon": "link"})
         if self.states and self.record.has_started():
             url = reverse("registration:roll", args=url_args)
             actions.append({"url": url, "label": "Saisir les présences", "icon": "check"})
@@ -195,8 +192,6 @@ class RegistrationsPart(DetailPart):
         if count := certificates.get_session_certificates(self.record).count():
             url = reverse("registration:index", query={"session": self.record.pk})
             rows.append(("Certificats", link(format_count(count, "certificat délivré"), url)))
-        if self.record.replay_url:
-            rows.append(("Replay", link("Voir le replay", self.record.replay_url)))
         if state_counts and is_attendance_sheet_open(self.record):
             sent = link_to("registration:send_sheet", self.record, "Envoyer la feuille aux intervenants")
             rows.append(("Feuille sur téléphone", sent))

@@ -222,7 +222,6 @@ class RegistrationViewSet(EventScopeViewSet):
         ("session/<int:pk>/feuille/", attendance_views.SendAttendanceSheetView, "send_sheet"),
         ("session/<int:pk>/accueil/", check_in.CheckInView, "check_in"),
         ("session/<int:pk>/badges.pdf", check_in.BadgesPdfView, "badges"),
-        ("session/<int:pk>/replay/", check_in.ShareReplayView, "replay"),
         ("session/<int:pk>/presence/", AttendanceGridView, "roll"),
         ("session/<int:pk>/emargement.pdf", attendance_views.AttendanceSheetPdfView, "attendance_sheet_pdf"),
         ("session/<int:pk>/joindre/", session_documents.UploadSessionDocumentView, "add_document"),

@@ -1,4 +1,4 @@
-"""The views that receive the sign-up form of the course page, and the page where a guest confirms it."""
+"""The views that show and receive the sign-up form, and the page where a guest confirms it."""
 
 from django.contrib import messages
 from django.http import HttpRequest, JsonResponse
@@ -103,7 +103,7 @@ class SignUpPage(TemplateView):
 class SignUpView(SignUpPage):
     """The sign-up form of one session, on a page of its own.
 
-    The guest form has no CSRF token, because the course page comes from the page cache. It needs none: it
+    The guest form has no CSRF token, because a cached landing page may show it. It needs none: it
     never acts for the signed-in user, and only sends a link to the address typed.
     """
 

@@ -1,4 +1,4 @@
-"""The template tags that put the sign-up form and the workshops on the course page."""
+"""The template tags of the sign-up form, of a course's timetable and of the ways to pay."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -14,6 +14,8 @@ from training.billing.payer_proof import PayerProof
 from training.billing.services.card import CardOffer, get_card_offer, get_purchase_invoices
 from training.billing.services.fees import fees_to_invoice
 from training.catalogue.models import CourseSession
+from training.catalogue.offer import OfferedCourse
+from training.catalogue.programme import ProgrammeDay, build_programme
 from training.registration.forms import SignUpForm, build_sign_up_form
 from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.deadlines import compute_cancellation_deadline
@@ -21,7 +23,13 @@ from training.registration.services.seats import count_available_seats
 from training.registration.services.terms import get_sign_up_terms, get_workshops
 
 register = template.Library()
-register.simple_tag(get_workshops)
+
+
+@register.simple_tag
+def get_programme(offered: OfferedCourse) -> list[ProgrammeDay]:
+    """Return the timetable of a course, with the workshops that its sign-up form offers."""
+    course = offered.course
+    return build_programme(course.programme_items.all(), get_workshops(course), offered.programme_dates)
 
 
 @register.inclusion_tag("training/registration/includes/sign_up.html", takes_context=True)

@@ -20,14 +20,13 @@ from association.governance.meetings.backoffice.actions import MeetingActionView
 from association.governance.meetings.convocation_document import format_item_kind
 from association.governance.meetings.rules.meetings import MeetingAction, get_action_error
 from association.governance.meetings.services import agenda_documents, agendas
-from association.governance.meetings.services.agenda_documents import suggest_document_title
 from association.governance.meetings.services.meeting_state import is_action_allowed
 from association.governance.models import AgendaDocument, AgendaItem, Candidate, ItemKind, Resolution
 from association.governance.votes.backoffice.item_texts import BlanksForm, ItemTextsForm
 from association.governance.votes.rules.model_resolutions import get_model_resolutions
 from association.governance.votes.services import resolutions
 from association.governance.votes.services.usual_votes import get_model_facts
-from cms.backoffice.uploaded_documents import MultipleFileInput, clean_uploaded_document
+from cms.backoffice.uploaded_documents import MultipleFileField
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_time
@@ -35,7 +34,7 @@ from cms.core.primary_keys import get_submitted_record
 from cms.forms.concurrent_edits import merge_edits, track_edits
 
 if TYPE_CHECKING:
-    from django.core.files.uploadedfile import UploadedFile
+    pass
 
 
 class AgendaItemForm(forms.ModelForm):
@@ -76,25 +75,6 @@ class NewAgendaItemForm(AgendaItemForm):
                 self.add_error("text", "Un point de cette nature n’a pas de texte à voter.")
             data["kind"] = ItemKind.DECISION
         return data
-
-
-class MultipleFileField(forms.FileField):
-    """A field for several uploads. It cleans to a list of (title derived from the file name, file)."""
-
-    widget = MultipleFileInput
-
-    def clean(self, data, initial=None):
-        if not data:
-            return [super().clean(data, initial)]
-        return [(suggest_document_title(upload.name), self.accepted(upload)) for upload in data]
-
-    def accepted(self, upload: UploadedFile) -> UploadedFile:
-        """Validate one upload. An error names the file, and rejects the whole submission."""
-        name = upload.name
-        try:
-            return clean_uploaded_document(super().clean(upload))
-        except forms.ValidationError as error:
-            raise forms.ValidationError([f"« {name} » : {message}" for message in error.messages]) from None
 
 
 class AgendaDocumentsForm(forms.Form):

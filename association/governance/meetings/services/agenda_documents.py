@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import re
-from pathlib import PurePath
 from typing import TYPE_CHECKING
 
 from django.db import transaction
 from django.utils import timezone
-from django.utils.text import capfirst
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.email_batches import send_emails
@@ -25,18 +22,6 @@ if TYPE_CHECKING:
     from django.core.files import File
 
     from association.people.models import User
-
-
-#: Suffixes that operating systems add to the name of a copy: « (1) », « – copie ».
-COPY_SUFFIX_PATTERN = re.compile(r"(\s*\(\d+\)|\s*[-–]\s*copie)+$", re.IGNORECASE)
-#: French elisions whose apostrophe was dropped from a file name: « rapport_d_activité ».
-ELISION_PATTERN = re.compile(r"\b([cdjlmnst]|qu) (?=[aàâeéèêhiîoôuyœ])", re.IGNORECASE)
-
-
-def suggest_document_title(file_name: str) -> str:
-    """Derive a title: « rapport_d_activité 2026 (1).pdf » gives « Rapport d’activité 2026 »."""
-    words = ELISION_PATTERN.sub("\\1’", " ".join(PurePath(file_name).stem.replace("_", " ").split()))
-    return capfirst(COPY_SUFFIX_PATTERN.sub("", words) or words)[:150] or "Document"
 
 
 @transaction.atomic

@@ -17,6 +17,7 @@ from typing import Self
 from django.core.exceptions import ImproperlyConfigured
 from django.http import HttpRequest
 from django.utils import timezone
+from wagtail.images.models import Image
 
 from cms.core.modules import is_available
 
@@ -56,6 +57,7 @@ class AgendaEntry:
     sittings: tuple = ()
     cancelled: bool = False
     changed_at: datetime | None = None
+    image: Image | None = None
 
     @property
     def first_day(self) -> date:

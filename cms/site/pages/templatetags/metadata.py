@@ -22,7 +22,8 @@ def metadata(context: template.Context, content: str, title: str = "") -> str:
     """Render the description, canonical URL, link preview and structured data of the current page.
 
     The content of the tag is the description. A view served under a page, such as a course under the
-    catalogue, is named by its last breadcrumb, and may give its own `structured_data` in the context.
+    catalogue, is named by its last breadcrumb, and may give its own `structured_data` and
+    `share_image` in the context.
     """
     request = context["request"]
     network = context["network"]
@@ -36,7 +37,10 @@ def metadata(context: template.Context, content: str, title: str = "") -> str:
     image_url = get_share_card_url(network)
     data = None
     if not getattr(request, "is_preview", False):  # A draft may be incomplete, and nobody shares it.
-        if page and (image := page.metadata_image or page.get_body_image()):
+        image = context.get("share_image")
+        if page and not image:
+            image = page.metadata_image or page.get_body_image()
+        if image:
             image_url = absolute_url(get_rendition_or_not_found(image, SHARE_IMAGE_SPEC).url)
         data = context.get("structured_data") or describe_page(page, network)
     values = {"name": title, "description": description, "url": url, "image": image_url}
