@@ -13,13 +13,20 @@
 
 #if data.at("replaces", default: ()).len() > 0 [*Ce document annule et remplace~: #data.replaces.join(", ").*]
 
-Entre l’organisme de formation
+#grid(
+  columns: (1fr, 1fr),
+  column-gutter: 10mm,
+  [
+    Entre l’organisme de formation
 
-#block(inset: (left: 8mm), seller)
+    #seller
+  ],
+  [
+    et #client
 
-et #client
-
-#block(inset: (left: 8mm), customer(if data.payer_kind == "fund" { data.employer } else { data.payer }, data.siret))
+    #customer(if data.payer_kind == "fund" { data.employer } else { data.payer }, data.siret)
+  ],
+)
 
 il est convenu ce qui suit.
 
@@ -67,10 +74,10 @@ La présence est relevée à chaque créneau. #if data.course.evaluation != "" [
 
 #v(10pt)
 #block(sticky: true, below: 16pt)[Fait le #day(data.issued_on), en deux exemplaires.]
-// Each party has a frame that holds a stamp and a signature. It is never split or shortened by the end of a page.
+// Each party has a frame for a stamp and a signature, which the end of a page never shortens.
 #block(breakable: false, grid(
   columns: (1fr, 1fr),
-  rows: (auto, 35mm),
+  rows: (auto, 30mm),
   column-gutter: 10mm,
   row-gutter: 3mm,
   [*Pour l’organisme* \ #data.seller.signatory],

@@ -24,6 +24,6 @@ Ce devis est valable jusqu’au *#day(data.due_on)*.
 #if data.agreed != "" [#data.agreed] else {
   block(breakable: false)[
     Bon pour accord, date, nom et signature~:
-    #rect(width: 50%, height: 35mm, stroke: 0.5pt + soft)
+    #rect(width: 50%, height: 30mm, stroke: 0.5pt + soft)
   ]
 }
