@@ -66,6 +66,13 @@ def start(fee):
     start_checkout(target=fee, amount=amount, label="Inscription", page_url="https://reseau.invalid/p/")
 
 
+def start_for_invoice(order):
+    invoice = how_to_pay(order=order).invoices[0].target
+    start_checkout(
+        target=invoice, amount=invoice.outstanding, label="Facture", page_url="https://reseau.invalid/p/"
+    )
+
+
 def after(minutes, *jobs):
     """Run some jobs this long after the first sign-up, and return the states of the registrations."""
     advance_clock(Registration.objects.earliest("pk").asked_at + timedelta(minutes=minutes))
@@ -258,30 +265,35 @@ def test_order_pays_for_its_seats_then_for_the_one_that_was_waiting(helloasso, e
     assert how_to_pay(order=order).card.amount_due == 0
     registering.place(registration=order.registrations.latest("pk"), one_more=True)
     assert after(240) == ["confirmed"] * 3
-    start(how_to_pay(order=order).card.link.target)
+    start_for_invoice(order)
     helloasso.pay()
     read_open_checkouts()
-    assert [(row.total, row.paid) for row in Invoice.objects.with_balance()] == [(180, 180), (360, 360)]
+    assert [(link.target.total, link.target.paid) for link in how_to_pay(order=order).invoices] == [
+        (540, 540)
+    ]
     assert not get_refunds()
 
 
 @pytest.mark.parametrize("zone", [UTC, ZoneInfo("Europe/Paris")], ids=str)
-def test_payments_on_both_sides_of_midnight_settle_their_own_invoices(helloasso, event, zone):
+def test_payments_on_both_sides_of_midnight_keep_their_own_days(helloasso, event, zone):
     eve = timezone.localdate() + timedelta(days=1)
     advance_clock(timezone.make_aware(datetime.combine(eve, time(23, 58))))
     CourseSession.objects.update(capacity=2)
     order = create_confirmed_order(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
 
     def pay():
-        start(how_to_pay(order=order).card.link.target)
         helloasso.pay(date=timezone.now().astimezone(zone).isoformat())
         advance_clock(timedelta(minutes=4))
         read_open_checkouts()
 
+    start(how_to_pay(order=order).card.link.target)
     pay()
     registering.place(registration=order.registrations.latest("pk"), one_more=True)
+    start_for_invoice(order)
     pay()
-    assert [(row.total, row.paid) for row in Invoice.objects.with_balance()] == [(180, 180), (360, 360)]
+    assert [(link.target.total, link.target.paid) for link in how_to_pay(order=order).invoices] == [
+        (540, 540)
+    ]
     assert [row.received_on for row in Payment.objects.order_by("pk")] == [eve, eve + timedelta(days=1)]
 
 
