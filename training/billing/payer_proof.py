@@ -118,7 +118,8 @@ class PayerProof:
         """Return the sessions, latest first, each with the `seat_count` of this payer."""
         sessions = CourseSession.objects.filter(registrations__in=self.concluded)
         sessions = sessions.annotate(seat_count=Count("registrations"))
-        return sessions.select_related("course__provider").order_by("-starts_at", "-pk")
+        sessions = sessions.select_related("course__provider").prefetch_related("slots")
+        return sessions.order_by("-starts_at", "-pk")
 
     def get_sessions_by_year(self) -> dict[int, list[CourseSession]]:
         """Return `get_sessions()` by the year of their first day."""
