@@ -7,10 +7,11 @@ from playwright.sync_api import expect
 from association.people.models import Profession
 from cms.backoffice.roles import Role
 from tests import factories
+from tests.browser.conftest import NARROW
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
-from training.charter.models import FundingLine
-from training.charter.services import funding
+from training.charter.services.approval import SigningLink
+from training.charter.services.content import latest_charter
 from training.registration.services.walk_ins import add_past_participant
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -44,8 +45,8 @@ def test_dashboards_are_accessible_and_paper_sheet_is_entered_from_the_quality_o
     expect(manager.get_by_text("Feuille de présence signée")).to_be_visible()
 
 
-def test_funding_is_added_and_its_amendment_is_reviewed_accessibly(
-    site, open_page_as_role, assert_accessible
+def test_funding_is_added_and_its_amendment_is_read_accessibly(
+    site, open_page, open_page_as_role, assert_accessible
 ):
     course = training_factories.create_course()
     charter = training_factories.publish_with_charter(
@@ -53,25 +54,22 @@ def test_funding_is_added_and_its_amendment_is_reviewed_accessibly(
     )
     training_factories.create_funder()
     page = open_page_as_role(Role.TRAINING_MANAGER)
-    page.goto(reverse("fundingcharter:inspect", args=[charter.pk]))
-    page.get_by_role("link", name="Ajouter un financement").first.click()
+    page.goto(reverse("fundingcharter:financement", args=[charter.pk]))
+    page.get_by_label("Retirer ce financement").check()
+    page.get_by_text("Ajouter un financeur").first.click()
     assert_accessible(page)
-    page.get_by_role("button", name="Choisir un financeur").click()
-    page.get_by_role("dialog").get_by_role("link", name="Laboratoire Exemple").click()
-    page.get_by_label("Catégorie").select_option("grant")
-    page.get_by_label("Montant ou valeur").fill("1500")
-    page.get_by_label("Objet").fill("Location de la salle")
-    page.get_by_label("Référence de la convention").fill("C-2026-4")
-    page.get_by_role("button", name="Ajouter un financement").click()
-    expect(page.get_by_text("version 2").first).to_be_visible()
+    row = page.get_by_role("group", name="Financement 2")
+    row.get_by_label("Financeur").fill("Laboratoire Exemple")
+    row.get_by_label("Montant, en euros").fill("1500")
+    row.get_by_label("Objet ou contrepartie").fill("Location de la salle")
+    row.get_by_label("Référence de la convention").fill("C-2026-4")
+    page.get_by_role("button", name="Envoyer à la signature").click()
+    expect(page.get_by_text("le dossier attend la signature")).to_be_visible()
 
-    funding.remove_line(line=FundingLine.objects.get(charter__version=2, funder__name="Laboratoires Fictiva"))
-    reviewer = open_page_as_role(Role.TRAINING_MANAGER)
-    reviewer.goto(
-        reverse("fundingcharter:relire", args=[training_factories.complete_next_charter(course).pk])
-    )
-    expect(reviewer.get_by_text("Financement retiré : Laboratoires Fictiva")).to_be_visible()
-    assert_accessible(reviewer)
+    signer = open_page(NARROW)
+    signer.goto(SigningLink(latest_charter(course)).path)
+    expect(signer.get_by_text("Financement retiré : Laboratoires Fictiva")).to_be_visible()
+    assert_accessible(signer, fits=True)
 
 
 def test_profession_is_found_by_partial_name(course, open_page_as_role):

@@ -54,6 +54,6 @@ def test_one_person_publishes_a_webinar_in_one_screen(
     page.get_by_role("link", name="Voir sur le site").click()
     expect(page.get_by_role("heading", name=TITLE)).to_be_visible()
     expect(page.get_by_text("À distance").first).to_be_visible()
-    expect(page.get_by_text("relu, puis signé")).to_have_count(0)
+    expect(page.get_by_text("lu et signé")).to_have_count(0)
     page.get_by_role("link", name="Voir le registre des financements").click()
     expect(page.get_by_text(f"déclaré par {manager.get_full_name()}")).to_be_visible()

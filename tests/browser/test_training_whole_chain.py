@@ -19,13 +19,11 @@ from tests.training import factories as training_factories
 from tests.training.billing.helpers import configure_invoicing, create_employer
 from tests.training.registration.helpers import create_professional, run_notifications_inline
 from training.catalogue.models import CataloguePage, Course, CourseSession
-from training.charter.models import FundingCharter
 from training.registration.models import Certificate
 from training.registration.services import attendance
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 TITLE = "Annoncer une maladie grave"
-BUDGET = "Budget et engagements"
 TRAINER = "intervenante@exemple.invalid"
 
 
@@ -36,43 +34,7 @@ def network(site, monkeypatch):
     publish(site.home, CataloguePage(title="Formations", slug="formations"))
     configure_invoicing()
     training_factories.create_provider()
-    training_factories.get_or_adopt_text()
-    training_factories.get_president_pk()
     factories.create_person(first_name="Hélène", last_name="Castan", email=TRAINER)
-
-
-def open_charter_detail(page):
-    page.goto(reverse("fundingcharter:inspect", args=[FundingCharter.objects.get().pk]))
-
-
-def run_charter_action(page, name):
-    """Open an action from the detail page and confirm it."""
-    page.get_by_role("navigation", name="Actions possibles").get_by_role("link", name=name).click()
-    page.get_by_role("button", name=name).click()
-
-
-def declare_budget(page):
-    page.get_by_role("navigation", name="Actions possibles").get_by_role("link", name=BUDGET).click()
-    page.get_by_label("Budget de la formation").fill("8000")
-    page.get_by_label("Aucun financement industriel").check()
-    page.wait_for_load_state()
-    for box in page.locator("input[name=commitments]").all():
-        box.check()
-    page.get_by_role("button", name="Enregistrer").click()
-
-
-def review_and_sign(reader, officer):
-    """Have an uninvolved colleague review the charter, and the secretary sign it for the president."""
-    reader.goto(reverse("wagtailadmin_home"))
-    reader.locator("main a[href*=relire]").click()
-    reader.get_by_label("Tout est exact").check()
-    reader.get_by_role("button", name="Relire").click()
-    open_charter_detail(officer)
-    officer.get_by_role("navigation", name="Actions possibles").get_by_role("link", name="Signer").click()
-    officer.get_by_label("Dr Anne Martin, présidence du réseau").check()
-    officer.get_by_label("Cette personne a décidé de signer").check()
-    officer.get_by_role("button", name="Signer").click()
-    expect(officer.get_by_text("le dossier est signé")).to_be_visible(timeout=30_000)
 
 
 def choose(page, button, name):
@@ -112,27 +74,19 @@ def record_course(manager):
     return Course.objects.get()
 
 
-def put_online(manager, reader, officer, trainer, assert_accessible):
-    """Publish the course after the trainer's declaration and the charter's review and signature."""
-    expect(manager.get_by_text(re.compile("Pas en ligne.*n’est pas signé"))).to_be_visible()
-    expect(manager.get_by_role("link", name="Indiquer le budget de la formation")).to_be_visible()
+def put_online(manager, trainer, assert_accessible):
+    """Publish the course on the manager's declaration, which asks the trainer for her interests."""
+    expect(manager.get_by_text(re.compile("Pas en ligne"))).to_be_visible()
     assert_accessible(manager)
-    manager.get_by_role("link", name="Voir le dossier de financement").click()
-    expect(manager.get_by_role("link", name="Mettre en ligne")).to_have_count(0)
-    assert_accessible(manager)
-    declare_budget(manager)
-    run_charter_action(manager, "Demander les liens d’intérêts")
+    manager.get_by_role("link", name="Publier sans financement industriel").click()
+    manager.get_by_label("Je déclare").check()
+    manager.get_by_role("button", name="Publier").click()
+    expect(manager.get_by_text("la page est en ligne")).to_be_visible(timeout=30_000)
     trainer.goto(extract_link(get_emails_to(TRAINER)[-1], "/interets/"))
     assert_accessible(trainer)
     trainer.get_by_label("Je n’ai aucun lien").check()
     trainer.get_by_role("button", name="Déclarer sur l’honneur").click()
     expect(trainer.get_by_text("Votre déclaration est enregistrée")).to_be_visible()
-    open_charter_detail(manager)
-    expect(manager.get_by_text("Aucun élément manquant : envoyez le dossier en relecture.")).to_be_visible()
-    run_charter_action(manager, "Envoyer en relecture")
-    manager.goto(reverse("wagtailadmin_home"))
-    expect(manager.locator("main a[href*=relire]")).to_have_count(0)
-    review_and_sign(reader, officer)
 
 
 def add_two_days(manager, course, assert_accessible):
@@ -193,13 +147,7 @@ def test_two_day_course_from_creation_to_paid_invoice(
     manager = open_page_as_role(Role.TRAINING_MANAGER)
     trainer = open_page(NARROW)
     course = record_course(manager)
-    put_online(
-        manager,
-        open_page_as_role(Role.TRAINING_MANAGER),
-        open_page_as_role(Role.GOVERNANCE_SECRETARY),
-        trainer,
-        assert_accessible,
-    )
+    put_online(manager, trainer, assert_accessible)
     session = add_two_days(manager, course, assert_accessible)
 
     organisation, representative = create_employer()

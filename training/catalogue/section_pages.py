@@ -10,17 +10,19 @@ from cms.site.pages.models import EventIndexPage
 from cms.site.pages.sections import site_section_creation
 from cms.site.pages.sections.site_sections import get_home_page
 from training.catalogue.models import CataloguePage, Course
+from training.charter.models import FundingRegisterPage
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
 def _get_section_models(course: Course) -> list[type[Page]]:
-    return [CataloguePage] if course.is_training else [CataloguePage, EventIndexPage]
+    models: list[type[Page]] = [CataloguePage, FundingRegisterPage]
+    return models if course.is_training else [*models, EventIndexPage]
 
 
 def create_sections(course: Course, user: User) -> None:
-    """Create as drafts the catalogue and, for an event, the agenda, if the site lacks them."""
+    """Create as drafts the catalogue, the funding register and, for an event, the agenda, if the site lacks them."""
     if get_home_page():
         names = [model._meta.label_lower for model in _get_section_models(course)]
         site_section_creation.create_missing_sections(names=names, user=user)
