@@ -22,7 +22,7 @@ def _get_section_models(course: Course) -> list[type[Page]]:
 
 
 def create_sections(course: Course, user: User) -> None:
-    """Create as drafts the catalogue, the funding register and, for an event, the agenda, if the site lacks them."""
+    """Create as drafts those that the site lacks: catalogue, funding register and, for an event, agenda."""
     if get_home_page():
         names = [model._meta.label_lower for model in _get_section_models(course)]
         site_section_creation.create_missing_sections(names=names, user=user)

@@ -8,8 +8,8 @@ from django.views.generic import TemplateView
 
 from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
-from training.charter.backoffice.points_to_check import get_points_to_check
 from training.charter.models import FundingCharter
+from training.charter.points_to_check import get_points_to_check
 from training.charter.services import approval
 from training.charter.services.content import (
     build_content_to_sign,

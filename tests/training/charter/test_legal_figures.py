@@ -6,7 +6,7 @@ import pytest
 
 from tests.training import factories as training_factories
 from training.catalogue.models import CourseSession
-from training.charter.backoffice.legal_routes import describe_legal_route
+from training.charter.legal_routes import describe_legal_route
 from training.charter.models import LegalFigure
 from training.charter.services.content import latest_charter
 from training.charter.services.legal import get_required_filings

@@ -22,8 +22,8 @@ from training.billing.services.payers import get_session_payers
 from training.charter import register as funding_register
 from training.charter.backoffice.charters import charters_to_publish_panel, undeclared_companies_panel
 from training.charter.backoffice.missing_items import describe_missing_items
-from training.charter.backoffice.points_to_check import get_points_to_check, get_warnings_since_signature
 from training.charter.models import Funder, IndependenceThresholds
+from training.charter.points_to_check import get_points_to_check, get_warnings_since_signature
 from training.charter.rules.company_names import find_companies, identify_employer
 from training.charter.rules.sessions import choose_funding_year
 from training.charter.services import approval, funding

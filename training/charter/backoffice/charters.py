@@ -24,7 +24,6 @@ from cms.core.french import euros
 from training.catalogue.models import CourseSession
 from training.charter.backoffice import row_actions
 from training.charter.backoffice.charter_actions import CHARTER_ACTION_VIEWS
-from training.charter.backoffice.points_to_check import get_warnings_since_signature
 from training.charter.backoffice.sections import (
     build_checklist_section,
     build_funding_section,
@@ -34,6 +33,7 @@ from training.charter.backoffice.signed_documents import CharterPdfView
 from training.charter.companies import get_undeclared_seats, get_unreviewed_companies
 from training.charter.documents import format_percent
 from training.charter.models import Funder, FundingCharter
+from training.charter.points_to_check import get_warnings_since_signature
 from training.charter.rules.independence import ShareLevel
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import (

@@ -10,7 +10,6 @@ from training.catalogue.backoffice.missing_section import get_missing_section_wa
 from training.catalogue.event_access import filter_allowed, has_permission
 from training.catalogue.models import Course
 from training.charter.backoffice.missing_items import get_form_url
-from training.charter.backoffice.points_to_check import get_warnings_since_signature
 from training.charter.backoffice.sections import (
     CHANGE_PERMISSION,
     build_checklist_section,
@@ -18,6 +17,7 @@ from training.charter.backoffice.sections import (
     build_speakers_sections,
 )
 from training.charter.models import FundingCharter
+from training.charter.points_to_check import get_warnings_since_signature
 from training.charter.rules.completeness import CharterRequirement
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import get_unmet_requirements, latest_charter
@@ -101,7 +101,9 @@ class CharterPart(DetailPart):
         if missing == {CharterRequirement.EXAMINATION}:
             return "Examiner les liens d’intérêts", get_form_url(charter, "intervenants")
         if missing - {CharterRequirement.EXAMINATION} == {CharterRequirement.DECLARATION}:
-            return "Relancer les intervenants", reverse("fundingcharter:demander", args=[charter.pk])
+            return "Demander les déclarations manquantes", reverse(
+                "fundingcharter:demander", args=[charter.pk]
+            )
         return "Compléter le financement", get_form_url(charter)
 
     def _can_change_course(self) -> bool:

@@ -15,7 +15,7 @@ class FunderForm(WagtailAdminModelForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        if self.instance.pk and funders.has_signed_or_funded(self.instance):
+        if self.instance.pk and funders.is_in_signed_charter(self.instance):
             for name in ("kind", "siren"):
                 self.fields[name].disabled = True
                 self.fields[name].help_text = (

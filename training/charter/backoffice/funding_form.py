@@ -18,10 +18,10 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.dated import today
 from training.charter.backoffice.missing_items import describe_missing_items
-from training.charter.backoffice.points_to_check import get_points_to_check, match_funders_by_name
 from training.charter.backoffice.sections import declaration_label, is_paid
 from training.charter.documents import format_interest
 from training.charter.models import Funder, FundingCharter, FundingLine, ProgrammeInterest
+from training.charter.points_to_check import get_points_to_check, match_funders_by_name
 from training.charter.rules.company_names import get_main_companies
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services import approval, interests

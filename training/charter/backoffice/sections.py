@@ -15,10 +15,10 @@ from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.views.inspection import TableSection
 from cms.core.french import euros, format_count, format_list, french_date
-from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.backoffice.missing_items import STEPS, describe_step, get_form_url, get_step_url
 from training.charter.backoffice.row_actions import READ_DECLARATIONS_PERMISSION
 from training.charter.documents import format_interest, format_line_amount
+from training.charter.legal_routes import describe_legal_route
 from training.charter.models import FundingCharter, ProgrammeInterest
 from training.charter.rules.completeness import UnmetRequirement
 from training.charter.rules.lifecycle import CharterState
@@ -99,7 +99,7 @@ def build_funding_section(charter: FundingCharter, user: User) -> TableSection:
     payer_names = {line["reference"]: line["payer"] for line in funding}
     rows = [
         [
-            payer_names[line.reference],
+            link_if_allowed(reverse("funder:inspect", args=[line.funder_id]), payer_names[line.reference]),
             f"{line.get_category_display()} : {line.purpose}",
             euros(line.amount),
             line.agreement or "À indiquer",

@@ -17,8 +17,7 @@ from training.charter.querysets import FunderQuerySet
 class Funder(models.Model):
     """An organisation that funds courses. It never sees who attends them.
 
-    Once it has signed the charter or funded a course, changing its kind takes two users
-    (services/funders.py).
+    Once a signed charter lists it, changing its kind takes two users (services/funders.py).
     """
 
     class Kind(models.TextChoices):

@@ -56,9 +56,9 @@ def sign_text(
     return signature
 
 
-def has_signed_or_funded(funder: Funder) -> bool:
-    """Return whether the funder has a signature or a funding line, so changing its kind takes two users."""
-    return funder.signatures.exists() or funder.lines.exists()
+def is_in_signed_charter(funder: Funder) -> bool:
+    """Return whether a signed charter lists the funder, so that changing its kind takes two users."""
+    return funder.lines.filter(charter__signed_at__isnull=False).exists()
 
 
 @transaction.atomic

@@ -7,12 +7,12 @@ from decimal import Decimal
 from association.records.names import normalize_for_search
 from cms.core.dated import today
 from cms.core.french import elide, euros, format_count, format_list
-from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.companies import (
     get_named_companies,
     get_undeclared_seats,
     get_unreviewed_companies,
 )
+from training.charter.legal_routes import describe_legal_route
 from training.charter.models import Funder, FundingCharter, FundingLine
 from training.charter.rules.company_names import get_main_companies, get_usual_name
 from training.charter.rules.lifecycle import CharterState
