@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from association.records.names import normalize_for_search
 from cms.core.dated import today
-from cms.core.french import elide, euros, format_count, format_list
+from cms.core.french import elide, euros, format_count, format_list, french_date
 from training.charter.companies import (
     get_named_companies,
     get_undeclared_seats,
@@ -30,9 +30,9 @@ def get_points_to_check(charter: FundingCharter) -> list[str]:
     lines = get_charter_lines(charter)
     payers = {line.funder_id: line.funder for line in lines}
     return [
+        *_get_interest_warnings(charter, payers.values()),
         *_get_late_filing_warnings(lines),
         *_get_funder_warnings(payers),
-        *_get_interest_warnings(charter, payers.values()),
         *_get_budget_warnings(charter, lines),
         *(
             f"La présentation, le titre d’un intervenant ou un lien cite {name}, qui ne figure pas parmi les "
@@ -104,8 +104,15 @@ def _get_budget_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) 
 
 def _get_late_filing_warnings(lines: Sequence[FundingLine]) -> Iterator[str]:
     for line, route in get_required_filings(lines):
-        if route.is_late(today(), line.filed_on):
-            yield f"{line.funder} : {describe_legal_route(line, route)}."
+        if not route.is_late(today(), line.filed_on):
+            continue
+        if line.filed_on:
+            yield f"{line.funder} : {describe_legal_route(line, route).lower()}."
+        else:
+            yield (
+                f"{line.funder} devait saisir l’ordre ou l’ARS avant le {french_date(route.deadline)} : "
+                "vérifiez que c’est fait avant d’accepter sa contribution."
+            )
 
 
 def _get_funder_warnings(payers: Mapping[int, Funder]) -> Iterator[str]:

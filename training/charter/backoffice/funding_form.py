@@ -128,9 +128,7 @@ class FundingFileForm(SellerDetailsForm):
     )
     ask = forms.BooleanField(label="Demander par e-mail les déclarations qui manquent", required=False)
     signer_name = _text_field("Nom du signataire", 150)
-    signer_capacity = _text_field(
-        "Qualité du signataire", 150, help_text="Exemple : « présidente du réseau »."
-    )
+    signer_capacity = _text_field("Qualité du signataire", 150)
     signer_email = forms.EmailField(label="Adresse e-mail du signataire", max_length=254, required=False)
 
     def __init__(self, *args: Any, charter: FundingCharter, user: User, **kwargs: Any) -> None:
@@ -367,6 +365,9 @@ class FundingFileView(TransitionView):
 
     def get_page_subtitle(self) -> str:
         return self.object.course.title
+
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
+        return [{"url": self.get_back_url(), "label": "Fiche"}, {"url": "", "label": "Financement"}]
 
     def get_detail_url(self, record: object) -> str:
         return reverse("course:inspect", args=[self.object.course_id])
