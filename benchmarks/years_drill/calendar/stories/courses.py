@@ -20,7 +20,7 @@ from benchmarks.years_drill.engine import Drill
 from cms.backoffice.roles import Role
 from training.billing.models import BillingDocument
 from training.catalogue.models import CourseSession, Trainer
-from training.charter.models import CharterText, Funder, FundingCharter
+from training.charter.models import FundingCharter
 
 
 def _get_manager(drill: Drill) -> Browser:
@@ -36,11 +36,10 @@ def _publish(drill: Drill, day: date, values: dict[str, object]) -> CourseSessio
 
 
 def fund_course(drill: Drill) -> None:
-    """Declare a company's grant and the speaker's interests, then have the charter reviewed and signed."""
+    """Declare a company's grant and the speaker's interests, then have the charter signed through a link."""
     manager = _get_manager(drill)
     speaker = create_person(drill)
     since = drill.now
-    funder = _enrol_funder(drill)
     manager.submit(url("trainer:add"), {"person": speaker})
     form = manager.get(url("course:publish")).form(field="themes")
     theme = choose(drill, form.controls["themes"].options, "theme")
@@ -48,40 +47,34 @@ def fund_course(drill: Drill) -> None:
     team = {"speakers": trainer, "lead": trainer, "themes": theme}
     course = _publish(drill, drill.today + timedelta(days=20), team | {"funding": "review"}).course
     charter = FundingCharter.objects.filter(course=course).latest("pk")
-    grant = {
-        "funder": funder,
-        "category": "grant",
-        "amount": 100,
-        "status": "agreed",
-        "given_on": drill.today,
+    form_url = url("fundingcharter:financement", charter)
+    form = manager.get(form_url).form(field="budget")
+    funding = {
+        "new0_name": f"Laboratoire {drill.values.last_name()}",
+        "new0_amount": 100,
+        "new0_purpose": "Location de la salle",
+        "new0_agreement": drill.values.code(),
+        "new0_accepted_by": drill.values.last_name(),
+        "new0_accepted_as": "direction",
+        "budget": 5000,
+        "commitments": list(form.controls["commitments"].options),
     }
-    manager.submit(url("fundingcharter:financement", charter), grant | {"agreement": drill.values.code()})
-    form = manager.get(url("fundingcharter:budget", charter)).form(field="budget")
-    commitments = list(form.controls["commitments"].options)
-    manager.submit(form, {"budget": 5000, "commitments": commitments, "nothing_received": False})
-    manager.submit(url("fundingcharter:demander", charter))
+    if "adoption_decision" in form.controls:
+        funding["adoption_decision"] = "Conseil d’administration"
+    manager.submit(form, funding)
     link = find_link(drill, "/interets/", since=since, to=speaker.preferred_email)
     drill.visitor().submit(link, {"nothing": True}, fill=False)
-    manager.submit(url("fundingcharter:declarer", charter))
-    drill.as_role(Role.NETWORK_ADMINISTRATOR).submit(url("fundingcharter:relire", charter), {"agrees": "yes"})
+    address = drill.values.email()
+    signer = {
+        "signer_name": drill.values.last_name(),
+        "signer_capacity": "présidence",
+        "signer_email": address,
+    }
+    manager.submit(form_url, signer, button="Envoyer à la signature")
+    link = find_link(drill, "/financement-a-signer/", since=since, to=address)
     with watching(drill, "/formations/", "/financement-formations/"):
-        drill.as_role("superuser").submit(url("fundingcharter:signer", charter))
+        drill.visitor().submit(link, button="Signer et publier")
     plan_step(drill, drill.today + timedelta(days=25), record_grant, charter)
-
-
-def _enrol_funder(drill: Drill) -> Funder:
-    """Record a company, and its signature of the charter's text, which the board adopts if it has not."""
-    administrator = drill.as_role(Role.NETWORK_ADMINISTRATOR)
-    name = f"Laboratoire {drill.values.last_name()}"
-    if not CharterText.objects.filter(adopted_on__lte=drill.today).exists():
-        administrator.submit(
-            url("chartertext:adopter", CharterText.objects.earliest("pk")), {"adopted_on": drill.today}
-        )
-    text = CharterText.objects.filter(adopted_on__lte=drill.today).latest("version")
-    _get_manager(drill).submit(url("funder:add"), {"name": name, "kind": "industry"})
-    funder = Funder.objects.get(name=name)
-    _get_manager(drill).submit(url("funder:signature", funder), {"text": text, "signed_on": drill.today})
-    return funder
 
 
 def record_grant(drill: Drill, charter: FundingCharter) -> None:
