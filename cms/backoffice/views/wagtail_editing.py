@@ -27,9 +27,12 @@ class WagtailEditMixin(ConcurrentEditsMixin):
 class SettingEditView(ReturnToNextMixin, WagtailEditMixin, settings.EditView):
     def get_object(self, queryset: QuerySet | None = None) -> Model:
         """Open the only row of a generic setting, even from a link that was made before it existed."""
-        if issubclass(self.model, BaseGenericSetting) and not self.model.objects.filter(pk=self.pk).exists():
-            self.pk = self.model.load().pk
-        return super().get_object(queryset)
+        if not issubclass(self.model, BaseGenericSetting):
+            return super().get_object(queryset)
+        self.site = None
+        if self.request.method == "POST":
+            return self.model.load()
+        return self.model.objects.first() or self.model(pk=self.pk)
 
 
 class FileEditMixin(WagtailEditMixin):

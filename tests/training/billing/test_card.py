@@ -1,6 +1,7 @@
 """Tests of paying by card at the sign-up of an event, and of the seats that wait for it."""
 
 from datetime import UTC, datetime, time, timedelta
+from decimal import Decimal
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -29,7 +30,7 @@ from tests.training.registration.test_orders import (
     get_states,
     verify_email,
 )
-from training.billing.backoffice.detail_sections import PricePart, get_billing_statuses
+from training.billing.backoffice.detail_sections import PricePart, SalesPart, get_billing_statuses
 from training.billing.models import Fee
 from training.billing.services import card
 from training.billing.services.corrections import reissue_documents
@@ -111,6 +112,17 @@ def test_paid_seat_is_invoiced_and_kept_and_a_second_tab_is_refunded(helloasso, 
     assert (invoice.person, invoice.total, invoice.outstanding) == (registration.person, 180, 0)
     assert get_refunds() == [(registration.person, 180)]
     assert card.get_card_offer(registration.fee).amount_due == 0
+
+
+def test_paid_seat_needs_no_quote_and_is_to_refund_once_credited(helloasso, event, admin_user):
+    start(sign_up(event).fee)
+    sign_up(event, 2, {"payer": "person"})
+    helloasso.pay()
+    after(120)
+    assert sorted(payer.can_be_issued("quote") for payer in get_session_payers(event)) == [False, True]
+    issue_credit_note(invoice=Invoice.objects.get(), reason="Geste commercial", amount=Decimal(30))
+    amounts = SalesPart(event, admin_user).amounts
+    assert amounts == {"paid": 150, "invoiced": 0, "to_invoice": 180, "to_refund": 30}
 
 
 def test_unpaid_seat_goes_to_the_waiting_list_and_late_money_is_a_refund(helloasso, event):

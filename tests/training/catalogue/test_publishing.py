@@ -11,6 +11,7 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
+from association.finance.models import FinanceSettings
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -21,6 +22,7 @@ from tests.cms.forms.helpers import read_form
 from tests.factories import PersonFactory, UserFactory
 from tests.images import make_photograph
 from tests.training import factories as training_factories
+from training.billing.backoffice.prerequisites import list_invoicing_prerequisites
 from training.catalogue import publishing, rules
 from training.catalogue.models import CataloguePage, Course, CourseSession, TrainingProvider
 from training.charter.services.content import latest_charter
@@ -189,6 +191,18 @@ def test_one_form_saves_a_whole_congress_as_a_private_draft_then_publishes_it(su
     response = Client().get(picture_url)
     assert response.status_code == 200 and response.getvalue()
     assert page.context["primary_action"]["label"] == "Voir sur le site"
+
+
+def test_missing_iban_is_entered_from_the_page_of_a_paid_event_and_leads_back(submit, admin_client):
+    submit(kind="event", price=80)
+    FinanceSettings.objects.all().delete()
+    session = CourseSession.objects.get()
+    (label, url), *_ = list_invoicing_prerequisites(session.course, session.get_backoffice_url())
+    page = admin_client.get(url)
+    response = admin_client.post(
+        page.context["action_url"], read_form(page) | {"iban": "FR7630006000011234567890189"}
+    )
+    assert (label, response.url) == ("Saisir l’IBAN du réseau", session.get_backoffice_url())
 
 
 def test_edit_keeps_what_a_colleague_saved_meanwhile(submit, client):
