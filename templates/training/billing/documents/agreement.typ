@@ -64,7 +64,7 @@ L’organisme dispense l’action de formation «~*#data.course.title*~», dont 
 La présence est relevée à chaque créneau. #if data.course.evaluation != "" [Les acquis sont évalués~: #data.course.evaluation.] Un certificat de réalisation est remis à la fin.
 
 // The signatures are never alone on a page.
-#block(sticky: true, if data.alone [
+#block(sticky: true, above: 16pt, if data.alone [
   == 4. Rétractation et interruption
   Le stagiaire peut se rétracter dans les dix jours qui suivent la signature, par lettre recommandée avec avis de réception. Si un cas de force majeure l’empêche de suivre la formation, le contrat est résilié et seules les prestations suivies sont dues.
 ] else [
