@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from django import forms
 from django.contrib import messages
-from django.db.models import QuerySet
+from django.db.models import QuerySet, prefetch_related_objects
 from django.http import Http404, HttpRequest
 from django.shortcuts import get_object_or_404
 
@@ -101,6 +101,7 @@ class RegistrationActionsMixin:
     def get_context_data(self, **kwargs):
         registration = self.registration
         session = registration.session
+        prefetch_related_objects([session], "slots", "course__ticket_types")
         terms = get_sign_up_terms(session.course)
         is_confirmed = registration.state == State.CONFIRMED
         can_cancel = registration.state in State.upcoming() and cancelling.can_cancel_online(registration)
