@@ -35,6 +35,7 @@ PAST_DAY_MESSAGE = "Cette date est passée."
 MIN_DURATION = timedelta(minutes=15)
 #: The form has room for this many days more than the event has.
 SPARE_DAY_COUNT = 3
+MAX_NEW_SPEAKERS = 60
 DATE_INPUT = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
 TIME_INPUT = forms.TimeInput(attrs={"type": "time"}, format="%H:%M")
 VENUE_FIELDS = ("place", "city", "remote_link")
@@ -91,7 +92,9 @@ class SpeakerForm(NewTrainerForm):
         return trainer
 
 
-SpeakerFormSet = forms.formset_factory(SpeakerForm, extra=0, can_delete=True)
+SpeakerFormSet = forms.formset_factory(
+    SpeakerForm, extra=0, can_delete=True, max_num=MAX_NEW_SPEAKERS, absolute_max=MAX_NEW_SPEAKERS
+)
 
 
 class EventSessionForm(WagtailAdminModelForm):
