@@ -58,11 +58,6 @@ class PersonQuerySet(SearchTextQuerySet):
             Exists(affiliations.filter(active_on_q(on), at_organisation, person=OuterRef("pk")))
         )
 
-    def verified_working_at(self, organisation: Organisation) -> Self:
-        """Filter like working_at() for today, without unverified users, who can claim any name and job."""
-        signed_up = Q(source=self.model.SIGNED_UP) | Q(user__isnull=False)
-        return self.working_at(organisation).exclude(signed_up, to_confirm=self.model.ToConfirm.IDENTITY)
-
     def with_main_affiliation(self, on: date | None = None) -> Self:
         """Annotate `main_function` and `main_organisation` (a name) from the main affiliation on a date."""
         affiliations = self.model._meta.get_field("affiliations").related_model.objects

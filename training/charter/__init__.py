@@ -1,6 +1,6 @@
 """Funding charters, which disclose who pays for a course and the interests of its trainers.
 
-A FundingCharter, with its FundingLines and ProgrammeInterests, is submitted, reviewed, signed and then
+A FundingCharter, with its FundingLines and ProgrammeInterests, is sent for signature, signed and then
 published, which puts its course online. Funder is a paying organisation, and CharterText is the network's
 policy text. services/ holds the write operations, and register.py builds the public funding register.
 

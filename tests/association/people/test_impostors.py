@@ -84,13 +84,6 @@ def test_impostor_cannot_coordinate_tumour_board(impostor, office):
     assert DOUBT in get_html(office.post("/admin/tumorboard/new/", {"coordinator": impostor.pk}))
 
 
-def test_impostor_is_not_listed_at_self_declared_hospital(impostor):
-    Person.objects.filter(pk=impostor.pk).update(user=impostor.user or factories.UserFactory())
-    assert not Person.objects.verified_working_at(
-        factories.create_affiliation(impostor).organisation
-    ).exists()
-
-
 @pytest.mark.parametrize("victim_survives", [True, False])
 def test_merge_does_not_verify_email_supplied_by_impostor(site, victim_survives):
     victim = factories.create_person(**NAME, user=factories.UserFactory(email="elle@chu.invalid"))

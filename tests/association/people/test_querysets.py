@@ -65,22 +65,6 @@ def test_people_work_at_an_organisation_or_its_sites_during_their_affiliation():
     assert set(Person.objects.working_at(hospital)) == staff
 
 
-def test_verified_staff_exclude_those_who_declared_their_own_unconfirmed_identity():
-    verified = {
-        create_person_with_account(),
-        create_person_with_account(to_confirm="work"),
-        factories.create_person(to_confirm="identity"),
-    }
-    unverified = {
-        create_person_with_account(to_confirm="identity"),
-        factories.create_person(to_confirm="identity", source=Person.SIGNED_UP),
-    }
-    hospital = factories.OrganisationFactory()
-    for person in verified | unverified:
-        factories.create_affiliation(person, hospital)
-    assert set(Person.objects.verified_working_at(hospital)) == verified
-
-
 def test_main_affiliation_is_the_persons_own_on_that_day():
     eva = factories.create_person()
     unaffiliated = factories.create_person()

@@ -20,7 +20,7 @@ def choose_funding_year(session_years: Collection[int], current_year: int) -> in
 
 
 def get_max_plausible_budget(sessions: Iterable[tuple[Decimal, int | None]]) -> Decimal:
-    """Return the euros above which the reviewer is asked to check a budget.
+    """Return the euros above which the signer is asked to check a budget.
 
     An inflated budget lowers the industry share of the course and of the whole year.
 
