@@ -23,6 +23,7 @@ from training.registration.services.links import make_badge_code
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 TITLE = "Annoncer une maladie grave"
+ATTACHMENTS = ["rendez-vous.ics", "code-d-entree.png"]
 
 
 @pytest.fixture
@@ -48,7 +49,7 @@ def test_cancelled_seat_goes_to_first_on_waiting_list(
     cancelling_page.get_by_role("button", name="M’inscrire").click()  # There is nothing to fill in.
     expect(cancelling_page.get_by_text("Votre place est réservée")).to_be_visible()
     [email] = get_emails_to("pro1@exemple.invalid")
-    assert [file.name for file in email.attachments.all()] == ["rendez-vous.ics"]
+    assert [file.name for file in email.attachments.all()] == ATTACHMENTS
 
     page = open_page_as_user(second.user)
     page.goto(f"/formations/{session.course.slug}/")
@@ -72,7 +73,7 @@ def test_cancelled_seat_goes_to_first_on_waiting_list(
     offer_page.get_by_role("button", name="Accepter la place").click()
     expect(offer_page.get_by_text("Votre place est réservée")).to_be_visible()
     confirmation_email = get_emails_to("pro2@exemple.invalid")[-1]
-    assert [file.name for file in confirmation_email.attachments.all()] == ["rendez-vous.ics"]
+    assert [file.name for file in confirmation_email.attachments.all()] == ATTACHMENTS
 
 
 #: When the URL ends with « lent », the page's first request is answered one second after a form is submitted.

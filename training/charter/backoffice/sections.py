@@ -92,7 +92,8 @@ def _build_signature_row(charter: FundingCharter) -> list[str]:
 
 def build_funding_section(charter: FundingCharter, user: User) -> TableSection:
     """List the funding lines under their funders' signed names, followed by the withdrawn lines."""
-    funding = get_year_funding(charter)
+    lines = get_charter_lines(charter)
+    funding = get_year_funding(charter, lines)
     is_final = charter.state in (CharterState.AMENDED, CharterState.CLOSED)
     can_change = not is_final and user.has_perm(CHANGE_PERMISSION)
     actions = [("fundingcharter:line", "Suivi")] if can_change else []
@@ -106,7 +107,7 @@ def build_funding_section(charter: FundingCharter, user: User) -> TableSection:
             describe_legal_route(line, route),
             _render_action_links(actions, line.pk),
         ]
-        for line, route in get_required_filings(get_charter_lines(charter))
+        for line, route in get_required_filings(lines)
     ]
     rows += [
         [line["payer"], line["purpose"], format_line_amount(line), line["agreement"], "", ""]

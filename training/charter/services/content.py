@@ -95,16 +95,18 @@ def get_published_team(course: Course, content: dict) -> list[dict]:
     return [member | declared.get(member["name"], {}) for member in content["team"]]
 
 
-def get_year_funding(charter: FundingCharter) -> list[dict]:
+def get_year_funding(charter: FundingCharter, lines: list[FundingLine] | None = None) -> list[dict]:
     """Return the funding lines in their signed format, each with its `counted` amount.
 
     They include the lines of the earlier published versions of the same year (rules/year_funding.py).
+    A caller that has already read the charter's `lines` passes them.
     """
     earlier = register.get_earlier_funding(charter)
     if charter.is_signed:
         own_lines = charter.signed_content["funding"]
     else:
-        own_lines = [_serialize_line(line) for line in get_charter_lines(charter)]
+        lines = get_charter_lines(charter) if lines is None else lines
+        own_lines = [_serialize_line(line) for line in lines]
     funding = []
     for line in merge_earlier_lines(own_lines, earlier.lines):
         counted = get_counted_amount(line, earlier.received.get(line["reference"]))
@@ -236,7 +238,7 @@ def build_checklist(charter: FundingCharter) -> completeness.CharterChecklist:
     text = get_applicable_text(charter)
     lines = get_charter_lines(charter)
     team = get_team_with_interests(charter)
-    contributions = get_counted_contributions(get_year_funding(charter))
+    contributions = get_counted_contributions(get_year_funding(charter, lines))
     signed_funder_ids = set(text.signatures.values_list("funder", flat=True)) if text else set()
     members = {
         item.trainer.person_id: completeness.TeamMemberStatus(
