@@ -118,7 +118,7 @@ def sign_up(page, assert_accessible):
     with page.expect_navigation():
         page.get_by_role("button", name="Chercher").last.click()
     page.get_by_role("link", name=TITLE).click()
-    page.get_by_role("link", name="S’inscrire").click()
+    page.get_by_role("link", name="S’inscrire").first.click()
     page.get_by_label("Mon employeur").check()
     assert_accessible(page, fits=True)
     expect(page.get_by_label("N° SIRET de l’employeur")).to_be_hidden()

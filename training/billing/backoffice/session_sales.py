@@ -68,7 +68,8 @@ class SessionSalesView(ActionView):
 
     @cached_property
     def session(self) -> CourseSession:
-        return get_object_or_404(CourseSession.objects.select_related("course"), pk=self.kwargs["pk"])
+        sessions = CourseSession.objects.select_related("course__provider")
+        return get_object_or_404(sessions, pk=self.kwargs["pk"])
 
     @cached_property
     def payers(self) -> list[Payer]:
