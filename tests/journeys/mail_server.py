@@ -73,3 +73,10 @@ class Mailbox:
         assert len(unread) == 1, [email.text for email in unread]
         assert words in unread[0].text
         return unread[0]
+
+    def search(self, words: str) -> ReceivedEmail:
+        """Return the latest e-mail that contains some words, whether or not it was read."""
+        self.read()
+        matches = [email for email in self.emails if words in email.text]
+        assert matches, [email.text for email in self.emails]
+        return matches[-1]
