@@ -64,6 +64,15 @@ def test_form_submitted_twice_publishes_one_course_until_its_date(submit):
     assert verify_signed_charters() == VerificationReport(problems={}, checked_count=1)
 
 
+def test_provider_takes_the_name_that_the_network_gets_after_its_first_course(db):
+    provider = TrainingProvider.objects.create(name=NetworkSettings().name, is_network=True)
+    network = NetworkSettings.load()
+    network.name = "Onco-Essais"
+    network.save()
+    provider.refresh_from_db()
+    assert provider.name == "Onco-Essais"
+
+
 def test_provider_that_has_the_name_of_the_network_becomes_the_network(submit):
     provider = TrainingProvider.objects.create(name=NetworkSettings.current().name)
     submit()

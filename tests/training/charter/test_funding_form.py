@@ -83,7 +83,7 @@ def test_sponsored_course_is_published_with_one_account_and_a_link(site, client,
     assert "qui finance cette formation" in page.text
     for _click in range(2):
         assert "Le dossier est signé" in signer.post(link, {"seen": page.context["seen"]}, follow=True).text
-    assert get_emails_to(manager.email)[-1].subject.startswith("Formation en ligne")
+    assert get_emails_to(manager.email)[-1].subject.startswith("Page en ligne")
     assert "Luc Rey, trésorier" in signer.get(f"/formations/{course.slug}/").text
 
     submit(client, course)

@@ -4,9 +4,12 @@ from datetime import date
 
 from django.db import models
 from django.db.models import Q
+from django.db.models.signals import post_save
+from django.dispatch import receiver
 
 from association.organisations.models import Organisation
 from cms.core.cleaners import MAX_URL_LENGTH
+from cms.site.pages.models import NetworkSettings
 from cms.storage.private_storage import private_storage
 
 
@@ -79,3 +82,11 @@ class TrainingProvider(models.Model):
     def is_certified(self, on: date) -> bool:
         """Return whether the provider holds the Qualiopi certification on a date."""
         return self.qualiopi_until is not None and on <= self.qualiopi_until
+
+
+@receiver(post_save, sender=NetworkSettings)
+def name_network_provider(instance: NetworkSettings, **kwargs: object) -> None:
+    """Name the provider that a first course created while the network still had its default name."""
+    default_name = NetworkSettings._meta.get_field("name").get_default()
+    if not TrainingProvider.objects.filter(name=instance.name).exists():
+        TrainingProvider.objects.filter(is_network=True, name=default_name).update(name=instance.name)

@@ -17,6 +17,7 @@ from cms.backoffice.fields import DateField
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.dated import today
+from cms.core.french import elide
 from training.charter.backoffice.missing_items import describe_missing_items
 from training.charter.backoffice.sections import declaration_label, is_paid
 from training.charter.documents import format_interest
@@ -182,7 +183,7 @@ class FundingFileForm(SellerDetailsForm):
         for interest in filter(has_interests, self.interests):
             key = f"interests{interest.declaration_id}"
             self.fields[f"{key}_decision"] = forms.ChoiceField(
-                label=f"Liens de {interest.person.formal_name} et sujet traité",
+                label=f"Liens {elide('de', interest.person.formal_name)} et sujet traité",
                 choices=DECISION_CHOICES,
                 required=False,
                 initial=interest.mitigation or interest.relevance,
