@@ -13,10 +13,13 @@ def convert(apps, schema_editor):
     CourseSession = apps.get_model("catalogue", "CourseSession")
     TicketType = apps.get_model("catalogue", "TicketType")
     hybrid_rooms = {}
+    seats_held = {}
     to_come = CourseSession.objects.filter(cancelled_on=None).exclude(ends_at__lte=timezone.now())
     for session in to_come.prefetch_related("slots"):
         venues = [slot if slot.modality else session for slot in session.slots.all()] or [session]
         rooms = [venue.room_seats for venue in venues if venue.room_seats and venue.modality != "remote"]
+        if any(venue.modality != "remote" for venue in venues):
+            seats_held.setdefault(session.course_id, []).append(session.registered_seats)
         if any(venue.modality == "hybrid" for venue in (session, *venues)):
             hybrid_rooms.setdefault(session.course_id, []).extend(rooms)
         elif rooms and session.capacity is None:
@@ -34,9 +37,10 @@ def convert(apps, schema_editor):
             kinds = [("Plein tarif", "Tarif adhérent", False, None)] if has_member_price else []
         rows = []
         for label, member_label, is_remote, capacity in kinds:
-            # Two tickets share the room.
-            for_members = capacity // 2 if capacity and has_member_price else None
-            if for_members:
+            # Two tickets share what is left of the room. The seats already held count under the first.
+            for_members = None
+            if capacity and has_member_price:
+                for_members = max(capacity - max(seats_held.get(course.pk, [0])), 0) // 2
                 capacity -= for_members
             rows.append((label, course.price, capacity, is_remote, "everybody"))
             if has_member_price:
