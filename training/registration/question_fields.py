@@ -120,16 +120,16 @@ class QuestionFields(forms.Form):
         self, session: CourseSession, registration: Registration, open_seats: FreeSeats | None
     ) -> None:
         """Offer the other tickets beside the registration's own. Only staff change a plain members' price."""
-        own = registration.ticket_type
+        own = tickets.get_counted_ticket_type(session, registration)
         if own and own not in self.ticket_types:
             self.ticket_types.insert(0, own)
         has_choice = tickets.needs_choice(self.ticket_types) if self.complete else len(self.ticket_types) > 1
         if not has_choice:
-            self.ticket_types = [own] if own else []
+            self.ticket_types = [registration.ticket_type] if registration.ticket_type else []
             return
         self.open_seats = open_seats or seats.count_open_seats(session)
         field = build_ticket_field(self.ticket_types, self.open_seats)
-        field.initial = registration.ticket_type_id
+        field.initial = own.pk if own else None
         field.required = False
         field.choices = [
             (kind.pk, describe_ticket(kind, self.open_seats.count(kind.pk), sold_out="complet"))

@@ -165,8 +165,12 @@ def plan_change(
 
     What is kept or removed counts at the price that was agreed, and what is new at today's price.
     """
-    has_new_ticket = ticket_type not in (None, registration.ticket_type)
-    ticket_type = ticket_type or registration.ticket_type
+    has_new_ticket = ticket_type not in (
+        None,
+        tickets.get_counted_ticket_type(registration.session, registration),
+    )
+    if not has_new_ticket:
+        ticket_type = registration.ticket_type
     previous = set(registration.options.all())
     chosen = set() if ticket_type and ticket_type.is_remote else set(options)
     agreed_by_id = get_agreed_option_prices(registration)

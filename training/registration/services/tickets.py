@@ -56,6 +56,11 @@ def count_tickets_taken(session: CourseSession) -> Counter[int]:
     return Counter(ticket or usual.pk for ticket in held)
 
 
+def get_counted_ticket_type(session: CourseSession, registration: Registration) -> TicketType | None:
+    """Return the ticket under which a registration counts: its own, or else the usual one."""
+    return registration.ticket_type or seats.get_usual_ticket_type(session.get_ticket_types())
+
+
 def check_ticket_left(session: CourseSession, ticket_type: TicketType | None) -> None:
     """Raise BusinessRuleError if a kind of ticket has reached its own limit. The session must be locked.
 
