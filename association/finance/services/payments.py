@@ -61,6 +61,7 @@ def record_payment(
     first = locked[locked.index(invoices[0])]
     check_payable(first)
     check_unchanged(owed, first.outstanding)
+    _check_same_customer(first, locked)
     payment = Payment(
         amount=amount, received_on=received_on, means=means, reference=reference, recorded_on=on or today()
     )
@@ -116,11 +117,14 @@ def _save_numbered(payment: Payment, customer: Invoice | Payment, series: Series
     audit.record(payment, "finance.record", user=user, changes=changes)
 
 
+def _check_same_customer(record: Invoice | Payment, invoices: Sequence[Invoice]) -> None:
+    if any(invoice.customer_key != record.customer_key for invoice in invoices):
+        raise BusinessRuleError("Un paiement ne peut régler que les factures d’un même client.")
+
+
 def _allocate(
     payment: Payment, amount: Decimal, invoices: Sequence[Invoice], user: User | None
 ) -> dict[Invoice, Decimal]:
-    if any(invoice.customer_key != payment.customer_key for invoice in invoices):
-        raise BusinessRuleError("Un paiement ne peut régler que les factures d’un même client.")
     shares = spread(amount, (invoice.outstanding for invoice in invoices))
     for invoice, share in zip(invoices, shares, strict=True):
         if share:
@@ -151,12 +155,28 @@ def allocate_payment(*, payment: Payment, invoices: Sequence[Invoice], user: Use
         Invoice.objects.filter(allocations__payment=payment).exclude(pk__in=[row.pk for row in invoices])
     )
     locked = lock_invoices([*invoices, *dropped])
+    settled = set(payment.allocations.values_list("invoice", flat=True))
+    _check_same_customer(payment, [invoice for invoice in locked if invoice.pk not in settled])
     released = payment.allocations.filter(invoice__in=dropped)
     changes = {allocation.invoice: -allocation.amount for allocation in released}
     released.delete()
     audit.record_all(dropped, "finance.deallocate", user=user)
     to_settle = [invoice for invoice in locked if invoice not in dropped]
     changes |= _allocate(payment, _lock_payment(payment).credit, to_settle, user)
+    posting.post_reallocation(payment, changes, today())
+
+
+@transaction.atomic
+def carry_payment_over(*, payment: Payment, invoice: Invoice, user: User | None = None) -> None:
+    """Settle with a payment's credit an invoice that replaces one that it had paid.
+
+    The caller vouches that the payer is the same, since the invoice may bear a corrected name. The receipt
+    keeps its own, and the journal moves the amount from one auxiliary account to the other.
+    """
+    payment = _lock_payment(payment)
+    check_allocatable(payment)
+    locked = lock_invoices([invoice])
+    changes = _allocate(payment, _lock_payment(payment).credit, locked, user)
     posting.post_reallocation(payment, changes, today())
 
 

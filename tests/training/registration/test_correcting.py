@@ -12,20 +12,23 @@ from cms.core.errors import BusinessRuleError
 from cms.site.pages.templatetags.french_dates import deadline
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
-from tests.training.billing.helpers import configure_invoicing, mark_attended
+from tests.training.billing.helpers import configure_invoicing, create_employer, mark_attended
 from tests.training.billing.test_corrections import assert_books_balance, issue_document, pay
 from tests.training.registration.congress import make_congress
 from tests.training.registration.helpers import create_professional
 from tests.training.registration.test_orders import FEE, create_confirmed_order
-from training.billing.models import Fee
+from training.billing.models import BillingDocument, Fee, InvoicedSeat
 from training.billing.services.corrections import get_live_lines
-from training.catalogue.models import Course, TicketType
+from training.billing.services.fees import PAYER_DETAIL_FIELDS
+from training.catalogue.models import Course, CourseSession, TicketType
 from training.registration.models import Option, Registration
 from training.registration.question_fields import QuestionFields
 from training.registration.services.correcting import correct_registration, remove_withdrawn_options
 from training.registration.services.links import RegistrationLink
 from training.registration.services.options import Actor, change_choices
+from training.registration.services.order_amendments import correct_order_payer
 from training.registration.services.registering import register
+from training.registration.services.replacing import replace
 
 pytestmark = pytest.mark.django_db
 
@@ -115,6 +118,63 @@ def test_withdrawn_option_is_given_back_at_its_agreed_price(congress):
     assert list(registration.options.all()) == [dinner]
     assert congress.lunch not in QuestionFields(session=congress.session).options
     assert_books_balance()
+
+
+def test_transferred_seat_is_never_charged_again_to_its_new_holder(congress):
+    first = sign_up(congress, 1, congress.lunch)
+    pay(issue_document(congress.session), 105)
+    seat = replace(registration=first, person=create_professional(2))
+    reissue = correct_registration(registration=seat, options=[])
+    assert ([note.total for note in reissue.credit_notes], reissue.invoices) == ([25], [])
+    assert reissue.to_refund == 25
+    with pytest.raises(BusinessRuleError, match="facture libre"):
+        correct_registration(registration=seat, options=[congress.lunch])
+    assert not correct_registration(registration=seat, options=[congress.lunch], price=Decimal(80)).summary
+    assert_books_balance()
+
+
+def correct_payer(order, **values):
+    correct_order_payer(order=order, details=dict.fromkeys(PAYER_DETAIL_FIELDS, "") | FEE | values)
+
+
+def test_payer_keeps_its_payment_under_a_corrected_name_but_another_does_not_get_it(congress):
+    order = create_confirmed_order(congress.session, "Aubry", "Brun", fee=FEE)
+    pay(issue_document(congress.session), 160)
+    correct_payer(order, billed_to="SAS Clinique du Parc\n81000 Albi")
+    assert not Payment.objects.unallocated()
+    reissue = correct_registration(
+        registration=order.registrations.earliest("pk"),
+        payer_details={"billed_to": "CH de Castres\n81100 Castres"},
+        for_whole_order=False,
+    )
+    owed = {invoice.customer_name: invoice.outstanding for invoice in reissue.invoices}
+    assert (owed, reissue.to_refund) == ({"CH de Castres": 80, "SAS Clinique du Parc": 0}, 80)
+    assert_books_balance()
+
+
+def test_orderer_cannot_put_seats_on_the_account_of_a_hospital_through_a_fund(congress):
+    hospital = create_employer()[0]
+    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
+    issue_document(congress.session, "quote")
+    BillingDocument.objects.update(agreed_on=BillingDocument.objects.get().issued_on, agreed_by="Le bureau")
+    correct_payer(order, payer="fund", fund="OPCO\n75000 Paris", siret=hospital.siret)
+    assert [document.organisation for document in BillingDocument.objects.all()] == [None, None]
+    correct_payer(order)
+    issue_document(congress.session)
+    correct_payer(order, payer="fund", fund="OPCO\n75000 Paris", siret=hospital.siret)
+    assert [seat.employer for seat in InvoicedSeat.objects.all()] == [None, None]
+
+
+def test_registration_without_a_ticket_keeps_its_price_under_the_usual_one(congress):
+    registration = sign_up(congress, 1)
+    Registration.objects.update(ticket_type=None)
+    Fee.objects.update(price=50)
+    TicketType.objects.update(capacity=1)
+    usual = TicketType.objects.get(access="everybody")
+    change_choices(registration=registration, options=[], ticket_type=usual)
+    assert Fee.objects.get().price == 50
+    form = QuestionFields(session=CourseSession.objects.get(), registration=Registration.objects.get())
+    assert form.fields["ticket_type"].initial == usual.pk
 
 
 def test_deadline_at_midnight_is_named_after_the_day_that_ends():

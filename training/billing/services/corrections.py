@@ -23,14 +23,14 @@ from association.finance.services.invoices import (
     reverse_write_off,
     write_off,
 )
-from association.finance.services.payments import allocate_payment
+from association.finance.services.payments import carry_payment_over
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros, format_list
 from training.billing.content import describe_options, get_session_details
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
-from training.billing.services.fees import correct_fee, fees_to_invoice
+from training.billing.services.fees import correct_fee, credit_lines, fees_to_invoice
 from training.billing.services.issuing import create_document, create_invoice
 from training.billing.services.payers import Payer, get_session_payers
 from training.billing.services.sending import send_document
@@ -75,7 +75,12 @@ class Reissue:
 
 @transaction.atomic
 def reissue_documents(
-    *, registrations: Iterable[Registration], reason: str, notify: bool = True, user: User | None = None
+    *,
+    registrations: Iterable[Registration],
+    reason: str,
+    corrects_payer: bool = False,
+    notify: bool = True,
+    user: User | None = None,
 ) -> Reissue:
     """Replace the invoices, quotes and agreements that no longer match some seats of one session.
 
@@ -85,6 +90,8 @@ def reissue_documents(
 
     Args:
         reason: What the credit notes give as their reason, in French.
+        corrects_payer: Whether the payer's details were edited, while the seats stayed in their order. A
+            payer then keeps its payments under a corrected name.
         notify: Whether to e-mail the new documents to their payers.
 
     Raises:
@@ -98,7 +105,9 @@ def reissue_documents(
     orders = {registration.order_id for registration in registrations} - {None}
     seats = session.registrations.filter(Q(pk__in=[row.pk for row in registrations]) | Q(order__in=orders))
     seat_ids = set(seats.values_list("pk", flat=True))
-    _reissue_invoices(session, seat_ids, result, reason=reason, notify=notify, user=user)
+    _reissue_invoices(
+        session, seat_ids, result, reason=reason, corrects_payer=corrects_payer, notify=notify, user=user
+    )
     for kind in (BillingDocumentKind.AGREEMENT, BillingDocumentKind.QUOTE):
         result.documents += _amend_documents(session, seat_ids, kind, user)
     if notify:
@@ -129,6 +138,7 @@ def _reissue_invoices(
     result: Reissue,
     *,
     reason: str,
+    corrects_payer: bool,
     notify: bool,
     user: User | None,
 ) -> None:
@@ -145,6 +155,7 @@ def _reissue_invoices(
     losses = {invoice: invoice.write_offs.filter(reversed_on=None).first() for invoice in cancelled}
     for invoice in cancelled:
         result.credit_notes.append(_cancel_invoice(invoice, reason, notify, user))
+    result.credit_notes += _reduce_transferred_seats(payers, lines, reason, notify, user)
     history = Invoice.objects.filter(lines__seat__registration__in={*seat_ids, *lines})
     payments = _get_past_payments(history)
     for payer in payers:
@@ -158,11 +169,19 @@ def _reissue_invoices(
         replaced = _get_replaced_invoices(fees, lines)
         _keep_discounts(fees, lines, user)
         invoice = _replace_invoice(session, payer, fees, replaced, notify, user)
-        _carry_payments_over(payments, invoice, user)
+        own = [
+            old
+            for old in replaced
+            if old.customer_key == invoice.customer_key
+            or (corrects_payer and _is_renamed(old, invoice, fees, lines))
+        ]
+        paid_before = _get_past_payments(Invoice.objects.filter(pk__in=[old.pk for old in own]))
+        for payment in (payments.for_customer(invoice) | paid_before).unallocated().order_by("pk"):
+            carry_payment_over(payment=payment, invoice=invoice, user=user)
         [invoice] = lock_invoices([invoice])
-        for old in replaced:
+        for old in own:
             loss = losses.get(old)
-            if loss and old.customer_key == invoice.customer_key and 0 < invoice.outstanding <= loss.amount:
+            if loss and 0 < invoice.outstanding <= loss.amount:
                 write_off(invoice=invoice, reason=loss.reason, user=user)
                 [invoice] = lock_invoices([invoice])
         result.invoices.append(invoice)
@@ -225,10 +244,10 @@ def _find_stale_invoices(payers: Iterable[Payer], lines: Mapping[int, InvoiceLin
 def _is_line_right(line: InvoiceLine, fee: Fee, payer: Payer) -> bool:
     """Return whether a line states a fee as it stands. A partial credit note may have reduced it."""
     invoice = line.invoice
+    if is_invoiced_to_former_holder(line, fee):
+        return True  # A new invoice would charge the newcomer for what somebody else has paid.
     if fee.amount_due not in (line.total, line.remainder):
         return False
-    if is_invoiced_to_former_holder(line, fee):
-        return True
     is_whole = fee.attended_hours is None and line.remainder == line.total
     if is_whole and line.description != describe_options(fee):
         return False
@@ -239,6 +258,42 @@ def _is_line_right(line: InvoiceLine, fee: Fee, payer: Payer) -> bool:
         and invoice.customer_lines == payer.lines
         and siret in ("", invoice.siret)
         and payer.order_number in ("", invoice.order_number)
+    )
+
+
+def _reduce_transferred_seats(
+    payers: Iterable[Payer], lines: Mapping[int, InvoiceLine], reason: str, notify: bool, user: User | None
+) -> list[Invoice]:
+    """Credit a fall in price to the former holders who were invoiced, and return the credit notes."""
+    credit_notes = []
+    for payer in payers:
+        for fee in payer.fees:
+            line = lines.get(fee.registration_id)
+            if line and is_invoiced_to_former_holder(line, fee) and fee.amount_due < line.remainder:
+                amounts = {line.pk: line.remainder - fee.amount_due}
+                credit_notes.append(credit_lines(line.invoice, amounts, reason, send=notify, user=user))
+    return credit_notes
+
+
+def _is_renamed(old: Invoice, new: Invoice, fees: Sequence[Fee], lines: Mapping[int, InvoiceLine]) -> bool:
+    """Return whether a new invoice goes to the employer or the fund of an old one, under corrected details.
+
+    It does not if the kind of payer or the SIRET has changed, or if only some of the seats have moved.
+    """
+    old_seats = [line.seat for line in lines.values() if line.invoice == old]
+    kinds = {fee.registration_id: fee.payer for fee in fees}
+    if old.person_id or not old_seats:
+        return False
+    if any(kinds.get(seat.registration_id) != seat.payer_kind for seat in old_seats):
+        return False
+    if old.organisation_id and new.organisation_id:
+        return False
+    if old.siret and new.siret:
+        return old.siret == new.siret
+    return bool(
+        fees[0].registration.order_id
+        or (old.email and old.email.casefold() == new.email.casefold())
+        or old.customer_address == new.customer_address
     )
 
 
@@ -279,22 +334,31 @@ def _replace_invoice(
     if payer.missing_details_message:
         raise BusinessRuleError(payer.missing_details_message)
     check_can_invoice()
-    if not _is_on_account(payer, replaced, user):
+    seats = InvoicedSeat.objects.filter(line__invoice__in=replaced)
+    former = [
+        (employer or organisation, name)
+        for employer, organisation, name in seats.values_list(
+            "employer", "line__invoice__organisation", "line__invoice__customer_name"
+        )
+    ]
+    if not _is_on_account(payer, former, user):
         payer.organisation = None
     Fee.objects.filter(pk__in=[fee.pk for fee in fees]).update(announced_session=get_session_details(session))
     return create_invoice(session, payer, fees, send=notify, replaces=replaced, user=user)
 
 
-def _is_on_account(payer: Payer, replaced: Sequence[Invoice], user: User | None) -> bool:
-    """Return whether the new invoice goes on the account of the organisation that the payer names.
+def _is_on_account(payer: Payer, former: Collection[tuple[int | None, str]], user: User | None) -> bool:
+    """Return whether a new document goes on the account of the organisation that the payer names.
 
     Anybody can name a hospital. The same payer stays as it was, and only staff put a new one on an account.
+    This also holds for the employer on whose behalf a fund pays.
+
+    Args:
+        former: The employer's ID, if it was checked, and the payer's name on each replaced document.
     """
-    if payer.kind == Fee.Payer.FUND:
+    if payer.organisation and any(employer == payer.organisation.pk for employer, _ in former):
         return True
-    if payer.organisation and any(old.organisation_id == payer.organisation.pk for old in replaced):
-        return True
-    if any(old.organisation_id is None and old.customer_name == payer.lines[0] for old in replaced):
+    if (None, payer.lines[0]) in former:
         return False
     return user is not None and user.has_perm("billing.manage_billingdocument")
 
@@ -303,13 +367,6 @@ def _get_past_payments(invoices: QuerySet[Invoice]) -> QuerySet[Payment]:
     """Return the payments that ever settled one of the invoices. Only the journal remembers them all."""
     lines = JournalLine.objects.filter(item__in=invoices.values("number"))
     return Payment.objects.received().filter(number__in=lines.values("entry__reference"))
-
-
-def _carry_payments_over(payments: QuerySet[Payment], invoice: Invoice, user: User | None) -> None:
-    """Settle a new invoice with what is left of its customer's payments. Another payer's stay theirs."""
-    for payment in payments.for_customer(invoice).unallocated().order_by("pk"):
-        settled = Invoice.objects.filter(allocations__payment=payment)
-        allocate_payment(payment=payment, invoices=[*settled, invoice], user=user)
 
 
 # Quotes and agreements.
@@ -346,6 +403,9 @@ def _amend_documents(
             continue
         if payer.missing_details_message:
             raise BusinessRuleError(payer.missing_details_message)
+        former = [(old.organisation_id, old.payer.partition("\n")[0]) for old in payer.outdated_documents]
+        if not _is_on_account(payer, former, user):
+            payer.organisation = None
         details = get_session_details(session)
         Fee.objects.filter(pk__in=[fee.pk for fee in fees]).update(announced_session=details)
         amended.append(create_document(session, payer, fees, kind, today(), user))

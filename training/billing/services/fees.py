@@ -162,14 +162,23 @@ def credit_seats(registrations: Iterable[Registration], reason: str, user: User 
     # Like a payment, lock every invoice before the journal, which the first credit note locks.
     for invoice in lock_invoices(Invoice.objects.filter(pk__in=lines.values("invoice"))):
         amounts = {line.pk: line.remainder for line in lines.filter(invoice=invoice)}
-        if not amounts:
-            continue
-        if loss := invoice.write_offs.filter(reversed_on=None).first():
-            reverse_write_off(invoice=invoice, user=user)
-        issue_credit_note(invoice=invoice, reason=reason, line_amounts=amounts, in_background=True, user=user)
-        if loss:
-            with suppress(BusinessRuleError):  # Nothing may be left.
-                write_off(invoice=invoice, reason=loss.reason, user=user)
+        if amounts:
+            credit_lines(invoice, amounts, reason, user=user)
+
+
+def credit_lines(
+    invoice: Invoice, amounts: Mapping[int, Decimal], reason: str, *, send: bool = True, user: User | None
+) -> Invoice:
+    """Credit some euros, by line ID, of a locked invoice that may be written off. Return the credit note."""
+    if loss := invoice.write_offs.filter(reversed_on=None).first():
+        reverse_write_off(invoice=invoice, user=user)
+    credit_note = issue_credit_note(
+        invoice=invoice, reason=reason, line_amounts=amounts, send=send, in_background=True, user=user
+    )
+    if loss:
+        with suppress(BusinessRuleError):  # Nothing may be left.
+            write_off(invoice=invoice, reason=loss.reason, user=user)
+    return credit_note
 
 
 @transaction.atomic

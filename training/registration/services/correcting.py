@@ -15,8 +15,14 @@ from django.utils import timezone
 from association.people.models import Person
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.french import euros
 from training.billing.models import Fee
-from training.billing.services.corrections import Reissue, reissue_documents
+from training.billing.services.corrections import (
+    Reissue,
+    get_live_lines,
+    is_invoiced_to_former_holder,
+    reissue_documents,
+)
 from training.billing.services.fees import correct_fee
 from training.registration.models import Option, Registration
 from training.registration.rules.lifecycle import State
@@ -75,7 +81,8 @@ def correct_registration(
 
     Raises:
         BusinessRuleError: The ticket or options would change after attendance was closed, the new ticket or
-            a new option is full, or a new document would lack its payer.
+            a new option is full, a new document would lack its payer, or a seat that is invoiced to its
+            former holder would cost more.
     """
     registration = lock_and_reload(registration)
     session = registration.session
@@ -97,16 +104,33 @@ def correct_registration(
             Registration.objects.filter(pk=registration.pk).update(can_cancel_freely=True)
         change = replace(change, price=price)
     has_new_price = change.price != registration.agreed_price
+    is_dearer = change.price > registration.agreed_price
     apply_change(registration, change, answers=answers, actor=Actor.STAFF, user=user)
     has_new_payer = _correct_payer(registration, payer_details or {}, for_whole_order, user)
+    if is_dearer:
+        _check_can_charge_more(registration)
     has_new_name = _correct_names(registration, names or {}, user)
     reissue = reissue_documents(
-        registrations=[registration], reason=CORRECTION_REASON, notify=notify, user=user
+        registrations=[registration],
+        reason=CORRECTION_REASON,
+        corrects_payer=bool(payer_details),
+        notify=notify,
+        user=user,
     )
     is_news = has_new_choices or has_new_price or has_new_payer or has_new_name
     if notify and is_news and registration.state in State.upcoming() and not session.has_ended():
         notify_change(lock_and_reload(registration), reissue)
     return reissue
+
+
+def _check_can_charge_more(registration: Registration) -> None:
+    """Raise BusinessRuleError if the seat is invoiced to its former holder, who does not owe a supplement."""
+    line = get_live_lines().filter(seat__registration=registration).first()
+    if line and is_invoiced_to_former_holder(line, Fee.objects.get(registration=registration)):
+        raise BusinessRuleError(
+            f"Cette place a été facturée à {line.invoice.customer_name}, qui l’a transférée : saisissez "
+            f"{euros(line.remainder)} comme prix, puis établissez une facture libre pour le supplément."
+        )
 
 
 def _correct_payer(

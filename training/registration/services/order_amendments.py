@@ -201,7 +201,9 @@ def correct_order_payer(
         correct_fee(fee=fee, user=user, **values)
     reason = "Coordonnées de facturation corrigées"
     lines = order.registrations.all()
-    return reissue_documents(registrations=lines, reason=reason, notify=notify, user=user).summary
+    return reissue_documents(
+        registrations=lines, reason=reason, corrects_payer=True, notify=notify, user=user
+    ).summary
 
 
 # The author of an order acts on a claim as on any other line, and never on the person's own seat.
