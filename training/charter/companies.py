@@ -119,14 +119,15 @@ class CompanySeat(NamedTuple):
     is_declared: bool
 
 
-def get_company_seats(fees: QuerySet[Fee]) -> list[CompanySeat]:
+def get_company_seats(fees: QuerySet[Fee], with_withdrawn: bool = False) -> list[CompanySeat]:
     """Return the fees that a company pays, in three queries.
 
     Anybody who registers can type a company's name, so this must never reach a public page.
     """
     companies = _get_companies()
     fees = fees.filter(price__gt=0, payer__in=(Fee.Payer.EMPLOYER, Fee.Payer.FUND))
-    fees = fees.exclude(registration__state__in=State.withdrawn(), is_cancelled_late=False)
+    if not with_withdrawn:
+        fees = fees.exclude(registration__state__in=State.withdrawn(), is_cancelled_late=False)
     lines = FundingLine.objects.filter(
         charter__in=FundingCharter.objects.in_public_register(), category=FundingLine.Category.REGISTRATION
     )

@@ -19,6 +19,7 @@ from tests.association.finance.factories import IBAN, set_finance_settings
 from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.factories import create_person
 from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import SIRET, create_employer
 from tests.training.registration.helpers import create_professional
@@ -44,6 +45,7 @@ from training.registration.services import registering
 from training.registration.services.cancelling import cancel
 from training.registration.services.guests import OrderLink
 from training.registration.services.links import RegistrationLink
+from training.registration.services.order_claims import get_lines_for_orderer
 from training.registration.services.registering import register
 from training.registration.services.replacing import replace
 from training.registration.templatetags.sign_up import how_to_pay
@@ -392,3 +394,20 @@ def test_credited_or_cancelled_seat_is_not_shown_as_owed(event, client):
     }
     page = client.get(RegistrationLink(credited).path, follow=True).text
     assert "vous est remboursé" in page and "enverra la facture" not in page
+
+
+@pytest.mark.parametrize("names", [["Martin"], ["Martin", "Aubry"]])
+@pytest.mark.parametrize("is_paid", [True, False])
+def test_card_treats_somebody_who_is_registered_already_like_any_line(helloasso, event, names, is_paid):
+    person = create_person(first_name="Anne", last_name="Martin", email="martin@chu.invalid")
+    register(session=event, person=person, fee={"payer": "person"})
+    order = create_confirmed_order(event, *names, fee=FEE | {"by_card": True})
+    offer = how_to_pay(order=order).card
+    assert (offer.amount_due, bool(offer.deadline)) == (180 * len(names), True)
+    if is_paid:
+        start(offer.link.target)
+        helloasso.pay()
+    assert after(120)[0] == "confirmed"
+    assert {line.state for line in get_lines_for_orderer(order)} == {"confirmed" if is_paid else "cancelled"}
+    payment = how_to_pay(order=order)
+    assert (payment.card.amount_due, payment.card_credit) == (0, 180 if is_paid else 0)

@@ -130,7 +130,7 @@ def test_transferred_seat_is_never_charged_again_to_its_new_holder(congress):
     with pytest.raises(BusinessRuleError, match="facture libre"):
         correct_registration(registration=seat, options=[congress.lunch])
     assert not correct_registration(registration=seat, options=[congress.lunch], price=Decimal(80)).summary
-    assert_books_balance()
+    assert [line.remainder for line in get_live_lines()] == [80]
 
 
 def correct_payer(order, **values):

@@ -3,6 +3,9 @@
 A purchase is one person who pays for themselves, even inside an order, or the rest of an order. Its first fee
 stands for it. The invoice is issued when the money arrives, so an abandoned checkout leaves nothing in the
 ledger.
+
+A card also pays the claims of an order (see order_claims.py), or its amount would tell who is registered
+already. They are never invoiced: their price is a credit, which is refunded unless the seat joins the order.
 """
 
 from __future__ import annotations
@@ -19,12 +22,12 @@ from django.utils import timezone
 
 from association.finance.card.models import Checkout
 from association.finance.card.services import INVOICE_GETTERS
-from association.finance.models import Invoice, InvoiceLine
+from association.finance.models import Invoice, InvoiceLine, Payment
 from association.finance.rules import Source
 from association.finance.services.sending import send_invoice_later
 from cms.core.errors import get_refusal
 from cms.links.tokens import PersonalLink
-from training.billing.models import Fee
+from training.billing.models import Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.fees import can_take_cards, fees_to_invoice
 from training.billing.services.issuing import issue
@@ -32,6 +35,7 @@ from training.billing.services.payers import Payer, get_session_payers
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
 from training.registration.services.cancelling import cancel
+from training.registration.services.order_claims import close_claim
 from training.registration.services.order_notifications import notify_unpaid_order
 from training.registration.services.orders import is_placed_by_employer
 from training.registration.services.seats import lock_session
@@ -84,13 +88,47 @@ def get_card_payer(fee: Fee) -> Payer | None:
     return next((payer for payer in payers if payer.can_be_issued(BillingDocumentKind.INVOICE)), None)
 
 
+def _get_card_payments(fee: Fee) -> QuerySet[Payment]:
+    """Return the payments that a card made for a purchase before it had an invoice."""
+    return Payment.objects.received().filter(
+        checkout__target_model=Fee._meta.label_lower,
+        checkout__target_id__in=Fee.objects.filter(purchase_q(fee)).values("pk"),
+    )
+
+
+def get_card_credit(fee: Fee) -> Decimal:
+    """Return the euros that a card has paid for a purchase, and that no invoice has used."""
+    return sum((payment.credit for payment in _get_card_payments(fee).unallocated()), Decimal(0))
+
+
+def _get_claims_payer(fee: Fee) -> Payer | None:
+    """Return the payer of an order with only its claims, if a card could pay them were they real seats.
+
+    They stop counting once the order has been paid or invoiced.
+    """
+    if not (fee.registration.order_id and fee.is_flat and can_take_cards()):
+        return None
+    claims = Registration.objects.awaiting_answer().filter(ordered_state=State.CONFIRMED)
+    fees = Fee.objects.filter(purchase_q(fee))
+    claimed = fees.filter(registration__in=claims)
+    if not claimed.exists():
+        return None
+    if InvoicedSeat.objects.filter(registration__fee__in=fees).exists() or _get_card_payments(fee).exists():
+        return None
+    payers = get_session_payers(fee.registration.session, Q(pk__in=claimed), with_withdrawn=True)
+    return next((payer for payer in payers if not payer.missing_details_message), None)
+
+
 def get_card_offer(fee: Fee) -> CardOffer:
     """Return what a card can pay for the purchase that a fee is part of."""
     payer = get_card_payer(fee)
     fees = payer.get_fees_to_list(BillingDocumentKind.INVOICE) if payer else []
-    deadlines = [owed.card_deadline for owed in fees if owed.card_deadline]
+    claims_payer = _get_claims_payer(fee)
+    claimed = claims_payer.fees if claims_payer else []
+    deadlines = [owed.card_deadline for owed in (*fees, *claimed) if owed.card_deadline]
+    amounts = [owed.amount_due for owed in fees] + [claim.price for claim in claimed]
     return CardOffer(
-        amount_due=sum((owed.amount_due for owed in fees), Decimal(0)),
+        amount_due=sum(amounts, Decimal(0)),
         deadline=min(deadlines, default=None),
         link=SeatPaymentLink(fee),
     )
@@ -141,7 +179,7 @@ def invoice_paid_purchase(pk: int) -> Invoice | None:
         )
         send_invoice_later(get_purchase_invoices(fee)[0])  # It leaves once the payment is recorded.
     if order:
-        buyer = Invoice(source=Source.TRAINING, customer_name=order.ordered_by)
+        buyer = Invoice(source=Source.TRAINING, customer_name=str(_get_claims_payer(fee) or order.ordered_by))
     else:
         name = person.formal_name if person else "Personne effacée"
         buyer = Invoice(source=Source.TRAINING, customer_name=name, person=person)
@@ -158,8 +196,9 @@ def release_unpaid_seats() -> None:
     event has started, if its holder has checked in, or if a card can no longer pay it.
     """
     now = timezone.now()
+    looks_confirmed = Q(registration__state=State.CONFIRMED) | Q(registration__ordered_state=State.CONFIRMED)
     overdue = SeatPaymentLink.get_queryset().filter(
-        card_deadline__lt=now, registration__state=State.CONFIRMED, registration__session__starts_at__gt=now
+        looks_confirmed, card_deadline__lt=now, registration__session__starts_at__gt=now
     )
     for fee in overdue.order_by("pk"):
         first_fee = Fee.objects.filter(purchase_q(fee)).order_by("pk").first() or fee
@@ -170,8 +209,19 @@ def release_unpaid_seats() -> None:
         with transaction.atomic():
             lock_session(fee.registration.session_id)
             was_still_overdue = overdue.filter(pk=fee.pk).update(card_deadline=None) > 0
-            if was_still_overdue and get_card_payer(fee):
-                reason = Registration.CancellationReason.UNPAID
-                refusal = get_refusal(cancel, registration=fee.registration, reason=reason, by_staff=True)
-                if not refusal:
-                    notify_unpaid_order(fee.registration.order)
+            if was_still_overdue and _release(fee):
+                notify_unpaid_order(fee.registration.order)
+
+
+def _release(fee: Fee) -> bool:
+    """End an unpaid seat or claim that a card could still pay, and return whether it has ended."""
+    reason = Registration.CancellationReason.UNPAID
+    if fee.registration.state == State.CONFIRMED:
+        if get_card_payer(fee) is None:
+            return False
+        return not get_refusal(cancel, registration=fee.registration, reason=reason, by_staff=True)
+    payer = _get_claims_payer(fee)
+    if payer is None or fee not in payer.fees:
+        return False
+    close_claim(fee.registration, reason, None)
+    return True

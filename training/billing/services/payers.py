@@ -157,7 +157,9 @@ class Payer:
         return not self.missing_details_message and bool(self.get_fees_to_list(kind))
 
 
-def get_session_payers(session: CourseSession, *only: Q, with_free: bool = False) -> list[Payer]:
+def get_session_payers(
+    session: CourseSession, *only: Q, with_free: bool = False, with_withdrawn: bool = False
+) -> list[Payer]:
     """Return the payers of a session sorted by name, in a fixed number of queries.
 
     Fees are grouped only if all their payer details are identical, including the billing e-mail address.
@@ -167,11 +169,14 @@ def get_session_payers(session: CourseSession, *only: Q, with_free: bool = False
     Args:
         only: Conditions on the fees to group. By default, all those of the session are.
         with_free: Whether to include the seats whose price was brought down to 0.
+        with_withdrawn: Whether to include the registrations that have ended and owe nothing.
     """
     fees = Fee.objects.filter(registration__session=session, registration__person__isnull=False)
     if not with_free:
         fees = fees.filter(price__gt=0)
-    fees = fees.filter(OWED_FEES | Q(registration__state__in=State.upcoming()), *only)
+    if not with_withdrawn:
+        fees = fees.filter(OWED_FEES | Q(registration__state__in=State.upcoming()))
+    fees = fees.filter(*only)
     fees = fees.select_related("registration__person", "registration__organisation")
     fees = fees.prefetch_related(*ATTENDANCE_LOOKUPS)
     fees = fees.order_by("registration__person__search_text", "pk")
@@ -183,7 +188,9 @@ def get_session_payers(session: CourseSession, *only: Q, with_free: bool = False
     invoice_lines = {line.seat.registration_id: [line] for line in invoiced.select_related("seat", "invoice")}
     company_seats = {
         seat.fee_id: seat
-        for seat in get_company_seats(Fee.objects.filter(*only, registration__session=session))
+        for seat in get_company_seats(
+            Fee.objects.filter(*only, registration__session=session), with_withdrawn
+        )
     }
     payers_by_key: dict[str, Payer] = {}
     for fee in fees:

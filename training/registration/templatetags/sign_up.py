@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
+from decimal import Decimal
 
 from django import template
 
@@ -11,7 +12,7 @@ from association.people.espace.pages import get_linked_person
 from cms.core.modules import is_available
 from training.billing.models import Fee
 from training.billing.payer_proof import PayerProof
-from training.billing.services.card import CardOffer, get_card_offer, get_purchase_invoices
+from training.billing.services.card import CardOffer, get_card_credit, get_card_offer, get_purchase_invoices
 from training.billing.services.fees import fees_to_invoice
 from training.catalogue.models import CourseSession
 from training.catalogue.offer import OfferedCourse
@@ -80,6 +81,8 @@ class PaymentInstructions:
     invoices: list[InvoiceLink]
     #: The invoice that a credit note cancelled, if that has left nothing to invoice.
     credited: InvoiceLink | None
+    #: The euros that a card has paid for an order, and that no invoice has used.
+    card_credit: Decimal
     is_flat: bool
     is_taken_over: bool
 
@@ -123,6 +126,7 @@ def how_to_pay(
         card=get_card_offer(fee),
         invoices=[InvoiceLink(invoice) for invoice in invoices],
         credited=credited_link,
+        card_credit=get_card_credit(fee) if order else Decimal(0),
         is_flat=fee.is_flat,
         is_taken_over=not order and fee.registration.replaces_id is not None,
     )
