@@ -45,4 +45,4 @@ def sanitize_file_name(text: str) -> str:
 
 def read_stored_file(name: str, file: FieldFile) -> tuple[str, bytes]:
     """Return `name` with the stored file's extension, and the file's content."""
-    return f"{name}.{file.name.rpartition('.')[2]}", read_file(file)
+    return f"{name}.{str(file.name).rpartition('.')[2]}", read_file(file)

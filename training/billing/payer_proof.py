@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from statistics import multimode
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypedDict
 
 from django.db.models import Count, Q, QuerySet
 from django.utils import timezone
@@ -30,8 +30,15 @@ from training.registration.rules.certificate_codes import format_certificate_cod
 from training.registration.rules.lifecycle import State
 
 if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
     from association.organisations.models import Organisation
     from training.registration.models import SignUpRequest
+
+    class SeatCount(TypedDict):
+        seat_count: int
+
+    CountedSession = WithAnnotations[CourseSession, SeatCount]
 
 
 ATTENDANCE_HEADINGS = ["Participant", "Présence", "Heures suivies", "Code du certificat"]
@@ -114,26 +121,26 @@ class PayerProof:
     def certificates(self) -> QuerySet[Certificate]:
         return Certificate.objects.filter(revoked_at=None, registration__in=self.concluded)
 
-    def get_sessions(self) -> QuerySet[CourseSession]:
+    def get_sessions(self) -> QuerySet[CountedSession]:
         """Return the sessions, latest first, each with the `seat_count` of this payer."""
-        sessions = CourseSession.objects.filter(registrations__in=self.concluded)
-        sessions = sessions.annotate(seat_count=Count("registrations"))
+        paid = CourseSession.objects.filter(registrations__in=self.concluded)
+        sessions = paid.annotate(seat_count=Count("registrations"))
         sessions = sessions.select_related("course__provider").prefetch_related("slots")
         return sessions.order_by("-starts_at", "-pk")
 
-    def get_sessions_by_year(self) -> dict[int, list[CourseSession]]:
+    def get_sessions_by_year(self) -> dict[int, list[CountedSession]]:
         """Return `get_sessions()` by the year of their first day."""
-        years: dict[int, list[CourseSession]] = {}
+        years: dict[int, list[CountedSession]] = {}
         for session in self.get_sessions():
             years.setdefault(timezone.localdate(session.starts_at).year, []).append(session)
         return years
 
-    def build_zip(self, sessions: list[CourseSession]) -> bytes:
+    def build_zip(self, sessions: Sequence[CourseSession]) -> bytes:
         """Return the archive of some of `get_sessions()`. If there are several, each has a folder."""
         with identity.cache_identity():
             return build_zip(self._iter_files(sessions[::-1]))
 
-    def _iter_files(self, sessions: list[CourseSession]) -> Iterator[tuple[str, bytes]]:
+    def _iter_files(self, sessions: Sequence[CourseSession]) -> Iterator[tuple[str, bytes]]:
         certificates = self.certificates.filter(registration__session__in=sessions)
         certificates = certificates.select_related(
             "registration__person", "registration__session__course__provider"

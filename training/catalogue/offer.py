@@ -36,6 +36,7 @@ from training.catalogue.models.slots import SessionSlot
 from training.catalogue.models.trainers import Trainer
 from training.catalogue.models.venues import Venue
 from training.catalogue.public_courses import SignedProgramme
+from training.catalogue.querysets import CourseQuerySet
 from training.catalogue.rules import SessionStatus, SessionStatusInputs, get_session_status, places_left
 from training.catalogue.timetable import (
     Sitting,
@@ -326,7 +327,7 @@ class SearchRow(NamedTuple):
 
 
 def get_offered_courses(
-    courses: QuerySet[Course], now: datetime, since: datetime | None = None
+    courses: CourseQuerySet, now: datetime, since: datetime | None = None
 ) -> dict[int, OfferedCourse]:
     """Return the given courses that are online, by course id, in two queries.
 
@@ -343,7 +344,7 @@ def get_offered_courses(
     return offered
 
 
-def get_held_courses(courses: QuerySet[Course], now: datetime) -> dict[int, OfferedCourse]:
+def get_held_courses(courses: CourseQuerySet, now: datetime) -> dict[int, OfferedCourse]:
     """Return the given courses that took place and have a page, by course id, with their past sessions."""
     rows = courses.filter(pk__in=CourseSession.objects.held().values("course")).with_signed_content()
     held = {
@@ -414,7 +415,7 @@ class CourseSearch:
         )
         self.courses = self._get_results()
 
-    def _set_past_events_apart(self, courses: QuerySet[Course], now: datetime) -> list[OfferedCourse]:
+    def _set_past_events_apart(self, courses: CourseQuerySet, now: datetime) -> list[OfferedCourse]:
         """Return the past events, most recent first, and take them out of the offer."""
         scheduled = [key for key, offered in self.all.items() if offered.scheduled_sessions]
         past = []

@@ -193,7 +193,7 @@ def _move_slots(session: CourseSession, periods: Sequence[rules.Slot]) -> bool:
                 moved = slot or SessionSlot()
                 moved.day, moved.start, moved.end = hours
                 kept.append(moved)
-    session.slots = kept
+    session.slots.set(kept)
     return True
 
 

@@ -30,7 +30,7 @@ from training.registration.services.seats import count_open_seats
 from training.registration.workplace import WorkplaceField
 
 #: An order has one payer, so its people cannot each pay for themselves.
-ORDER_PAYER_CHOICES = [
+ORDER_PAYER_CHOICES: list[tuple[str, str]] = [
     (Fee.Payer.EMPLOYER, "L’établissement, ou la personne qui commande"),
     (Fee.Payer.FUND, Fee.Payer.FUND.label),
 ]

@@ -54,13 +54,11 @@ class ViewSetMixin:
 class ReturnToNextMixin:
     """Mixin for a Wagtail edit view that returns, once saved, to the page named by `?next=`."""
 
-    request: AuthenticatedRequest
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+    def get_context_data(self: Any, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)  # type: ignore[misc]
         if get_valid_next_url_from_request(self.request):
             context["action_url"] = self.request.get_full_path()
         return context
 
-    def get_success_url(self) -> str:
+    def get_success_url(self: Any) -> str:
         return get_valid_next_url_from_request(self.request) or super().get_success_url()  # type: ignore[misc]

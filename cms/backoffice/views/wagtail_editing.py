@@ -25,9 +25,12 @@ class WagtailEditMixin(ConcurrentEditsMixin):
 
 
 class SettingEditView(ReturnToNextMixin, WagtailEditMixin, settings.EditView):
+    model: Any  # Wagtail sets it from the URL.
+
     def get_object(self, queryset: QuerySet | None = None) -> Model:
         """Open the only row of a generic setting, even from a link that was made before it existed."""
-        if not issubclass(self.model, BaseGenericSetting):
+        is_generic = issubclass(self.model, BaseGenericSetting)
+        if not is_generic:
             return super().get_object(queryset)
         self.site = None
         if self.request.method == "POST":

@@ -156,7 +156,7 @@ def test_one_screen_publishes_several_files_then_removes_one(congress, client, c
     url = reverse("coursesession:materials", args=[congress.pk])
     choices = {"files_access": "public", "replay_access": "public", "keeps_page": "on"}
     files = [SimpleUploadedFile(name, PDF) for name in ("matin.pdf", "soir.pdf")]
-    client.post(url, choices | {"files": files})
+    client.post(url, choices | {"uploads": files})
     morning, evening = congress.materials.all()
     client.post(url, choices | {f"title_{evening.pk}": "Soir", f"access_{evening.pk}": "remove"})
     assert congress.materials.get() == morning

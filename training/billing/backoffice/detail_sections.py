@@ -113,7 +113,7 @@ class SalesPart(DetailPart):
     def _sum_to_invoice(self) -> Decimal:
         """Add up the seats that are owed, and the confirmed ones that are invoiced after the session."""
         owed_ids = set(
-            fees_to_invoice().filter(registration__session=self.record).values_list("pk", flat=True)
+            fees_to_invoice().filter(registration__session=self.record.pk).values_list("pk", flat=True)
         )
         total = ZERO_EUROS
         for payer in self.payers:

@@ -37,6 +37,7 @@ from training.billing.services.sending import send_document
 from training.registration.services.seats import lock_session
 
 if TYPE_CHECKING:
+    from association.finance.querysets import PaymentQuerySet
     from association.people.models import User
     from training.catalogue.models import CourseSession
     from training.registration.models import Registration
@@ -363,7 +364,7 @@ def _is_on_account(payer: Payer, former: Collection[tuple[int | None, str]], use
     return user is not None and user.has_perm("billing.manage_billingdocument")
 
 
-def _get_past_payments(invoices: QuerySet[Invoice]) -> QuerySet[Payment]:
+def _get_past_payments(invoices: QuerySet[Invoice]) -> PaymentQuerySet:
     """Return the payments that ever settled one of the invoices. Only the journal remembers them all."""
     lines = JournalLine.objects.filter(item__in=invoices.values("number"))
     return Payment.objects.received().filter(number__in=lines.values("entry__reference"))

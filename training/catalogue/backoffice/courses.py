@@ -104,7 +104,7 @@ def get_guideline_notices(course: Course) -> list[Notice]:
     for guideline in taught.select_related("page", "current_version"):
         if guideline.withdrawn_on:
             problem = f"est retiré depuis le {french_date(guideline.withdrawn_on)}"
-        elif guideline.is_overdue_on(today()):
+        elif guideline.current_version and guideline.is_overdue_on(today()):
             problem = f"devait être révisé avant le {french_date(guideline.current_version.review_due)}"
         else:
             continue

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from datetime import date, time, timedelta
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from django import forms
 from django.core.files.uploadedfile import UploadedFile
-from django.db.models import Model
+from django.db.models import Field, Model
 from django.utils.text import capfirst
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import ObjectList
@@ -56,7 +56,7 @@ CONTACT_FIELDS = ("contact_email", "accessibility_contact")
 
 def build_image_field(model: type[Model], name: str) -> SafeImageField:
     """Return the upload of an image. It is built for each form, because Wagtail translates it at once."""
-    model_field = model._meta.get_field(name)
+    model_field = cast(Field, model._meta.get_field(name))
     field = SafeImageField(label=capfirst(model_field.verbose_name), required=False)
     field.help_text = model_field.help_text
     return field
@@ -125,7 +125,7 @@ class EventSessionForm(WagtailAdminModelForm):
             self._add_day_fields(names, labels, required=False)
             self.day_names.append(names)
         for names, period in zip(self.day_names, self.stored_periods, strict=False):
-            self.initial |= dict(zip(names, period, strict=True))
+            self.initial.update(dict(zip(names, period, strict=True)))
 
     def _add_day_fields(self, names: tuple[str, ...], labels: tuple[str, ...], *, required: bool) -> None:
         self.fields[names[0]] = DateField(label=labels[0], required=required, widget=DATE_INPUT)
@@ -141,7 +141,8 @@ class EventSessionForm(WagtailAdminModelForm):
         return any(field.value() or field.errors for fields in self.later_days for field in fields)
 
     def clean(self) -> dict[str, Any]:
-        data = super().clean()
+        super().clean()
+        data = self.cleaned_data
         if not self.instance.pk or set(VENUE_FIELDS) & set(self.changed_data):
             self._clean_venue(data)
         return data | {"periods": self._clean_periods(data)}
@@ -155,11 +156,12 @@ class EventSessionForm(WagtailAdminModelForm):
         periods: list[rules.Slot] = []
         for day_name, start_name, end_name in self.day_names:
             day = data.get(day_name)
-            start = data.get(start_name)
-            end = data.get(end_name)
+            start = data.get(start_name) or data.get("start")
+            end = data.get(end_name) or data.get("end")
             if day is None:
                 continue
-            period = rules.Slot(day, start or data.get("start"), end or data.get("end"))
+            # An hour is missing only if its field has an error.
+            period = rules.Slot(day, cast(time, start), cast(time, end))
             previous_day = periods[-1].day if periods else date.min
             if day <= previous_day:
                 self.add_error(day_name, "Indiquez une date postérieure à celle du jour précédent.")
@@ -241,14 +243,14 @@ class EventForm(WagtailAdminModelForm):
         super().__init__(*args, **kwargs)
         self.user = user
         self.is_draft = "draft" in self.data
-        bound = {"data": self.data, "files": self.files} if self.is_bound else {}
+        bound: dict[str, Any] = {"data": self.data, "files": self.files} if self.is_bound else {}
         self.session_form = EventSessionForm(instance=session, **bound)
         self.terms_form = self._build_terms_form(bound)
         can_add_speakers = trainer_chooser.user_can_create(user)
         self.new_speakers = SpeakerFormSet(prefix="new_speakers", **bound) if can_add_speakers else None
-        self.subforms = [form for form in (self.session_form, self.terms_form) if form is not None]
+        self.subforms: list[Any] = [form for form in (self.session_form, self.terms_form) if form is not None]
         self.fields["picture"] = build_image_field(Course, "image")
-        self.fields["audience"].choices = Audience.choices
+        cast(forms.ChoiceField, self.fields["audience"]).choices = Audience.choices
         self.fields["funding"].required = not self.is_draft
         if not asks_funding:
             del self.fields["funding"]
@@ -274,9 +276,9 @@ class EventForm(WagtailAdminModelForm):
             del self.fields["speakers"], self.fields["lead"]
             return
         for name in ("speakers", "lead"):
-            self.fields[name].queryset = trainers.select_related("person")
+            cast(forms.ModelChoiceField, self.fields[name]).queryset = trainers.select_related("person")
         lead_ids = (member.trainer_id for member in team if member.role == CourseTrainer.Role.LEAD)
-        self.initial |= {"speakers": list(dict.fromkeys(member_ids)), "lead": next(lead_ids, None)}
+        self.initial.update({"speakers": list(dict.fromkeys(member_ids)), "lead": next(lead_ids, None)})
 
     @property
     def parts(self) -> list[Any]:
@@ -359,4 +361,4 @@ class EventForm(WagtailAdminModelForm):
 @cache
 def get_event_form_class() -> type[EventForm]:
     """Bind the form to its model on first use, because its rich-text editor needs all of Wagtail's hooks."""
-    return forms.modelform_factory(Course, form=EventForm)
+    return cast(type[EventForm], forms.modelform_factory(Course, form=EventForm))

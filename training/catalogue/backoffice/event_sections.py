@@ -5,6 +5,7 @@ from django.utils.text import capfirst
 from wagtail.rich_text import RichText
 
 from cms.backoffice.display import display_value, link_to_record
+from cms.backoffice.log_formatting import get_field_label
 from cms.backoffice.views.inspection import FieldsSection, TableSection
 from cms.core.french import euros
 from training.catalogue.models import Course
@@ -28,16 +29,16 @@ TEXT_FIELDS = (
 def get_content_sections(course: Course, *, can_change: bool) -> list[FieldsSection | TableSection]:
     values = {
         "Public": course.get_audience_display(),
-        **{
-            capfirst(Course._meta.get_field(name).verbose_name): getattr(course, name) for name in TEXT_FIELDS
-        },
+        **{capfirst(get_field_label(Course, name)): getattr(course, name) for name in TEXT_FIELDS},
         "Programme": RichText(course.programme) if course.programme else "",
         "Thèmes": list(course.themes.all()),
         "Professions": list(course.professions.all()),
         "Référentiels utilisés": list(course.guidelines.all()),
         "Besoins couverts": list(course.needs.all()),
     }
-    facts = [(label, display_value(value)) for label, value in values.items() if value]
+    facts: list[tuple[str, object]] = [
+        (label, display_value(value)) for label, value in values.items() if value
+    ]
     speakers = [
         [link_to_record(member.trainer), member.trainer.qualifications, member.get_role_display()]
         for member in course.team.select_related("trainer__person")

@@ -1,5 +1,7 @@
 """The warning that a published course cannot be seen, because the site has no live catalogue page."""
 
+from typing import Any
+
 from django.urls import reverse
 from django.utils.html import format_html
 from wagtail.admin import messages
@@ -27,7 +29,7 @@ def get_missing_section_warning(user: User) -> str:
 class MissingSectionMixin:
     """A mixin for actions that publish a course. The warning precedes them, and replaces their success."""
 
-    def get_section_warning(self) -> str:
+    def get_section_warning(self: Any) -> str:
         """Return the warning if somebody withdrew the catalogue. A new one is published with its course."""
         is_withdrawn = CataloguePage.objects.filter(live=False).exclude(first_published_at=None).exists()
         return get_missing_section_warning(self.request.user) if is_withdrawn else ""

@@ -1,7 +1,7 @@
 """The screens that create, edit and publish a course or an event that has one date, and that copy one."""
 
 from datetime import date
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.core.exceptions import PermissionDenied, ValidationError
@@ -11,6 +11,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.functional import cached_property
 from wagtail.admin import messages
 
+from association.people.models import User
 from cms.backoffice import dashboard
 from cms.backoffice.changes import diff_values, get_editable_values, get_stored_values
 from cms.backoffice.fields import DateField
@@ -30,6 +31,7 @@ from training.catalogue.backoffice.missing_section import MissingSectionMixin
 from training.catalogue.event_access import filter_allowed, has_permission
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.section_pages import create_sections
+from training.charter.models import FundingCharter
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import (
@@ -117,7 +119,7 @@ class EventFormView(MissingSectionMixin, EventScopeFormMixin, ActionView):
     def publish(self, course: Course, data: dict[str, Any]) -> None:
         """Publish on the user's declaration, unless the event is a draft or its funding must be signed."""
         user = self.request.user
-        charter = latest_charter(course)
+        charter = cast(FundingCharter, latest_charter(course))
         create_sections(course, user)
         if charter.is_signed:
             return
@@ -166,8 +168,13 @@ class EditEventView(EventFormView):
         return get_object_or_404(courses.select_related("provider"), pk=self.kwargs["pk"])
 
     @cached_property
-    def session(self) -> CourseSession | None:
+    def only_session(self) -> CourseSession | None:
         return publishing.get_only_session(self.object)
+
+    @property
+    def session(self) -> CourseSession:
+        """The only session. A course that has none, or several, is led to its full form."""
+        return cast(CourseSession, self.only_session)
 
     @cached_property
     def can_self_declare(self) -> bool:
@@ -185,13 +192,14 @@ class EditEventView(EventFormView):
     @transaction.atomic
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         """Lock the rows before reading them, so that saving undoes no sign-up made meanwhile."""
-        if not (self.user_has_permission("change") and has_permission(request.user, CourseSession, "change")):
+        user = cast(User, request.user)
+        if not (self.user_has_permission("change") and has_permission(user, CourseSession, "change")):
             raise PermissionDenied
         if request.method == "POST":
             sessions = CourseSession.objects.filter(course=kwargs["pk"]).order_by("pk")
             list(sessions.select_for_update(of=("self",), no_key=True))
             list(Course.objects.filter(pk=kwargs["pk"]).select_for_update(of=("self",), no_key=True))
-        if self.session is None:
+        if self.only_session is None:
             return redirect("course:edit", self.object.pk)
         return super().dispatch(request, *args, **kwargs)
 

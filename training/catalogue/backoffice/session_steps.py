@@ -46,7 +46,7 @@ class SessionSteps:
         self.sales = sales
         self.public_url = public_url
         today = timezone.localdate()
-        self.is_day_reached = session.starts_on <= today
+        self.is_day_reached = session.starts_on is not None and session.starts_on <= today
         self.is_over = session.has_ended()
         states = registrations.states
         self.expected_count = states[State.CONFIRMED]

@@ -21,6 +21,7 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import (
     SUMMARY_TAB,
     ActionButton,
+    FieldsSection,
     Notice,
     RecordInspectView,
     TableSection,
@@ -186,7 +187,7 @@ class BaseSessionInspectView(RecordInspectView):
 
     def get_date_sections(self) -> list:
         sign_up_fields = ["opens_at", "closes_at", "registration_url"]
-        sections = [
+        sections: list[FieldsSection | TableSection] = [
             self.half_days(),
             self.build_fields_section("Lieu", [*VENUE_DISPLAY_FIELDS, *self.get_restricted_fields()]),
             self.build_fields_section("Période d’inscription", sign_up_fields),

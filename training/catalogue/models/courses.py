@@ -144,6 +144,9 @@ class Course(QuickClusterableModel):
     created_at = models.DateTimeField("créée le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
+    #: An annotation, which `with_next_session()` adds.
+    is_online: bool
+
     objects = CourseQuerySet.as_manager()
 
     class Meta:

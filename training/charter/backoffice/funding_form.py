@@ -165,11 +165,13 @@ class FundingFileForm(SellerDetailsForm):
             "notify": True,
         }
         if signer := approval.propose_signer(charter, user):
-            self.initial |= {
-                "signer_name": signer.name,
-                "signer_capacity": signer.capacity,
-                "signer_email": signer.email,
-            }
+            self.initial.update(
+                {
+                    "signer_name": signer.name,
+                    "signer_capacity": signer.capacity,
+                    "signer_email": signer.email,
+                }
+            )
 
     def _add_rows(self) -> None:
         for key in self.row_keys:
@@ -177,7 +179,7 @@ class FundingFileForm(SellerDetailsForm):
         for key, line in self.lines.items():
             self.initial[f"{key}_name"] = line.funder.name
             self.initial[f"{key}_kind"] = line.funder.kind
-            self.initial |= {f"{key}_{name}": getattr(line, name) for name in LINE_FIELDS}
+            self.initial.update({f"{key}_{name}": getattr(line, name) for name in LINE_FIELDS})
 
     def _add_examinations(self) -> None:
         for interest in filter(has_interests, self.interests):

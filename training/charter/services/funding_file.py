@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
@@ -97,7 +97,7 @@ def save_funding_file(
     return lock_charter(charter)
 
 
-def find_funder(name: str, known: Collection[Funder]) -> Funder | None:
+def find_funder(name: str, known: Iterable[Funder]) -> Funder | None:
     """Return the funder that has this name, whatever its case and accents."""
     wanted = normalize_for_search(name)
     return next((funder for funder in known if normalize_for_search(funder.name) == wanted), None)

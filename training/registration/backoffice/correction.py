@@ -70,10 +70,10 @@ class CorrectionForm(QuestionFields, PayerFields):
         )
         self.has_choices = registration.state in State.upcoming()
         if hasattr(registration, "fee"):
-            self.initial |= model_to_dict(registration.fee, PAYER_DETAIL_FIELDS)
+            self.initial.update(model_to_dict(registration.fee, PAYER_DETAIL_FIELDS))
         else:
-            self.initial |= get_order_payer_details(registration)
-        self.initial |= model_to_dict(registration.participant, NAME_FIELDS)
+            self.initial.update(get_order_payer_details(registration))
+        self.initial.update(model_to_dict(registration.participant, NAME_FIELDS))
         self.initial["ordered_name"] = registration.ordered_name
         self.fields["price"].help_text = (
             f"Prix actuel : {euros(registration.agreed_price)}. Laissez vide pour qu’il suive le billet "

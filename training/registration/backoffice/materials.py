@@ -36,7 +36,7 @@ def get_access(is_public: bool) -> str:
 class MaterialsForm(forms.Form):
     """New files, the replay, and a title and an access for each stored file."""
 
-    files = MultipleFileField(
+    uploads = MultipleFileField(
         label="Ajouter des supports",
         required=False,
         widget=MultipleFileInput(attrs={"data-max-bytes": MAX_DOCUMENT_BYTES, "data-error": TOO_HEAVY_ERROR}),
@@ -73,11 +73,13 @@ class MaterialsForm(forms.Form):
 
     def __init__(self, *args: Any, session: CourseSession, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.initial |= {
-            "replay_url": session.replay_url,
-            "replay_access": get_access(session.is_replay_public),
-            "keeps_page": session.course.keeps_page,
-        }
+        self.initial.update(
+            {
+                "replay_url": session.replay_url,
+                "replay_access": get_access(session.is_replay_public),
+                "keeps_page": session.course.keeps_page,
+            }
+        )
         # A file that was added after this form was opened has no fields in it, and stays as it is.
         self.materials = [
             material
@@ -102,7 +104,7 @@ class MaterialsForm(forms.Form):
         are_public = data["files_access"] == PUBLIC
         access = {material.pk: data[f"access_{material.pk}"] for material in self.materials}
         return {
-            "uploads": [(MaterialDetails(title, are_public), file) for title, file in data["files"]],
+            "uploads": [(MaterialDetails(title, are_public), file) for title, file in data["uploads"]],
             "changes": {pk: MaterialDetails(data[f"title_{pk}"], access[pk] == PUBLIC) for pk in access},
             "removed": [pk for pk in access if access[pk] == REMOVE],
         }

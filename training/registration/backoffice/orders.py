@@ -1,6 +1,7 @@
 """The staff's actions on an order, which start from one of its registrations or from the session's page."""
 
 from itertools import groupby
+from typing import cast
 
 from django import forms
 from django.urls import reverse
@@ -14,7 +15,7 @@ from cms.core.french import euros
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.event_access import MANAGE_EVENTS
 from training.catalogue.models import CourseSession
-from training.registration.models import Registration
+from training.registration.models import Registration, SignUpRequest
 from training.registration.order_forms import AddedPersonForm, OrderPayerForm
 from training.registration.rules.lifecycle import State
 from training.registration.services import order_amendments, order_claims
@@ -185,7 +186,7 @@ class OrdersPart(DetailPart):
 
     def get_row(self, lines: list[Registration]) -> list[object]:
         first = max(lines, key=lambda line: bool(line.agreed_price))
-        order = first.order
+        order = cast(SignUpRequest, first.order)
         total = sum(line.agreed_price for line in lines if line.holds_seat)
         actions = ""
         if AddToOrderView.is_possible(first):

@@ -77,9 +77,10 @@ def share_materials(
         audit.record(session, "registration.share_materials", user=user)
     if notify and (added or is_replay_new):
         key_suffix = added[-1].pk if added else "once"
-        shared = {"has_files": bool(added), "has_replay": is_replay_new}
         for registration in get_expected_registrations(session):
-            send_registration_email(registration, "replay", key_suffix, **shared)
+            send_registration_email(
+                registration, "replay", key_suffix, has_files=bool(added), has_replay=is_replay_new
+            )
 
 
 def _change_files(session: CourseSession, changes: Mapping[int, MaterialDetails]) -> list[SessionMaterial]:

@@ -8,7 +8,7 @@ of them, so they take their places only when they are approved.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
@@ -159,7 +159,7 @@ def change_choices(
 
 
 def plan_change(
-    registration: Registration, options: Collection[Option], ticket_type: TicketType | None = None
+    registration: Registration, options: Iterable[Option], ticket_type: TicketType | None = None
 ) -> Change:
     """Work out a change without making it. A remote ticket has no option.
 
