@@ -110,8 +110,10 @@ def _get_late_filing_warnings(lines: Sequence[FundingLine]) -> Iterator[str]:
             yield f"{line.funder} : {describe_legal_route(line, route).lower()}."
         else:
             yield (
-                f"{line.funder} devait saisir l’ordre ou l’ARS avant le {french_date(route.deadline)} : "
-                "vérifiez que c’est fait avant d’accepter sa contribution."
+                f"C’est à {line.funder}, et non au réseau, de soumettre sa convention à l’ordre "
+                "professionnel ou à l’agence régionale de santé (loi « anti-cadeaux »). Le délai a pris fin "
+                f"le {french_date(route.deadline)} : demandez-lui si c’est fait avant d’accepter sa "
+                "contribution. Cela ne bloque ni la signature ni la publication."
             )
 
 

@@ -5,6 +5,7 @@ from django.test import Client
 from django.urls import reverse
 
 from cms.backoffice.roles import Role
+from cms.core.dated import today
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 from tests.training import factories as training_factories
@@ -61,6 +62,7 @@ def test_sponsored_course_is_published_with_one_account_and_a_link(site, client,
             client,
             course,
             adoption_decision="CA",
+            adopted_on=today(),
             budget="20000",
             commitments=DEFAULT_COMMITMENTS,
             **sponsors,
@@ -81,6 +83,7 @@ def test_sponsored_course_is_published_with_one_account_and_a_link(site, client,
     assert "Luc Rey" in client.get(reverse("course:inspect", args=[course.pk]), follow=True).text
     page = signer.get(link)
     assert "qui finance cette formation" in page.text
+    assert course.summary[:12] in page.text
     for _click in range(2):
         assert "Le dossier est signé" in signer.post(link, {"seen": page.context["seen"]}, follow=True).text
     assert get_emails_to(manager.email)[-1].subject.startswith("Page en ligne")

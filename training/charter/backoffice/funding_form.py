@@ -141,7 +141,7 @@ class FundingFileForm(SellerDetailsForm):
         self.lines = {line.reference: line for line in get_charter_lines(charter)}
         self.interests = list(get_charter_interests(charter))
         self.row_keys = [*self.lines, *(f"new{rank}" for rank in range(BLANK_ROW_COUNT))]
-        self.fields["adopted_on"] = _day_field("Adoptée le", initial=today())
+        self.fields["adopted_on"] = _day_field("Adoptée le", help_text="La date de cette décision.")
         sentences = get_commitment_sentences(self.text)
         self.fields["commitments"].choices = [(sentence, sentence) for sentence in sentences]  # type: ignore[attr-defined]
         if not is_paid(charter.course):
@@ -386,10 +386,12 @@ class FundingFileView(TransitionView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         charter = self.object
-        return super().get_context_data(**kwargs) | {
+        context = super().get_context_data(**kwargs)
+        return context | {
             "charter": charter,
             "to_check": [] if charter.is_signed else get_points_to_check(charter),
             "is_sent": charter.state == CharterState.SUBMITTED,
+            "awaits_declarations": context["form"].has_missing_declarations and not charter.is_signed,
         }
 
     @transaction.atomic
@@ -407,6 +409,11 @@ class FundingFileView(TransitionView):
                 messages.warning(self.request, f"Ajoutez une adresse e-mail sur la fiche de : {names}.")
         if wants_to_send:
             self.send(charter, notify=data.get("notify", False))
+        elif form.has_missing_declarations and not charter.is_signed:
+            self.success_message = (
+                "le financement est enregistré. Un e-mail vous préviendra quand la dernière déclaration "
+                "d’intérêts demandée sera arrivée : vous pourrez alors l’envoyer à la signature."
+            )
         return charter.course
 
     def send(self, charter: FundingCharter, *, notify: bool) -> None:

@@ -13,7 +13,6 @@ from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.editing import RecordEditView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.dated import today
 from cms.core.french import french_date
 from training.charter.models import CharterText, IndependenceThresholds, LegalFigure
 from training.charter.services import texts
@@ -34,7 +33,7 @@ class PrepareCharterTextView(ActionView):
 
 
 class AdoptCharterTextForm(forms.Form):
-    on = DatePickerField("Adoptée le", initial=today)
+    on = DatePickerField("Adoptée le")
     decision = forms.CharField(
         label="Décision", max_length=200, help_text="Exemple : « CA du 12 mars 2026, n° 2026-08 »."
     )

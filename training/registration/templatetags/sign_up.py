@@ -5,6 +5,7 @@ from datetime import datetime
 from decimal import Decimal
 
 from django import template
+from django.utils import timezone
 
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
@@ -14,12 +15,14 @@ from training.billing.models import Fee
 from training.billing.payer_proof import PayerProof
 from training.billing.services.card import CardOffer, get_card_credit, get_card_offer, get_purchase_invoices
 from training.billing.services.fees import fees_to_invoice
-from training.catalogue.models import CourseSession
+from training.catalogue.models import Course, CourseSession
 from training.catalogue.offer import OfferedCourse
 from training.catalogue.programme import ProgrammeDay, build_programme
 from training.registration.forms import SignUpForm, build_sign_up_form
-from training.registration.models import Registration, SignUpRequest
+from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.rules.deadlines import compute_cancellation_deadline
+from training.registration.services.cancelling import can_cancel_online
+from training.registration.services.replacing import can_be_replaced_without_staff
 from training.registration.services.seats import count_available_seats
 from training.registration.services.terms import get_sign_up_terms, get_workshops
 
@@ -31,6 +34,21 @@ def get_programme(offered: OfferedCourse) -> list[ProgrammeDay]:
     """Return the timetable of a course, with the workshops that its sign-up form offers."""
     course = offered.course
     return build_programme(course.programme_items.all(), get_workshops(course), offered.programme_dates)
+
+
+@register.simple_tag
+def get_draft_programme(course: Course) -> list[ProgrammeDay]:
+    """Return the timetable of a course that may not be online yet. Its days are numbered."""
+    return build_programme(course.programme_items.all(), get_workshops(course))
+
+
+@register.simple_tag
+def get_paid_options(course: Course) -> list[Option]:
+    """Return the options that cost something on top of the ticket, in the order of the form."""
+    if get_sign_up_terms(course).pk is None:
+        return []
+    options = Option.objects.filter(question__terms__course=course, is_withdrawn=False, price__gt=0)
+    return list(options.order_by("question__sort_order", "sort_order"))
 
 
 @register.inclusion_tag("training/registration/includes/sign_up.html", takes_context=True)
@@ -66,6 +84,22 @@ def free_cancellation_deadline(session: CourseSession) -> datetime | None:
     """Return the time until which a paid seat can be cancelled for free. It may have passed already."""
     terms = get_sign_up_terms(session.course).deadline_settings
     return compute_cancellation_deadline(session.starts_at, terms) if session.starts_at else None
+
+
+@register.filter
+def order_line_actions(line: Registration) -> str:
+    """Name what the author of an order can do to a line, as in « Modifier, remplacer ou annuler »."""
+    verbs = ["Modifier"]
+    if can_be_replaced_without_staff(line):
+        verbs.append("remplacer")
+    if can_cancel_online(line):
+        verbs.append("annuler")
+    return " ou ".join(filter(None, [", ".join(verbs[:-1]), verbs[-1]]))
+
+
+@register.filter
+def has_passed(moment: datetime | None) -> bool:
+    return moment is not None and moment <= timezone.now()
 
 
 @register.simple_tag

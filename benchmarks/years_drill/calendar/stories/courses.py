@@ -61,6 +61,7 @@ def fund_course(drill: Drill) -> None:
     }
     if "adoption_decision" in form.controls:
         funding["adoption_decision"] = "Conseil d’administration"
+        funding["adopted_on"] = drill.today
     manager.submit(form, funding)
     link = find_link(drill, "/interets/", since=since, to=speaker.preferred_email)
     drill.visitor().submit(link, {"nothing": True}, fill=False)
