@@ -22,6 +22,7 @@ MAIL_KIND_LABELS = {
     "refused": "Inscription à une formation, non retenue",
     "cancelled": "Inscription à une formation, annulée",
     "claimed": "Commande d’une place pour une personne déjà inscrite",
+    "put_on_order": "Place mise sur une commande par le réseau",
     "order_summary": "Récapitulatif d’une commande",
     "order_proof": "Justificatifs d’une commande, prêts à télécharger",
     "order_changed": "Changement ou annulation, annoncé à qui a commandé",

@@ -23,6 +23,8 @@ from training.registration.rules.signed_documents import SignedDocumentKind
 NO_PAYER_SELECTED = "Cochez au moins un payeur."
 #: The choice of a document kind names the payers concerned only if there are at most this many.
 MAX_NAMED_PAYERS = 3
+#: The success message names at most this many of the payers who are left to invoice.
+MAX_PAYERS_LEFT = 10
 
 
 class IssueDocumentsForm(forms.Form):
@@ -31,7 +33,9 @@ class IssueDocumentsForm(forms.Form):
     payers = forms.MultipleChoiceField(
         label="Payeurs", widget=forms.CheckboxSelectMultiple, error_messages={"required": NO_PAYER_SELECTED}
     )
-    kind = forms.ChoiceField(label="Document à établir", widget=forms.RadioSelect)
+    kind = forms.ChoiceField(
+        label="Document à établir, pour les seuls payeurs cochés", widget=forms.RadioSelect
+    )
 
     def __init__(self, *args, payers, **kwargs):
         super().__init__(*args, **kwargs)
@@ -80,6 +84,11 @@ class SessionSalesView(ActionView):
         return get_payer_warnings(self.payers)
 
     @cached_property
+    def claimed_people(self) -> set[int]:
+        """The IDs of the people who have yet to say whether their seat joins an order."""
+        return set(self.session.registrations.awaiting_answer().values_list("person", flat=True))
+
+    @cached_property
     def external_documents(self):
         """Return the agreements and invoices issued outside the site and attached to the session."""
         return list(
@@ -105,13 +114,31 @@ class SessionSalesView(ActionView):
             if kind == BillingDocumentKind.INVOICE:
                 eligible = [payer for payer in eligible if owed.issuperset(payer.get_fees_to_list(kind))]
             if eligible:
-                keys = [payer.key for payer in eligible if not self.needs_checking(payer)]
+                keys = [payer.key for payer in eligible if not self.get_reason_to_check(payer)]
                 return {"kind": kind, "payers": keys}
         return {}
 
-    def needs_checking(self, payer: Payer) -> bool:
-        has_warning = any(fee in self.payer_warnings for fee in payer.fees)
-        return has_warning or payer.is_named_by_stranger
+    def get_reason_to_check(self, payer: Payer) -> str:
+        """Return in French why a payer is not preselected, or an empty string."""
+        for fee in payer.get_fees_to_list(BillingDocumentKind.INVOICE):
+            if fee.registration.person_id in self.claimed_people:
+                return (
+                    f"une place a aussi été commandée pour {fee.registration.participant.formal_name}, qui "
+                    "n’a pas encore répondu. Attendez sa réponse, car son payeur peut changer."
+                )
+        if payer.is_named_by_stranger:
+            return "ce payeur a été indiqué par une personne inconnue du réseau. Vérifiez-le, puis cochez-le."
+        if any(fee in self.payer_warnings for fee in payer.fees):
+            return "vérifiez ce payeur, puis cochez-le."
+        return ""
+
+    def describe_payers_left(self) -> str:
+        """Return a French sentence that names the payers who are still to invoice, or an empty string."""
+        owed = set(fees_to_invoice().filter(registration__session=self.session))
+        names = [str(payer) for payer in get_session_payers(self.session) if owed.intersection(payer.fees)]
+        if len(names) > MAX_PAYERS_LEFT:
+            return f"Il reste {len(names)} payeurs à facturer."
+        return f"Il reste à facturer : {format_list(names)}." if names else ""
 
     def documents(self) -> dict[int, set[BillingDocument | Invoice]]:
         """Return the documents that list each registration, credited ones included, by registration ID."""
@@ -144,6 +171,7 @@ class SessionSalesView(ActionView):
                 {
                     "payer": payer,
                     "ticked": payer.key in ticked_keys,
+                    "reason_to_check": self.get_reason_to_check(payer),
                     "total": euros(payer.total),
                     "people": people,
                     "documents": invoices_last,
@@ -190,6 +218,8 @@ class SessionSalesView(ActionView):
         self.success_message = issue_all(
             session=self.session, payers=data["payers"], kind=data["kind"], user=self.request.user
         )
+        if data["kind"] == BillingDocumentKind.INVOICE:
+            self.success_message = f"{self.success_message} {self.describe_payers_left()}".strip()
         return self.session
 
     def get_back_url(self):

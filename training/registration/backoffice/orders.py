@@ -113,7 +113,11 @@ class AnswerClaimForm(forms.Form):
         coerce=lambda answer: answer == "yes",
         widget=forms.RadioSelect,
     )
-    notify = make_notify_field()
+    notify = forms.BooleanField(
+        label="Prévenir la personne et qui a commandé, et envoyer les nouveaux documents",
+        initial=True,
+        required=False,
+    )
 
 
 class AnswerClaimView(OrderActionView):
@@ -134,6 +138,21 @@ class AnswerClaimView(OrderActionView):
             "Aucune seconde place n’est réservée ni facturée.",
             "Sur la commande, sa place garde ses choix et son prix, mais change de payeur. Qui a commandé "
             "pourra la modifier ou l’annuler : vérifiez qu’il s’agit bien de son établissement.",
+            *self.describe_prices(),
+        ]
+
+    def describe_prices(self) -> list[str]:
+        """Compare the price of the seat with what was ordered, and give the total that accepting leads to."""
+        claim = self.object
+        seat = order_claims.get_claimed_seat(claim)
+        if seat is None or not (seat.agreed_price or claim.agreed_price):
+            return []
+        others = claim.order.registrations.holding().select_related("fee")
+        total = sum(line.agreed_price for line in others) + seat.agreed_price
+        return [
+            f"Sa place coûte {euros(seat.agreed_price)}, et la commande prévoyait "
+            f"{euros(claim.agreed_price)} pour elle. Avec sa place, le total de la commande sera de "
+            f"{euros(total)}."
         ]
 
     def perform(self, data):

@@ -24,6 +24,7 @@ from training.registration.services import (
     seats,
     tickets,
 )
+from training.registration.services.notifications import send_registration_email
 from training.registration.services.options import (
     Actor,
     apply_change,
@@ -101,6 +102,8 @@ def add_to_order_by_staff(
         apply_change(registration, change, answers=line.choices["answers"], actor=Actor.STAFF, user=user)
     if registration:
         _put_on_order(registration, order, ordered_name, user)
+        if notify:
+            _announce_new_payer(registration, order)
     else:
         registration, _ = register(
             session=session,
@@ -120,6 +123,10 @@ def add_to_order_by_staff(
     if notify:
         send_order_summary(order, f"Le réseau a ajouté {registration.name_for_payer} à votre commande.")
     return registration
+
+
+def _announce_new_payer(seat: Registration, order: SignUpRequest) -> None:
+    send_registration_email(seat, "put_on_order", order.pk, ordered_by=order.ordered_by, orderer=order.email)
 
 
 def _put_on_order(
@@ -174,6 +181,8 @@ def answer_claim(
         )
     else:
         _put_on_order(seat, order, claim.ordered_name, user)
+        if by_staff and notify:
+            _announce_new_payer(seat, order)
         reissue_documents(
             registrations=[seat], reason="Place mise sur une commande", notify=notify, user=user
         )
