@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Self
 
 from django.db import models
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
 
 from association.organisations.models import Organisation
@@ -37,6 +37,14 @@ class RegistrationQuerySet(models.QuerySet):
             session=OuterRef("session"), person=OuterRef("person"), state__in=State.upcoming()
         )
         return self.filter(Exists(own), order__isnull=False).exclude(ordered_state="")
+
+    def without_claims(self) -> Self:
+        """Leave out the lines of orders that only repeat a person's own registration, answered or not."""
+        reasons = self.model.CancellationReason
+        own = self.model.objects.filter(session=OuterRef("session"), person=OuterRef("person"))
+        is_closed = Q(order__isnull=False, cancellation_reason__in=(reasons.DECLINED, reasons.WORK))
+        has_own = Exists(own.exclude(state__in=State.withdrawn()))
+        return self.exclude(cancellation_reason=reasons.DUPLICATE).exclude(is_closed & Q(has_own))
 
     def sent_by_organisations_of(self, user: User) -> Self:
         """Return the registrations, not erased, of the organisations that the user represents."""

@@ -10,6 +10,7 @@ from association.finance.models import Invoice, InvoiceLine
 from association.people.models import Profession
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
 from tests import factories
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
@@ -178,3 +179,5 @@ def test_only_staff_put_a_dearer_seat_on_an_order(congress, own):
         order_amendments.answer_claim(claim=claim, accept=True)
     order_amendments.answer_claim(claim=claim, accept=True, by_staff=True)
     assert describe(claim.order) == [("Anne Martin", "confirmed", 105)]
+    assert Message.objects.filter(kind="registration.put_on_order").count() == 1
+    assert list(congress.session.registrations.without_claims()) == [own]

@@ -263,4 +263,4 @@ def get_order_documents(order: SignUpRequest) -> list[BillingDocument | Invoice]
     documents = BillingDocument.objects.filter(lines__registration__order=order, person=None)
     ids = InvoicedSeat.objects.filter(registration__order=order).values("line__invoice")
     invoices = Invoice.objects.filter(Q(pk__in=ids) | Q(corrected_invoice__in=ids), person=None)
-    return [*documents.distinct().order_by("pk"), *invoices.order_by("pk")]
+    return [*documents.distinct().order_by("pk"), *invoices.with_balance().order_by("pk")]

@@ -19,7 +19,8 @@ from training.registration.backoffice.answers import get_count_sections
 from training.registration.backoffice.attendance_views import get_pending_session_tasks
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
 from training.registration.backoffice.session_documents import get_session_document_rows
-from training.registration.models import SignUpTerms
+from training.registration.models import Registration, SignUpTerms
+from training.registration.models.registrations import TRANSFERRED_LABEL
 from training.registration.rules.lifecycle import State
 from training.registration.services import certificates, walk_ins
 from training.registration.services.attendance import EXPECTED_STATES
@@ -43,8 +44,16 @@ class RegistrationsPart(DetailPart):
         manages_event = not record.course.is_training and user.has_perm(MANAGE_EVENTS)
         self.can_view = manages_event or user.has_perm("registration.view_registration")
         self.can_change = manages_event or user.has_perm("registration.change_registration")
-        columns = ("state", "person__name_key", "person__first_name", "person__last_name")
-        self.rows = record.registrations.values_list(*columns, named=True) if self.can_view else []
+        columns = (
+            "state",
+            "cancellation_reason",
+            "person__name_key",
+            "person__first_name",
+            "person__last_name",
+        )
+        self.rows = (
+            record.registrations.without_claims().values_list(*columns, named=True) if self.can_view else []
+        )
         self.states = Counter(row.state for row in self.rows)
 
     def get_changes_notice(self, unnotified_count: int) -> Notice:
@@ -171,7 +180,11 @@ class RegistrationsPart(DetailPart):
         ]
 
     def sections(self):
-        rows = [(state.label, str(self.states[state])) for state in State if self.states.get(state)]
+        replaced = Registration.CancellationReason.REPLACED
+        transfers = sum(row.cancellation_reason == replaced for row in self.rows)
+        counts = {state.label: self.states[state] for state in State} | {TRANSFERRED_LABEL: transfers}
+        counts[State.CANCELLED.label] -= transfers
+        rows = [(label, str(count)) for label, count in counts.items() if count]
         documents = self.get_document_rows(rows) if self.can_change else []
         count_sections = get_count_sections(self.record) if self.can_view else []
         return [

@@ -72,6 +72,9 @@ class RegistrationIndexView(RecordIndexView):
             ]
         return buttons
 
+    def get_base_queryset(self) -> QuerySet:
+        return super().get_base_queryset().without_claims()
+
     def order_queryset(self, queryset: QuerySet) -> QuerySet:
         """Order a session by status, cancellations last, and its waiting list as seats will be offered."""
         if self.session is None or "ordering" in self.parameters:
@@ -91,7 +94,7 @@ class RegistrationIndexView(RecordIndexView):
                 return f"Remplacée par {replacement.person}"
             if row.pk in ranks:
                 return f"{row.get_state_display()} (n° {ranks[row.pk]})"
-            return row.get_state_display()
+            return row.state_for_staff
 
         columns = [
             super().columns[0],

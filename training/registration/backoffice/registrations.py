@@ -54,7 +54,7 @@ def describe_order(registration: Registration) -> str | None:
 
 class RegistrationInspectView(RecordInspectView):
     def get_summary(self):
-        return self.object.get_state_display()
+        return self.object.state_for_staff
 
     def get_notices(self):
         person = self.object.person
@@ -238,7 +238,7 @@ class RegistrationViewSet(EventScopeViewSet):
         StatusColumn(
             "state",
             label="Statut",
-            accessor="get_state_display",
+            accessor="state_for_staff",
             sort_key="state",
             tone=get_state_tone,
         ),
@@ -263,7 +263,7 @@ class RegistrationViewSet(EventScopeViewSet):
         ("Billet", "ticket_type"),
         ("Aménagement", "needs"),
         ("Régime alimentaire", "diet"),
-        ("Statut", "get_state_display"),
+        ("Statut", "state_for_staff"),
         ("Demandée le", "asked_at"),
     ]
 

@@ -19,6 +19,8 @@ from training.registration.models.terms import Option
 from training.registration.querysets import RegistrationQuerySet
 from training.registration.rules.lifecycle import State
 
+TRANSFERRED_LABEL = "Place transférée"
+
 
 class Registration(models.Model):
     """A person's registration for a course session.
@@ -242,6 +244,19 @@ class Registration(models.Model):
         """The state as it reads after « Inscription », whatever the person's gender."""
         closed = {State.ATTENDED: "Présence enregistrée", State.ABSENT: "Absence enregistrée"}
         return closed.get(State(self.state), self.get_state_display())
+
+    @property
+    def state_beside_name(self) -> str:
+        """The state as it reads next to a person's name, with which nothing in it has to agree."""
+        if self.state in (State.CONFIRMED, *State.withdrawn()):
+            return f"Inscription {self.get_state_display().lower()}"
+        return self.state_for_participant
+
+    @property
+    def state_for_staff(self) -> str:
+        """The state, in which a seat that went to a colleague is not called a cancellation."""
+        is_transferred = self.cancellation_reason == self.CancellationReason.REPLACED
+        return TRANSFERRED_LABEL if is_transferred else self.get_state_display()
 
     @property
     def holds_seat(self) -> bool:
