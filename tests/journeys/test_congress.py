@@ -41,12 +41,12 @@ def test_sponsored_congress_from_the_empty_site(
     day = timezone.localdate() + timedelta(days=60)
 
     describe_congress(manager, day, speaker, tmp_path)
-    event_url = manager.page.url
-    manager.click("Compléter le financement")
     declare_sponsors(manager, president)
+    event_url = manager.page.url
     declare_link_with_sponsor(speaker)
     send_for_signature(manager, event_url)
     president.open(president.mailbox.read_one("à signer").get_link("Lire et signer le dossier"))
+    president.sees("Conférence d’ouverture")
     president.sees("Lien déclaré : Laboratoire Alpha")
     assert_accessible(president.page, fits=True)
     president.submit("Signer et publier")
@@ -171,7 +171,8 @@ def declare_sponsors(manager, president) -> None:
     for commitment in manager.page.locator("input[name=commitments]").all():
         commitment.check()
     funding = {
-        "Décision qui adopte la charte": "Bureau du 3 mars",
+        "Décision qui adopte la charte": "Délibération n° 12 du bureau",
+        "Adoptée le": timezone.localdate() - timedelta(days=30),
         "Budget, en euros": 30000,
         "Nom du réseau": "Onco-Essais",
         "Adresse postale": "1 place du Réseau\n81000 Albi",

@@ -70,6 +70,7 @@ class PayerFields(forms.Form):
             self.fields["payer"].label = "Qui paie ?" if is_variable else f"Qui paie les {euros(price)} ?"
             self.fields["payer"].choices = self.payers
             self.fields["payer"].required = self.complete and not is_variable
+            self.fields["billed_to"].widget.attrs["data-needed-from-person"] = self.needs_personal_address
             if self.payers is FIRST_PERSON_PAYER_CHOICES:
                 self._add_other_employer_field()
                 # Nothing may be asked of a trainee at sign-up (Code du travail, L6353-5 and L6353-6).

@@ -120,7 +120,7 @@ def test_invalid_form_saves_nothing(submit):
 @pytest.mark.parametrize("fields", [{"funding": "review"}, {"summary": "Offert par Laboratoire Exemple."}])
 def test_course_with_a_company_is_saved_but_not_published(submit, fields):
     training_factories.create_funder()
-    assert "enregistrée, mais pas publiée" in submit(**fields)
+    assert "la fiche est enregistrée" in submit(**fields)
     assert Course.objects.exists() and not Course.objects.online().exists()
     with pytest.raises(BusinessRuleError, match="doit être signé"):
         publish_on_declaration(charter=latest_charter(Course.objects.get()), user=UserFactory())

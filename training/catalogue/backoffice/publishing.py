@@ -31,6 +31,7 @@ from training.catalogue.backoffice.missing_section import MissingSectionMixin
 from training.catalogue.event_access import filter_allowed, has_permission
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.section_pages import create_sections
+from training.charter.backoffice.missing_items import get_form_url
 from training.charter.models import FundingCharter
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import latest_charter
@@ -52,7 +53,7 @@ PRESETS = {
         {"label": "Étudiant"},
         {"label": "Intervenant", "access": "staff"},
     ],
-    "workshops": [{"label": "Votre atelier", "kind": "one", "required": True, "options": [{}, {}]}],
+    "workshops": [{"label": "Ateliers au choix", "kind": "one", "required": True, "options": [{}, {}]}],
     "meal": [{"label": "Repas", "kind": "many", "required": False, "options": [{"label": "Déjeuner"}]}],
 }
 
@@ -74,6 +75,8 @@ class EventFormView(MissingSectionMixin, EventScopeFormMixin, ActionView):
     button_label = "Publier"
     #: Whether the form asks who pays, and offers to publish or to keep a draft.
     asks_funding = True
+    #: The funding form, if it is the next step.
+    funding_url = ""
 
     def get_form_class(self) -> type[EventForm]:
         return get_event_form_class()
@@ -85,7 +88,7 @@ class EventFormView(MissingSectionMixin, EventScopeFormMixin, ActionView):
         return super().get_context_data(**kwargs) | {"presets": PRESETS, "session": None}
 
     def get_detail_url(self, record: Course) -> str:
-        return self.form.session_form.instance.get_backoffice_url()
+        return self.funding_url or self.form.session_form.instance.get_backoffice_url()
 
     def get_event_values(self) -> dict[str, Any]:
         """Save the new speakers and the picture, and return the arguments that both services take."""
@@ -126,6 +129,9 @@ class EventFormView(MissingSectionMixin, EventScopeFormMixin, ActionView):
         reason = require_review(charter=charter, has_company=data.get("funding") == "review", user=user)
         if self.form.is_draft:
             self.success_message = "le brouillon est enregistré. Rien n’est publié."
+        elif data.get("funding") == "review" and user.has_perm("charter.change_fundingcharter"):
+            self.funding_url = get_form_url(charter)
+            self.success_message = "la fiche est enregistrée. Elle sera publiée une fois ce dossier signé."
         elif reason:
             self.shows_success_message = False
             messages.warning(
