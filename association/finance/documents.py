@@ -2,8 +2,10 @@
 
 from collections.abc import Collection
 
+from django.db.models import Q
+
 from association.finance.factur_x import Variant, embed_invoice_data
-from association.finance.models import Allocation, Invoice
+from association.finance.models import Allocation, Invoice, Payment
 from association.finance.rules import VAT_LEGAL_NOTICES, VAT_RATES, Source, compute_vat
 from cms.core.french import euros, french_date
 from cms.documents import pdf
@@ -20,6 +22,14 @@ NON_COMMERCIAL_TERMS = PAYMENT_TERMS | {
     "PMD": "Pénalités de retard entre professionnels : sans objet.",
     "PMT": "Indemnité pour frais de recouvrement : sans objet.",
 }
+#: Cash has no means of its own: it is « Autre », with this reference.
+CASH_REFERENCE = "Espèces"
+MEANS_PHRASES: dict[str, str] = {
+    Payment.Means.TRANSFER: " par virement",
+    Payment.Means.CHEQUE: " par chèque",
+    Payment.Means.CARD: " par carte bancaire",
+    Payment.Means.HELLOASSO: " par carte bancaire",
+}
 
 
 def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> bytes:
@@ -30,16 +40,12 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
     original = invoice.corrected_invoice
     lines = list(invoice.lines.all())
     terms = NON_COMMERCIAL_TERMS if invoice.source == Source.DUES or invoice.person_id else PAYMENT_TERMS
-    prepayment = _get_prepayment(invoice)
+    prepayments = _get_prepayments(invoice)
     title = "Relevé de cotisation" if invoice.is_imported else invoice.title
     correction = None
     if original:
         correction = f"Corrige : {original}, du {french_date(original.issued_on)}. Motif : {invoice.reason}"
-    prepaid = None
-    left_to_pay = invoice.total
-    if prepayment:
-        prepaid = {"amount": euros(prepayment.amount), "on": prepayment.payment.received_on}
-        left_to_pay -= prepayment.amount
+    left_to_pay = invoice.total - sum(share.amount for share in prepayments)
     data: dict = {
         "number": invoice.number,
         "issued_on": invoice.issued_on,
@@ -54,7 +60,7 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
         "is_statement": invoice.is_imported,
         "customer": invoice.customer_lines,
         "corrects": correction,
-        "prepayment": prepaid,
+        "prepayments": [_describe_prepayment(share) for share in prepayments],
         "left_to_pay": euros(left_to_pay) if left_to_pay else "",
         "how_to_pay": invoice.seller["how_to_pay"],
         "vat_notice": invoice.vat_notice,
@@ -66,14 +72,28 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
     document = pdf.compile(TEMPLATE, data, standards=["a-3a"])
     if invoice.is_imported:
         return document
-    return embed_invoice_data(document, invoice, lines, terms, prepayment, variant)
+    return embed_invoice_data(document, invoice, lines, terms, prepayments, variant)
 
 
-def _get_prepayment(invoice: Invoice) -> Allocation | None:
-    """Return the share of the card payment that came before the invoice, and for which it was issued."""
-    by_card = invoice.allocations.filter(payment__checkout__isnull=False, payment__cancelled_on=None)
-    prepaid = by_card.exclude(payment__checkout__target_model="finance.invoice")
-    return prepaid.select_related("payment").first()
+def _get_prepayments(invoice: Invoice) -> list[Allocation]:
+    """Return the shares of the payments that came before the invoice, or in the same operation.
+
+    These are a card payment for which it was issued, what the invoices that it replaces had received, and
+    what a participant paid at the door.
+    """
+    is_prepaid = Q(payment__checkout__isnull=False) & ~Q(payment__checkout__target_model="finance.invoice")
+    is_recorded = Q(payment__recorded_on__lte=invoice.issued_on)
+    if invoice.source == Source.TRAINING and invoice.replaced_invoices.exists():
+        is_prepaid |= is_recorded
+    elif invoice.source == Source.TRAINING and invoice.person_id:
+        is_prepaid |= is_recorded & Q(payment__checkout=None)
+    return list(invoice.allocations.filter(is_prepaid, payment__cancelled_on=None).select_related("payment"))
+
+
+def _describe_prepayment(share: Allocation) -> dict:
+    payment = share.payment
+    means = " en espèces" if payment.reference == CASH_REFERENCE else MEANS_PHRASES.get(payment.means, "")
+    return {"text": f"{euros(share.amount)} payés{means}", "on": payment.received_on}
 
 
 def get_amounts_data(lines: Collection, vat_regime: str) -> dict:

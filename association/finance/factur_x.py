@@ -64,20 +64,20 @@ def embed_invoice_data(
     invoice: Invoice,
     lines: Sequence[InvoiceLine],
     terms: Mapping[str, str],
-    prepayment: Allocation | None,
+    prepayments: Sequence[Allocation],
     variant: Variant,
 ) -> bytes:
     """Return a PDF/A-3 document with the invoice attached as XML.
 
     Args:
         terms: The payment terms, by subject code.
-        prepayment: What a card paid before the invoice was issued, if anything.
+        prepayments: What was already paid when the invoice was issued.
     """
     import facturx  # The library is slow to import, and most processes never render an invoice.
 
     data = _describe_invoice(invoice, terms) | _describe_amounts(invoice, lines)
-    if prepayment:
-        data |= _describe_prepayment(invoice, prepayment)
+    if prepayments:
+        data |= _describe_prepayments(invoice, prepayments)
     profile = "en16931"
     if variant == Variant.CHORUS_PRO:
         data |= _describe_for_portal(invoice, data)
@@ -155,16 +155,19 @@ def _describe_routing(invoice: Invoice, data: Mapping[str, Any]) -> dict:
     }
 
 
-def _describe_prepayment(invoice: Invoice, prepayment: Allocation) -> dict:
-    """Return the terms that a card payment changes.
+def _describe_prepayments(invoice: Invoice, prepayments: Sequence[Allocation]) -> dict:
+    """Return the terms that earlier payments change.
 
     The paid mode wants the prepaid amount to equal BT-112 (BR-FR-CO-09), so it allows no rounding.
     """
-    data: dict = {"BT-113": prepayment.amount, "BT-115": invoice.total - prepayment.amount}
-    if prepayment.amount == invoice.total:
-        data |= {"BT-81": BANK_CARD, "BT-82": "Carte bancaire", "BT-84": None, "BT-86": None}
+    amount = sum(share.amount for share in prepayments)
+    data: dict = {"BT-113": amount, "BT-115": invoice.total - amount}
+    if amount == invoice.total:
+        if all(share.payment.checkout_id for share in prepayments):
+            data |= {"BT-81": BANK_CARD, "BT-82": "Carte bancaire", "BT-84": None, "BT-86": None}
         if not invoice.rounding:
-            data |= {"BT-23": PAID_SERVICES_MODE, "BT-9": prepayment.payment.received_on}
+            paid_on = max(share.payment.received_on for share in prepayments)
+            data |= {"BT-23": PAID_SERVICES_MODE, "BT-9": paid_on}
     return data
 
 

@@ -185,7 +185,9 @@ def _save_numbered(
         send_invoice_later(invoice)
         return invoice
     message = send_invoice(invoice) if send else None
-    if user and not message:  # They may download it at once. The worker stores what a program has issued.
+    # A user may download it at once. The worker stores what a program has issued, and an invoice that
+    # replaces others, whose payments are not carried over yet.
+    if user and not message and not replaces:
         store_invoice_pdf(invoice=invoice)
     return invoice
 

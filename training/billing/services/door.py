@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.db.models import Q, TextChoices
 
+from association.finance.documents import CASH_REFERENCE
 from association.finance.models import Invoice, InvoiceLine, Payment
 from association.finance.rules import InvoiceState
 from association.finance.services.payments import record_payment
-from association.finance.services.sending import send_invoice_later
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros
@@ -118,7 +118,7 @@ def collect_payment(*, registration: Registration, amount: Decimal, means: str, 
         amount=amount,
         received_on=today(),
         means=Payment.Means.OTHER if is_cash else means,
-        reference=DoorMeans.CASH.label if is_cash else "",
+        reference=CASH_REFERENCE if is_cash else "",
         owed=amount,
         user=user,
     )
@@ -132,8 +132,11 @@ def _invoice_seat(session: CourseSession, registration: Registration, user: User
     only = Q(pk=fee.pk)
     [payer] = get_session_payers(session, only)
     issue(
-        session=session, payer=payer.key, kind=BillingDocumentKind.INVOICE, send=False, only=[only], user=user
+        session=session,
+        payer=payer.key,
+        kind=BillingDocumentKind.INVOICE,
+        in_background=True,
+        only=[only],
+        user=user,
     )
-    invoice = InvoiceLine.objects.uncredited().get(seat__registration=registration).invoice
-    send_invoice_later(invoice)
-    return invoice
+    return InvoiceLine.objects.uncredited().get(seat__registration=registration).invoice

@@ -60,6 +60,7 @@ def issue(
     send: bool = True,
     only: Sequence[Q] = (),
     on_account: bool = True,
+    in_background: bool = False,
     user: User | None = None,
 ) -> BillingDocument | Invoice:
     """Issue a quote, agreement or invoice to one payer of a session.
@@ -76,6 +77,7 @@ def issue(
         only: The conditions with which `get_session_payers()` gave the payer, if any.
         on_account: False if nobody has checked that the payer may act for the organisation that they named.
             The document then stays out of its account, and takes only its name, address and SIRET.
+        in_background: The worker makes and sends an invoice, which then states a payment recorded with it.
 
     Raises:
         BusinessRuleError: No payer has this key any more, the payer's details are incomplete, there is no
@@ -106,7 +108,9 @@ def issue(
     Fee.objects.filter(pk__in=[fee.pk for fee in fees]).update(announced_session=get_session_details(session))
     if kind == BillingDocumentKind.INVOICE:
         check_can_invoice()
-        return create_invoice(session, billed_party, fees, on=on, send=send, user=user)
+        return create_invoice(
+            session, billed_party, fees, on=on, send=send, in_background=in_background, user=user
+        )
     check_seller()
     document = create_document(session, billed_party, fees, kind, on or today(), user)
     if send:
@@ -164,6 +168,7 @@ def create_invoice(
     *,
     on: date | None = None,
     send: bool,
+    in_background: bool = False,
     replaces: Sequence[Invoice] = (),
     user: User | None,
 ) -> Invoice:
@@ -199,7 +204,7 @@ def create_invoice(
         vat_regime=vat_regime,
         on=on,
         send=send,
-        in_background=bool(replaces),
+        in_background=in_background or bool(replaces),
         replaces=replaces,
         user=user,
     )

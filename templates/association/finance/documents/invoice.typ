@@ -16,15 +16,15 @@
 
 #amounts[Désignation]
 
-#let by-card = if data.prepayment != none [#data.prepayment.amount payés par carte bancaire le #day(data.prepayment.on)]
+#let received = data.prepayments.map(paid => [#paid.text le #day(paid.on)]).join([, ])
 #if data.due_on == none [
   Ce montant vient en déduction du document d’origine, ou vous est remboursé s’il est déjà payé.
-] else if data.prepayment != none and data.left_to_pay == "" [
-  *Facture acquittée*~: #by-card. Il ne reste rien à payer.
+] else if received != none and data.left_to_pay == "" [
+  *Facture acquittée*~: #received. Il ne reste rien à payer.
 
   #text(fill: soft, size: 9pt, data.terms.join(" "))
 ] else [
-  #if data.prepayment != none [#by-card. Il reste *#data.left_to_pay*.]
+  #if received != none [#received. Il reste *#data.left_to_pay*.]
   À payer au plus tard le *#day(data.due_on)*, en rappelant le numéro *#data.number*.
 
   #if data.how_to_pay != "" [
