@@ -7,9 +7,11 @@ import pytest
 from django.urls import reverse
 
 from association.finance.models import Invoice, Payment
+from association.finance.services.files import get_invoice_pdf
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.templatetags.french_dates import deadline
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import configure_invoicing, create_employer, mark_attended
@@ -102,6 +104,11 @@ def test_order_keeps_one_invoice_through_the_corrections_of_staff_and_orderer(co
     [invoice] = change_choices(registration=second, options=[congress.lunch], actor=Actor.ORDERER).invoices
     assert (invoice.order_number, invoice.total, invoice.outstanding) == ("BC-2", 185, 25)
     assert {line.invoice for line in get_live_lines()} == {invoice}
+    assert "Il reste 25,00" in " ".join(parse_pdf(get_invoice_pdf(invoice)).words.split())
+    assert any("Choix ajouté" in email.text for email in get_emails_to(second.person.preferred_email))
+    Option.objects.filter(pk=congress.lunch.pk).update(is_withdrawn=True)
+    assert remove_withdrawn_options(course=congress.session.course) == 1
+    assert sum("ne propose plus" in email.text for email in get_emails_to(second.order.email)) == 1
 
 
 def test_withdrawn_option_is_given_back_at_its_agreed_price(congress):
@@ -115,6 +122,7 @@ def test_withdrawn_option_is_given_back_at_its_agreed_price(congress):
     assert Payment.objects.with_credit().get().credit == 25
     [email] = [email for email in get_emails_to("pro1@exemple.invalid") if "plus proposé" in email.text]
     assert "rembourser 25,00" in email.text
+    assert "plus proposé" in email.subject and "une erreur" not in email.text
     assert list(registration.options.all()) == [dinner]
     assert congress.lunch not in QuestionFields(session=congress.session).options
     assert_books_balance()

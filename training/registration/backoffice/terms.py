@@ -1,9 +1,16 @@
 """The « Conditions d’inscription » viewset, for courses whose registration settings are not the defaults."""
 
+from functools import partial
+
 from django import forms
+from django.db import transaction
+from wagtail.admin import messages
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList
 
+from cms.backoffice.csp import current_request
+from cms.core.french import format_count
+from cms.mail.counts import describe_email_count
 from training.catalogue.backoffice.course_chooser import CreateForCourseView, course_chooser
 from training.catalogue.backoffice.event_scope import EventScopeViewSet
 from training.charter.services.versions import update_charter
@@ -21,7 +28,8 @@ OPTION_PANELS = [
         "is_withdrawn",
         heading="Retirer ce choix",
         help_text="Dès l’enregistrement, il n’est plus proposé. Les personnes qui l’avaient pris sont "
-        "invitées par e-mail à en choisir un autre, et son prix leur est rendu.",
+        "invitées par e-mail à en choisir un autre, et son prix leur est rendu. « Supprimer » ne vaut "
+        "que pour un choix que personne n’a pris.",
     ),
 ]
 TERMS_FORM_PANELS = [
@@ -84,9 +92,19 @@ class TermsForm(WagtailAdminModelForm):
 
     def save(self, commit=True):
         terms = super().save(commit)
-        if commit:
-            remove_withdrawn_options(course=terms.course, user=self.for_user)
+        if commit and (count := remove_withdrawn_options(course=terms.course, user=self.for_user)):
+            transaction.on_commit(partial(report_withdrawal, count))
         return terms
+
+
+def report_withdrawal(count: int) -> None:
+    """Tell the user how many people lost an option, whichever screen holds the form."""
+    if request := current_request.get():
+        messages.info(
+            request,
+            f"Choix retiré : {format_count(count, 'personne')} à prévenir. {describe_email_count(count)}. "
+            "Les auteurs de leurs commandes en reçoivent un aussi.",
+        )
 
 
 class TermsViewSet(EventScopeViewSet):

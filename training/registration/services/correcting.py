@@ -15,7 +15,7 @@ from django.utils import timezone
 from association.people.models import Person
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
-from cms.core.french import euros
+from cms.core.french import euros, format_list
 from training.billing.models import Fee
 from training.billing.services.corrections import (
     Reissue,
@@ -24,7 +24,7 @@ from training.billing.services.corrections import (
     reissue_documents,
 )
 from training.billing.services.fees import correct_fee
-from training.registration.models import Option, Registration
+from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.rules.lifecycle import State
 from training.registration.services import seats, tickets
 from training.registration.services.options import (
@@ -32,9 +32,11 @@ from training.registration.services.options import (
     Actor,
     apply_change,
     check_places_left,
+    describe_change,
     notify_change,
     plan_change,
 )
+from training.registration.services.order_notifications import send_order_summary
 from training.registration.services.transitions import lock_and_reload
 
 if TYPE_CHECKING:
@@ -103,8 +105,8 @@ def correct_registration(
         if price > max(change.price, registration.agreed_price):  # The person never agreed to it.
             Registration.objects.filter(pk=registration.pk).update(can_cancel_freely=True)
         change = replace(change, price=price)
-    has_new_price = change.price != registration.agreed_price
     is_dearer = change.price > registration.agreed_price
+    news = describe_change(registration, change)
     apply_change(registration, change, answers=answers, actor=Actor.STAFF, user=user)
     has_new_payer = _correct_payer(registration, payer_details or {}, for_whole_order, user)
     if is_dearer:
@@ -117,9 +119,12 @@ def correct_registration(
         notify=notify,
         user=user,
     )
-    is_news = has_new_choices or has_new_price or has_new_payer or has_new_name
-    if notify and is_news and registration.state in State.upcoming() and not session.has_ended():
-        notify_change(lock_and_reload(registration), reissue)
+    if has_new_payer:
+        news.append(_describe_payer(Fee.objects.get(registration=registration)))
+    if has_new_name:
+        news.append(f"Votre nom s’écrit désormais : {Person.objects.get(pk=registration.participant.pk)}.")
+    if notify and news and registration.state in State.upcoming() and not session.has_ended():
+        notify_change(lock_and_reload(registration), reissue, news=news)
     return reissue
 
 
@@ -131,6 +136,17 @@ def _check_can_charge_more(registration: Registration) -> None:
             f"Cette place a été facturée à {line.invoice.customer_name}, qui l’a transférée : saisissez "
             f"{euros(line.remainder)} comme prix, puis établissez une facture libre pour le supplément."
         )
+
+
+def _describe_payer(fee: Fee) -> str:
+    """Return the French sentence that tells a participant who now pays."""
+    if fee.payer == Fee.Payer.PERSON:
+        return "Vous payez désormais vous-même."
+    if not fee.payer:
+        return "Le payeur de votre place reste à préciser."
+    payer = "votre employeur" if fee.payer == Fee.Payer.EMPLOYER else "un financeur"
+    name = fee.billed_to.partition("\n")[0].strip() if fee.payer == Fee.Payer.EMPLOYER else ""
+    return f"Votre place est désormais payée par {payer}{f' ({name})' if name else ''}."
 
 
 def _correct_payer(
@@ -178,11 +194,15 @@ def _correct_names(registration: Registration, names: Mapping[str, str], user: U
 
 
 @transaction.atomic
-def remove_withdrawn_options(*, course: Course, user: User | None = None) -> None:
+def remove_withdrawn_options(*, course: Course, user: User | None = None) -> int:
     """Take the withdrawn options of a course from those who chose them, give back their price and say so.
 
     Sessions that have ended keep what they had. A second call does nothing.
+
+    Returns:
+        The number of participants who lost an option. The author of each of their orders is told too.
     """
+    count = 0
     is_ahead = Q(session__ends_at__gt=timezone.now()) | Q(session__ends_at=None)
     concerned = Registration.objects.filter(
         is_ahead, session__course=course, state__in=State.upcoming(), options__is_withdrawn=True
@@ -207,3 +227,20 @@ def remove_withdrawn_options(*, course: Course, user: User | None = None) -> Non
                 )
         for registration, options in lost.items():
             notify_change(registration, reissues.get(registration, Reissue()), withdrawn=options)
+        _notify_orderers(lost)
+        count += len(lost)
+    return count
+
+
+def _notify_orderers(lost: Mapping[Registration, Collection[Option]]) -> None:
+    """Tell the author of each order, in one e-mail, which options its people have lost."""
+    order_ids = {registration.order_id for registration in lost} - {None}
+    for order in SignUpRequest.objects.filter(pk__in=order_ids).exclude(email=""):
+        lines = [registration for registration in lost if registration.order_id == order.pk]
+        labels = sorted({f"« {option} »" for line in lines for option in lost[line]})
+        names = sorted(line.name_for_payer for line in lines)
+        send_order_summary(
+            order,
+            f"Le réseau ne propose plus {format_list(labels)}. Cela concerne {format_list(names)}. Les "
+            "inscriptions sont maintenues, et chaque personne est invitée à faire un autre choix.",
+        )

@@ -19,7 +19,7 @@ from django.utils import timezone
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, get_refusal
-from cms.core.french import ZERO_EUROS
+from cms.core.french import ZERO_EUROS, euros
 from training.billing.models import Fee
 from training.billing.services.corrections import (
     Reissue,
@@ -148,13 +148,14 @@ def change_choices(
         _check_ticket_left(registration, change.ticket_type)
     if change.is_billed:
         _check_can_change_price(registration, change, actor)
+    news = describe_change(registration, change)
     apply_change(registration, change, answers=answers, actor=actor, user=user)
     reissue = Reissue()
     if change.is_billed:
         reissue = reissue_documents(registrations=[registration], reason=CORRECTION_REASON, user=user)
     is_news = change.is_billed or change.has_new_ticket
     if is_news or (actor == Actor.ORDERER and (change.added or change.removed)):
-        notify_change(registration, reissue)
+        notify_change(registration, reissue, news=news)
     return reissue
 
 
@@ -193,6 +194,19 @@ def plan_change(
         price=price,
         is_billed=has_other_paid_options or price != registration.agreed_price,
     )
+
+
+def describe_change(registration: Registration, change: Change) -> list[str]:
+    """Return what a change that is not applied yet will alter, as French sentences for the participant."""
+    news = []
+    if change.has_new_ticket:
+        before = f", au lieu de « {registration.ticket_type} »" if registration.ticket_type else ""
+        news.append(f"Billet : « {change.ticket_type} »{before}.")
+    news += sorted(f"Choix ajouté : « {option} »." for option in change.added)
+    news += sorted(f"Choix retiré : « {option} »." for option in change.removed)
+    if change.price != registration.agreed_price:
+        news.append(f"Prix : {euros(change.price)}, au lieu de {euros(registration.agreed_price)}.")
+    return news
 
 
 def _get_invoice_discount(registration: Registration) -> Decimal:
@@ -296,11 +310,17 @@ def get_order_payer_details(registration: Registration) -> dict[str, Any]:
     return dict(details or {})
 
 
-def notify_change(registration: Registration, reissue: Reissue, withdrawn: Collection[Option] = ()) -> None:
+def notify_change(
+    registration: Registration,
+    reissue: Reissue,
+    withdrawn: Collection[Option] = (),
+    news: Collection[str] = (),
+) -> None:
     """E-mail a participant their registration as it now stands. Only who pays alone reads about the money.
 
     Args:
         withdrawn: The options that they lost because the network no longer offers them.
+        news: What has changed, as French sentences.
     """
     registration.change_count += 1
     registration.save(update_fields=["change_count"])
@@ -311,6 +331,7 @@ def notify_change(registration: Registration, reissue: Reissue, withdrawn: Colle
         registration,
         "changed",
         registration.change_count,
-        withdrawn=[option.label for option in withdrawn],
+        withdrawn=sorted(option.label for option in withdrawn),
+        news=news,
         money=reissue.summary if is_own else "",
     )
