@@ -12,7 +12,7 @@ from cms.documents.stored_pdfs import read_file
 MANIFEST_FILE_NAME = "MANIFESTE.txt"
 
 
-def build_zip(named_files: Iterable[tuple[str, bytes]]) -> bytes:
+def build_zip(named_files: Iterable[tuple[str, bytes]], *, with_manifest: bool = True) -> bytes:
     """Return the archive of some (path, content) pairs. Paths that repeat are numbered."""
     files: dict[str, bytes] = {}
     for name, data in named_files:
@@ -21,8 +21,9 @@ def build_zip(named_files: Iterable[tuple[str, bytes]]) -> bytes:
     with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, data in files.items():
             archive.writestr(name, data)
-        lines = [f"{hashlib.sha256(data).hexdigest()}  {name}\n" for name, data in files.items()]
-        archive.writestr(MANIFEST_FILE_NAME, "".join(lines))
+        if with_manifest:
+            lines = [f"{hashlib.sha256(data).hexdigest()}  {name}\n" for name, data in files.items()]
+            archive.writestr(MANIFEST_FILE_NAME, "".join(lines))
     return content.getvalue()
 
 

@@ -24,7 +24,7 @@ def test_walk_in_participant_is_recorded_and_certified(course, open_page_as_role
     manager.locator("#id_last_name").fill("Petit")
     manager.get_by_label("Adresse e-mail").fill("noe@exemple.invalid")
     assert_accessible(manager)
-    manager.get_by_role("button", name="Inscrire et enregistrer sa présence").click()
+    manager.get_by_role("button", name="Inscrire cette personne").click()
     expect(manager.get_by_text("inscription et présence enregistrées")).to_be_visible()
     for slot in yesterday.slots.all():
         attendance.sign(slot=slot, signatory="Dr Anne Martin")

@@ -335,7 +335,7 @@ def add_walk_in(manager) -> None:
     manager.click("Ajouter un participant")
     for choice in ("Étudiant", "Déjeuner", "La personne elle-même", "Chèque"):
         manager.click(choice)
-    manager.submit("Inscrire et enregistrer sa présence", {"Prénom": "Inès", "Nom": "Gayraud"})
+    manager.submit("Inscrire cette personne", {"Prénom": "Inès", "Nom": "Gayraud"})
     manager.sees("Paiement reçu : 50,00 €")
 
 

@@ -128,7 +128,10 @@ def format_attended_hours(fee: Fee) -> str:
 def describe_attended_days(fee: Fee) -> str:
     """Describe the hours and days that a person attended, for their line of an invoice."""
     registration = fee.registration
-    timetable = get_attended_timetable(registration.session.slots.all(), registration.get_attended_slots())
+    slots = registration.session.slots.all()
+    timetable = get_attended_timetable(
+        slots, registration.get_attended_slots(), registration.attends_remotely
+    )
     price = fee.price - min(fee.options_price, fee.price)
     options = f" (options : {euros(fee.price - price)} en sus)" if price < fee.price else ""
     prorated = f", au prorata du prix convenu de {euros(price)}{options}" if fee.is_partly_attended else ""

@@ -138,7 +138,7 @@ class PayerProof:
     def build_zip(self, sessions: Sequence[CourseSession]) -> bytes:
         """Return the archive of some of `get_sessions()`. If there are several, each has a folder."""
         with identity.cache_identity():
-            return build_zip(self._iter_files(sessions[::-1]))
+            return build_zip(self._iter_files(sessions[::-1]), with_manifest=False)
 
     def _iter_files(self, sessions: Sequence[CourseSession]) -> Iterator[tuple[str, bytes]]:
         certificates = self.certificates.filter(registration__session__in=sessions)

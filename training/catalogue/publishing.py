@@ -26,7 +26,7 @@ from training.catalogue.services import repeat_session, unassign_former_trainers
 from training.catalogue.timetable import count_hours
 from training.charter.services.versions import update_charter
 from training.registration.models import SignUpTerms
-from training.registration.services.attendance import get_marked_slot_ids
+from training.registration.services.attendance import check_can_change_slots, clear_moved_slots
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -119,7 +119,7 @@ def update_course_with_session(
         notify: E-mail a change of programme to the registered people, if it is published at once.
 
     Raises:
-        BusinessRuleError: A half-day that has attendance would change.
+        BusinessRuleError: The attendance of a half-day forbids its change.
     """
     course_before = get_stored_values(Course, course.pk)
     session_before = get_stored_values(CourseSession, session.pk)
@@ -178,21 +178,20 @@ def _move_slots(session: CourseSession, periods: Sequence[rules.Slot]) -> bool:
     new_periods = [period for period in periods if period not in stored]
     if not (old_periods or new_periods):
         return False
-    marked_ids = get_marked_slot_ids(session.pk)
+    new_days: dict[int, date | None] = {}
     old_slots = {period: [slot for slot in slots if slot.day == period.day] for period in old_periods}
     kept = [slot for slot in slots if all(slot.day != period.day for period in old_periods)]
     for old, new in zip_longest(old_periods, new_periods):
         day_slots = old_slots.get(old, [])
         for slot, hours in zip_longest(day_slots, _get_new_hours(day_slots, old, new)):
-            if slot and slot.pk in marked_ids and slot.as_period != hours:
-                raise BusinessRuleError(
-                    f"Le créneau du {slot.day:%d/%m/%Y} ne peut plus être modifié : des présences y sont "
-                    "enregistrées. Rétablissez ses horaires."
-                )
+            if slot and slot.as_period != hours:
+                new_days[slot.pk] = hours.day if hours else None
             if hours:
                 moved = slot or SessionSlot()
                 moved.day, moved.start, moved.end = hours
                 kept.append(moved)
+    check_can_change_slots(session, new_days)
+    clear_moved_slots(new_days)
     session.slots.set(kept)
     return True
 

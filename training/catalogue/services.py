@@ -130,7 +130,7 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
         CourseSession.objects.select_for_update(of=("self",)).select_related("course").get(pk=session.pk)
     )
     check_can_cancel(session)
-    if attendance.get_marked_slot_ids(session.pk) and session.slots.count() > 1:
+    if attendance.get_attended_slot_ids(session) and session.slots.count() > 1:
         raise BusinessRuleError(
             "Cette session ne peut plus être annulée, car des présences y sont enregistrées. Supprimez les "
             "créneaux qui n’auront pas lieu."

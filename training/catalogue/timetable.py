@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 from itertools import groupby
@@ -101,16 +101,20 @@ def count_hours(slots: Iterable) -> Decimal:
     return (Decimal(seconds) / 900).to_integral_value() / 4
 
 
-def get_attended_timetable(slots: Iterable, attended: Collection) -> Timetable:
+def get_attended_timetable(
+    slots: Iterable, attended: Collection, attends_remotely: bool | None = None
+) -> Timetable:
     """Return the timetable of the half-days that a person attended. No line spans a half-day they missed.
 
     Args:
         slots: All the half-days of the session.
         attended: Those among them that the person attended.
+        attends_remotely: See `Sitting`.
     """
     runs = groupby(sorted(slots, key=lambda slot: slot.starts_at), key=lambda slot: slot in attended)
+    sittings = [sitting for present, run in runs if present for sitting in group_into_sittings(run)]
     return build_timetable(
-        [sitting for present, run in runs if present for sitting in group_into_sittings(run)],
+        [replace(sitting, attends_remotely=attends_remotely) for sitting in sittings],
         with_time_zone=False,
     )
 

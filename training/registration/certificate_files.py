@@ -56,6 +56,7 @@ def render_certificate(certificate: Certificate) -> bytes:
         "dates": dates,
         "hours": f"{figure(hours)} {agree(hours, 'heure', 'heures')}",
         "signatory": provider.signatory,
+        "issued_by": content.get("issued_by", ""),
         "city": provider.signing_city,
         "has_stamp": bool(provider.stamp) and not certificate.revoked_at,
         "issued_on": french_date(certificate.issued_at),

@@ -67,7 +67,7 @@ def test_order_gets_one_email_and_the_proof_of_the_seats_that_it_pays(
     assert "?justificatifs" in client.get(OrderLink(order).path).text
     archive = open_zip(client.get(OrderLink(order).path, {"justificatifs": ""}))
     kinds = [name.split()[0] for name in archive.namelist()]
-    assert kinds == ["Certificats/Anne", "Convention", "Facture", "Relevé", "MANIFESTE.txt"]
+    assert kinds == ["Certificats/Anne", "Convention", "Facture", "Relevé"]
     text = parse_pdf(archive.read("Relevé des présences.pdf")).words
     names = ["Barault", "Costier", "Delmy", "Hugy", "Vidier", "Vidy"]
     assert [name for name in names if name in text] == names[:2]

@@ -20,5 +20,5 @@ def make_congress(course: Course) -> SimpleNamespace:
         session=training_factories.create_session(Course.objects.get(pk=course.pk), capacity=350),
         pain=Option.objects.create(question=workshop, label="Douleur", capacity=1, sort_order=0),
         food=Option.objects.create(question=workshop, label="Nutrition", capacity=2, sort_order=1),
-        lunch=Option.objects.create(question=meal, label="Déjeuner", price=Decimal(25)),
+        lunch=Option.objects.create(question=meal, label="Déjeuner", price=Decimal(25), sort_order=2),
     )

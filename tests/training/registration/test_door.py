@@ -5,10 +5,12 @@ import time_machine
 from django.urls import reverse
 
 from association.finance.models import Invoice, Payment
+from association.finance.services.files import get_invoice_pdf
 from association.people.models import Person
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import configure_invoicing, create_employer, register_employees
 from tests.training.registration.congress import make_congress
@@ -16,8 +18,8 @@ from tests.training.registration.helpers import create_professional
 from training.billing.services.door import collect_payment, get_payment_statuses
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
-from training.catalogue.models import Course, CourseSession, TicketType
-from training.registration.services import replacing, walk_ins
+from training.catalogue.models import Course, CourseSession, CourseTrainer, TicketType, Trainer
+from training.registration.services import attendance, replacing, speakers, walk_ins
 from training.registration.services.registering import register
 
 pytestmark = pytest.mark.django_db
@@ -109,6 +111,7 @@ def test_walk_in_joins_a_full_room_and_pays_and_only_billing_staff_collect(congr
         f"question_{congress.pain.question_id}": congress.pain.pk,
         f"question_{congress.lunch.question_id}": [congress.lunch.pk],
         "means": "cheque",
+        "has_arrived": "on",
     }
     door = reverse("registration:check_in", args=[session.pk])
     with time_machine.travel(session.starts_at):
@@ -117,6 +120,8 @@ def test_walk_in_joins_a_full_room_and_pays_and_only_billing_staff_collect(congr
             assert manager.post(reverse("registration:walk_in", args=[session.pk]), data).url == door
         assert Person.objects.filter(last_name="Zola").count() == 1
         assert (Payment.objects.get().amount, Invoice.objects.get().state) == (105, "paid")
+        text = " ".join(parse_pdf(get_invoice_pdf(Invoice.objects.get())).words.split())
+        assert "acquittée" in text and "payés par chèque" in text and "au plus tard" not in text
         manager.post(door, {"collect": f"{seated.pk} transfer 80.00"})
         page = manager.get(door, {"q": "zola"})
         assert (page.context["present_count"], page.context["expected_count"]) == (2, 2)
@@ -128,3 +133,28 @@ def test_walk_in_joins_a_full_room_and_pays_and_only_billing_staff_collect(congr
         officer = staff_client(Role.COMMUNICATION_OFFICER)
         assert officer.post(door, {"collect": f"{seated.pk} cash 80.00"}).url == "/admin/"
     assert Payment.objects.count() == 2
+
+
+def test_speakers_are_registered_once_and_for_free(congress):
+    session = CourseSession.objects.get()
+    trainer = Trainer.objects.create(person=create_professional(9))
+    CourseTrainer.objects.create(course=session.course, trainer=trainer)
+    assert speakers.register_speakers(session=session)
+    assert not speakers.register_speakers(session=session)
+    assert {(row.state, row.agreed_price) for row in session.registrations.all()} == {("confirmed", 0)}
+
+
+def test_arrival_lets_the_hours_move_and_once_undone_locks_nothing(congress):
+    session = CourseSession.objects.get()
+    slot = session.slots.first()
+    registration, _ = register(session=session, person=create_professional(1))
+    mark = {"registration": registration, "slot": slot, "method": "list"}
+    with time_machine.travel(session.starts_at):
+        attendance.record_attendance(present=True, **mark)
+        attendance.check_can_change_slots(session, {slot.pk: slot.day})
+        with pytest.raises(BusinessRuleError, match="Décochez"):
+            attendance.check_can_change_slots(session, {slot.pk: None})
+        attendance.record_attendance(present=False, **mark)
+        attendance.check_can_change_slots(session, {slot.pk: None})
+        attendance.clear_moved_slots({slot.pk: None})
+        slot.delete()

@@ -66,8 +66,9 @@ def test_walk_in_attendee_gets_certificate(session, committed, create_staff_user
         client = signed_in(manager)
         assert url in client.get(session.get_backoffice_url()).text
         form_data = {"first_name": "Noé", "last_name": "Petit", "email": "noe@exemple.invalid"}
-        assert "inscription et présence enregistrées" in client.post(url, form_data, follow=True).text
-        assert "existait déjà" in client.post(url, form_data, follow=True).text
+        assert "sans son arrivée" in client.post(url, form_data, follow=True).text
+        assert not attendance.get_presences(session)
+        assert "existait déjà" in client.post(url, form_data | {"has_arrived": "on"}, follow=True).text
     with time_machine.travel(session.ends_at + timedelta(hours=2), tick=False), committed():
         client = signed_in(manager)
         for slot in (morning, afternoon):

@@ -61,7 +61,7 @@ def get_content_sections(course: Course, *, can_change: bool) -> list[FieldsSect
     return [FieldsSection("Présentation", facts, tab=CONTENT_TAB), *(table for table in tables if table.rows)]
 
 
-def get_price_sections(course: Course) -> list[TableSection]:
+def get_price_sections(course: Course, *, can_change: bool) -> list[TableSection]:
     tickets = [
         [kind.label, euros(kind.price), _format_limit(kind.capacity), kind.get_access_display()]
         for kind in course.ticket_types.all()
@@ -79,7 +79,9 @@ def get_price_sections(course: Course) -> list[TableSection]:
     ]
     if rows:
         headings = ["Question", "Choix", "Supplément", "Places"]
-        sections.append(TableSection("Ateliers et options", headings, rows, tab=PRICES_TAB))
+        url = reverse("course:edit", args=[course.pk], fragment="choices")
+        link = ("Changer ou retirer un choix", url) if can_change else None
+        sections.append(TableSection("Ateliers et options", headings, rows, tab=PRICES_TAB, add_link=link))
     return sections
 
 

@@ -1,6 +1,6 @@
 """The session form, with its half-day formset."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -9,11 +9,12 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFi
 
 from association.records.working_days import is_public_holiday
 from cms.core.dated import today
+from cms.core.errors import get_refusal
 from cms.core.primary_keys import parse_pk
 from training.catalogue import rules
 from training.catalogue.backoffice.course_chooser import course_chooser
 from training.catalogue.models import CourseTrainer, Trainer
-from training.registration.services.attendance import get_marked_slot_ids
+from training.registration.services.attendance import check_can_change_slots, clear_moved_slots
 
 #: The default hours suggested for each day, which suit most sessions.
 USUAL_HOURS = [["09:00", "12:30"], ["13:30", "17:00"]]
@@ -105,19 +106,21 @@ class SessionForm(WagtailAdminModelForm):
         ]
         if error := rules.get_slots_error(slots):
             raise ValidationError(error)
-        self.check_attended_slots_unchanged()
+        if refusal := get_refusal(check_can_change_slots, self.instance, self.get_new_days()):
+            raise ValidationError(refusal)
         return data
 
-    def check_attended_slots_unchanged(self) -> None:
-        """Reject changes to a half-day with recorded attendance, because it serves as evidence."""
-        formset = self.formsets["slots"]
-        noted = get_marked_slot_ids(self.instance.pk) if self.instance.pk else ()
-        for form in formset.forms:
-            if form.instance.pk in noted and (form.has_changed() or form in formset.deleted_forms):
-                raise ValidationError(
-                    f"Le créneau du {form.instance.day:%d/%m/%Y} ne peut plus être modifié : des "
-                    "présences y sont enregistrées."
-                )
+    def get_new_days(self) -> dict[int, date | None]:
+        """Return the day of each stored half-day that changes, by id, or None if it is deleted."""
+        return {
+            form.instance.pk: None if form.cleaned_data.get("DELETE") else form.instance.day
+            for form in self.formsets["slots"].forms
+            if form.instance.pk and form.has_changed()
+        }
+
+    def save(self, commit=True):
+        clear_moved_slots(self.get_new_days())
+        return super().save(commit)
 
 
 SESSION_FORM_PANELS = [

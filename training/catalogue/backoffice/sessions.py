@@ -312,7 +312,10 @@ class SessionInspectView(DetailPartsMixin, BaseSessionInspectView):
         if not self.is_whole_event:
             return [*tasks, *bars, *others]
         course = self.object.course
-        details = [*get_content_sections(course, can_change=self.can_edit_event), *get_price_sections(course)]
+        details = [
+            *get_content_sections(course, can_change=self.can_edit_event),
+            *get_price_sections(course, can_change=self.can_edit_event),
+        ]
         funding = self.funding.sections()
         checklists = [section for section in funding if getattr(section, "tab", "") == SUMMARY_TAB]
         funding = [section for section in funding if section not in checklists]

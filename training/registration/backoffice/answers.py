@@ -4,16 +4,32 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from functools import partial
 
+from django.urls import reverse
+
+from association.people.models import User
 from cms.backoffice.views.inspection import TableSection
-from training.catalogue.models import CourseSession
+from training.catalogue.event_access import has_permission
+from training.catalogue.models import Course, CourseSession
+from training.catalogue.publishing import get_only_session
 from training.catalogue.rules import format_seats
-from training.registration.models import Option, Question, Registration
+from training.registration.models import Option, Question, Registration, SignUpTerms
 from training.registration.question_fields import get_questions
 from training.registration.rules.lifecycle import State
 from training.registration.services.options import count_places_taken
 
 
-def get_count_sections(session: CourseSession) -> list[TableSection]:
+def get_options_link(course: Course, user: User) -> tuple[str, str] | None:
+    """Return the label and the URL of the form where an option is withdrawn, if the user may change it."""
+    if not has_permission(user, SignUpTerms, "change"):
+        return None
+    if has_permission(user, Course, "change") and get_only_session(course):
+        url = reverse("course:edit", args=[course.pk], fragment="choices")
+    else:
+        url = reverse("signupterms:edit", args=[course.sign_up_terms.pk])
+    return "Changer ou retirer un choix", url
+
+
+def get_count_sections(session: CourseSession, user: User) -> list[TableSection]:
     """Return the table of how many people with a seat chose each option, if the course has any."""
     questions = [question for question in get_questions(session) if question.kind != Question.Kind.TEXT]
     if not questions:
@@ -30,8 +46,9 @@ def get_count_sections(session: CourseSession) -> list[TableSection]:
             number = chosen[option.pk]
             seats = format_seats(taken[option.pk], option.capacity)
             rows.append([question.label, option.label, str(number), str(taken[option.pk] - number), seats])
+    headings = ["Question", "Choix", "Inscrits", "En attente", "Places"]
     return [
-        TableSection("Ateliers et options", ["Question", "Choix", "Inscrits", "En attente", "Places"], rows)
+        TableSection("Ateliers et options", headings, rows, add_link=get_options_link(session.course, user))
     ]
 
 

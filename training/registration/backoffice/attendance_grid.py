@@ -22,6 +22,7 @@ from cms.core.modules import is_available
 from training.billing.models import Fee
 from training.catalogue.models import CourseSession, SessionSlot
 from training.registration.backoffice.session_views import CourseSessionActionView
+from training.registration.backoffice.signatory import get_signatory_warning
 from training.registration.connection_log import ConnectionLog, read_log
 from training.registration.models import AttendanceMark, Registration
 from training.registration.public.attendance_sheet import get_seen_mark_id
@@ -309,13 +310,14 @@ class AttendanceGridView(CourseSessionActionView):
             "signed": self.signed,
             "rows": rows,
             "log": self.log,
+            "signatory_warning": self.can_close
+            and get_signatory_warning(self.session.course, self.request.path),
             "closing_consequences": self.get_closing_consequences() if self.can_close else [],
         }
 
     def check_somebody_came(self) -> None:
         """Raise BusinessRuleError if nobody attended an unsigned half-day, which is usually an oversight."""
-        presences = attendance.get_presences(self.session)
-        attended = {slot_id for (_, slot_id), present in presences.items() if present}
+        attended = attendance.get_attended_slot_ids(self.session)
         empty = [str(slot) for slot in self.slots if slot.pk not in attended | self.signed]
         if empty:
             raise BusinessRuleError(

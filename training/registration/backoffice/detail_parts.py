@@ -19,6 +19,7 @@ from training.registration.backoffice.answers import get_count_sections
 from training.registration.backoffice.attendance_views import get_pending_session_tasks
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
 from training.registration.backoffice.session_documents import get_session_document_rows
+from training.registration.backoffice.signatory import get_signatory_warning
 from training.registration.models import Registration, SignUpTerms
 from training.registration.models.registrations import TRANSFERRED_LABEL
 from training.registration.rules.lifecycle import State
@@ -29,6 +30,7 @@ from training.registration.services.changes import get_unnotified_changes
 from training.registration.services.feedback import QUESTIONS_BY_STAGE, Stage, get_feedback_summary
 from training.registration.services.registering import OPEN_TO_STAFF_ONLY
 from training.registration.services.seats import is_online
+from training.registration.services.speakers import get_unregistered_speakers
 
 #: The maximum number of people named in a notice.
 MAX_NAMES_IN_NOTICE = 10
@@ -98,6 +100,9 @@ class RegistrationsPart(DetailPart):
                     "s’agit de la même personne, annulez l’une des deux."
                 )
             )
+        warning = get_signatory_warning(self.record.course, self.record.get_backoffice_url())
+        if warning and self.can_change and self.states.get(State.CONFIRMED):
+            notices.append(Notice(warning, "info"))
         if pending := self.states.get(State.PENDING):
             notices.append(Notice(f"Inscriptions à valider : {pending}."))
         if alarming := next((summary for summary in self.summaries.values() if summary.is_alarming), None):
@@ -158,6 +163,8 @@ class RegistrationsPart(DetailPart):
         open_to_staff = status.accepts_registrations or status in OPEN_TO_STAFF_ONLY
         if open_to_staff and begun < session.slots.count() and is_online(session):
             screens.append(("registration:sign_up", "Inscrire une personne"))
+        if open_to_staff and get_unregistered_speakers(session).exists() and is_online(session):
+            screens.append(("registration:sign_up_speakers", "Inscrire les intervenants"))
         return [
             {"url": reverse(screen, args=[session.pk]), "label": label, "icon": "plus"}
             for screen, label in screens
@@ -186,7 +193,7 @@ class RegistrationsPart(DetailPart):
         counts[State.CANCELLED.label] -= transfers
         rows = [(label, str(count)) for label, count in counts.items() if count]
         documents = self.get_document_rows(rows) if self.can_change else []
-        count_sections = get_count_sections(self.record) if self.can_view else []
+        count_sections = get_count_sections(self.record, self.user) if self.can_view else []
         return [
             FieldsSection("Inscrits", rows),
             *count_sections,

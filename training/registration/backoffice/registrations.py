@@ -32,6 +32,7 @@ from training.registration.backoffice.orders import ORDER_ACTION_VIEWS
 from training.registration.backoffice.seat_assignment import WalkInView
 from training.registration.backoffice.session_views import (
     NotifyChangesView,
+    RegisterSpeakersView,
     StaffRegistrationView,
 )
 from training.registration.backoffice.writing import WriteToParticipantsView, WriteToParticipantView
@@ -217,6 +218,7 @@ class RegistrationViewSet(EventScopeViewSet):
         ("certificat/<int:pk>/", attendance_views.CertificateDownloadView, "certificate"),
         ("refaire-le-certificat/<int:pk>/", ReissueCertificateView, "certify_again"),
         ("session/<int:pk>/inscrire/", StaffRegistrationView, "sign_up"),
+        ("session/<int:pk>/intervenants/", RegisterSpeakersView, "sign_up_speakers"),
         ("session/<int:pk>/venu/", WalkInView, "walk_in"),
         ("session/<int:pk>/prevenir/", NotifyChangesView, "notify_changes"),
         ("session/<int:pk>/feuille/", attendance_views.SendAttendanceSheetView, "send_sheet"),

@@ -162,6 +162,7 @@ class WalkInForm(NewcomerFields, QuestionAndPayerFields):
     Args:
         slots: The half-days to choose from, if the person is added after the fact.
         can_collect: Whether the user may take a payment.
+        asks_arrival: Whether the person may be registered without being checked in.
     """
 
     organisation = WorkplaceField(required=False, help_text="")
@@ -170,7 +171,7 @@ class WalkInForm(NewcomerFields, QuestionAndPayerFields):
     )
     complete = False
 
-    def __init__(self, *args, session, slots, can_collect, **kwargs):
+    def __init__(self, *args, session, slots, can_collect, asks_arrival=False, **kwargs):
         super().__init__(*args, session=session, **kwargs)
         course = session.course
         if course.is_for_general_public:
@@ -188,6 +189,13 @@ class WalkInForm(NewcomerFields, QuestionAndPayerFields):
                 initial="",
                 required=False,
                 widget=forms.RadioSelect,
+            )
+        if asks_arrival:
+            self.fields["has_arrived"] = forms.BooleanField(
+                label="Enregistrer son arrivée",
+                required=False,
+                initial=True,
+                help_text="Décochez si la personne vient plus tard : elle reçoit sa confirmation par e-mail.",
             )
         if slots:
             self.fields["slots"] = forms.ModelMultipleChoiceField(
@@ -230,7 +238,7 @@ class WalkInView(CourseSessionActionView):
 
     permission_required = "add"
     label = "Ajouter un participant"
-    button_label = "Inscrire et enregistrer sa présence"
+    button_label = "Inscrire cette personne"
     icon = "plus"
     form_class = WalkInForm
     template_name = "training/registration/backoffice/walk_in.html"
@@ -250,6 +258,7 @@ class WalkInView(CourseSessionActionView):
             "session": self.session,
             "slots": [] if self.slot else self.started_slots,
             "can_collect": self.request.user.has_perms(COLLECT_PERMISSIONS),
+            "asks_arrival": self.slot is not None and not self.session.has_ended(),
         }
 
     def get_merged_form(self) -> WalkInForm:
@@ -278,22 +287,25 @@ class WalkInView(CourseSessionActionView):
         employment = {name: data.get(name) for name in ("organisation", "profession")}
         person = self.form.get_person(session, user, **employment)
         was_registered = session.registrations.not_withdrawn().filter(person=person).exists()
-        registration = walk_ins.add_walk_in(
-            session=session,
-            person=person,
-            slots=[self.slot] if self.slot else list(data.get("slots", ())),
-            workplace=data.get("workplace", ""),
-            payer_details=self.form.fee(),
-            user=user,
-            **employment,
-            **self.form.get_choices(),
-        )
-        self.success_message = "inscription et présence enregistrées."
+        details = {"workplace": data.get("workplace", ""), "payer_details": self.form.fee()}
+        details |= employment | self.form.get_choices()
+        has_arrived = data.get("has_arrived", True)
+        if has_arrived:
+            slots = [self.slot] if self.slot else list(data.get("slots", ()))
+            registration = walk_ins.add_walk_in(
+                session=session, person=person, slots=slots, user=user, **details
+            )
+            self.success_message = "inscription et présence enregistrées."
+        else:
+            registration = walk_ins.add_expected_participant(
+                session=session, person=person, user=user, **details
+            )
+            self.success_message = "inscription enregistrée, sans son arrivée."
         price = registration.agreed_price
         if was_registered:
+            arrival = "présence enregistrée" if has_arrived else "arrivée non enregistrée"
             self.success_message = (
-                "présence enregistrée. Son inscription existait déjà : ses choix et son paiement sont "
-                "inchangés."
+                f"{arrival}. Son inscription existait déjà : ses choix et son paiement sont inchangés."
             )
         elif price and data.get("means"):
             collect_payment(registration=registration, amount=price, means=data["means"], user=user)

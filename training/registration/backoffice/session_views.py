@@ -6,11 +6,12 @@ from django.utils.functional import cached_property
 from association.people.backoffice.fields import PersonField
 from cms.backoffice.transitions import ActionView
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_count, format_list
 from cms.mail.counts import describe_planned_emails
 from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import CourseSession
 from training.registration.question_fields import QuestionAndPayerFields
-from training.registration.services import changes
+from training.registration.services import changes, speakers
 from training.registration.services.notifications import needs_phone_call
 from training.registration.services.registering import register_by_staff
 
@@ -87,6 +88,32 @@ class StaffRegistrationView(CourseSessionActionView):
         if needs_phone_call(person):
             self.success_message += " Sans adresse e-mail, la personne est à prévenir par téléphone."
         return registration
+
+
+class RegisterSpeakersView(CourseSessionActionView):
+    """The action that gives the speakers of an event a free seat."""
+
+    permission_required = "add"
+    label = "Inscrire les intervenants"
+    icon = "plus"
+
+    def get_consequences(self):
+        names = [str(person) for person in speakers.get_unregistered_speakers(self.session)]
+        if not names:
+            return ["Il n’y a aucun intervenant à inscrire."]
+        ticket_type = speakers.get_speaker_ticket_type(self.session)
+        ticket = f", avec le billet « {ticket_type} »" if ticket_type else ""
+        access = "son code d’entrée" if self.session.has_on_site_slot else "le lien de connexion"
+        return [
+            f"Inscription gratuite{ticket} : {format_list(names)}.",
+            f"Chacun reçoit par e-mail sa confirmation et {access}.",
+            "Si la session est complète, des places sont ajoutées.",
+        ]
+
+    def perform(self, data):
+        count = speakers.register_speakers(session=self.session, user=self.request.user)
+        self.success_message = f"{format_count(count, 'intervenant inscrit')}."
+        return self.session
 
 
 class NotifyChangesView(CourseSessionActionView):

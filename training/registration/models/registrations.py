@@ -212,10 +212,14 @@ class Registration(models.Model):
         return self.ticket_type is not None and self.ticket_type.is_remote
 
     @property
+    def attends_remotely(self) -> bool | None:
+        """Whether the ticket is remote or on site. Without a ticket, the person may attend either way."""
+        return self.ticket_type.is_remote if self.ticket_type else None
+
+    @property
     def sittings(self) -> list[Sitting]:
         """The sittings of the session, as somebody with this ticket attends them."""
-        attends_remotely = self.ticket_type.is_remote if self.ticket_type else None
-        return [replace(sitting, attends_remotely=attends_remotely) for sitting in self.session.sittings]
+        return [replace(sitting, attends_remotely=self.attends_remotely) for sitting in self.session.sittings]
 
     @property
     def timetable(self) -> Timetable:

@@ -6,7 +6,7 @@ import hashlib
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime, time
+from datetime import date, datetime, time
 from typing import TYPE_CHECKING
 
 from django.core import signing
@@ -18,6 +18,7 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.french import format_count, french_time
 from cms.core.pacing import pace
+from training.catalogue.models import SessionSlot
 from training.registration.models import AttendanceMark, Registration, SlotSignature
 from training.registration.rules.attendance import CHECK_IN_BEFORE_START, is_check_in_open
 from training.registration.rules.lifecycle import RegistrationTransition, State
@@ -27,7 +28,7 @@ from training.registration.services.transitions import apply_transition, lock_an
 
 if TYPE_CHECKING:
     from association.people.models import User
-    from training.catalogue.models import CourseSession, SessionSlot
+    from training.catalogue.models import CourseSession
 
 
 Method = AttendanceMark.Method
@@ -84,9 +85,45 @@ def get_morning_attendees(slot: SessionSlot) -> list[Registration]:
     return list(registrations.exclude(pk__in=connected))
 
 
-def get_marked_slot_ids(session_id: int) -> set[int]:
-    """Return the ids of the half-days of a session that have at least one attendance mark."""
-    return set(AttendanceMark.objects.filter(slot__session=session_id).values_list("slot", flat=True))
+def get_attended_slot_ids(session: CourseSession) -> set[int]:
+    """Return the ids of the half-days at which somebody is present. An undone arrival does not count."""
+    return {slot_id for (_, slot_id), present in get_presences(session).items() if present}
+
+
+def check_can_change_slots(session: CourseSession, new_days: Mapping[int, date | None]) -> None:
+    """Raise BusinessRuleError if attendance forbids changing some half-days.
+
+    Until it is closed, an event may change its hours within a day. The marks stay on their half-day.
+
+    Args:
+        new_days: The day that each changed half-day will have, by id. None means that it is deleted.
+    """
+    marked = list(SessionSlot.objects.filter(pk__in=new_days, marks__isnull=False).distinct())
+    if not marked:
+        return
+    attended = get_attended_slot_ids(session)
+    final = set(new_days) if is_closed(session) else get_signed_slot_ids(session)
+    for slot in marked:
+        if slot.pk in final:
+            raise BusinessRuleError(
+                f"Le créneau du {slot} ne peut plus être modifié : ses présences sont signées ou clôturées. "
+                "Rétablissez-le pour enregistrer vos autres modifications."
+            )
+        if slot.pk in attended and (session.course.is_training or new_days[slot.pk] != slot.day):
+            raise BusinessRuleError(
+                f"Le créneau du {slot} ne peut pas être déplacé ni supprimé : des présences y sont "
+                "enregistrées. Décochez-les d’abord dans « Saisir les présences », sur la fiche."
+            )
+
+
+def clear_moved_slots(new_days: Mapping[int, date | None]) -> None:
+    """Delete the marks of the half-days that leave their day, once check_can_change_slots() has passed.
+
+    They are only absences and undone arrivals, which say nothing of another day.
+    """
+    for slot_id, day in new_days.items():
+        marks = AttendanceMark.objects.filter(slot=slot_id)
+        (marks.exclude(slot__day=day) if day else marks).delete()
 
 
 def has_begun(slot: SessionSlot) -> bool:

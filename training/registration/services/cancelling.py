@@ -60,7 +60,7 @@ def cancel(
     registration = lock_and_reload(registration)
     session = registration.session
     check_transition_allowed(registration, RegistrationTransition.CANCEL)
-    if registration.marks.exists():
+    if registration.get_attended_slots() or registration.marks.exclude(slot__signature=None).exists():
         raise BusinessRuleError(
             "Une présence est déjà enregistrée pour cette personne : saisissez plutôt son absence aux "
             "autres créneaux."

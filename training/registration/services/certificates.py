@@ -135,6 +135,8 @@ def _revoke(certificate: Certificate, reason: str, user: User | None) -> None:
 
 def _issue(registration: Registration, slots: list[SessionSlot], user: User | None) -> Certificate:
     content = build_certificate_content(registration, slots)
+    if user and not content["signatory"]:
+        content["issued_by"] = str(user)
     certificate = Certificate.objects.create(
         registration=registration,
         code=certificate_codes.generate_code(),
@@ -199,7 +201,7 @@ def build_certificate_content(registration: Registration, slots: list[SessionSlo
     session = registration.session
     person = registration.participant
     all_slots = list(session.slots.all())
-    timetable = get_attended_timetable(all_slots, slots)
+    timetable = get_attended_timetable(all_slots, slots, registration.attends_remotely)
     course = session.course
     first_day = timezone.localdate(session.starts_at)
     courses = Course.objects.filter(pk=course.pk)

@@ -72,9 +72,10 @@ def _assign_late_seat(
     ticket_type: TicketType | None = None,
     profession: Profession | None = None,
     workplace: str = "",
+    notify: bool = False,
     **choices: Any,
 ) -> Registration:
-    """Give a person a seat in a locked session that has started, without sending an e-mail."""
+    """Give a person a seat in a locked session that has started, by default without an e-mail."""
     if person.has_departed(timezone.localdate(session.starts_at)):
         raise BusinessRuleError(person.departure_message)
     seat = seats.allocate_late_seat(session, user=user)
@@ -85,7 +86,7 @@ def _assign_late_seat(
         person=person,
         seat=seat,
         user=user,
-        notify=False,
+        notify=notify,
         ticket_type=resolve_ticket_type(session, ticket_type, employer, by_staff=True),
         profession=profession or employment["profession"],
         organisation=employer,
@@ -144,6 +145,26 @@ def add_walk_in(
     if registration.state == State.CONFIRMED and attendance.is_closed(session):
         attendance.conclude_and_request_feedback(registration, user)
     seats.update_count(session)
+    return registration
+
+
+@transaction.atomic
+def add_expected_participant(
+    *,
+    session: CourseSession,
+    person: Person,
+    organisation: Organisation | None = None,
+    user: User,
+    **choices: Any,
+) -> Registration:
+    """Register, like add_walk_in(), somebody who has not arrived yet, and e-mail them their entry code."""
+    session = seats.lock_session(session.pk)
+    if not get_started_slots(session) or session.has_ended():
+        raise BusinessRuleError("Cette session n’est pas en cours.")
+    registration = session.registrations.holding().filter(person=person).first()
+    if registration is None:
+        registration = _assign_late_seat(session, person, organisation, user, notify=True, **choices)
+        seats.update_count(session)
     return registration
 
 

@@ -43,13 +43,15 @@
 #v(10pt)
 Fait #if data.city != "" [à #data.city, ]le #if data.duplicated_on == "" [#data.issued_on.] else [#data.duplicated_on (duplicata du document délivré le #data.issued_on).]
 
-#align(right, block(width: 85mm, inset: 8pt, stroke: 0.5pt + soft, breakable: false, align(left)[
+#if data.signatory == "" and not data.has_stamp [
+  Délivré #if data.issued_by != "" [par #data.issued_by, pour] else [par] #data.provider.
+] else { align(right, block(width: 85mm, inset: 8pt, stroke: 0.5pt + soft, breakable: false, align(left)[
   #text(size: 9pt, fill: soft)[Cachet et signature#if data.is_training [ du responsable du dispensateur de formation]]
 
   #data.signatory
 
   #if data.has_stamp { image("/stamp.png", width: 100%, height: 28mm, fit: "contain", alt: "Cachet et signature") } else { v(28mm) }
-]))
+])) }
 #v(10pt)
 #grid(
   columns: (26mm, 1fr),
