@@ -23,6 +23,7 @@ from django.utils import timezone
 from association.finance.card.models import Checkout
 from association.finance.card.services import INVOICE_GETTERS
 from association.finance.models import Invoice, InvoiceLine, Payment
+from association.finance.querysets import PaymentQuerySet
 from association.finance.rules import Source
 from association.finance.services.sending import send_invoice_later
 from cms.core.errors import get_refusal
@@ -88,7 +89,7 @@ def get_card_payer(fee: Fee) -> Payer | None:
     return next((payer for payer in payers if payer.can_be_issued(BillingDocumentKind.INVOICE)), None)
 
 
-def _get_card_payments(fee: Fee) -> QuerySet[Payment]:
+def _get_card_payments(fee: Fee) -> PaymentQuerySet:
     """Return the payments that a card made for a purchase before it had an invoice."""
     return Payment.objects.received().filter(
         checkout__target_model=Fee._meta.label_lower,
