@@ -13,6 +13,7 @@ from wagtail.test.utils.form_data import inline_formset, nested_form_data
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.factories import UserFactory
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.registration.congress import make_congress
@@ -76,7 +77,7 @@ def test_waiting_person_keeps_workshop_place_and_is_counted_apart(congress):
     CourseSession.objects.update(capacity=1)
     choose(congress, 1, congress.food, congress.lunch)
     choose(congress, 2, congress.food, congress.lunch)
-    [section] = get_count_sections(congress.session)
+    [section] = get_count_sections(congress.session, UserFactory())
     assert [row[1:] for row in section.rows] == [
         ["Douleur", "0", "0", "0 / 1"],
         ["Nutrition", "1", "1", "2 / 2"],
