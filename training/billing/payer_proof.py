@@ -22,7 +22,7 @@ from cms.site.pages.templatetags.figures import figure
 from training.billing.documents import get_billing_pdf
 from training.billing.models import BillingDocument, Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
-from training.billing.services.fees import get_session_invoices
+from training.billing.services.fees import get_order_fees, get_session_invoices
 from training.catalogue.models import CourseSession
 from training.registration.certificate_files import certificate_pdf
 from training.registration.models import Certificate, Registration
@@ -58,10 +58,10 @@ class PayerProof:
     def for_order(cls, order: SignUpRequest) -> PayerProof:
         """Return the proof of an order, without its free seats or those that somebody else pays.
 
-        Staff may have moved a seat to another employer. The order's own is the one with the most seats. If
-        two have as many, only their invoices give a proof.
+        An order that has not saved its payer may have seats of several employers. Its own is then the one
+        with the most seats. If two have as many, only their invoices give a proof.
         """
-        paid = order.registrations.filter(fee__price__gt=0).exclude(fee__payer=Fee.Payer.PERSON)
+        paid = order.registrations.filter(fee__in=get_order_fees(order), fee__price__gt=0)
         employers = multimode(paid.filter(replaced_by=None).values_list("fee__siret", "fee__billed_to"))
         if len(employers) == 1:
             siret, billed_to = employers[0]

@@ -34,6 +34,7 @@ from training.billing.services.fees import correct_fee, credit_lines, fees_to_in
 from training.billing.services.issuing import create_document, create_invoice
 from training.billing.services.payers import Payer, get_session_payers
 from training.billing.services.sending import send_document
+from training.registration.rules.lifecycle import State
 from training.registration.services.seats import lock_session
 
 if TYPE_CHECKING:
@@ -382,7 +383,10 @@ def _amend_documents(
     if not concerned:
         return []
     payers = get_session_payers(session, with_free=True)
-    stale = set()
+    gone = session.registrations.filter(pk__in=seat_ids, state__in=State.withdrawn(), ordered_state="")
+    stale = {
+        lines[seat.pk].document for seat in gone.exclude(fee__is_cancelled_late=True) if seat.pk in lines
+    }
     for payer in payers:
         payer.fees = [fee for fee in payer.fees if _belongs_on(fee, kind, lines, seat_ids)]
         listed = [(fee, lines[fee.registration_id]) for fee in payer.fees if fee.registration_id in lines]

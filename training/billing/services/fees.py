@@ -84,9 +84,14 @@ def lift_late_cancellation(registration: Registration) -> None:
     """Make somebody who cancelled late, and has a confirmed seat again, owe only that seat.
 
     Their invoice goes with them if the price and the payer are the same, and is credited otherwise. Taking
-    over a colleague's seat lifts nothing, since two seats were booked. The session must be locked.
+    over a colleague's seat lifts nothing, since two seats were booked, except what that colleague owed while
+    the replacement had yet to answer. The session must be locked.
     """
-    if registration.state != State.CONFIRMED or registration.replaces_id or not registration.has_flat_price:
+    if registration.state != State.CONFIRMED:
+        return
+    if registration.replaces_id:
+        Fee.objects.filter(registration=registration.replaces_id).update(is_cancelled_late=False)
+    if registration.replaces_id or not registration.has_flat_price:
         return
     own = Fee.objects.filter(
         registration__session=registration.session_id, registration__person=registration.person_id
@@ -254,13 +259,52 @@ def get_session_invoices(session: CourseSession) -> QuerySet[Invoice]:
     return Invoice.objects.filter(Q(pk__in=ids) | Q(corrected_invoice__in=ids)).with_balance().order_by("pk")
 
 
+def get_order_fees(order: SignUpRequest) -> QuerySet[Fee]:
+    """Return the fees that an order pays, and so not those that staff have given to another payer."""
+    fees = Fee.objects.filter(registration__order=order).exclude(payer=Fee.Payer.PERSON)
+    if details := _get_saved_order_payer(order):
+        return fees.filter(Q(**details) | Q(payer=""))
+    return fees
+
+
+def get_order_payer(order: SignUpRequest) -> dict[str, Any]:
+    """Return the payer of a confirmed order, as values for PAYER_DETAIL_FIELDS.
+
+    Its fees all have the same until one is corrected, and from then on the order remembers its own. An order
+    that has been free so far is billed to whoever placed it.
+    """
+    if details := _get_saved_order_payer(order):
+        return details
+    fees = get_order_fees(order).exclude(payer="").order_by("pk")
+    default = {"payer": Fee.Payer.EMPLOYER, "billing_email": order.email}
+    return dict(fees.values(*PAYER_DETAIL_FIELDS).first() or dict.fromkeys(PAYER_DETAIL_FIELDS, "") | default)
+
+
+def save_order_payer(order: SignUpRequest, details: Mapping[str, Any]) -> None:
+    """Remember the payer of a confirmed order. The session must be locked."""
+    order.form_data = {name: [details[name]] for name in PAYER_DETAIL_FIELDS}
+    order.save(update_fields=["form_data"])
+
+
+def _get_saved_order_payer(order: SignUpRequest) -> dict[str, Any]:
+    return {name: order.form_data[name][0] for name in PAYER_DETAIL_FIELDS if name in order.form_data}
+
+
+def is_paid_outside_order(registration: Registration) -> bool:
+    """Return whether staff have given a line of an order to another payer, or to the participant."""
+    if registration.order is None or not hasattr(registration, "fee"):
+        return False
+    return not get_order_fees(registration.order).contains(registration.fee)
+
+
 def get_order_documents(order: SignUpRequest) -> list[BillingDocument | Invoice]:
     """Return the quotes, agreements, invoices and credit notes of an order.
 
-    They name nobody else, since an order is a payer of its own. Those of a participant whom staff have since
-    made pay for themselves are left out.
+    They name nobody else, since an order is a payer of its own, and no seat joins it with the documents of
+    an employer. Those of a seat that staff have since given to another payer are left out.
     """
-    documents = BillingDocument.objects.filter(lines__registration__order=order, person=None)
-    ids = InvoicedSeat.objects.filter(registration__order=order).values("line__invoice")
+    fees = get_order_fees(order) | Fee.objects.filter(registration__order=order, payer=Fee.Payer.PERSON)
+    documents = BillingDocument.objects.filter(lines__registration__fee__in=fees, person=None)
+    ids = InvoicedSeat.objects.filter(registration__fee__in=fees).values("line__invoice")
     invoices = Invoice.objects.filter(Q(pk__in=ids) | Q(corrected_invoice__in=ids), person=None)
     return [*documents.distinct().order_by("pk"), *invoices.with_balance().order_by("pk")]

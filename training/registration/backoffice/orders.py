@@ -87,8 +87,8 @@ class CorrectOrderPayerView(OrderActionView):
     icon = "tag"
     form_class = StaffOrderPayerForm
     consequences = [
-        "La correction vaut pour toutes les places de la commande. Si une facture ou une convention est déjà "
-        "établie, une nouvelle la remplace."
+        "La correction vaut pour toutes les places que la commande paie. Si une facture ou une convention "
+        "est déjà établie, une nouvelle la remplace."
     ]
 
     @classmethod
@@ -100,7 +100,11 @@ class CorrectOrderPayerView(OrderActionView):
 
     def perform(self, data):
         issued = order_amendments.correct_order_payer(
-            order=self.object.order, details=self.form.fee(), notify=data["notify"], user=self.request.user
+            order=self.object.order,
+            details=self.form.fee(),
+            by_staff=True,
+            notify=data["notify"],
+            user=self.request.user,
         )
         self.success_message = f"la facturation de la commande est corrigée. {issued}".strip()
         return self.object

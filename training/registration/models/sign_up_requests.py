@@ -16,7 +16,8 @@ class SignUpRequest(models.Model):
     link leads to that registration.
 
     With `ordered_by`, it is an order for several people. It holds no seat, `email` is that of whoever orders,
-    and confirming it creates `registrations` instead of `registration`. They have one payer.
+    and confirming it creates `registrations` instead of `registration`. They have one payer, whose
+    details `form_data` keeps once one is corrected: see `get_order_payer()`.
     """
 
     session = models.ForeignKey(

@@ -21,7 +21,7 @@ from training.billing.documents import get_billing_pdf
 from training.billing.models import Fee
 from training.billing.payer_proof import PayerProof
 from training.billing.proof_download import get_proof_response
-from training.billing.services.fees import get_order_documents
+from training.billing.services.fees import get_order_documents, is_paid_outside_order
 from training.registration.forms import get_form_data
 from training.registration.models import Registration, SignUpRequest
 from training.registration.order_forms import AddedPersonForm, OrderedPersonForm, OrderForm, OrderPayerForm
@@ -170,7 +170,7 @@ class OrderView(PersonalLinkMixin, SignUpPage):
     @cached_property
     def choices_form(self) -> QuestionFields | None:
         """The ticket and options of the chosen person. The answers that they typed are theirs alone."""
-        if self.chosen is None:
+        if self.chosen is None or self.session.has_started():
             return None
         form = QuestionFields(
             self.request.POST if "choose" in self.request.POST else None,
@@ -187,8 +187,9 @@ class OrderView(PersonalLinkMixin, SignUpPage):
             if row.agreed_price and (row.holds_seat or row.fee.is_cancelled_late)
         ]
         chosen = self.chosen
-        can_replace = chosen is not None and replacing.can_be_replaced_without_staff(chosen)
-        can_cancel = chosen is not None and cancelling.can_cancel_online(chosen)
+        is_own = chosen is not None and not is_paid_outside_order(chosen)
+        can_replace = chosen is not None and is_own and replacing.can_be_replaced_without_staff(chosen)
+        can_cancel = chosen is not None and is_own and cancelling.can_cancel_online(chosen)
         is_late = chosen is not None and cancelling.is_late_for_refund(chosen)
         is_confirmed = chosen is not None and chosen.state == State.CONFIRMED
         needs_staff = not can_cancel or (is_confirmed and not can_replace)

@@ -10,21 +10,25 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from cms.core.errors import BusinessRuleError
+from cms.core import audit
+from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.french import elide
 from training.billing.models import Fee
-from training.billing.services.fees import credit_seats
+from training.billing.services.fees import credit_seats, lift_late_cancellation
 from training.catalogue.rules import SessionStatus
 from training.registration.models import Registration
 from training.registration.rules.deadlines import has_missed_too_many_offers
 from training.registration.rules.lifecycle import RegistrationTransition, State
-from training.registration.services import attendance, seats, waiting_list
+from training.registration.services import attendance, order_claims, orders, seats, waiting_list
 from training.registration.services.notifications import get_cancellation_deadline
-from training.registration.services.order_notifications import notify_payers_and_orderers
+from training.registration.services.options import Actor, apply_change, check_places_left, plan_change
+from training.registration.services.order_notifications import notify_payers_and_orderers, send_order_summary
 from training.registration.services.registering import add_to_order_documents, check_session_not_started
 from training.registration.services.transitions import (
     apply_transition,
     check_transition_allowed,
     lock_and_reload,
+    save_transition,
 )
 
 if TYPE_CHECKING:
@@ -76,6 +80,7 @@ def cancel(
         credit_seats([registration], "Inscription annulée", user)
     # No cancellation e-mail is sent for a session that has ended.
     notify = session.status() != SessionStatus.PAST
+    had_seat = registration.state == State.CONFIRMED
     registration = apply_transition(
         registration,
         RegistrationTransition.CANCEL,
@@ -84,8 +89,47 @@ def cancel(
         cancellation_reason=reason,
         notify=notify,
     )
+    if reason != CancellationReason.DECLINED:
+        take_up_claim(registration, had_seat=had_seat, user=user)
     waiting_list.update(session, user=user)
     return registration
+
+
+def take_up_claim(ended: Registration, *, had_seat: bool, user: User | None) -> None:
+    """Turn the oldest claim on a registration that has just ended into a real line of its order.
+
+    It loses the options that have no place left. The session must be locked, and the caller then updates its
+    waiting list.
+
+    Args:
+        had_seat: Whether the person has just freed a seat, which they then keep ahead of those who wait.
+    """
+    session = ended.session
+    claims = session.registrations.filter(person=ended.person_id, person__isnull=False, order__isnull=False)
+    line = claims.exclude(ordered_state="").order_by("pk").first()
+    if line is None or line.order is None or session.has_ended():
+        return
+    line.session = session
+    options = [
+        option for option in line.options.all() if not get_refusal(check_places_left, session, [option])
+    ]
+    apply_change(line, plan_change(line, options), actor=Actor.STAFF, user=user)
+    rows = seats.get_active_registration_rows(session)
+    keeps_seat = had_seat and line.ticket_type_id == ended.ticket_type_id
+    if line.ordered_state == State.PENDING:
+        line.state = State.PENDING
+    elif keeps_seat or seats.count_open_seats(session, rows).has_room(line.ticket_type_id):
+        line.state = State.CONFIRMED
+        line.seat = seats.get_next_seat(session, [row.seat for row in rows if row.seat])
+    else:
+        line.state = State.WAITING
+    line.ordered_state = ""
+    line.cancellation_reason = ""
+    save_transition(line)
+    lift_late_cancellation(line)
+    audit.record(line, "registration.ask", user=user, data={"state": line.state})
+    orders.reissue_if_possible(line, "Place ajoutée à la commande", user)
+    send_order_summary(line.order, f"L’inscription {elide('de', line.name_for_payer)} a été mise à jour.")
 
 
 def can_cancel_online(registration: Registration) -> bool:
@@ -225,6 +269,8 @@ def withdraw_registrations(registrations: QuerySet[Registration], user: User | N
             registration.session = seats.lock_session(registration.session_id)
             attendance.conclude_registration(registration)
         else:
+            for claim in order_claims.get_claims_on(registration):
+                order_claims.close_claim(claim, CancellationReason.PERSONAL, user)
             cancel(registration=registration, reason=CancellationReason.PERSONAL, by_staff=True, user=user)
 
 

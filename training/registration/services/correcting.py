@@ -23,7 +23,14 @@ from training.billing.services.corrections import (
     is_invoiced_to_former_holder,
     reissue_documents,
 )
-from training.billing.services.fees import correct_fee
+from training.billing.services.fees import (
+    PAYER_DETAIL_FIELDS,
+    correct_fee,
+    get_order_fees,
+    get_order_payer,
+    is_paid_outside_order,
+    save_order_payer,
+)
 from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.rules.lifecycle import State
 from training.registration.services import seats, tickets
@@ -165,11 +172,16 @@ def _correct_payer(
         return False
     fees = [fee]
     pays_alone = Fee.Payer.PERSON in (fee.payer, changed.get("payer"))
-    if registration.order_id and for_whole_order and not pays_alone:
-        fees = list(Fee.objects.filter(registration__order=registration.order_id, payer=fee.payer))
+    if order := registration.order:
+        order_payer = get_order_payer(order)
+        if for_whole_order and not pays_alone and not is_paid_outside_order(registration):
+            fees = list(get_order_fees(order))
+            changed = {name: getattr(fee, name) for name in PAYER_DETAIL_FIELDS} | changed
+            order_payer = changed
+        save_order_payer(order, order_payer)
     for corrected in fees:
         correct_fee(fee=corrected, user=user, **changed)
-    return "payer" in changed
+    return changed.get("payer", fee.payer) != fee.payer
 
 
 def _correct_names(registration: Registration, names: Mapping[str, str], user: User | None) -> bool:

@@ -27,7 +27,7 @@ from training.billing.services.corrections import (
     is_invoiced_to_former_holder,
     reissue_documents,
 )
-from training.billing.services.fees import PAYER_DETAIL_FIELDS, correct_fee, create_fee
+from training.billing.services.fees import correct_fee, create_fee, get_order_payer, is_paid_outside_order
 from training.catalogue.rules import places_left
 from training.registration.models import Option, Registration
 from training.registration.rules.lifecycle import State
@@ -240,6 +240,8 @@ def _check_can_change_price(registration: Registration, change: Change, actor: A
         raise BusinessRuleError(
             "Cette personne paie sa place : elle peut la modifier depuis son propre lien."
         )
+    if actor == Actor.ORDERER and is_paid_outside_order(registration):
+        raise BusinessRuleError(f"Cette place a un autre payeur que la commande : {ask_staff}")
     line = get_live_lines().filter(seat__registration=registration).first()
     if fee and line and is_invoiced_to_former_holder(line, fee):
         raise BusinessRuleError(
@@ -302,12 +304,8 @@ def _save_price(registration: Registration, change: Change, actor: Actor, user: 
 
 
 def get_order_payer_details(registration: Registration) -> dict[str, Any]:
-    """Return who pays the other seats of a registration's order, or {} if there are none."""
-    if registration.order_id is None:
-        return {}
-    fees = Fee.objects.filter(registration__order=registration.order_id).exclude(payer=Fee.Payer.PERSON)
-    details = fees.order_by("pk").values(*PAYER_DETAIL_FIELDS).first()
-    return dict(details or {})
+    """Return the payer of a registration's order, or {} if it has no order."""
+    return get_order_payer(registration.order) if registration.order else {}
 
 
 def notify_change(

@@ -9,11 +9,11 @@ from django.db import transaction
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
-from cms.core.french import euros
+from cms.core.french import elide, euros
 from cms.mail.services import same_mailbox_q
-from training.billing.models import Fee
-from training.billing.services.corrections import reissue_documents
-from training.billing.services.fees import PAYER_DETAIL_FIELDS, correct_fee
+from training.billing.models import BillingDocument, Fee
+from training.billing.services.corrections import get_documents_in_force, reissue_documents
+from training.billing.services.fees import PAYER_DETAIL_FIELDS, correct_fee, get_order_fees, save_order_payer
 from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.services import (
     attendance,
@@ -55,18 +55,25 @@ def _lock_for_amendment(order: SignUpRequest) -> CourseSession:
     session = seats.lock_session(order.session_id)
     if not can_amend(session):
         raise BusinessRuleError("Cette session est annulée ou clôturée : ses commandes ne changent plus.")
+    order.refresh_from_db(fields=["form_data"])
     return session
 
 
 @transaction.atomic
-def add_to_order(*, order: SignUpRequest, line: OrderLine, user: User | None = None) -> Registration:
+def add_to_order(
+    *, order: SignUpRequest, line: OrderLine, instead_of: Registration | None = None, user: User | None = None
+) -> Registration:
     """Add a person to an order at its author's request, under the rules that applied to its first lines.
+
+    Args:
+        instead_of: The claim that the person replaces.
 
     Raises:
         BusinessRuleError: Sign-up is closed, the author has already registered the person, register()
-            refuses, or the daily limit is reached.
+            refuses, the daily limit is reached, or only staff may replace the documents.
     """
     check_open(_lock_for_amendment(order))
+    orders.check_can_reissue_online(order)
     terms = orders.get_order_terms(order)
     is_pending = orders.needs_approval(order, 1, terms.organisation, user)
     registration, is_new = orders.register_line(order, line, terms, is_pending=is_pending, user=user)
@@ -74,6 +81,8 @@ def add_to_order(*, order: SignUpRequest, line: OrderLine, user: User | None = N
         name = f"{line.details['first_name']} {line.details['last_name']}"
         raise BusinessRuleError(f"{name} a déjà une inscription à cette session.")
     orders.check_daily_limit(same_mailbox_q("order__email", order.email))
+    if instead_of:
+        order_claims.pass_on_replacement(instead_of, registration)
     reissue_documents(registrations=[registration], reason="Personne ajoutée à la commande", user=user)
     return registration
 
@@ -88,7 +97,8 @@ def add_to_order_by_staff(
         notify: Whether to e-mail the author of the order, and the new documents.
 
     Raises:
-        BusinessRuleError: Attendance is closed, the person is in the order already, or register() refuses.
+        BusinessRuleError: Attendance is closed, the person is in the order already, their seat
+            belongs to somebody else, or register() refuses.
     """
     session = _lock_for_amendment(order)
     terms = orders.get_order_terms(order)
@@ -96,6 +106,11 @@ def add_to_order_by_staff(
     registration = session.registrations.not_withdrawn().filter(person=person).first()
     if registration and registration.order_id == order.pk:
         raise BusinessRuleError(f"{person} fait déjà partie de cette commande.")
+    if registration and _belongs_to_third_party(registration):
+        raise BusinessRuleError(
+            f"La place {elide('de', person)} est sur une autre commande, ou sur un document d’un tiers. "
+            "Annulez d’abord son inscription, ou changez son payeur par « Modifier l’inscription »."
+        )
     if registration is None and session.has_ended():
         registration = add_past_participant(session=session, person=person, user=user)
         change = plan_change(registration, line.choices["options"], line.choices.get("ticket_type"))
@@ -129,6 +144,19 @@ def _announce_new_payer(seat: Registration, order: SignUpRequest) -> None:
     send_registration_email(seat, "put_on_order", order.pk, ordered_by=order.ordered_by, orderer=order.email)
 
 
+def _belongs_to_third_party(seat: Registration) -> bool:
+    """Return whether a seat is on an order, or was ever on a document of an employer or a fund.
+
+    An order sees the documents of its seats, so such a seat cannot join one.
+    """
+    return (
+        seat.order_id is not None
+        or seat.invoiced_seats.filter(line__invoice__person=None).exists()
+        or BillingDocument.objects.filter(lines__registration=seat, person=None).exists()
+        or any(document.person_id is None for document in get_documents_in_force(seat))
+    )
+
+
 def _put_on_order(
     registration: Registration, order: SignUpRequest, ordered_name: str, user: User | None
 ) -> None:
@@ -142,6 +170,7 @@ def _put_on_order(
     if fee := Fee.objects.filter(registration=registration).first():
         correct_fee(fee=fee, user=user, **(terms.fee or {}))
     for claim in order.registrations.awaiting_answer().filter(person=registration.person_id):
+        order_claims.pass_on_replacement(claim, registration)
         order_claims.close_claim(claim, CancellationReason.DUPLICATE, user)
     audit.record(registration, "registration.join_order", user=user, data={"order": order.pk})
 
@@ -163,7 +192,8 @@ def answer_claim(
         notify: Whether to e-mail the author of the order, and the new documents.
 
     Raises:
-        BusinessRuleError: The seat costs more than what was ordered, and staff are not deciding.
+        BusinessRuleError: The seat belongs to somebody else. Or staff are not deciding, and it costs more
+            than what was ordered or only they may replace the documents.
     """
     session = seats.lock_session(claim.session_id)
     seat = order_claims.get_claimed_seat(claim)
@@ -173,6 +203,13 @@ def answer_claim(
     if not accept:
         order_claims.close_claim(claim, CancellationReason.DECLINED, user)
         news = f"{claim.name_for_payer} ne fait plus partie de votre commande : rien n’est dû pour sa place."
+    elif _belongs_to_third_party(seat):
+        way_out = "annulez l’inscription actuelle, et la place commandée la remplacera"
+        if not by_staff:
+            way_out += f", ou écrivez à {session.course.contact_email}"
+        raise BusinessRuleError(
+            f"Cette place est déjà sur une commande, ou sur un document d’un autre payeur : {way_out}."
+        )
     elif seat.agreed_price > claim.agreed_price and not by_staff:
         raise BusinessRuleError(
             f"Votre place coûte {euros(seat.agreed_price)}, et la commande prévoit "
@@ -180,6 +217,8 @@ def answer_claim(
             f"{session.course.contact_email}."
         )
     else:
+        if not by_staff:
+            orders.check_can_reissue_online(order)
         _put_on_order(seat, order, claim.ordered_name, user)
         if by_staff and notify:
             _announce_new_payer(seat, order)
@@ -193,21 +232,28 @@ def answer_claim(
 
 @transaction.atomic
 def correct_order_payer(
-    *, order: SignUpRequest, details: Mapping[str, Any], notify: bool = True, user: User | None = None
+    *,
+    order: SignUpRequest,
+    details: Mapping[str, Any],
+    by_staff: bool = False,
+    notify: bool = True,
+    user: User | None = None,
 ) -> str:
     """Correct the order number and the billing details of a whole order, and return what was issued again.
 
-    Somebody whom staff have made pay for themselves still does.
+    A seat that staff have given to another payer, or to the participant, stays theirs.
 
     Args:
         details: Values for the fields in PAYER_DETAIL_FIELDS.
     """
     _lock_for_amendment(order)
+    if not by_staff:
+        orders.check_can_reissue_online(order)
     values = {name: details[name] for name in PAYER_DETAIL_FIELDS}
     values["billing_email"] = values["billing_email"] or order.email
-    fees = Fee.objects.filter(registration__order=order).exclude(payer=Fee.Payer.PERSON)
-    for fee in fees.select_related("registration").order_by("pk"):
+    for fee in get_order_fees(order).select_related("registration").order_by("pk"):
         correct_fee(fee=fee, user=user, **values)
+    save_order_payer(order, values)
     reason = "Coordonnées de facturation corrigées"
     lines = order.registrations.all()
     return reissue_documents(
@@ -228,12 +274,19 @@ def change_line(
 ) -> None:
     """Change the ticket and the options of a line, at the request of the order's author."""
     line = lock_and_reload(line)
+    if line.session.has_started():
+        raise BusinessRuleError(
+            f"La session a commencé : écrivez à {line.session.course.contact_email}, qui peut faire ce "
+            "changement."
+        )
+    change = plan_change(line, options, ticket_type)
+    if line.order and change.is_billed:
+        orders.check_can_reissue_online(line.order)
     if not order_claims.is_open_claim(line):
         change_choices(
             registration=line, options=options, ticket_type=ticket_type, actor=Actor.ORDERER, user=user
         )
         return
-    change = plan_change(line, options, ticket_type)
     check_places_left(line.session, change.added)
     if change.has_new_ticket:
         tickets.resolve_ticket_type(line.session, change.ticket_type, line.organisation)
@@ -244,11 +297,13 @@ def change_line(
 @transaction.atomic
 def cancel_line(*, line: Registration, user: User | None = None) -> None:
     """Cancel a line at the request of the order's author."""
-    seats.lock_session(line.session_id)
+    line = lock_and_reload(line)
     if order_claims.is_open_claim(line):
         order_claims.close_claim(line, CancellationReason.WORK, user)
     else:
+        orders.check_pays_for(line)
         cancelling.cancel(registration=line, reason=CancellationReason.WORK, user=user)
+    orders.reissue_if_possible(line, "Inscription annulée", user)
 
 
 @transaction.atomic
@@ -256,10 +311,11 @@ def replace_line(
     *, order: SignUpRequest, line: Registration, newcomer: dict[str, Any], user: User | None = None
 ) -> None:
     """Give a line to somebody else at the request of the order's author. A claim has no seat to pass on."""
-    seats.lock_session(line.session_id)
+    line = lock_and_reload(line)
+    orders.check_can_reissue_online(order)
     if not order_claims.is_open_claim(line):
         replacing.replace_by_colleague(registration=line, newcomer=newcomer, order=order, user=user)
         return
     choices = {"ticket_type": line.ticket_type, "options": list(line.options.all()), "answers": line.answers}
     order_claims.close_claim(line, CancellationReason.DUPLICATE, user)
-    add_to_order(order=order, line=OrderLine(newcomer, choices), user=user)
+    add_to_order(order=order, line=OrderLine(newcomer, choices), instead_of=line, user=user)

@@ -2,7 +2,8 @@
 
 Anybody can order, so its author must neither learn of that registration nor gain control of it. The line is
 stored as a cancelled registration, which takes no seat and is never billed, and its author sees an ordinary
-line. The person is told, and they or staff answer: see `answer_claim()` in order_amendments.py.
+line. The person is told, and they or staff answer: see `answer_claim()` in order_amendments.py. If
+their own registration ends first, the claim becomes a real line: see `take_up_claim()` in cancelling.py.
 """
 
 from __future__ import annotations
@@ -10,9 +11,11 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import TYPE_CHECKING, Any
 
+from django.db.models import Q
 from django.utils import timezone
 
 from cms.core import audit
+from training.billing.models import Fee
 from training.billing.services.fees import create_fee
 from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.rules.lifecycle import State
@@ -78,6 +81,19 @@ def close_claim(claim: Registration, reason: str, user: User | None) -> None:
     audit.record(claim, "registration.close_claim", user=user)
 
 
+def pass_on_replacement(claim: Registration, line: Registration) -> None:
+    """Make a line replace whoever a claim replaced, so that the order does not pay for both."""
+    replaced_id = Registration.objects.get(pk=claim.pk).replaces_id
+    if replaced_id is None:
+        return
+    if line.replaces_id is None:
+        Registration.objects.filter(pk=claim.pk).update(replaces=None)
+        line.replaces_id = replaced_id
+        line.save(update_fields=["replaces"])
+    if line.holds_seat:
+        Fee.objects.filter(registration=replaced_id).update(is_cancelled_late=False)
+
+
 def get_claimed_seat(claim: Registration) -> Registration | None:
     """Return the person's own registration, unless it has ended."""
     own = Registration.objects.filter(session=claim.session_id, person=claim.person_id)
@@ -103,10 +119,12 @@ def get_lines_for_orderer(order: SignUpRequest) -> list[Registration]:
     """Return the lines of an order as its author sees them. They must not be saved.
 
     A claim has the state of a real line until it is answered. Once accepted, it gives way to the real seat.
+    Somebody who was replaced is listed only if their price stays owed, for want of a replacement.
     """
     reasons = Registration.CancellationReason
     waiting = set(order.registrations.awaiting_answer().values_list("pk", flat=True))
-    rows = order.registrations.exclude(person=None).exclude(cancellation_reason=reasons.REPLACED)
+    rows = order.registrations.exclude(person=None).exclude(replaced_by__in=waiting)
+    rows = rows.filter(~Q(cancellation_reason=reasons.REPLACED) | Q(fee__is_cancelled_late=True))
     rows = rows.exclude(cancellation_reason=reasons.DUPLICATE, ordered_state="")
     rows = rows.select_related("session__course__sign_up_terms", "person", "fee", "ticket_type")
     lines = list(rows.prefetch_related("options").order_by("pk"))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -12,6 +13,7 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
+from association.finance.models import Invoice
 from association.organisations.models import Organisation
 from association.people.models import Person, PersonEmail
 from association.people.rules.names import make_person_name_key
@@ -21,8 +23,9 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.mailbox_limits import reset_mailbox_limit
 from cms.mail.services import same_mailbox_q
 from training.billing.content import get_session_details
-from training.billing.models import Fee
-from training.billing.services.fees import PAYER_DETAIL_FIELDS
+from training.billing.models import BillingDocument
+from training.billing.services.corrections import get_live_lines, reissue_documents
+from training.billing.services.fees import get_order_fees, get_order_payer, is_paid_outside_order
 from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.seats import is_large_order
 from training.registration.services import order_claims, seats
@@ -39,6 +42,8 @@ if TYPE_CHECKING:
 
 #: How many people somebody may name in 24 hours, replacements included, because each one gets an e-mail.
 MAX_PEOPLE_PER_DAY = 100
+#: How many times the invoice or the agreement of an order can be replaced without staff.
+MAX_ONLINE_REISSUES = 30
 
 
 @dataclass(frozen=True)
@@ -192,24 +197,44 @@ def register_line(
 
 
 def get_order_terms(order: SignUpRequest) -> OrderTerms:
-    """Return the employer and the payer that the lines of a confirmed order have today.
-
-    An order that has been free so far is billed to whoever placed it.
-    """
-    lines = order.registrations.select_related("organisation")
-    first = lines.order_by("pk").first()
-    fees = Fee.objects.filter(registration__order=order).exclude(payer__in=("", Fee.Payer.PERSON))
-    fee = fees.filter(registration__in=lines.not_withdrawn()).order_by("pk").first() or fees.last()
-    details = dict.fromkeys(PAYER_DETAIL_FIELDS, "") | {
-        "payer": Fee.Payer.EMPLOYER,
-        "billing_email": order.email,
-    }
-    if fee:
-        first = fee.registration
-        details = {name: getattr(fee, name) for name in PAYER_DETAIL_FIELDS}
+    """Return the employer and the payer of a confirmed order, which its new lines get."""
+    lines = order.registrations.select_related("organisation").order_by("pk")
+    first = lines.filter(fee__in=get_order_fees(order)).first() or lines.first()
+    details = get_order_payer(order)
     if first is None:
         return OrderTerms(None, "", details)
     return OrderTerms(first.organisation, first.workplace, details)
+
+
+def check_can_reissue_online(order: SignUpRequest) -> None:
+    """Raise BusinessRuleError if only staff may still have the documents of an order replaced."""
+    ask_staff = f"écrivez à {order.session.course.contact_email}, qui peut faire ce changement."
+    invoices = Invoice.objects.filter(lines__seat__registration__order=order).distinct()
+    documents = BillingDocument.objects.filter(lines__registration__order=order).distinct()
+    live = get_live_lines().filter(seat__registration__fee__in=get_order_fees(order))
+    if live.filter(invoice__write_offs__isnull=False, invoice__write_offs__reversed_on=None).exists():
+        raise BusinessRuleError(
+            f"La facture de cette commande ne peut pas être refaite en ligne : {ask_staff}"
+        )
+    if max(invoices.count(), documents.count()) > MAX_ONLINE_REISSUES:
+        raise BusinessRuleError(f"Les documents de cette commande ont souvent été refaits : {ask_staff}")
+
+
+def reissue_if_possible(line: Registration, reason: str, user: User | None) -> None:
+    """Bring the documents of an order in line after a change that cannot be refused, or leave it to staff."""
+    if line.order:
+        with suppress(BusinessRuleError), transaction.atomic():
+            check_can_reissue_online(line.order)
+            reissue_documents(registrations=[line], reason=reason, user=user)
+
+
+def check_pays_for(line: Registration) -> None:
+    """Raise BusinessRuleError if the author of an order does not pay for a line, and so cannot give it up."""
+    if is_paid_outside_order(line):
+        raise BusinessRuleError(
+            "Cette place a un autre payeur que la commande : la personne peut l’annuler depuis son propre "
+            f"lien, ou écrivez à {line.session.course.contact_email}."
+        )
 
 
 def has_seat_unknown_to(order: SignUpRequest, person: Person) -> bool:

@@ -107,6 +107,7 @@ def replace(
     replacement = assign_seat(
         session=session, person=person, seat=seat, user=user, replaces=registration, notify=notify, **fields
     )
+    cancelling.take_up_claim(registration, had_seat=False, user=user)
     waiting_list.update(session, user=user)  # Somebody who was waiting may have had another kind of ticket.
     return replacement
 
@@ -165,6 +166,7 @@ def replace_by_colleague(
     """
     organisation = registration.organisation
     if order and registration.order_id == order.pk and can_be_replaced_without_staff(registration):
+        orders.check_pays_for(registration)
         named_by_requester = same_mailbox_q("order__email", order.email)
         person, ordered_name = orders.get_ordered_person(order, newcomer, organisation, user)
     elif not order and can_transfer_own_seat(registration):
@@ -199,7 +201,8 @@ def _replace_by_claim(
 ) -> Registration:
     """Free the seat of an order, and ask the replacement, who has one already, to put theirs on it.
 
-    After the deadline the price stays owed, or naming any participant would be a free cancellation.
+    After the deadline the price stays owed until they do, or naming any participant would be a free
+    cancellation.
     """
     terms = orders.get_order_terms(order)
     options = list(registration.options.all())

@@ -14,7 +14,7 @@ from cms.core.modules import is_available
 from training.billing.models import Fee
 from training.billing.payer_proof import PayerProof
 from training.billing.services.card import CardOffer, get_card_credit, get_card_offer, get_purchase_invoices
-from training.billing.services.fees import fees_to_invoice
+from training.billing.services.fees import fees_to_invoice, get_order_fees
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.offer import OfferedCourse
 from training.catalogue.programme import ProgrammeDay, build_programme
@@ -142,7 +142,7 @@ def how_to_pay(
     if not is_available(Fee):
         return None
     if order:
-        fees = Fee.objects.filter(registration__order=order).exclude(payer=Fee.Payer.PERSON)
+        fees = get_order_fees(order)
     else:
         fees = Fee.objects.filter(registration=registration, payer=Fee.Payer.PERSON)
     fee = fees.select_related("registration__session__course").order_by("pk").first()
@@ -150,8 +150,8 @@ def how_to_pay(
         return None
     # A transferred seat keeps the invoice of the person who first had it.
     person = None if order else fee.registration.person_id
-    invoices = get_purchase_invoices(fee).filter(person=person)
     past = Invoice.objects.filter(lines__seat__registration__fee__in=fees, person=person).order_by("pk")
+    invoices = get_purchase_invoices(fee).filter(pk__in=past)
     credited = None if invoices else past.last()
     credited_link = None
     if credited and not fees_to_invoice().filter(pk__in=fees):
