@@ -7,8 +7,10 @@ import time_machine
 from django.urls import reverse
 
 from association.finance.models import Invoice, InvoiceLine
+from association.finance.services.invoices import write_off
 from association.people.models import Profession
 from cms.backoffice.roles import Role
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
@@ -17,11 +19,15 @@ from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import configure_invoicing
 from tests.training.registration.congress import make_congress
 from tests.training.registration.test_orders import FEE, OFFICE, build_details, create_confirmed_order
-from training.billing.services.issuing import issue
+from training.billing.models import Fee
+from training.billing.services.fees import get_order_documents, get_order_payer
+from training.billing.services.issuing import create_document, issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course
 from training.registration.models import Option, Registration, SignUpTerms
-from training.registration.services import order_amendments
+from training.registration.services import order_amendments, orders
+from training.registration.services.cancelling import cancel
+from training.registration.services.correcting import correct_registration
 from training.registration.services.guests import OrderLink
 from training.registration.services.links import RegistrationLink
 from training.registration.services.order_claims import get_lines_for_orderer
@@ -181,3 +187,108 @@ def test_only_staff_put_a_dearer_seat_on_an_order(congress, own):
     assert describe(claim.order) == [("Anne Martin", "confirmed", 105)]
     assert Message.objects.filter(kind="registration.put_on_order").count() == 1
     assert list(congress.session.registrations.without_claims()) == [own]
+
+
+@pytest.mark.parametrize("is_ordered", [True, False])
+def test_seat_on_the_invoice_of_a_third_party_changes_order_only_by_cancellation(congress, own, is_ordered):
+    first = create_confirmed_order(congress.session, "Aubry", "Blanc", fee=FEE)
+    invoice = invoice_order(first)
+    second = create_confirmed_order(congress.session, "Blanc", email="x@else.invalid", fee=FEE)
+    seat = first.registrations.get(person__last_name="Blanc")
+    if not is_ordered:
+        first.registrations.update(order=None)
+    with pytest.raises(BusinessRuleError, match="annulez l’inscription actuelle"):
+        order_amendments.answer_claim(claim=second.registrations.get(), accept=True)
+    with pytest.raises(BusinessRuleError, match="Annulez d’abord"):
+        line = OrderLine(build_details("Blanc"), {})
+        order_amendments.add_to_order_by_staff(order=second, line=line, user=None)
+    cancel(registration=seat, reason="mistake")
+    assert second.registrations.get().state == "confirmed"
+    assert invoice not in get_order_documents(second)
+    assert "mise à jour" in get_emails_to("x@else.invalid")[-1].text
+
+
+def test_seat_given_to_another_employer_is_neither_copied_nor_corrected_by_the_order(congress):
+    order = create_confirmed_order(congress.session, "Aubry", "Blanc", fee=FEE)
+    invoice_order(order)
+    moved = order.registrations.get(person__last_name="Aubry")
+    other = {"billed_to": "CH Castres\n81100 Castres", "order_number": "K-1"}
+    correct_registration(registration=moved, payer_details=other, for_whole_order=False)
+    added = order_amendments.add_to_order(order=order, line=OrderLine(build_details("Costa"), {}))
+    correct_registration(registration=added, payer_details={"billing_email": "compta@parc.invalid"})
+    order.refresh_from_db()
+    details = get_order_payer(order) | {"order_number": "BC-13"}
+    order_amendments.correct_order_payer(order=order, details=details)
+    numbers = order.registrations.order_by("pk").values_list("fee__order_number", "fee__billing_email")
+    assert list(numbers) == [("K-1", OFFICE), *[("BC-13", "compta@parc.invalid")] * 2]
+    assert "CH Castres" not in {document.customer_name for document in get_order_documents(order)}
+
+
+@pytest.mark.parametrize("outcome", ["accept", "replace", "cancel_own"])
+def test_late_replacement_by_a_registered_person_is_billed_once(congress, own, outcome):
+    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
+    invoice_order(order)
+    Fee.objects.update(notice_days=7)
+    SignUpTerms.objects.update(cancellation_notice_days=7)
+    with time_machine.travel(congress.session.starts_at - timedelta(days=2)):
+        order_amendments.replace_line(
+            order=order, line=order.registrations.get(), newcomer=build_details("Martin")
+        )
+        assert order.registrations.filter(fee__is_cancelled_late=True).exists()
+        claim = order.registrations.get(person=own.person)
+        if outcome == "accept":
+            order_amendments.answer_claim(claim=claim, accept=True)
+        elif outcome == "replace":
+            order_amendments.replace_line(order=order, line=claim, newcomer=build_details("Blanc"))
+        else:
+            cancel(registration=own, reason="mistake")
+    assert (get_live_invoice().total, len(describe(order))) == (80, 1)
+
+
+def test_unanswered_claim_is_explained_once_she_has_attended(client, congress, own):
+    order = create_confirmed_order(congress.session, "Martin", fee=FEE)
+    Registration.objects.filter(pk=own.pk).update(state="attended")
+    page = client.get(OrderLink(order).path).text
+    assert "rien n’est dû pour cette ligne" in page and "Annulée" not in page
+
+
+@pytest.mark.parametrize("obstacle", ["limit", "write_off"])
+def test_only_staff_replace_an_invoice_that_is_written_off_or_often_replaced(congress, monkeypatch, obstacle):
+    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
+    invoice = invoice_order(order)
+    if obstacle == "limit":
+        monkeypatch.setattr(orders, "MAX_ONLINE_REISSUES", 0)
+    else:
+        write_off(invoice=invoice, reason="Irrécouvrable")
+    line = order.registrations.get()
+    details = get_order_payer(order) | {"order_number": "BC-13"}
+    for amend in (
+        lambda: order_amendments.correct_order_payer(order=order, details=details),
+        lambda: order_amendments.add_to_order(order=order, line=OrderLine(build_details("Blanc"), {})),
+        lambda: order_amendments.change_line(line=line, options=[congress.lunch]),
+        lambda: order_amendments.replace_line(order=order, line=line, newcomer=build_details("Blanc")),
+    ):
+        with pytest.raises(BusinessRuleError, match="écrivez à"):
+            amend()
+    assert order_amendments.correct_order_payer(order=order, details=details, by_staff=True)
+
+
+def test_author_neither_gives_up_a_seat_paid_by_its_holder_nor_changes_one_after_the_start(congress):
+    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
+    line = order.registrations.get()
+    correct_registration(registration=line, payer_details={"payer": "person"})
+    with pytest.raises(BusinessRuleError, match="autre payeur"):
+        order_amendments.replace_line(order=order, line=line, newcomer=build_details("Blanc"))
+    with pytest.raises(BusinessRuleError, match="autre payeur"):
+        order_amendments.cancel_line(line=line)
+    with time_machine.travel(congress.session.ends_at), pytest.raises(BusinessRuleError, match="a commencé"):
+        order_amendments.change_line(line=line, options=[])
+
+
+def test_cancelling_a_line_amends_the_agreement(congress):
+    order = create_confirmed_order(congress.session, "Aubry", "Blanc", fee=FEE)
+    [payer] = get_session_payers(congress.session)
+    agreement = create_document(congress.session, payer, payer.fees, "agreement", today(), None)
+    order_amendments.cancel_line(line=order.registrations.get(person__last_name="Aubry"))
+    agreement.refresh_from_db()
+    assert [line.label for line in agreement.replaced_by.lines.all()] == ["Anne Blanc"]
