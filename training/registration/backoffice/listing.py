@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import cast
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.functional import cached_property
@@ -18,6 +19,7 @@ from training.catalogue.models import CourseSession, TicketType
 from training.registration.backoffice.answers import get_answer_columns
 from training.registration.backoffice.detail_parts import RegistrationsPart
 from training.registration.models import Registration
+from training.registration.querysets import RegistrationQuerySet
 from training.registration.rules.lifecycle import State
 from training.registration.services.certificates import get_session_certificates
 from training.registration.services.waiting_list import get_waiting_registrations
@@ -73,7 +75,7 @@ class RegistrationIndexView(RecordIndexView):
         return buttons
 
     def get_base_queryset(self) -> QuerySet:
-        return super().get_base_queryset().without_claims()
+        return cast(RegistrationQuerySet, super().get_base_queryset()).without_claims()
 
     def order_queryset(self, queryset: QuerySet) -> QuerySet:
         """Order a session by status, cancellations last, and its waiting list as seats will be offered."""
