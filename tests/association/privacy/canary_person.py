@@ -95,6 +95,7 @@ WANTED = {
 }
 #: Text columns whose mentions are erased by a dedicated function of their table.
 ERASED_BY_THE_TABLE = {
+    "catalogue.Trainer": ("qualifications", "presentation"),
     "imports.ImportBatch": ("file_name", "notes", "error", "headings"),
     "imports.ImportRow": ("raw", "values", "changes", "messages", "title", "keys"),
     "groups.GroupRole": ("decision",),
