@@ -41,7 +41,7 @@ def test_sign_up_gives_seat_and_calendar_event_and_is_idempotent(client, session
     assert Registration.objects.count() == 1
     [message] = get_emails_to("pro1@exemple.invalid")
     assert "Votre place est réservée" in message.subject
-    assert [attachment.name for attachment in message.attachments.all()] == ["rendez-vous.ics"]
+    assert [file.name for file in message.attachments.all()] == ["rendez-vous.ics", "code-d-entree.png"]
 
 
 def test_full_session_adds_to_waiting_list_and_shows_rank(client, session):
