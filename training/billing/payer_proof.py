@@ -174,7 +174,8 @@ class PayerProof:
             yield f"{agreement}.pdf", get_billing_pdf(agreement)
             if agreement.signed:
                 yield read_stored_file(f"{agreement}, signée", agreement.signed)
-        for invoice in get_session_invoices(session).filter(pk__in=self.invoices.values("pk")):
+        invoices = get_session_invoices(session).filter(pk__in=self.invoices.values("pk"))
+        for invoice in invoices.prefetch_related("files"):
             yield f"{invoice}.pdf", get_invoice_pdf(invoice)
 
 

@@ -30,7 +30,7 @@ def get_invoice_pdf(invoice: Invoice) -> bytes:
     An invoice issued by version 1.0 has no file until the worker has stored it. It is meanwhile rendered
     from the same data. An imported call is always rendered.
     """
-    stored = invoice.files.filter(replaced_on=None).first()
+    stored = next((file for file in invoice.files.all() if file.replaced_on is None), None)
     return stored.read() if stored else _render(invoice)
 
 
