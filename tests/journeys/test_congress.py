@@ -103,7 +103,7 @@ def test_sponsored_congress_from_the_empty_site(
     nurse.sees("Cet événement a eu lieu")
     nurse.sees("Diaporama d’ouverture")
     nurse.sign_in_by_code("/espace/formation/")
-    expect(nurse.page.locator("main").get_by_role("link", name=TITLE)).to_have_count(1)
+    expect(nurse.page.locator("main").get_by_role("link", name="Certificat")).to_have_count(1)
 
 
 def fill_rows(actor, prefix: str, *rows: dict[str, object]) -> None:
