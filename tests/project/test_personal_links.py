@@ -53,7 +53,7 @@ class Anything:
         # This lets date filters treat the object as a date.
         if name in ("year", "month", "day", "hour", "minute"):
             return 1
-        return (lambda: 0) if name == "weekday" else Anything(name)
+        return (lambda: 0) if name in ("weekday", "time") else Anything(name)
 
     def __int__(self):
         return 1
@@ -82,6 +82,10 @@ class AnyRow(tuple):
     @property
     def invoice(self):
         return Anything("invoice")
+
+    @property
+    def number(self):
+        return Anything("number")
 
     @property
     def outstanding(self):
