@@ -107,7 +107,7 @@ def _describe_invoice(invoice: Invoice, terms: Mapping[str, str]) -> dict:
         seller_party["tax_identifier"] = "" if seller["vat_number"] else seller["siren"]
     buyer_party = _describe_party(invoice.customer_lines, invoice.siret, invoice.siret[:9])
     buyer_party |= _describe_electronic_address(*_get_buyer_address(invoice))
-    preceding = [original] if original else invoice.replaced_invoices.order_by("pk")
+    preceding = [original] if original else invoice.get_own_replaced_invoices()
     preceding_invoices = [{"BT-25": old.number, "BT-26": old.issued_on} for old in preceding]
     notes = [("AAI", invoice.subject), ("AAI", invoice.notes), ("AAI", invoice.reason), *terms.items()]
     data = {

@@ -200,6 +200,16 @@ class Invoice(CustomerRecord):
             return self
         return successor.get_latest_version()
 
+    def has_same_customer(self, other: "Invoice") -> bool:
+        """Return whether two invoices go to one customer, whose SIRET outlasts a corrected name."""
+        if self.customer_key == other.customer_key:
+            return True
+        return bool(self.siret) and self.siret == other.siret and not (self.person_id or other.person_id)
+
+    def get_own_replaced_invoices(self) -> list["Invoice"]:
+        """Return the invoices that this one replaces and may name: those of its own customer."""
+        return [old for old in self.replaced_invoices.order_by("pk") if self.has_same_customer(old)]
+
     def sign(self, amount: Decimal) -> Decimal:
         """Return one of its amounts as it counts in sales: negative for a credit note."""
         return -amount if self.is_credit_note else amount

@@ -93,7 +93,7 @@ def test_sponsored_congress_from_the_empty_site(
     assert download_certificates(office) == {"Léa Aubry", "Yann Izard", "Zoé Costes"}
     office.click("payer 265,00")
     pay_by_card(office, 265)
-    accountant.open(accountant.mailbox.read_one("Facture").get_link("Payer par carte"))
+    accountant.open(accountant.mailbox.search("Payer par carte").get_link("Payer par carte"))
     pay_by_card(accountant, 30)
     check_books(by_card=85 + 265 + 30, at_door=50)
     assert list(User.objects.values_list("email", flat=True)) == [manager.email]

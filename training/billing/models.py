@@ -107,6 +107,8 @@ class Fee(models.Model):
         state = self.registration.state
         if self.is_flat and kind == BillingDocumentKind.INVOICE:
             return self.is_cancelled_late or state in (State.CONFIRMED, State.ATTENDED, State.ABSENT)
+        if kind == BillingDocumentKind.QUOTE and state in (State.WAITING, State.PENDING):
+            return not self.registration.session.has_started()
         return state in ELIGIBLE_STATES_BY_KIND[kind]
 
     @property

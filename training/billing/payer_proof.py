@@ -44,6 +44,7 @@ if TYPE_CHECKING:
 ATTENDANCE_HEADINGS = ["Participant", "Présence", "Heures suivies", "Code du certificat"]
 #: A folder's name leaves room for those of its files in the 260 characters of a Windows path.
 MAX_FOLDER_NAME_LENGTH = 60
+CANCELLED_FOLDER = "Factures annulées et avoirs/"
 
 
 @dataclass(frozen=True)
@@ -175,8 +176,11 @@ class PayerProof:
             if agreement.signed:
                 yield read_stored_file(f"{agreement}, signée", agreement.signed)
         invoices = get_session_invoices(session).filter(pk__in=self.invoices.values("pk"))
-        for invoice in invoices.prefetch_related("files"):
-            yield f"{invoice}.pdf", get_invoice_pdf(invoice)
+        invoices = invoices.prefetch_related("files")
+        cancelled = {invoice.pk for invoice in invoices if 0 < invoice.total <= invoice.credited}
+        for invoice in invoices:
+            folder = CANCELLED_FOLDER if (invoice.corrected_invoice_id or invoice.pk) in cancelled else ""
+            yield f"{folder}{invoice}.pdf", get_invoice_pdf(invoice)
 
 
 def _get_folder_name(session: CourseSession) -> str:

@@ -24,7 +24,7 @@ MAIL_KIND_LABELS = {
     "claimed": "Commande d’une place pour une personne déjà inscrite",
     "put_on_order": "Place mise sur une commande par le réseau",
     "order_summary": "Récapitulatif d’une commande",
-    "order_proof": "Justificatifs d’une commande, prêts à télécharger",
+    "order_proof": "Justificatifs d’une commande ou d’une facture, prêts à télécharger",
     "order_changed": "Changement ou annulation, annoncé à qui a commandé",
 }
 

@@ -172,6 +172,12 @@ class QuestionFields(forms.Form):
         ticket_type = self.chosen_ticket_type
         return describe_ticket(ticket_type, self.open_seats.count(ticket_type.pk)) if ticket_type else ""
 
+    @property
+    def is_chosen_ticket_full(self) -> bool:
+        """Whether no seat is left for the chosen ticket, once the form is validated."""
+        ticket_type = self.chosen_ticket_type
+        return ticket_type is not None and not self.open_seats.has_room(ticket_type.pk)
+
     def get_ticket_type(self, organisation: Organisation | None = None) -> TicketType | None:
         """Return the chosen ticket or, if none was asked, that of somebody with this employer."""
         if "ticket_type" in self.fields:

@@ -96,7 +96,7 @@ def issue_invoice(
         in_background: The worker makes the PDF and the e-mail. It has no effect without `send`.
         imported: The invoice was issued before Maillage. It is numbered apart, and not sent.
         income_year: The year that the income belongs to. For a later year, it is booked as deferred income.
-        replaces: Invoices that credit notes have cancelled. The new one names them.
+        replaces: Invoices that credit notes have cancelled. The new one names those of its customer.
 
     Raises:
         BusinessRuleError: The due date is before the date of issue.
@@ -108,10 +108,6 @@ def issue_invoice(
         raise BusinessRuleError("L’échéance ne peut pas précéder la date d’émission.")
     if not vat_regime:
         vat_regime = VatRegime.OUT_OF_SCOPE if source == Source.DUES else settings.vat
-    if replaces:
-        names = format_list([f"{old.number} du {french_date(old.issued_on)}" for old in replaces])
-        noun = "la facture" if len(replaces) == 1 else "les factures"
-        notes = f"{notes}\nAnnule et remplace {noun} {names}.".strip()
     invoice = Invoice(
         **vars(customer),
         source=source,
@@ -123,6 +119,10 @@ def issue_invoice(
         vat_regime=vat_regime,
         seller=describe_invoice_seller(settings),
     )
+    if own := [old for old in replaces if invoice.has_same_customer(old)]:
+        names = format_list([f"{old.number} du {french_date(old.issued_on)}" for old in own])
+        noun = "la facture" if len(own) == 1 else "les factures"
+        invoice.notes = f"{notes}\nAnnule et remplace {noun} {names}.".strip()
     series = Series.IMPORTED if imported else Series.INVOICE
     return _save_numbered(invoice, lines, series, send, user, income_year, in_background, replaces)
 

@@ -71,6 +71,8 @@ def test_payments_follow_any_sequence_of_prices_and_stay_with_their_payer(event)
         assert_books_balance()
     result = correct(registration, payer="employer", billed_to="Clinique du Parc\n81000 Albi")
     assert (result.to_pay, result.to_refund) == (230, 205)
+    assert "Annule et remplace" not in result.invoices[0].notes
+    assert not result.invoices[0].get_own_replaced_invoices()
     assert_books_balance()
 
 

@@ -19,7 +19,7 @@ from tests.training.billing.helpers import create_employer, mark_attended, regis
 from tests.training.registration.helpers import create_professional
 from tests.training.registration.test_orders import FEE, OFFICE, create_confirmed_order
 from training.billing.models import Fee
-from training.billing.payer_proof import PayerProof
+from training.billing.payer_proof import CANCELLED_FOLDER, PayerProof
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.registration.models import Certificate
@@ -73,6 +73,32 @@ def test_order_gets_one_email_and_the_proof_of_the_seats_that_it_pays(
     assert [name for name in names if name in text] == names[:2]
 
 
+def test_employer_outside_an_order_is_told_once_and_finds_cancelled_invoices_apart(
+    session, immediate_notifications
+):
+    hospital, _ = create_employer()
+    register_employees(hospital, session)
+    Fee.objects.update(is_flat=True, billing_email="compta@chu.invalid")
+    [old] = issue_to_all(session, "invoice")
+    credit_note = issue_credit_note(invoice=old, reason="Erreur", send=False)
+    [new] = issue_to_all(session, "invoice")
+    close(session)
+    attendance.close(session=session)
+    assert sum("Vos justificatifs" in email.subject for email in get_emails_to("compta@chu.invalid")) == 1
+    proof = PayerProof.for_organisations(Organisation.objects.filter(pk=hospital.pk))
+    names = set(zipfile.ZipFile(io.BytesIO(proof.build_zip([session]))).namelist())
+    assert {f"{CANCELLED_FOLDER}{old}.pdf", f"{CANCELLED_FOLDER}{credit_note}.pdf", f"{new}.pdf"} <= names
+
+
+def test_person_who_still_waits_gets_no_quote_once_the_session_has_started(session):
+    register_employees(create_employer()[0], session)
+    session.registrations.update(state="waiting", seat=None)
+    assert Fee.objects.get().can_be_listed_on("quote")
+    advance_clock(session.starts_at)
+    assert not Fee.objects.get().can_be_listed_on("quote")
+    assert session.registrations.get().state_for_participant == "Aucune place ne s’est libérée"
+
+
 def test_closing_leaves_the_certificates_and_their_emails_to_the_worker(session):
     register(session=session, person=create_professional())
     close(session)
@@ -102,12 +128,12 @@ def test_representative_downloads_a_session_or_a_year_and_the_invoice_its_seats(
     register_employees(hospital, session)
     close(session)
     [invoice] = issue_to_all(session, "invoice")
-    assert len(open_zip(client.get(InvoiceLink(invoice).path, {"justificatifs": ""})).namelist()) == 4
+    assert len(open_zip(client.get(InvoiceLink(invoice).path, {"justificatifs": ""})).namelist()) == 3
     url = reverse("espace_payer_proof")
     year = session.slots.first().day.year
     client.force_login(director.user)
     assert f"{url}?annee={year}" in client.get(reverse("espace_billing_documents")).text
-    assert len(open_zip(client.get(url, {"annee": year})).namelist()) == 4
+    assert len(open_zip(client.get(url, {"annee": year})).namelist()) == 3
     assert client.get(url, {"annee": year - 1}).status_code == 404
     client.force_login(create_professional(2).user)
     assert client.get(url, {"session": session.pk}).status_code == 404

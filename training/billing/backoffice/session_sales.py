@@ -18,6 +18,7 @@ from training.billing.services.fees import fees_to_invoice, get_session_invoices
 from training.billing.services.issuing import count_documents, issue_all
 from training.billing.services.payers import Payer, get_payer_warnings, get_session_payers
 from training.catalogue.models import CourseSession
+from training.registration.models import Registration
 from training.registration.rules.signed_documents import SignedDocumentKind
 
 NO_PAYER_SELECTED = "Cochez au moins un payeur."
@@ -84,9 +85,9 @@ class SessionSalesView(ActionView):
         return get_payer_warnings(self.payers)
 
     @cached_property
-    def claimed_people(self) -> set[int]:
-        """The IDs of the people who have yet to say whether their seat joins an order."""
-        return set(self.session.registrations.awaiting_answer().values_list("person", flat=True))
+    def claims(self) -> list[Registration]:
+        """The lines of orders whose people have yet to say whether their own seat joins the order."""
+        return list(self.session.registrations.awaiting_answer().select_related("person"))
 
     @cached_property
     def external_documents(self):
@@ -121,10 +122,17 @@ class SessionSalesView(ActionView):
     def get_reason_to_check(self, payer: Payer) -> str:
         """Return in French why a payer is not preselected, or an empty string."""
         for fee in payer.get_fees_to_list(BillingDocumentKind.INVOICE):
-            if fee.registration.person_id in self.claimed_people:
+            if any(claim.person_id == fee.registration.person_id for claim in self.claims):
                 return (
                     f"une place a aussi été commandée pour {fee.registration.participant.formal_name}, qui "
                     "n’a pas encore répondu. Attendez sa réponse, car son payeur peut changer."
+                )
+        orders = {fee.registration.order_id for fee in payer.get_fees_to_list(BillingDocumentKind.INVOICE)}
+        for claim in self.claims if orders else ():
+            if claim.order_id in orders and payer.kind != Fee.Payer.PERSON:
+                return (
+                    f"cette commande nomme aussi {claim.name_for_payer}, qui a déjà une inscription et n’a "
+                    "pas encore répondu. Attendez sa réponse, car sa place peut s’ajouter à la facture."
                 )
         if payer.is_named_by_stranger:
             return "ce payeur a été indiqué par une personne inconnue du réseau. Vérifiez-le, puis cochez-le."

@@ -30,6 +30,7 @@ from training.registration.backoffice.session_views import CourseSessionActionVi
 from training.registration.documents import badges_pdf
 from training.registration.models import AttendanceMark, Registration
 from training.registration.public.attendance_sheet import get_requested_slot
+from training.registration.rules.lifecycle import State
 from training.registration.services import attendance, replacing
 
 SEARCH_FIELDS = ("person__search_text", "organisation__search_text", "workplace")
@@ -143,6 +144,7 @@ class CheckInView(CourseSessionActionView):
         user = self.request.user
         everybody = self.get_rows()
         rows = everybody
+        unseated: list[Registration] = []
         query = self.request.GET.get("q", "")[:100]
         if scanned := parse_pk(self.request.GET.get("inscription")):
             rows = [row for row in everybody if row.registration.pk == scanned]
@@ -150,6 +152,11 @@ class CheckInView(CourseSessionActionView):
             matches = search_words(self.session.registrations.all(), SEARCH_FIELDS, query)
             matching_ids = set(matches.values_list("pk", flat=True))
             rows = [row for row in everybody if row.registration.pk in matching_ids]
+            if matching_ids and not rows:
+                waiting = self.session.registrations.filter(
+                    pk__in=matching_ids, state__in=(State.WAITING, State.PENDING), person__isnull=False
+                )
+                unseated = list(waiting.select_related("person").order_by("person__search_text"))
         is_open = attendance.has_begun(self.slot)
         morning_count = len(attendance.get_morning_attendees(self.slot))
         is_filtered = bool(query or scanned)
@@ -162,7 +169,8 @@ class CheckInView(CourseSessionActionView):
             "is_filtered": is_filtered,
             "rows": [row for row in rows if row.is_expected],
             "remote_rows": [row for row in rows if not row.is_expected],
-            "result_count": len(rows),
+            "unseated": unseated,
+            "result_count": len(rows) + len(unseated),
             "present_count": sum(row.is_present for row in everybody),
             "expected_count": sum(row.is_expected for row in everybody),
             "morning_count": morning_count,

@@ -246,6 +246,8 @@ class Registration(models.Model):
     @property
     def state_for_participant(self) -> str:
         """The state as it reads after « Inscription », whatever the person's gender."""
+        if self.state == State.WAITING and self.session.has_started():
+            return "Aucune place ne s’est libérée"
         closed = {State.ATTENDED: "Présence enregistrée", State.ABSENT: "Absence enregistrée"}
         return closed.get(State(self.state), self.get_state_display())
 

@@ -14,7 +14,7 @@ from association.finance.models import Invoice
 from association.finance.services.files import get_invoice_pdf
 from cms.backoffice.private_files import generated_file_response
 from cms.core.errors import BusinessRuleError
-from cms.core.french import elide
+from cms.core.french import elide, euros
 from cms.core.modules import is_available
 from cms.links.views import PersonalLinkMixin
 from training.billing.documents import get_billing_pdf
@@ -236,8 +236,13 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         return bool(result)
 
     def add_person(self, form: AddedPersonForm) -> str:
+        former = set(get_order_documents(self.order))
         line = order_amendments.add_to_order(order=self.order, line=form.get_line(), user=self.account)
-        return f"{line.name_for_payer} fait maintenant partie de la commande, et va recevoir un e-mail."
+        result = f"{line.name_for_payer} fait maintenant partie de la commande, et va recevoir un e-mail."
+        for document in get_order_documents(self.order):
+            if isinstance(document, Invoice) and not document.is_credit_note and document not in former:
+                result += f" La facture {document.number} ({euros(document.total)}) remplace la précédente."
+        return result
 
     def change_person(self, line: Registration, form: forms.Form) -> str:
         """Cancel, change or replace a line, and say so in French. Return "" if its form has errors."""

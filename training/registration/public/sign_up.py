@@ -30,6 +30,7 @@ from training.registration.rules.seats import HOLD_DURATION
 from training.registration.services import guests, orders, seats
 from training.registration.services.links import RegistrationLink
 from training.registration.services.registering import CLOSED_SESSION_MESSAGES, register
+from training.registration.services.terms import get_sign_up_terms
 from training.registration.workplace import suggest_workplaces
 
 SUCCESS_MESSAGES = {
@@ -207,6 +208,9 @@ class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
+        form = context["form"]
+        is_full = form.is_valid() and form.is_chosen_ticket_full
+        context["will_wait"] = is_full and not get_sign_up_terms(self.session.course).is_moderated
         if self.sign_up.holds_seat(timezone.now()):
             context["available_seats"] = None  # The guest has a seat, even if there is none for others.
             if self.session.status() == SessionStatus.CLOSED:

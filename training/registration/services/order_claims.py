@@ -71,7 +71,15 @@ def create_claim(
     create_fee(registration=claim, price=price, payer_details=fee)
     audit.record(claim, "registration.claim", user=user)
     if own := get_claimed_seat(claim):
-        send_registration_email(own, "claimed", claim.pk, ordered_by=order.ordered_by, orderer=order.email)
+        send_registration_email(
+            own,
+            "claimed",
+            claim.pk,
+            ordered_by=order.ordered_by,
+            orderer=order.email,
+            is_on_other_order=own.order_id is not None,
+            costs_more=own.agreed_price > claim.agreed_price,
+        )
     return claim
 
 
