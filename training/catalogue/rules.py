@@ -50,6 +50,12 @@ def merge_into_periods(slots: Iterable[Slot]) -> list[Slot]:
     return list(periods.values())
 
 
+def is_within(periods: Sequence[Slot], start: time, end: time | None, day_rank: int | None = None) -> bool:
+    """Return whether some hours fit in the day of that rank, counted from 1, or else in any of the days."""
+    days = periods[day_rank - 1 : day_rank] if day_rank else periods
+    return any(period.start <= start and (end or start) <= period.end for period in days)
+
+
 def get_slots_error(slots: Sequence[Slot]) -> str:
     """Return a French error message for the slots of a session, or an empty string if they are valid.
 

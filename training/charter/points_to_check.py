@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from association.records.names import normalize_for_search
 from cms.core.dated import today
-from cms.core.french import elide, euros, format_count, format_list, french_date
+from cms.core.french import agree, elide, euros, format_count, format_list
 from training.charter.companies import (
     get_named_companies,
     get_undeclared_seats,
@@ -103,18 +103,22 @@ def _get_budget_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) 
 
 
 def _get_late_filing_warnings(lines: Sequence[FundingLine]) -> Iterator[str]:
+    """Warn about each late filing, then once about all the companies whose filing is not recorded."""
+    names: list[str] = []
     for line, route in get_required_filings(lines):
         if not route.is_late(today(), line.filed_on):
             continue
         if line.filed_on:
             yield f"{line.funder} : {describe_legal_route(line, route).lower()}."
-        else:
-            yield (
-                f"C’est à {line.funder}, et non au réseau, de soumettre sa convention à l’ordre "
-                "professionnel ou à l’agence régionale de santé (loi « anti-cadeaux »). Le délai a pris fin "
-                f"le {french_date(route.deadline)} : demandez-lui si c’est fait avant d’accepter sa "
-                "contribution. Cela ne bloque ni la signature ni la publication."
-            )
+        elif str(line.funder) not in names:
+            names.append(str(line.funder))
+    if names:
+        yield (
+            f"Le délai est passé pour {elide('que', format_list(names))} "
+            f"{agree(len(names), 'soumette sa', 'soumettent leur')} convention à l’ordre professionnel ou à "
+            "l’agence régionale de santé (loi « anti-cadeaux ») : cette démarche n’incombe pas au réseau, "
+            "qui peut signer et publier, mais demandez si elle a été faite."
+        )
 
 
 def _get_funder_warnings(payers: Mapping[int, Funder]) -> Iterator[str]:

@@ -15,6 +15,7 @@ from cms.documents import pdf
 from cms.documents.qr_codes import qr_code_svg
 from cms.documents.stored_pdfs import read_file
 from cms.site.pages.templatetags.figures import figure
+from training.catalogue.models.venues import Venue
 from training.registration.rules.certificate_codes import format_certificate_code
 
 if TYPE_CHECKING:
@@ -22,7 +23,8 @@ if TYPE_CHECKING:
 
 
 def get_certificate_file_name(certificate: Certificate) -> str:
-    return f"certificat-{format_certificate_code(certificate.code)}.pdf"
+    kind = "certificat" if certificate.content.get("is_training", True) else "attestation"
+    return f"{kind}-{format_certificate_code(certificate.code)}.pdf"
 
 
 def certificate_pdf(certificate: Certificate) -> bytes:
@@ -49,11 +51,13 @@ def render_certificate(certificate: Certificate) -> bytes:
     provider = certificate.registration.session.course.provider
     is_training = content.get("is_training", True)
     is_duplicate = provider.signatory != content.get("signatory", "")
+    where = content["where"]
     data = content | {
         "title": "Certificat de réalisation" if is_training else "Attestation de participation",
         "is_training": is_training,
         "declared": certificate.has_self_declared_name,
         "dates": dates,
+        "where": where.lower() if where in Venue.Modality.labels else where,
         "hours": f"{figure(hours)} {agree(hours, 'heure', 'heures')}",
         "signatory": provider.signatory,
         "issued_by": content.get("issued_by", ""),

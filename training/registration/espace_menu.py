@@ -2,37 +2,48 @@
 
 from datetime import timedelta
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q, prefetch_related_objects
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import capfirst
 
-from association.people.espace.registry import EspacePanel, Section, register_entry, register_espace_panel
+from association.people.espace.registry import (
+    EspacePanel,
+    Section,
+    cached_per_request,
+    register_entry,
+    register_espace_panel,
+)
 from cms.core.french import format_list
-from training.registration.models import Registration
+from training.registration.models import Certificate, Registration
 from training.registration.rules.lifecycle import State
 
 #: How long before it starts a session other than the next is announced on the home page of Mon espace.
 ANNOUNCEMENT_PERIOD = timedelta(days=14)
+#: How long a new certificate is announced there.
+NEW_CERTIFICATE_PERIOD = timedelta(days=30)
 
 
+@cached_per_request
+def _get_announced_registrations(request: HttpRequest) -> list[Registration]:
+    """Return, in one query for all the panels, the user's upcoming seats and those with a new certificate."""
+    now = timezone.now()
+    has_seat = Q(state__in=(State.OFFERED, State.CONFIRMED)) | Q(offered_to_all_at__isnull=False)
+    certificates = Certificate.objects.filter(
+        registration=OuterRef("pk"), revoked_at=None, issued_at__gt=now - NEW_CERTIFICATE_PERIOD
+    )
+    own = Registration.objects.visible_to(request.user).annotate(has_new_certificate=Exists(certificates))
+    announced = own.filter((has_seat & Q(session__starts_at__gt=now)) | Q(has_new_certificate=True))
+    return list(announced.select_related("session__course").order_by("session__starts_at"))
+
+
+@cached_per_request
 def get_upcoming_registrations(request: HttpRequest) -> list[Registration]:
-    """Return the user's upcoming registrations with a confirmed or offered seat, earliest first.
-
-    The result is cached on the request, so that all the panels share it.
-    """
-    if not hasattr(request, "trainings_ahead"):
-        registrations = Registration.objects.visible_to(request.user).filter(
-            session__starts_at__gt=timezone.now()
-        )
-        upcoming = registrations.filter(
-            Q(state__in=(State.OFFERED, State.CONFIRMED)) | Q(offered_to_all_at__isnull=False)
-        )
-        upcoming = upcoming.select_related("session__course")
-        upcoming = upcoming.prefetch_related("session__slots__trainers__person")
-        request.trainings_ahead = list(upcoming.order_by("session__starts_at"))
-    return request.trainings_ahead
+    """Return the user's upcoming registrations with a confirmed or offered seat, earliest first."""
+    upcoming = [row for row in _get_announced_registrations(request) if not row.has_new_certificate]
+    prefetch_related_objects(upcoming, "session__slots__trainers__person")
+    return upcoming
 
 
 def format_session_days(registration: Registration) -> str:
@@ -71,6 +82,20 @@ def upcoming_session_panels(request: HttpRequest) -> list[EspacePanel]:
         )
         for registration in confirmed
         if registration is confirmed[0] or registration.session.starts_at < soon
+    ]
+
+
+@register_espace_panel(order=51)
+def new_certificate_panels(request: HttpRequest) -> list[EspacePanel]:
+    """Return a panel for each valid certificate that the user was recently issued."""
+    return [
+        EspacePanel(
+            f"Votre certificat : {registration.session.course}",
+            "Vous pouvez le télécharger sur la page de votre inscription.",
+            reverse("espace_registration", args=[registration.pk]),
+        )
+        for registration in _get_announced_registrations(request)
+        if registration.has_new_certificate
     ]
 
 

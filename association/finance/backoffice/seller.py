@@ -6,14 +6,35 @@ from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.core.exceptions import ValidationError
+from django.urls import reverse
+from django.utils.html import format_html
 
 from association.finance.models import FinanceSettings
+from association.finance.rules import VAT_LEGAL_NOTICES, VatRegime
 from association.finance.seller import get_network
+from cms.backoffice.link_permissions import can_open_url, get_current_user
 from cms.core.french import format_list
 from cms.site.pages.models import NetworkSettings
 
 if TYPE_CHECKING:
     from association.people.models import User
+
+
+def describe_vat_notice(settings: FinanceSettings, *, is_training: bool) -> str:
+    """Return, as HTML, what the invoices of a course or an event will say of VAT, and how to change it."""
+    regime = settings.get_vat_regime(is_training)
+    sentence = f"Les factures porteront la mention « {VAT_LEGAL_NOTICES[regime].rstrip('.')} »."
+    if regime == VatRegime.FULL:
+        sentence = f"Les factures porteront une TVA de {VatRegime.FULL.label}, comprise dans les prix."
+    url = reverse("wagtailsettings:edit", args=["finance", "financesettings", settings.pk or 1])
+    user = get_current_user()
+    if not (user and user.has_perm("finance.change_financesettings") and can_open_url(url)):
+        return format_html("{} L’administration du réseau peut changer ce régime de TVA.", sentence)
+    return format_html(
+        '{} <a href="{}" target="_blank" rel="noopener">Changer le régime de TVA (nouvel onglet)</a>',
+        sentence,
+        url,
+    )
 
 
 class SellerDetailsForm(forms.Form):

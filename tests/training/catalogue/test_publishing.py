@@ -99,6 +99,19 @@ def test_second_day_has_its_own_hours_and_counts_in_the_length(submit):
     assert (course.hours, slots) == (10, [(0, 9), (0, 13), (7, 9)])
 
 
+def test_rows_outside_the_hours_are_saved_and_named(submit):
+    rows = {
+        "programme_items-TOTAL_FORMS": 2,
+        "programme_items-0-start": "08:30",
+        "programme_items-0-title": "Café",
+        "programme_items-1-start": "09:00",
+        "programme_items-1-end": "17:00",
+        "programme_items-1-title": "Exposés",
+    }
+    assert "En dehors des horaires annoncés : « Café ». Si" in submit(**rows)
+    assert Course.objects.get().programme_items.count() == 2
+
+
 def test_form_proposes_an_event_which_stays_out_of_qualiopi(submit, client):
     submit(kind=client.get(reverse("course:publish")).context["form"]["kind"].value())
     assert Course.objects.count() == 1 and not Course.objects.training()

@@ -131,14 +131,16 @@ def test_amendment_replaces_previous_version_and_lists_changes(
 ):
     notified_changes = []
     monkeypatch.setattr(
-        notifications, "apply_programme_changes", lambda course, news, notify: notified_changes.append(news)
+        notifications,
+        "apply_programme_changes",
+        lambda course, news, notify, is_funding_only: notified_changes.append((news, is_funding_only)),
     )
     course = training_factories.create_course()
     training_factories.publish_with_charter(course)
     training_factories.add_funding_line(course, training_factories.create_funder())
     with django_capture_on_commit_callbacks(execute=True):
         training_factories.publish_next_charter(course)
-    assert notified_changes == [["Laboratoire Exemple finance désormais cette formation."]]
+    assert notified_changes == [(["Laboratoire Exemple finance désormais cette formation."], True)]
     assert sorted(FundingCharter.objects.values_list("version", "state")) == [
         (1, "amended"),
         (2, "published"),

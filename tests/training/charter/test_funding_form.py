@@ -55,6 +55,7 @@ def test_sponsored_course_is_published_with_one_account_and_a_link(site, client,
     require_review(charter=latest_charter(course), has_company=True, user=manager)
     checklist = CharterPart(course, manager).sections()[0]
     assert sum("À faire" in row[1] for row in checklist.rows) == 8, "all but the title and speakers"
+    assert "Les factures porteront la mention" in checklist.rows[-2][2]
 
     sponsors = sponsor(0, LINK["company"], "3000") | sponsor(1, "Fictiva", "1500")
     for _click in range(2):
@@ -91,6 +92,11 @@ def test_sponsored_course_is_published_with_one_account_and_a_link(site, client,
 
     submit(client, course)
     assert latest_charter(course).version == 1, "saving without a change opens no amendment"
+
+    submit(client, course, send="1", **sponsor(2, "Tertia", "500"))
+    email = get_emails_to(SIGNER["signer_email"])[-1]
+    assert email.subject.startswith("Avenant à signer : «")
+    assert "Nouveau financement" in email.text
 
 
 def test_first_sponsor_of_a_live_course_is_announced_while_the_page_stays(site, client, manager):

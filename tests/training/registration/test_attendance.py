@@ -29,6 +29,7 @@ from training.catalogue.services import cancel_session as cancel_session
 from training.quality.session_folder import build_session_zip
 from training.quality.yearly_figures import get_trainee_rows
 from training.registration.certificate_files import certificate_pdf
+from training.registration.espace_menu import new_certificate_panels
 from training.registration.models import AttendanceMark, Certificate, FeedbackAnswer, SlotSignature
 from training.registration.rules.certificate_codes import format_certificate_code
 from training.registration.services import attendance, cancelling, feedback
@@ -233,6 +234,19 @@ def test_only_attendees_get_certificate(client, session):
     assert len(get_emails_to("pro2@exemple.invalid")) == 1
 
 
+def test_home_of_mon_espace_announces_a_certificate_for_thirty_days(rf, session):
+    def get_titles():
+        request = rf.get("/")
+        request.user = Certificate.objects.get().registration.person.user
+        return [panel.title for panel in new_certificate_panels(request)]
+
+    advance_clock(session.ends_at + timedelta(hours=1))
+    complete_session(session, True, False)
+    assert get_titles() == [f"Votre certificat : {session.course}"]
+    advance_clock(session.ends_at + timedelta(days=31))
+    assert get_titles() == []
+
+
 def test_certificate_carries_signatory_stamp_and_employer(client, create_staff_user, session):
     client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     provider = session.course.provider
@@ -296,12 +310,12 @@ def test_certificate_is_stored_anew_once_its_declared_name_is_verified(session):
     advance_clock(session.ends_at + timedelta(hours=1))
     complete_session(session, True, False)
     store_certificates()
-    assert "déclarés" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
+    assert "Identité déclarée" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
     confirm_identity(person=person)
     store_certificates()
     TrainingProvider.objects.update(signatory="Paul Blanc, président")
     words = parse_pdf(certificate_pdf(find_certificate(Certificate.objects.get().code))).words
-    assert "Léa Roux" in words and "déclarés" not in words
+    assert "Léa Roux" in words and "Identité déclarée" not in words
 
 
 def test_event_is_closed_without_signatures_once_each_half_day_is_marked(session):
@@ -359,12 +373,12 @@ def test_certificate_flags_unverified_name(client, session):
     certificate = Certificate.objects.get()
     url = reverse("certificate_check", args=[certificate.code])
     assert certificate.content["person"].startswith("Pr ")
-    assert "déclarés par la personne" in client.get(url).text
+    assert "Identité déclarée" in client.get(url).text
     assert certificate_pdf(certificate).startswith(b"%PDF")
     confirm_identity(person=person)
-    assert "déclarés par la personne" not in client.get(url).text
+    assert "Identité déclarée" not in client.get(url).text
     type(person).objects.filter(pk=person.pk).update(last_name="Inconnu")
-    assert "déclarés par la personne" in client.get(url).text, "staff confirmed another name"
+    assert "Identité déclarée" in client.get(url).text, "staff confirmed another name"
 
 
 def test_evaluation_is_submitted_once_and_anonymous(client, session):

@@ -8,6 +8,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from association.finance.backoffice.seller import describe_vat_notice
 from association.finance.models import FinanceSettings, Invoice
 from cms.backoffice.transitions import ActionView
 from cms.core.french import euros, format_list
@@ -194,8 +195,8 @@ class SessionSalesView(ActionView):
                 return True
         return False
 
-    def lacks_payment_instructions(self) -> bool:
-        if FinanceSettings.current().payment_instructions:
+    def lacks_payment_instructions(self, settings: FinanceSettings) -> bool:
+        if settings.payment_instructions:
             return False
         return any(payer.can_be_issued(BillingDocumentKind.INVOICE) for payer in self.payers)
 
@@ -206,12 +207,14 @@ class SessionSalesView(ActionView):
         can_issue = bool(get_issuable_kind_choices(self.payers))
         lacks_activity_number = can_issue and course.is_training and not course.provider.nda_number
         missing_details = list_missing_agreement_details(course) if course.is_training else []
+        settings = FinanceSettings.current()
         return context | {
             "session": self.session,
             "rows": self.get_payer_rows(ticked_keys),
             "external_documents": self.external_documents,
             "prorated": self.has_prorated_fee_to_invoice(),
-            "lacks_payment_instructions": self.lacks_payment_instructions(),
+            "lacks_payment_instructions": self.lacks_payment_instructions(settings),
+            "vat_notice": describe_vat_notice(settings, is_training=course.is_training),
             "lacks_activity_number": lacks_activity_number,
             "is_changed": any(payer.outdated_documents for payer in self.payers),
             "missing_details": missing_details,

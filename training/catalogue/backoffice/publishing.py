@@ -18,7 +18,8 @@ from cms.backoffice.fields import DateField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core import audit
 from cms.core.dated import today
-from training.catalogue import publishing
+from cms.core.french import format_list
+from training.catalogue import publishing, rules
 from training.catalogue.backoffice.event_form import (
     DATE_INPUT,
     DECLARATION_NOTICE,
@@ -29,7 +30,7 @@ from training.catalogue.backoffice.event_form import (
 from training.catalogue.backoffice.event_scope import EventScopeFormMixin
 from training.catalogue.backoffice.missing_section import MissingSectionMixin
 from training.catalogue.event_access import filter_allowed, has_permission
-from training.catalogue.models import Course, CourseSession
+from training.catalogue.models import Course, CourseSession, ProgrammeItem
 from training.catalogue.section_pages import create_sections
 from training.charter.backoffice.missing_items import get_form_url
 from training.charter.models import FundingCharter
@@ -43,7 +44,7 @@ from training.charter.services.self_declaration import (
 )
 from training.registration.backoffice.notification_recipients import add_notify_field
 from training.registration.backoffice.terms import terms as terms_viewset
-from training.registration.models import SignUpTerms
+from training.registration.models import Option, SignUpTerms
 
 #: The rows that one click adds to the form, as the values of their fields.
 PRESETS = {
@@ -119,6 +120,27 @@ class EventFormView(MissingSectionMixin, EventScopeFormMixin, ActionView):
             audit.record(terms, "backoffice.edit", changes=changes, user=user)
         terms_viewset.after_save(terms, user)
 
+    def warn_of_rows_outside_hours(self, course: Course) -> None:
+        """Name the saved rows of the programme and the workshops that the event's hours do not cover."""
+        periods = self.form.session_form.cleaned_data["periods"]
+        items = ProgrammeItem.objects.filter(course=course)
+        options = Option.objects.filter(question__terms__course=course, is_withdrawn=False)
+        labels = [
+            item.title for item in items if not rules.is_within(periods, item.start, item.end, item.day)
+        ]
+        labels += [
+            option.label
+            for option in options
+            if option.start and not rules.is_within(periods, option.start, option.end)
+        ]
+        if labels:
+            names = format_list([f"« {label} »" for label in dict.fromkeys(labels)])
+            messages.warning(
+                self.request,
+                f"En dehors des horaires annoncés : {names}. Si ce n’est pas voulu, corrigez les heures avec "
+                "« Modifier ».",
+            )
+
     def publish(self, course: Course, data: dict[str, Any]) -> None:
         """Publish on the user's declaration, unless the event is a draft or its funding must be signed."""
         user = self.request.user
@@ -158,6 +180,7 @@ class CreateEventView(EventFormView):
     def perform(self, data: dict[str, Any]) -> Course:
         course = publishing.create_course_with_session(themes=data["themes"], **self.get_event_values())
         self.save_terms(course)
+        self.warn_of_rows_outside_hours(course)
         self.publish(course, data)
         return course
 
@@ -234,6 +257,7 @@ class EditEventView(EventFormView):
         notify = data.get("notify", False)
         course = publishing.update_course_with_session(notify=notify, **self.get_event_values())
         self.save_terms(course)
+        self.warn_of_rows_outside_hours(course)
         if asks_funding:
             self.publish(course, data)
         return course

@@ -74,7 +74,9 @@ class SessionSteps:
             label, url = next_step
             action = build_button(label, url, "upload")
         if self.session.course.is_online:
-            return Step("Publication", "En ligne", not next_step, action, can_wait=self.is_day_reached)
+            if next_step:
+                return Step("Avenant", "La page reste en ligne", False, action, can_wait=self.is_day_reached)
+            return Step("Publication", "En ligne", True)
         if self.is_over:
             return Step("Publication", "Terminée", True)
         return Step("Publication", "Pas en ligne", False, action)

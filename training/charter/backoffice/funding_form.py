@@ -11,7 +11,7 @@ from django.db import transaction
 from django.urls import reverse
 from wagtail.admin import messages
 
-from association.finance.backoffice.seller import SellerDetailsForm
+from association.finance.backoffice.seller import SellerDetailsForm, describe_vat_notice
 from association.finance.services.seller import complete_seller
 from cms.backoffice.fields import DateField
 from cms.backoffice.transitions import TransitionView
@@ -144,14 +144,17 @@ class FundingFileForm(SellerDetailsForm):
         self.fields["adopted_on"] = _day_field("Adoptée le", help_text="La date de cette décision.")
         sentences = get_commitment_sentences(self.text)
         self.fields["commitments"].choices = [(sentence, sentence) for sentence in sentences]  # type: ignore[attr-defined]
-        if not is_paid(charter.course):
+        self.vat_notice = ""
+        if is_paid(charter.course):
+            self.vat_notice = describe_vat_notice(self.settings, is_training=charter.course.is_training)
+        else:
             for name in self.seller_field_names:
                 del self.fields[name]
             self.seller_field_names = []
         self._set_initial(user)
         self._add_rows()
         self._add_examinations()
-        add_notify_field(self, charter.course, "Ils le seront une fois le dossier signé.")
+        add_notify_field(self, charter.course, "Rien ne part avant la signature.")
 
     def _set_initial(self, user: User) -> None:
         charter = self.charter

@@ -7,8 +7,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
-from django.utils.html import format_html_join
+from django.utils.html import format_html, format_html_join
 
+from association.finance.backoffice.seller import describe_vat_notice
 from association.finance.models import FinanceSettings
 from association.finance.seller import get_network
 from cms.backoffice.display import Tone, status_tag
@@ -53,8 +54,7 @@ def build_checklist_section(charter: FundingCharter, unmet: list[UnmetRequiremen
     """List everything that a charter needs, done or not, each item linked to where it is filled in."""
     rows = [_build_row(step.label, get_step_url(step, charter), describe_step(step, unmet)) for step in STEPS]
     if is_paid(charter.course):
-        url = get_form_url(charter, "facturation")
-        rows.append(_build_row("Coordonnées de facturation", url, _describe_missing_seller_details()))
+        rows.append(_build_seller_row(charter))
     rows.append(_build_signature_row(charter))
     return TableSection("Ce qu’il faut pour la signature", ["Élément", "État", "Reste à faire"], rows)
 
@@ -64,8 +64,17 @@ def _build_row(label: str, url: str, tasks: list[str]) -> list[str]:
     return [link_if_allowed(url, label), status, " ".join(f"{task}." for task in tasks)]
 
 
-def _describe_missing_seller_details() -> list[str]:
+def _build_seller_row(charter: FundingCharter) -> list[str]:
     settings = FinanceSettings.current()
+    url = get_form_url(charter, "facturation")
+    link, status, tasks = _build_row(
+        "Coordonnées de facturation", url, _describe_missing_seller_details(settings)
+    )
+    vat_notice = describe_vat_notice(settings, is_training=charter.course.is_training)
+    return [link, status, format_html("{} {}", tasks, vat_notice)]
+
+
+def _describe_missing_seller_details(settings: FinanceSettings) -> list[str]:
     network = get_network(settings)
     details = {
         "le SIRET": network.siren,

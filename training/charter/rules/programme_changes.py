@@ -18,9 +18,14 @@ def describe_programme_changes(before: dict, after: dict) -> list[str]:
     new_team = {member["name"] for member in after["team"]}
     sentences += [f"{name} n’intervient plus." for name in sorted(old_team - new_team)]
     sentences += [f"{name} rejoint les intervenants." for name in sorted(new_team - old_team)]
+    return sentences + describe_funder_changes(before, after)
+
+
+def describe_funder_changes(before: dict, after: dict) -> list[str]:
+    """Return one French sentence per funder who came, left, or gives another amount."""
     old_totals = _total_by_funder(before)
     new_totals = _total_by_funder(after)
-    sentences += [
+    sentences = [
         f"{payer} finance désormais cette formation."
         for payer in sorted(new_totals.keys() - old_totals.keys())
     ]

@@ -28,11 +28,12 @@ from training.charter.models import CharterText, FundingCharter, IndependenceThr
 from training.charter.rules import completeness
 from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.lifecycle import CharterAction, CharterState
-from training.charter.rules.programme_changes import describe_programme_changes
+from training.charter.rules.programme_changes import describe_funder_changes, describe_programme_changes
 from training.charter.services.content import (
     build_content_to_sign,
     check_complete,
     get_applicable_text,
+    get_previous_signed_version,
     get_unmet_requirements,
 )
 from training.charter.services.transitions import (
@@ -47,6 +48,7 @@ from training.charter.services.turns import (
     notify_preparers,
 )
 from training.charter.services.years import is_premature
+from training.charter.version_changes import describe_version_changes
 from training.registration.services import notifications
 
 #: A second sending to the same signer within this time is taken for a double click.
@@ -171,13 +173,18 @@ def submit(*, charter: FundingCharter, notify: bool = False, user: User | None =
     charter = apply_charter_action(
         charter, CharterAction.SUBMIT, user=user, sent_at=now, review_note="", notifies_registrants=notify
     )
+    content = build_content_to_sign(charter)
+    previous = get_previous_signed_version(charter)
+    amended = previous if previous and previous.year == charter.year else None
     queue_email(
         kind="charter.to_sign",
         to=charter.signer_email,
         template="training/charter/emails/to_sign.html",
         context={
             "charter": charter,
-            "content": build_content_to_sign(charter),
+            "content": content,
+            "is_amendment": amended is not None,
+            "changes": describe_version_changes(amended.signed_content, content) if amended else [],
             "by": user.get_full_name() if user else "",
             "link": SigningLink(charter).url,
         },
@@ -364,8 +371,13 @@ def publish(*, charter: FundingCharter, notify: bool = False, user: User | None 
     if previous and (
         changes := describe_programme_changes(previous.signed_content, published.signed_content)
     ):
+        is_funding_only = changes == describe_funder_changes(
+            previous.signed_content, published.signed_content
+        )
         transaction.on_commit(
-            lambda: notifications.apply_programme_changes(published.course, changes, notify=notify)
+            lambda: notifications.apply_programme_changes(
+                published.course, changes, notify=notify, is_funding_only=is_funding_only
+            )
         )
     return published
 

@@ -252,12 +252,15 @@ def _get_registrar_name(registration: Registration) -> str:
     return registrar.get_full_name() or "le réseau"
 
 
-def apply_programme_changes(course: Course, news: Sequence[str], *, notify: bool) -> None:
+def apply_programme_changes(
+    course: Course, news: Sequence[str], *, notify: bool, is_funding_only: bool
+) -> None:
     """Let registered people cancel freely after a change to a course's signed programme.
 
     Args:
         news: One French sentence per change.
         notify: Also e-mail them the changes.
+        is_funding_only: Whether nothing but the funding changed, which the e-mail then says.
     """
     if not news:
         return
@@ -271,7 +274,11 @@ def apply_programme_changes(course: Course, news: Sequence[str], *, notify: bool
             Registration.objects.filter(pk=registration.pk).update(can_cancel_freely=True)
             if notify:
                 send_registration_email(
-                    registration, "programme", f"{timezone.now():%Y%m%d%H%M%S}", news=news
+                    registration,
+                    "programme",
+                    f"{timezone.now():%Y%m%d%H%M%S}",
+                    news=news,
+                    is_funding_only=is_funding_only,
                 )
 
 

@@ -1,8 +1,30 @@
 // The certificate of an attendee. For a training course, it follows the « certificat de réalisation » of the
 // ministry of Labour. See training/registration/documents.py for what `data` holds.
-#import "/cms/documents/letterhead.typ": data, letter, soft
+#import "/cms/documents/brand.typ": brand
+#import "/cms/documents/letterhead.typ": data, letter, mark, soft, teal
 
-#show: letter.with(title: data.title, reference: data.code)
+// The fractional spaces spread the text over the page, and vanish when it is long.
+#let cover = {
+  grid(columns: (1fr, auto), brand(data.network, teal), text(fill: soft, size: 9pt, data.code))
+  v(4pt)
+  mark
+  v(10pt)
+  v(2fr)
+  align(center, {
+    heading(level: 1, text(size: 28pt, data.title))
+    v(4pt)
+    line(length: 40mm, stroke: 1.5pt + teal)
+  })
+  v(1fr)
+}
+
+#show: letter.with(
+  title: data.title,
+  cover: cover,
+  footnote: if data.declared { "* Identité déclarée à l’inscription, non vérifiée par le réseau." } else { "" },
+)
+#set align(center)
+#set text(size: 12pt)
 
 #if data.revoked != "" [
   #block(width: 100%, inset: 8pt, stroke: 1pt + rgb("#8F2F1E"), text(fill: rgb("#8F2F1E"), weight: "bold", data.revoked))
@@ -18,21 +40,21 @@
   Je soussigné(e) #data.signatory, représentant #provider, atteste que
 ]
 
-#v(4pt)
-#text(size: 15pt, weight: "bold", data.person)
-#if data.organisation != "" [#linebreak() Employeur ou lieu d’exercice~: #data.organisation]
-#if data.declared [#linebreak() #text(size: 9pt, fill: soft)[Nom et titre déclarés par la personne.]]
-#v(4pt)
+#v(10pt)
+#text(size: 24pt, weight: "bold", fill: teal, data.person)#if data.declared { text(fill: soft, baseline: -8pt, "\u{a0}*") }
+#if data.organisation != "" [#linebreak() #text(size: 10.5pt)[Employeur ou lieu d’exercice~: #data.organisation]]
+#v(10pt)
 
 #if data.is_training [a suivi l’action] else [a participé à l’événement]
 
-#v(4pt)
-#text(size: 13pt, weight: "bold", data.course)
-#v(4pt)
+#v(6pt)
+#text(size: 18pt, weight: "bold", data.course)
+#v(6pt)
 
 #if data.is_training [qui s’est déroulée ]#data.dates#if data.where != "" [, #data.where], pour une durée de *#data.hours* (présences constatées).
 
-#for day in data.at("days", default: ()) [- #day]
+#set text(size: 10.5pt)
+#data.at("days", default: ()).map(day => [#day]).join(linebreak())
 
 #if data.is_training [
   Nature de l’action concourant au développement des compétences~: *action de formation*.
@@ -41,11 +63,12 @@
 ]
 
 #v(10pt)
+#v(1fr)
 Fait #if data.city != "" [à #data.city, ]le #if data.duplicated_on == "" [#data.issued_on.] else [#data.duplicated_on (duplicata du document délivré le #data.issued_on).]
 
 #if data.signatory == "" and not data.has_stamp [
   Délivré #if data.issued_by != "" [par #data.issued_by, pour] else [par] #data.provider.
-] else { align(right, block(width: 85mm, inset: 8pt, stroke: 0.5pt + soft, breakable: false, align(left)[
+] else { align(center, block(width: 85mm, inset: 8pt, stroke: 0.5pt + soft, breakable: false, align(left)[
   #text(size: 9pt, fill: soft)[Cachet et signature#if data.is_training [ du responsable du dispensateur de formation]]
 
   #data.signatory
@@ -53,6 +76,8 @@ Fait #if data.city != "" [à #data.city, ]le #if data.duplicated_on == "" [#data
   #if data.has_stamp { image("/stamp.png", width: 100%, height: 28mm, fit: "contain", alt: "Cachet et signature") } else { v(28mm) }
 ])) }
 #v(10pt)
+#v(2fr)
+#set align(left)
 #grid(
   columns: (26mm, 1fr),
   column-gutter: 6mm,
