@@ -164,6 +164,10 @@ class Option(Orderable):
             raise ValidationError({"end": "La fin doit suivre le début."})
 
     @property
+    def is_workshop(self) -> bool:
+        return bool(self.start or self.end or self.room or self.speakers)
+
+    @property
     def details(self) -> str:
         """The hours, room and speakers of a workshop (« 14 h à 15 h 30 · Salle A · Dr Roux »), or ""."""
         hours = [french_time(datetime.combine(date.min, hour)) for hour in (self.start, self.end) if hour]

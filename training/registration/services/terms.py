@@ -15,10 +15,15 @@ def get_sign_up_terms(course: Course) -> SignUpTerms:
     return getattr(course, "sign_up_terms", None) or SignUpTerms(course=course)
 
 
-def get_workshops(course: Course) -> list[Option]:
-    """Return the options of a course that have hours, a room or speakers, in the order of its form."""
+def get_offered_options(course: Course) -> list[Option]:
+    """Return the options of a course that are not withdrawn, in the order of its form."""
     if get_sign_up_terms(course).pk is None:
         return []
     options = Option.objects.filter(question__terms__course=course, is_withdrawn=False)
     options = options.select_related("question")
-    return [option for option in options.order_by("question__sort_order", "sort_order") if option.details]
+    return list(options.order_by("question__sort_order", "sort_order"))
+
+
+def get_workshops(course: Course) -> list[Option]:
+    """Return the options of a course that have hours, a room or speakers, in the order of its form."""
+    return [option for option in get_offered_options(course) if option.is_workshop]

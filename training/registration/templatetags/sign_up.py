@@ -24,16 +24,17 @@ from training.registration.rules.deadlines import compute_cancellation_deadline
 from training.registration.services.cancelling import can_cancel_online
 from training.registration.services.replacing import can_be_replaced_without_staff
 from training.registration.services.seats import count_available_seats
-from training.registration.services.terms import get_sign_up_terms, get_workshops
+from training.registration.services.terms import get_offered_options, get_sign_up_terms, get_workshops
 
 register = template.Library()
+register.simple_tag(get_offered_options)
 
 
 @register.simple_tag
-def get_programme(offered: OfferedCourse) -> list[ProgrammeDay]:
-    """Return the timetable of a course, with the workshops that its sign-up form offers."""
-    course = offered.course
-    return build_programme(course.programme_items.all(), get_workshops(course), offered.programme_dates)
+def get_programme(offered: OfferedCourse, options: list[Option]) -> list[ProgrammeDay]:
+    """Return the timetable of a course, with the workshops among its options."""
+    workshops = [option for option in options if option.is_workshop]
+    return build_programme(offered.course.programme_items.all(), workshops, offered.programme_dates)
 
 
 @register.simple_tag
@@ -43,12 +44,9 @@ def get_draft_programme(course: Course) -> list[ProgrammeDay]:
 
 
 @register.simple_tag
-def get_paid_options(course: Course) -> list[Option]:
-    """Return the options that cost something on top of the ticket, in the order of the form."""
-    if get_sign_up_terms(course).pk is None:
-        return []
-    options = Option.objects.filter(question__terms__course=course, is_withdrawn=False, price__gt=0)
-    return list(options.order_by("question__sort_order", "sort_order"))
+def get_paid_options(options: list[Option]) -> list[Option]:
+    """Return the options that cost something on top of the ticket."""
+    return [option for option in options if option.price]
 
 
 @register.inclusion_tag("training/registration/includes/sign_up.html", takes_context=True)
