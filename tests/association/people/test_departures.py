@@ -33,7 +33,7 @@ from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.association.governance import factories as governance_factories
 from tests.training.conftest import site as site
-from tests.training.factories import create_session
+from tests.training.factories import create_session, get_president_pk
 from tests.training.registration.conftest import course as course
 from tests.training.registration.conftest import immediate_notifications as immediate_notifications
 from tests.training.registration.helpers import create_professional, register_people
@@ -51,6 +51,7 @@ def surgeon(course, immediate_notifications):
     factories.create_affiliation(person, clinic, function="Chirurgienne", main=True)
     factories.create_member(clinic)
     factories.create_representative(person, clinic)
+    get_president_pk()  # This creates the board.
     seat = Seat.objects.create(body=Body.objects.get(), label="Siège 3", start_on=governance_factories.BEGUN)
     governance_factories.create_mandate(seat, person)
     factories.create_group_role(factories.create_working_group(name="Sein", slug="sein"), person, role="lead")

@@ -14,6 +14,7 @@ from django.utils import timezone
 from cms.ops.jobs import heartbeat, registry, runner, tasks
 from cms.ops.jobs.models import PeriodicJob, Worker
 from cms.ops.jobs.worker import _run_scheduler_loop, _scheduler_threads
+from tests.clock import advance_clock
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
 
@@ -50,6 +51,8 @@ def all_due():
 
 
 def test_new_jobs_run_at_once_and_then_wait_for_their_time(calls, worker):
+    # The first job is due every minute, so both runs must fall within the same one.
+    advance_clock(timezone.now().replace(second=0) + timedelta(minutes=1))
     assert runner.run_due_jobs(worker) == ["a", "b", "c"]
     assert runner.run_due_jobs(worker) == []
     due_at = timezone.localtime(PeriodicJob.objects.get(pk="c").due_at)
