@@ -26,7 +26,9 @@ def get_pending_update(course: Course, dossier: PublishedCharter | None) -> Pend
     A draft is announced only if it brings a company's money. A file for a later year is not, until it covers
     the next session.
     """
-    pending = course.charters.filter(state__in=CharterState.unpublished_states()).defer("content").first()
+    unpublished = course.charters.filter(state__in=CharterState.unpublished_states())
+    # A course has at most one such version, so the default order, which joins the course, is of no use.
+    pending = unpublished.only("course", "state", "year").order_by("pk").first()
     if dossier is None or pending is None or is_premature(pending):
         return None
     signed = {line.reference: line.counted for line in dossier.lines}
