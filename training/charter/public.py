@@ -26,6 +26,7 @@ from cms.site.pages.serving.page_lookup import get_public_page_or_404
 from training.charter import register
 from training.charter.models import FundingCharter, FundingRegisterPage
 from training.charter.services import interests
+from training.charter.services.content import has_valid_declaration
 from training.charter.signing_page import SignCharterView
 
 # The register as open data. The columns are those of the French subsidy schema (SCDL « subventions »,
@@ -136,7 +137,8 @@ class DeclareInterestsView(BaseDeclarationLinkView):
     invalid_link_template = "training/charter/interests_over.html"
 
     def get_context_data(self, **kwargs):
-        answered = self.get_submitted_declaration() is not None and "change" not in self.request.GET
+        is_up_to_date = self.get_submitted_declaration() is not None and has_valid_declaration(self.interest)
+        answered = is_up_to_date and "change" not in self.request.GET
         return {
             "links": None if answered else self.initial_links(),
             "nothing": False,

@@ -52,6 +52,18 @@ def test_declaration_serves_for_courses_held_within_its_year():
     assert count_requests(with_same_speaker(course, days=50)) == 1
 
 
+def test_speaker_asked_to_renew_a_declaration_gets_the_form(client, site):
+    course = training_factories.create_course()
+    interests.request_missing_declarations(charter=latest_charter(course))
+    training_factories.declare_team_interests(latest_charter(course))
+    InterestDeclaration.objects.update(valid_until=today() + timedelta(days=40))
+    later = with_same_speaker(course, days=50)
+    [request] = interests.request_missing_declarations(charter=later).sent
+    answered = latest_charter(course).interests.get()
+    assert "est enregistrée" in client.get(interests.InterestsLink(answered).path).text
+    assert "Déclarez vos liens" in client.get(interests.InterestsLink(request).path).text
+
+
 def test_private_declaration_is_not_reused():
     course = training_factories.create_course()
     training_factories.declare_team_interests(latest_charter(course))
