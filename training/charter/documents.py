@@ -46,12 +46,13 @@ def charter_pdf(content: dict, checksum: str) -> bytes:
 def format_line_amount(line: dict) -> str:
     """Format the amount of a funding line, as it appears in a charter's content.
 
-    For example: « 1 000,00 € », « 1 000,00 €, retiré » or « 1 000,00 €, compte pour 4 000,00 € ».
+    For example: « 1 000,00 € » or « 1 000,00 €, retiré, montant retenu : 1 000,00 € ».
     """
     parts = [format_amount(line["amount"])]
     if line["withdrawn"]:
         parts.append("retiré")
-    if Decimal(line["counted"]) != Decimal(line["amount"]):
+    expected = Decimal(0) if line["withdrawn"] else Decimal(line["amount"])
+    if Decimal(line["counted"]) != expected:
         parts.append(f"montant retenu : {format_amount(line['counted'])}")
     return ", ".join(parts)
 

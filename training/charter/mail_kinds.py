@@ -8,6 +8,11 @@ kinds.register(
     resend_advice="Renvoyez la demande depuis le dossier de financement de la formation.",
 )
 kinds.register(
+    "charter.received",
+    "Montants reçus à confirmer",
+    resend_advice="Enregistrez de nouveau les montants reçus, depuis le dossier de financement.",
+)
+kinds.register(
     "charter.signed",
     "Dossier de financement signé",
     resend_advice="Téléchargez le dossier signé depuis sa fiche et transmettez-le.",

@@ -1,4 +1,7 @@
-"""The page on which the signer, without an account, reads a charter and signs it or sends it back."""
+"""The page on which the signer, without an account, reads a charter and signs it or sends it back.
+
+Once it is signed, the same link lets them confirm the amounts that were actually received.
+"""
 
 from typing import Any
 
@@ -10,7 +13,8 @@ from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
 from training.charter.models import FundingCharter
 from training.charter.points_to_check import get_points_to_check
-from training.charter.services import approval
+from training.charter.rules.checksum import compute_checksum
+from training.charter.services import approval, received
 from training.charter.services.content import (
     build_content_to_sign,
     get_applicable_text,
@@ -28,9 +32,25 @@ class SignCharterView(PersonalLinkMixin, TemplateView):
     invalid_link_template = "training/charter/sign_over.html"
     charter: FundingCharter
 
+    @property
+    def is_about_amounts(self) -> bool:
+        """Whether amounts received await the signer, or have just been answered."""
+        return bool(self.charter.received_pending) or "amounts" in self.request.POST
+
+    def get_template_names(self) -> list[str]:
+        if self.is_about_amounts:
+            return ["training/charter/confirm_received.html"]
+        return super().get_template_names()
+
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         charter = self.charter
         context = super().get_context_data(**kwargs) | {"charter": charter}
+        if self.is_about_amounts:
+            return context | {
+                "amounts": received.describe_pending_amounts(charter),
+                "seen": compute_checksum(charter.received_pending),
+                "error": kwargs.get("error", ""),
+            }
         if charter.is_signed:
             return context | {"content": charter.content}
         content = build_content_to_sign(charter)
@@ -48,6 +68,8 @@ class SignCharterView(PersonalLinkMixin, TemplateView):
 
     def post(self, request: HttpRequest, token: str) -> HttpResponse:
         try:
+            if "amounts" in request.POST:
+                return self.review_amounts(agrees=request.POST["amounts"] == "confirm")
             if "send_back" in request.POST:
                 approval.send_back(charter=self.charter, note=request.POST.get("note", ""))
                 return render(request, "training/charter/sent_back.html")
@@ -56,3 +78,9 @@ class SignCharterView(PersonalLinkMixin, TemplateView):
             self.charter.refresh_from_db()
             return self.render_to_response(self.get_context_data(error=str(error)))
         return redirect(request.path)
+
+    def review_amounts(self, *, agrees: bool) -> HttpResponse:
+        self.charter = received.review_as_signer(
+            charter=self.charter, agrees=agrees, expected_checksum=self.request.POST.get("seen", "")
+        )
+        return self.render_to_response(self.get_context_data(is_confirmed=agrees, is_refused=not agrees))

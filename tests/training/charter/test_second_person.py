@@ -5,13 +5,18 @@ from django.test import Client
 from django.urls import reverse
 
 from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from training.catalogue.models import Trainer
 from training.charter.models import Funder, FundingLine
-from training.charter.services import funding
+from training.charter.register import get_dossiers
+from training.charter.rules.checksum import compute_checksum
+from training.charter.services import approval, funding, received
 from training.charter.services.approval import SigningLink
+from training.charter.services.self_declaration import publish_on_declaration
 
 pytestmark = pytest.mark.django_db
 
@@ -53,6 +58,66 @@ def test_received_funding_is_public_after_colleague_review(line, client, manager
     client.logout()
     text = client.get("/financements/").text
     assert "2\u202f500" in text and "25 %" in text, "it counts in the share of companies"
+
+
+def test_signer_confirms_from_a_link_that_a_withdrawn_sponsor_paid_nothing(line, client, manager):
+    course = line.charter.course
+    funding.remove_line(line=line)
+    charter = training_factories.complete_next_charter(course)
+    assert "Un financement retiré compte" in client.get(SigningLink(charter).path).text
+    charter = approval.sign_and_publish(
+        charter=charter, expected_checksum=training_factories.read_charter(charter)
+    )
+    client.force_login(manager)
+    amounts = {line.reference: "0", "source": "Relevé de mars", "ask_signer": "on"}
+    for _click in range(2):
+        client.post(reverse("fundingcharter:recu", args=[charter.pk]), amounts)
+    client.logout()
+    subjects = [email.subject for email in get_emails_to(charter.signer_email)]
+    assert sum(subject.startswith("Montants reçus à confirmer") for subject in subjects) == 1
+    path = SigningLink(charter).path
+    page = client.get(path)
+    assert "Relevé de mars" in page.text
+    assert "ont changé" in client.post(path, {"amounts": "confirm", "seen": "other"}).text
+    assert get_dossiers(course=course)[0].industry_funding.industry == 1000
+
+    answer = {"amounts": "confirm", "seen": page.context["seen"]}
+    assert "sont confirmés" in client.post(path, answer).text
+    assert "déjà reçu une réponse" in client.post(path, answer).text
+    assert get_dossiers(course=course)[0].industry_funding.industry == 0
+
+
+def test_signer_does_not_confirm_the_amounts_that_they_entered(line):
+    signer = factories.UserFactory(email=line.charter.signer_email)
+    charter = received.record_received_amounts(
+        charter=line.charter, received={line.reference: 0}, source="Relevé", user=signer
+    )
+    checksum = compute_checksum(charter.received_pending)
+    with pytest.raises(BusinessRuleError, match="par une autre personne"):
+        received.review_as_signer(charter=charter, agrees=True, expected_checksum=checksum)
+
+
+def test_amounts_that_the_signer_refuses_are_dropped_and_the_preparers_are_told(line, manager):
+    charter = received.record_received_amounts(
+        charter=line.charter, received={line.reference: 0}, source="Relevé", user=manager
+    )
+    checksum = compute_checksum(charter.received_pending)
+    charter = received.review_as_signer(charter=charter, agrees=False, expected_checksum=checksum)
+    assert (charter.received, charter.received_pending) == ({}, {})
+    assert any(
+        email.subject.startswith("Montants reçus à corriger") for email in get_emails_to(manager.email)
+    )
+
+
+def test_public_grant_of_a_self_declared_course_needs_no_second_person(site, manager):
+    course = training_factories.create_course()
+    agency = training_factories.create_funder(name="Agence régionale", kind="public")
+    grant = training_factories.add_funding_line(course, agency)
+    charter = publish_on_declaration(charter=grant.charter, user=manager)
+    charter = received.record_received_amounts(
+        charter=charter, received={grant.reference: 900}, source="Relevé", user=manager
+    )
+    assert (charter.received, charter.received_pending) == ({grant.reference: "900.00"}, {})
 
 
 def seen(client, address):

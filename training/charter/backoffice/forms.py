@@ -38,8 +38,8 @@ class ReceivedAmountsForm(forms.Form):
         help_text="Exemple : « Relevé bancaire du 31 mars ».",
     )
 
-    def __init__(self, *args, lines, **kwargs):
-        """Add an amount field for each RegisterLine in `lines`."""
+    def __init__(self, *args, lines, signer: str = "", **kwargs):
+        """Add an amount field for each RegisterLine in `lines`, and a box to ask the `signer`, if named."""
         super().__init__(*args, **kwargs)
         for line in lines:
             withdrawn = ", financement retiré" if line.withdrawn else ""
@@ -54,6 +54,12 @@ class ReceivedAmountsForm(forms.Form):
                     f"Montant signé : {euros(line.amount)}{withdrawn}. Laissez vide si le montant reçu "
                     "n’est pas encore connu."
                 ),
+            )
+        if signer and lines:
+            self.fields["ask_signer"] = forms.BooleanField(
+                label=f"Demander par e-mail à {signer} de confirmer ces montants",
+                required=False,
+                initial=True,
             )
 
 

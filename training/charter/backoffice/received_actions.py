@@ -1,11 +1,8 @@
 """The actions on the amounts actually received: one person enters them, and another reviews them."""
 
-from decimal import Decimal
-
 from django.utils.functional import cached_property
 
 from cms.backoffice.transitions import TransitionView
-from cms.core.french import euros
 from training.charter.backoffice import forms
 from training.charter.backoffice.content_approval import ContentApprovalView
 from training.charter.services import received
@@ -17,14 +14,16 @@ class RecordReceivedView(TransitionView):
     icon = "edit"
     form_class = forms.ReceivedAmountsForm
     guard = staticmethod(received.check_can_record)
-    success_message = "les montants doivent maintenant être relus par une autre personne."
+    success_message = "les montants reçus sont enregistrés."
 
     @cached_property
     def lines(self):
         return received.get_year_register_lines(self.object)
 
     def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"lines": self.lines}
+        can_ask_signer = received.can_ask_signer(self.object, self.request.user)
+        signer = self.object.signatory if can_ask_signer else ""
+        return super().get_form_kwargs() | {"lines": self.lines, "signer": signer}
 
     def get_initial(self):
         return self.object.received | self.object.received_pending | {"source": self.object.received_source}
@@ -32,6 +31,8 @@ class RecordReceivedView(TransitionView):
     def get_consequences(self):
         if not self.lines:
             return ["Aucun financement n’est déclaré dans ce dossier."]
+        if self.object.is_self_declared and not any(line.industry for line in self.lines):
+            return ["Ces montants seront publiés au registre des financements."]
         return [
             "Une autre personne devra relire ces montants avant leur publication.",
             "Ils seront alors pris en compte dans la part des entreprises, avec les montants prévus.",
@@ -39,8 +40,9 @@ class RecordReceivedView(TransitionView):
 
     def perform(self, data):
         source = data.pop("source")
+        ask_signer = data.pop("ask_signer", False)
         return received.record_received_amounts(
-            charter=self.object, received=data, source=source, user=self.request.user
+            charter=self.object, received=data, source=source, ask_signer=ask_signer, user=self.request.user
         )
 
 
@@ -64,12 +66,7 @@ class ReviewReceivedView(ContentApprovalView):
 
     def get_consequences(self):
         charter = self.object
-        lines = {line.reference: line for line in received.get_year_register_lines(charter)}
-        sentences = [
-            f"{lines[reference].payer} : {euros(Decimal(amount))} reçus, "
-            f"{euros(lines[reference].amount)} signés."
-            for reference, amount in charter.received_pending.items()
-        ]
+        sentences = received.describe_pending_amounts(charter)
         author = charter.received_noted_by or "un compte supprimé"
         return [*sentences, f"Saisi par {author}. Justificatif : {charter.received_source}"]
 

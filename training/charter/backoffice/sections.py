@@ -118,8 +118,11 @@ def build_funding_section(charter: FundingCharter, user: User) -> TableSection:
         ]
         for line, route in get_required_filings(lines)
     ]
+    can_record = can_change and charter.state == CharterState.PUBLISHED
+    record_link = _render_action_links([("fundingcharter:recu", "Saisir le montant reçu")], charter.pk)
+    withdrawn_action = record_link if can_record else ""
     rows += [
-        [line["payer"], line["purpose"], format_line_amount(line), line["agreement"], "", ""]
+        [line["payer"], line["purpose"], format_line_amount(line), line["agreement"], "", withdrawn_action]
         for line in funding
         if line["withdrawn"]
     ]

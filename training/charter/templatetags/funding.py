@@ -1,5 +1,7 @@
 """Template filters that format a signed charter, and tags for the public funding register."""
 
+from decimal import Decimal
+
 from django import template
 
 from cms.site.pages.sections.site_sections import get_section_page
@@ -19,6 +21,12 @@ register.filter("line_amount", documents.format_line_amount)
 register.filter("budget_change", documents.format_budget_change)
 register.simple_tag(get_published_team, name="published_team")
 register.simple_tag(get_pending_update, name="pending_update")
+
+
+@register.filter
+def counts_withdrawn_money(content: dict) -> bool:
+    """Return whether the totals of a charter's content include a contribution that was withdrawn."""
+    return any(line["withdrawn"] and Decimal(line["counted"]) for line in content["funding"])
 
 
 @register.simple_tag(takes_context=True)
