@@ -54,8 +54,8 @@ def build_programme(
 ) -> list[ProgrammeDay]:
     """Merge the rows and the workshops of a course in chronological order.
 
-    A workshop has no day of its own. It goes under the first bare row that starts at the same time. Without
-    such a row, the workshops of a course of several days are listed apart.
+    Workshops go under the bare row of their day that starts at the same time, or else get a row of their own.
+    In a course of several days, those without a day take such a row on any day, or else are listed apart.
 
     Args:
         days: The dates of the session, to name the days. Without them, the days are numbered.
@@ -65,19 +65,25 @@ def build_programme(
         rows_by_day[item.day or 1].append(
             ProgrammeRow(item.start, item.end, item.title, item.speakers, item.room)
         )
-    rows = [row for day_rows in rows_by_day.values() for row in day_rows]
     unplaced = []
     for group in _group_workshops(workshops):
+        day = group.workshops[0].day
+        ranks = [day] if day else sorted(rows_by_day)
+        rows = [row for rank in ranks for row in rows_by_day[rank]]
         heading = next((row for row in rows if row.is_bare and row.start == group.start), None)
         if heading:
             heading.workshops = group.workshops
             heading.end = heading.end or group.end
+        elif day:
+            rows_by_day[day].append(group)
         else:
             unplaced.append(group)
     if max(rows_by_day, default=1) == 1 and len(days) <= 1:
-        rows = sorted(rows + unplaced, key=lambda row: row.start or time.max)
+        rows = _sort_rows(rows_by_day[1] + unplaced)
         return [ProgrammeDay("", rows)] if rows else []
-    programme = [ProgrammeDay(_name_day(rank, days), rows) for rank, rows in rows_by_day.items()]
+    programme = [
+        ProgrammeDay(_name_day(rank, days), _sort_rows(rows_by_day[rank])) for rank in sorted(rows_by_day)
+    ]
     return [*programme, ProgrammeDay("Ateliers", unplaced)] if unplaced else programme
 
 
@@ -91,13 +97,17 @@ def format_programme(course: Course) -> str:
 
 
 def _group_workshops(workshops: Iterable[Option]) -> list[ProgrammeRow]:
-    """Return a row for the workshops of each question that have the same hours."""
+    """Return a row for the workshops of each question that have the same day and hours."""
     groups: dict[tuple, ProgrammeRow] = {}
     for workshop in workshops:
-        key = (workshop.question_id, workshop.start, workshop.end)
+        key = (workshop.question_id, workshop.day, workshop.start, workshop.end)
         row = ProgrammeRow(workshop.start, workshop.end, workshop.question.label)
         groups.setdefault(key, row).workshops.append(workshop)
     return list(groups.values())
+
+
+def _sort_rows(rows: Iterable[ProgrammeRow]) -> list[ProgrammeRow]:
+    return sorted(rows, key=lambda row: row.start or time.max)
 
 
 def _name_day(rank: int, days: Sequence[date]) -> str:

@@ -131,7 +131,7 @@ class EventFormView(MissingSectionMixin, EventScopeFormMixin, ActionView):
         labels += [
             option.label
             for option in options
-            if option.start and not rules.is_within(periods, option.start, option.end)
+            if option.start and not rules.is_within(periods, option.start, option.end, option.day)
         ]
         if labels:
             names = format_list([f"« {label} »" for label in dict.fromkeys(labels)])

@@ -22,8 +22,8 @@ TIME_INPUT = forms.TimeInput(attrs={"type": "time"}, format="%H:%M")
 OPTION_PANELS = [
     "label",
     FieldRowPanel(["capacity", FieldPanel("price", help_text="Les inscrits gardent le prix convenu.")]),
-    FieldRowPanel([FieldPanel("start", widget=TIME_INPUT), FieldPanel("end", widget=TIME_INPUT), "room"]),
-    "speakers",
+    FieldRowPanel([FieldPanel("start", widget=TIME_INPUT), FieldPanel("end", widget=TIME_INPUT), "day"]),
+    FieldRowPanel(["room", "speakers"]),
     FieldPanel(
         "is_withdrawn",
         heading="Retirer ce choix",

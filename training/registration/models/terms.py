@@ -139,6 +139,13 @@ class Option(Orderable):
         "places", null=True, blank=True, help_text="Vide : sans limite."
     )
     price = euro_field("supplément en euros", default=0, validators=[MinValueValidator(0)])
+    day = models.PositiveSmallIntegerField(
+        "jour",
+        null=True,
+        blank=True,
+        validators=[MinValueValidator(1)],
+        help_text="Sur plusieurs jours : 1, 2…",
+    )
     start = models.TimeField("début", null=True, blank=True)
     end = models.TimeField("fin", null=True, blank=True)
     room = models.CharField("salle", max_length=80, blank=True)
@@ -169,9 +176,10 @@ class Option(Orderable):
 
     @property
     def details(self) -> str:
-        """The hours, room and speakers of a workshop (« 14 h à 15 h 30 · Salle A · Dr Roux »), or ""."""
+        """The day, hours, room and speakers (« Jour 2 · 14 h à 15 h 30 · Salle A · Dr Roux »), or ""."""
+        day = f"Jour {self.day}" if self.day else ""
         hours = [french_time(datetime.combine(date.min, hour)) for hour in (self.start, self.end) if hour]
-        return " · ".join(filter(None, [" à ".join(hours), self.room, self.speakers]))
+        return " · ".join(filter(None, [day, " à ".join(hours), self.room, self.speakers]))
 
     @property
     def full_label(self) -> str:

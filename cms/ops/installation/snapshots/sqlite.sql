@@ -1222,7 +1222,7 @@ CREATE INDEX "registration_offers" ON "registration_registration" ("offered_unti
 CREATE INDEX "registration_to_notify" ON "registration_registration" ("needs_notification") WHERE "needs_notification";
 CREATE TABLE "catalogue_tickettype" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "sort_order" integer NULL, "label" varchar(80) NOT NULL, "price" decimal NOT NULL, "capacity" smallint unsigned NULL CHECK ("capacity" >= 0), "is_remote" bool NOT NULL, "access" varchar(10) NOT NULL, "course_id" bigint NOT NULL REFERENCES "catalogue_course" ("id") DEFERRABLE INITIALLY DEFERRED, CONSTRAINT "ticket_not_negative" CHECK ("price" >= '0'));
 CREATE INDEX "catalogue_tickettype_course_id_23af6754" ON "catalogue_tickettype" ("course_id");
-CREATE TABLE "registration_option" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "sort_order" integer NULL, "label" varchar(160) NOT NULL, "capacity" smallint unsigned NULL CHECK ("capacity" >= 0), "price" decimal NOT NULL, "question_id" bigint NOT NULL REFERENCES "registration_question" ("id") DEFERRABLE INITIALLY DEFERRED, "end" time NULL, "room" varchar(80) NOT NULL, "speakers" varchar(300) NOT NULL, "start" time NULL, "is_withdrawn" bool NOT NULL, CONSTRAINT "option_not_negative" CHECK ("price" >= '0'));
+CREATE TABLE "registration_option" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "sort_order" integer NULL, "label" varchar(160) NOT NULL, "capacity" smallint unsigned NULL CHECK ("capacity" >= 0), "price" decimal NOT NULL, "question_id" bigint NOT NULL REFERENCES "registration_question" ("id") DEFERRABLE INITIALLY DEFERRED, "end" time NULL, "room" varchar(80) NOT NULL, "speakers" varchar(300) NOT NULL, "start" time NULL, "is_withdrawn" bool NOT NULL, "day" smallint unsigned NULL CHECK ("day" >= 0), CONSTRAINT "option_not_negative" CHECK ("price" >= '0'));
 CREATE INDEX "registration_option_question_id_6878ad3e" ON "registration_option" ("question_id");
 CREATE INDEX "registration_registration_ticket_type_id_91a2a291" ON "registration_registration" ("ticket_type_id");
 CREATE INDEX "registration_signuprequest_ticket_type_id_c5a216d7" ON "registration_signuprequest" ("ticket_type_id");
@@ -3103,6 +3103,7 @@ INSERT INTO "django_migrations" VALUES (428, 'catalogue', '0008_event_page', '20
 INSERT INTO "django_migrations" VALUES (429, 'charter', '0005_signature_by_link', '2026-01-01 00:00:00');
 INSERT INTO "django_migrations" VALUES (430, 'finance', '0011_card_refunds', '2026-01-01 00:00:00');
 INSERT INTO "django_migrations" VALUES (431, 'finance', '0012_replaced_invoices', '2026-01-01 00:00:00');
+INSERT INTO "django_migrations" VALUES (432, 'registration', '0009_workshop_day', '2026-01-01 00:00:00');
 INSERT INTO "pages_newscategory" VALUES (1, 'Vie du réseau', 'vie-du-reseau', 10);
 INSERT INTO "pages_newscategory" VALUES (2, 'Référentiels et outils', 'referentiels-et-outils', 20);
 INSERT INTO "pages_newscategory" VALUES (3, 'Formations et rencontres', 'formations-et-rencontres', 30);
@@ -3131,7 +3132,7 @@ INSERT INTO "pages_theme" VALUES (19, 'subject', 'Recherche clinique', 'recherch
 INSERT INTO "pages_theme" VALUES (20, 'subject', 'Après-cancer', 'apres-cancer', 90);
 INSERT INTO "pages_theme" VALUES (21, 'subject', 'Vie du réseau', 'vie-du-reseau', 100);
 DELETE FROM "sqlite_sequence";
-INSERT INTO "sqlite_sequence" VALUES ('django_migrations', 431);
+INSERT INTO "sqlite_sequence" VALUES ('django_migrations', 432);
 INSERT INTO "sqlite_sequence" VALUES ('django_content_type', 370);
 INSERT INTO "sqlite_sequence" VALUES ('auth_permission', 1015);
 INSERT INTO "sqlite_sequence" VALUES ('auth_group', 2);
