@@ -22,6 +22,7 @@ from cms.core.french import french_date
 from cms.site.pages.models import Theme
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from training.billing.backoffice.detail_sections import PricePart
+from training.catalogue.backoffice.cited_speakers import get_cited_speaker_notices
 from training.catalogue.backoffice.detail_parts import BUTTON_DEFAULTS, DetailPartsMixin
 from training.catalogue.backoffice.event_scope import (
     EventScopeCreateView,
@@ -118,7 +119,8 @@ class BaseCourseInspectView(RecordInspectView):
         return " · ".join([course.get_kind_display(), str(course.provider), course.reference])
 
     def get_notices(self):
-        return get_guideline_notices(self.object)
+        speakers = get_cited_speaker_notices(self.object, can_change=bool(self.get_edit_url()))
+        return [*speakers, *get_guideline_notices(self.object)]
 
     def get_action_buttons(self):
         if not has_permission(self.request.user, CourseSession, "add"):

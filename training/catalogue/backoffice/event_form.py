@@ -13,9 +13,11 @@ from django.utils.text import capfirst
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import ObjectList
 from wagtail.images.models import Image
+from wagtail.permissions import policy_registry
 
 from cms.backoffice.fields import DateField, SearchableCheckboxSelect
 from cms.core.dated import today
+from cms.core.french import elide
 from cms.site.pages.audiences import Audience
 from cms.site.pages.images.image_uploads import SafeImageField
 from training.catalogue import rules
@@ -62,9 +64,9 @@ def build_image_field(model: type[Model], name: str) -> SafeImageField:
     return field
 
 
-def create_image(upload: UploadedFile, title: str, user: User) -> Image:
+def create_image(upload: UploadedFile, title: str, description: str, user: User) -> Image:
     """Add an upload to the library. It is served only while a public page shows it."""
-    return Image.objects.create(file=upload, title=title, uploaded_by_user=user)
+    return Image.objects.create(file=upload, title=title, description=description, uploaded_by_user=user)
 
 
 def needs_attention(*fields: forms.BoundField) -> bool:
@@ -87,7 +89,8 @@ class SpeakerForm(NewTrainerForm):
     def save_speaker(self, user: User) -> Trainer:
         trainer = self.save()
         if upload := self.cleaned_data["portrait"]:
-            trainer.portrait = create_image(upload, f"Portrait de {trainer}", user)
+            title = f"Portrait {elide('de', trainer)}"
+            trainer.portrait = create_image(upload, title, description=title, user=user)
             trainer.save()
         return trainer
 
@@ -188,6 +191,12 @@ class EventForm(WagtailAdminModelForm):
         asks_funding: Whether the form can publish the event, and so asks who pays for it.
     """
 
+    picture_description = forms.CharField(
+        label="Description de l’image",
+        max_length=255,
+        required=False,
+        help_text="Ce qu’elle montre, pour les personnes qui ne la voient pas.",
+    )
     removes_picture = forms.BooleanField(label="Retirer l’image", required=False)
     speakers = forms.ModelMultipleChoiceField(
         label="Déjà enregistrés",
@@ -256,7 +265,18 @@ class EventForm(WagtailAdminModelForm):
             del self.fields["funding"]
         if not self.instance.image_id:
             del self.fields["removes_picture"]
+        self._offer_picture_description()
         self._offer_speakers()
+
+    def _offer_picture_description(self) -> None:
+        """Show the description of the present picture, unless the library forbids the user to change it."""
+        image = self.instance.image
+        if image is None:
+            return
+        if policy_registry.get_by_type(Image).user_has_permission_for_instance(self.user, "change", image):
+            self.initial["picture_description"] = image.description
+        else:
+            del self.fields["picture_description"]
 
     def _build_terms_form(self, bound: dict[str, Any]) -> TermsForm | None:
         if not has_permission(self.user, SignUpTerms, "change"):
@@ -333,10 +353,14 @@ class EventForm(WagtailAdminModelForm):
     def build_course(self) -> Course:
         """Return the course with its rows and its picture, ready to be saved."""
         course = self.save(commit=False)
+        description = self.cleaned_data.get("picture_description", "")
         if upload := self.cleaned_data["picture"]:
-            course.image = create_image(upload, course.title, self.user)
+            course.image = create_image(upload, course.title, description, self.user)
         elif self.cleaned_data.get("removes_picture"):
             course.image = None
+        elif course.image and "picture_description" in self.changed_data:
+            course.image.description = description
+            course.image.save(update_fields=["description"])
         return course
 
     def save_speakers(self) -> tuple[list[Trainer], list[Trainer]]:

@@ -32,6 +32,7 @@ from cms.site.pages.templatetags.figures import figure
 from training.billing.backoffice.detail_sections import PricePart, SalesPart
 from training.catalogue import services
 from training.catalogue.agenda_source import get_catalogue_url
+from training.catalogue.backoffice.cited_speakers import get_cited_speaker_notices
 from training.catalogue.backoffice.course_chooser import CreateForCourseView
 from training.catalogue.backoffice.courses import courses, get_guideline_notices
 from training.catalogue.backoffice.detail_parts import (
@@ -281,7 +282,13 @@ class SessionInspectView(DetailPartsMixin, BaseSessionInspectView):
         # The list of a funding file that awaits its first signature has the same items, to fill in place.
         is_listed = self.funding.needs_signature and not (course.is_online or course.is_training)
         prices = [] if is_listed else PricePart(course, self.request.user).notices()
-        return [*funding, *prices, *get_guideline_notices(course), *super().get_notices()]
+        guidelines = get_guideline_notices(course)
+        return [*funding, *prices, *self.get_speaker_notices(), *guidelines, *super().get_notices()]
+
+    def get_speaker_notices(self) -> list[Notice]:
+        if self.object.has_ended() or self.object.cancelled_on:
+            return []
+        return get_cited_speaker_notices(self.object.course, can_change=self.can_edit_event)
 
     def get_offline_notices(self) -> list[Notice]:
         if self.object.course.is_online or self.object.starts_at is None:
