@@ -1,6 +1,7 @@
 """Tests of an event's page: its timetable, its pictures, and what stays of it afterwards."""
 
 from datetime import date, time, timedelta
+from decimal import Decimal
 
 import pytest
 import time_machine
@@ -25,7 +26,10 @@ from training.catalogue.personal_data import erase_trainers
 from training.catalogue.programme import build_programme, format_programme
 from training.catalogue.publishing import duplicate_course
 from training.catalogue.search import get_course_entries
+from training.catalogue.speaker_names import SpeakerName, find_outsiders
+from training.catalogue.templatetags.courses import duration
 from training.charter.companies import get_named_companies
+from training.registration.backoffice.participants_part import build_seats_bar
 from training.registration.models import Option, Question
 from training.registration.services import cancelling
 from training.registration.services.links import RegistrationLink
@@ -59,6 +63,37 @@ def test_workshops_join_the_rows_of_their_hour_and_day():
     assert outline(items, days)["Ateliers"] == [("Atelier", 2)]
     items.append(ProgrammeItem(day=2, start=time(11), title="Au choix"))
     assert outline(items, days)["mardi 2 mars"] == [("Au choix", 2)]
+    workshops[0].day = 1
+    workshops[1].day = 2
+    assert outline(items, days) == {
+        "lundi 1er mars": [("Accueil", 0), ("Atelier", 1), ("Repas", 0)],
+        "mardi 2 mars": [("Au choix", 1)],
+    }
+    assert outline([]) == {"Jour 1": [("Atelier", 1)], "Jour 2": [("Atelier", 1)]}
+    assert workshops[1].details == "Jour 2 · 11 h"
+
+
+@pytest.mark.parametrize(
+    ("text", "outsiders"),
+    [
+        ("Dr Paul Roux et Dr Hélène Roux", ["Dr Hélène Roux"]),
+        ("Dr Roux, Dr LE GOFF", ["Dr LE GOFF"]),
+        ("Hélène Leroux, le comité", []),
+    ],
+)
+def test_trainers_outside_the_team_are_recognised_as_typed(text, outsiders):
+    others = [SpeakerName.parse("Helene", "Roux"), SpeakerName.parse("Anne", "Le Goff")]
+    assert find_outsiders(text, [SpeakerName.parse("Paul", "Roux")], others) == outsiders
+
+
+def test_length_does_not_read_as_a_time_of_day():
+    assert duration(Decimal("13.5")).split() == ["13", "heures", "30", "minutes"]
+
+
+def test_seats_without_a_limit_are_a_share_of_all_seats_or_are_not_drawn():
+    assert [part.weight for part in build_seats_bar("À distance", 1, None, 200).parts] == [1, 199]
+    assert [part.weight for part in build_seats_bar("Sur place", 1, 150, 200).parts] == [1, 149]
+    assert build_seats_bar("À distance", 1, None).total == 0
 
 
 def test_price_comes_from_the_public_tickets(congress):

@@ -15,6 +15,7 @@ from association.finance.models import FinanceSettings
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import french_date
 from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
@@ -177,10 +178,10 @@ def build_congress_data():
         "kind": "event",
         "remote_link": "https://visio.exemple.invalid/",
         **build_rows("ticket_types", *(ticket | {"access": "everybody"} for ticket in tickets)),
-        **build_rows("programme_items", {"start": "09:00", "title": "Ouverture"}),
+        **build_rows("programme_items", {"start": "09:00", "title": "Ouverture", "speakers": "Dr Roux"}),
         **build_rows("new_speakers", speaker),
         **build_rows("terms-questions", {"label": "Repas", "kind": "many"}),
-        **build_rows("terms-questions-0-options", {"label": "Déjeuner", "price": 20}),
+        **build_rows("terms-questions-0-options", {"label": "Déjeuner", "price": 20, "day": 1}),
     }
 
 
@@ -188,10 +189,14 @@ def test_one_form_saves_a_whole_congress_as_a_private_draft_then_publishes_it(su
     text = submit(**build_congress_data(), end="08:00")
     assert all(f'value="{typed}"' in text for typed in ("À distance", "Ouverture", "Roux", "Déjeuner"))
     picture = SimpleUploadedFile("congres.jpg", make_photograph(300, 200))
-    text = submit(**build_congress_data(), picture=picture, funding="", draft="1")
+    portrait = SimpleUploadedFile("roux.jpg", make_photograph(100, 100))
+    images = {"picture": picture, "picture_description": "Albi", "new_speakers-0-portrait": portrait}
+    text = submit(**build_congress_data(), **images, funding="", draft="1")
     assert "Saisir l’IBAN du réseau" in text and not Course.objects.online().exists()
     course = Course.objects.get()
     assert [(str(row.trainer.person.last_name), row.role) for row in course.team.all()] == [("Roux", "lead")]
+    assert course.image.description == "Albi"
+    assert course.team.get().trainer.portrait.description == "Portrait de Roux"
     picture_url = course.image.get_rendition("max-240x120").url
     assert Client().get(picture_url).status_code == 404
 
@@ -199,6 +204,7 @@ def test_one_form_saves_a_whole_congress_as_a_private_draft_then_publishes_it(su
     slot_ids = set(course.sessions.get().slots.values_list("pk", flat=True))
     day = today() + timedelta(days=30)
     changes = {"day": day, "end": "16:00", "funding": "none", "terms-questions-0-options-0-price": 25}
+    changes["picture_description"] = "La cathédrale"
     page = client.post(url, read_form(client.get(url)) | changes, follow=True)
     course = Course.objects.online().get()
     session = course.sessions.get()
@@ -209,10 +215,16 @@ def test_one_form_saves_a_whole_congress_as_a_private_draft_then_publishes_it(su
         1,
         "lead",
     )
-    assert Option.objects.get().price == 25
+    assert Option.objects.values_list("price", "day").get() == (25, 1)
+    assert course.image.description == "La cathédrale"
     response = Client().get(picture_url)
     assert response.status_code == 200 and response.getvalue()
     assert page.context["primary_action"]["label"] == "Voir sur le site"
+    assert page.context["next_step"].detail == "Ouvertes"
+    assert "Le programme cite" not in page.text
+
+    page = client.post(url, read_form(client.get(url)) | {"speakers": [], "lead": ""}, follow=True)
+    assert "parmi les intervenants : Dr Roux dans « Ouverture »." in page.text
 
 
 def test_missing_iban_is_entered_from_the_page_of_a_paid_event_and_leads_back(submit, admin_client):
@@ -257,19 +269,31 @@ def test_first_published_event_brings_its_section_and_menu_entry(submit, client,
 
 
 def test_page_of_an_event_opens_on_its_next_step(submit, staff_client):
-    submit(kind="event", day=today() + timedelta(days=5))
+    last_day = today() + timedelta(days=6)
+    submit(kind="event", day=today() + timedelta(days=5), day_2=last_day)
     session = CourseSession.objects.get()
     register(session=session, person=PersonFactory())
     url = reverse("course:inspect", args=[session.course_id])
-    steps = {
-        -timedelta(days=1): "Inscriptions",
-        -timedelta(hours=1): "Accueil",
-        timedelta(hours=9): "Présences et certificats",
-    }
-    for delay, label in steps.items():
-        with time_machine.travel(session.starts_at + delay):
-            context = staff_client(Role.TRAINING_MANAGER).get(url, follow=True).context
-        assert (context["next_step"].label, context["primary_action"]) == (label, context["next_step"].action)
+
+    def open_page(moment):
+        """Return the next step and the text of the home page at that moment."""
+        with time_machine.travel(moment):
+            manager = staff_client(Role.TRAINING_MANAGER)
+            context = manager.get(url, follow=True).context
+            assert context["primary_action"] == context["next_step"].action
+            return context["next_step"], manager.get(reverse("wagtailadmin_home")).text
+
+    step, home = open_page(session.starts_at - timedelta(days=1))
+    assert step.label == "Inscriptions"
+    assert "Accueil des participants" not in home
+    step, home = open_page(session.starts_at - timedelta(hours=1))
+    assert step.label == "Accueil"
+    step, home = open_page(session.ends_at - timedelta(hours=1))
+    assert (step.label, step.detail) == ("Accueil", f"Le {french_date(last_day, 'j F')}")
+    assert "Accueil des participants" in home
+    assert "Saisir les présences" not in home
+    step, home = open_page(session.ends_at + timedelta(hours=1))
+    assert step.label == "Présences et certificats"
 
 
 def test_duplicate_has_team_questions_and_session_but_no_funding(db):
@@ -277,7 +301,7 @@ def test_duplicate_has_team_questions_and_session_but_no_funding(db):
     training_factories.create_session(course)
     training_factories.publish_with_charter(course, payers=[training_factories.create_funder()])
     question = Question.objects.create(terms=SignUpTerms.objects.create(course=course), label="Atelier")
-    Option.objects.create(question=question, label="Hypnose", capacity=12)
+    Option.objects.create(question=question, label="Hypnose", capacity=12, day=2)
     day = today() + timedelta(days=90)
     publishing.duplicate_course(course=course, title="Deuxième édition", first_day=day, user=UserFactory())
     copy = Course.objects.get(slug="deuxieme-edition")
@@ -291,5 +315,6 @@ def test_duplicate_has_team_questions_and_session_but_no_funding(db):
             1,
             1,
         )
+    assert copy.sign_up_terms.questions.get().options.get().day == 2
     assert [slot.day for slot in copy.sessions.get().slots.all()] == [day, day]
     assert not latest_charter(copy).lines.exists() and Course.objects.online().get() == course

@@ -12,9 +12,21 @@ from cms.backoffice.views.inspection import ActionButton
 from cms.core.french import euros, format_count, french_date
 from training.billing.backoffice.detail_sections import SalesPart
 from training.catalogue.models import CourseSession
+from training.catalogue.rules import SessionStatus
 from training.charter.backoffice.course_part import CharterPart
 from training.registration.backoffice.detail_parts import RegistrationsPart
 from training.registration.rules.lifecycle import State
+
+#: What a status says under « Inscriptions », where its own label would not agree.
+SIGN_UP_LABELS = {
+    SessionStatus.OPENS_LATER: "Pas encore ouvertes",
+    SessionStatus.OPEN: "Ouvertes",
+    SessionStatus.FULL: "Complet",
+    SessionStatus.CLOSED: "Closes",
+    SessionStatus.UNDER_WAY: "Closes",
+    SessionStatus.PAST: "Closes",
+    SessionStatus.CANCELLED: "Closes",
+}
 
 
 def build_button(label: str, url: str, icon: str) -> ActionButton:
@@ -83,7 +95,9 @@ class SessionSteps:
 
     def sign_ups(self) -> Step:
         session = self.session
-        detail = format_count(session.taken, "inscrit") if session.taken else session.status().label
+        status = session.status()
+        label = SIGN_UP_LABELS.get(status, status.label)
+        detail = format_count(session.taken, "inscrit") if session.taken else label
         if not (session.course.is_online or session.taken):
             return Step("Inscriptions", "", False)
         action = self.actions.get(reverse("registration:index", query={"session": session.pk}))
@@ -92,10 +106,11 @@ class SessionSteps:
         return Step("Inscriptions", detail, self.is_day_reached, action)
 
     def check_in(self) -> Step | None:
-        session = self.session
-        if not session.has_on_site_slot:
+        days = self.session.on_site_days
+        if not days:
             return None
-        detail = f"Le {french_date(session.starts_on, 'j F')}"
+        next_day = next((day for day in days if day >= timezone.localdate()), days[-1])
+        detail = f"Le {french_date(next_day, 'j F')}"
         action = self.get_action("registration:check_in")
         return Step("Accueil", detail, self.is_over, action, can_wait=not self.is_day_reached)
 

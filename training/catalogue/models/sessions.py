@@ -155,6 +155,11 @@ class CourseSession(Venue, QuickClusterableModel):
         return any(slot.venue.modality != self.Modality.REMOTE for slot in self.slots.all())
 
     @property
+    def on_site_days(self) -> list[date]:
+        """The days that have a half-day with a physical venue, in their order."""
+        return sorted({slot.day for slot in self.slots.all() if slot.venue.modality != self.Modality.REMOTE})
+
+    @property
     def is_hybrid(self) -> bool:
         """Whether people choose between coming and following from elsewhere."""
         hybrid = self.Modality.HYBRID

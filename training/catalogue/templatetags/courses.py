@@ -70,8 +70,8 @@ def portrait_of(portraits: dict[str, Image], name: str) -> Image | None:
 
 @register.filter
 def duration(hours: Decimal) -> str:
-    """Return a number of hours as people say it: « 15 minutes », « 1 h 30 » or « 7 heures »."""
+    """Return a number of hours in words, unlike a time of day: « 7 heures » or « 1 heure 30 minutes »."""
     whole, minutes = divmod(round(hours * 60), 60)
     if whole and minutes:
-        return f"{whole} h {minutes:02}"
+        return f"{format_count(whole, 'heure')} {format_count(minutes, 'minute')}"
     return format_count(minutes, "minute") if minutes else format_count(whole, "heure")

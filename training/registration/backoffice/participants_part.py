@@ -18,15 +18,16 @@ PARTICIPANTS_TAB = "Participants"
 MAX_ROWS = 400
 
 
-def build_seats_bar(title: str, taken: int, capacity: int | None, scale: int) -> SummaryBar:
-    """Return the bar of some seats. Without a limit, it is drawn as a share of `scale` seats."""
-    parts = [BarPart("Prises", str(taken), taken, tone=Tone.SUCCESS)]
-    if capacity is None:
-        parts.append(BarPart("Sans limite", "", max(scale - taken, 0 if taken else 1), tone=Tone.NEUTRAL))
-    else:
+def build_seats_bar(title: str, taken: int, capacity: int | None, overall: int | None = None) -> SummaryBar:
+    """Return the bar of some seats. Without a limit, it is a share of the `overall` one, or is not drawn."""
+    if capacity is not None:
         free = max(capacity - taken, 0)
-        parts.append(BarPart("Libres", str(free), free, tone=Tone.NEUTRAL))
-    return SummaryBar(title, parts)
+        rest = BarPart("Libres", str(free), free, tone=Tone.NEUTRAL)
+    else:
+        rest = BarPart("Sans limite", "", max((overall or 0) - taken, 0), tone=Tone.NEUTRAL)
+    has_limit = capacity is not None or overall is not None
+    weight = taken if has_limit else 0
+    return SummaryBar(title, [BarPart("Prises", str(taken), weight, tone=Tone.SUCCESS), rest])
 
 
 class ParticipantsPart(DetailPart):
@@ -46,9 +47,9 @@ class ParticipantsPart(DetailPart):
         session = self.record
         ticket_types = session.get_ticket_types()
         taken = count_tickets_taken(session) if ticket_types else {}
-        bars = [build_seats_bar("Toutes les places", session.taken, session.capacity, session.taken)]
+        bars = [build_seats_bar("Toutes les places", session.taken, session.capacity)]
         for kind in ticket_types:
-            bars.append(build_seats_bar(kind.label, taken[kind.pk], kind.capacity, session.taken))
+            bars.append(build_seats_bar(kind.label, taken[kind.pk], kind.capacity, session.capacity))
         return bars[1:] if ticket_types and session.capacity is None else bars
 
     def _build_table(self) -> TableSection:

@@ -3,6 +3,7 @@
 from django.urls import reverse
 
 from cms.backoffice import dashboard
+from cms.core.dated import today
 from training.catalogue.models import CourseSession
 from training.registration.backoffice.attendance_views import SessionTask, get_pending_session_tasks
 
@@ -58,6 +59,13 @@ def _build_entry(session):
 def _get_preparation_tasks(session: CourseSession) -> list[SessionTask]:
     if not session.taken:
         return [SessionTask("Annuler la session (aucun inscrit)", "coursesession:annuler")]
+    if today() not in session.on_site_days:
+        return _get_attendance_tasks(session)
+    door = SessionTask("Accueil des participants", "registration:check_in")
+    return [door, *_get_attendance_tasks(session)] if session.course.is_training else [door]
+
+
+def _get_attendance_tasks(session: CourseSession) -> list[SessionTask]:
     if session.has_started():
         return [SessionTask("Saisir les présences", "registration:roll")]
     if session.course.is_training and session.has_on_site_slot:
