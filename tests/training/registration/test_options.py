@@ -241,4 +241,7 @@ def test_workshop_change_reaches_once_only_those_who_chose_it(congress):
     Option.objects.filter(pk=congress.food.pk).update(speakers="Dr Roux")
     assert move("Salle A") == {}, "a new speaker is announced only on request"
     Option.objects.filter(pk=congress.food.pk).update(speakers="")
+    Option.objects.filter(pk=congress.food.pk).update(day=2)
+    assert other in move("Salle A"), "another day is announced"
+    Option.objects.filter(pk=congress.food.pk).update(day=None)
     assert move("Salle B")[other] == ["« Nutrition » : Salle B, au lieu de Salle A."]

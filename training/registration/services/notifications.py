@@ -27,7 +27,7 @@ from cms.reminders import get_due_reminder
 from training.billing.models import Fee
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.timetable import get_common_place
-from training.registration.models import Registration, SignUpRequest
+from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.rules.deadlines import compute_cancellation_deadline, has_missed_too_many_offers
 from training.registration.rules.lifecycle import State
 from training.registration.services import seats
@@ -78,11 +78,17 @@ def get_session_snapshot(session: CourseSession) -> dict:
         "appointments": len(sittings),
         "workshops": {str(option.pk): option.details for option in workshops},
         "workshop_schedules": {
-            str(option.pk): f"{option.start} {option.end} {option.room}"
+            str(option.pk): _get_schedule(option)
             for option in workshops
-            if option.start or option.room
+            if option.day or option.start or option.room
         },
     }
+
+
+def _get_schedule(workshop: Option) -> str:
+    """Return a text that changes whenever a workshop moves. Stored snapshots are compared with it."""
+    schedule = f"{workshop.start} {workshop.end} {workshop.room}"
+    return f"{schedule} {workshop.day}" if workshop.day else schedule
 
 
 def add_agreed_price(session_facts: dict, price: Decimal) -> dict:
