@@ -4,7 +4,7 @@ from datetime import date, timedelta
 from typing import Self
 
 from django.db import models
-from django.db.models import Count, Exists, OuterRef, Subquery
+from django.db.models import Count, Exists, OuterRef, Q, Subquery
 from django.db.models.fields.json import KeyTextTransform
 from django.db.models.functions import Coalesce
 from django.utils import timezone
@@ -31,6 +31,17 @@ class CourseQuerySet(models.QuerySet):
     def with_page(self) -> Self:
         """Filter to the courses that have a public page: those that are online or that took place."""
         return self.filter(Exists(self._get_page_charters()))
+
+    def with_page_flag(self) -> Self:
+        """Annotate `has_page`: whether the course has a public page."""
+        return self.annotate(has_page=Exists(self._get_page_charters()))
+
+    def finished(self) -> Self:
+        """Filter to the courses whose sessions are all over or cancelled. One without a session is not."""
+        model = self.model._meta.get_field("sessions").related_model
+        sessions = model.objects.filter(course=OuterRef("pk"))
+        to_come = sessions.not_cancelled().filter(Q(ends_at=None) | Q(ends_at__gt=timezone.now()))
+        return self.filter(Exists(sessions), ~Exists(to_come))
 
     def with_signed_content(self) -> Self:
         """Annotate `signed_content`: what the public page shows, as last signed, or None without a page."""

@@ -7,6 +7,7 @@ from decimal import Decimal
 from association.records.names import normalize_for_search
 from cms.core.dated import today
 from cms.core.french import agree, elide, euros, format_count, format_list
+from training.catalogue.models import Course
 from training.charter.companies import (
     get_named_companies,
     get_undeclared_seats,
@@ -54,11 +55,7 @@ def get_warnings_since_signature(charter: FundingCharter) -> list[str]:
             f"La page de la formation cite {format_list(names)}, et le site le signale. Retirez "
             "cette mention, ou faites signer une nouvelle version du dossier."
         )
-    if charter.valid_until and charter.valid_until < today():
-        warnings.append(
-            "Le dossier de financement a expiré. Les inscriptions restent ouvertes. "
-            "Dans le dossier, cliquez sur « Créer une nouvelle version »."
-        )
+    warnings += _get_expiry_warnings(charter)
     year = get_next_session_year(charter.course_id)
     if year > charter.year and charter.course.sessions.not_cancelled().filter(starts_at__year=year).exists():
         warnings.append(
@@ -66,6 +63,20 @@ def get_warnings_since_signature(charter: FundingCharter) -> list[str]:
             "Dans le dossier, cliquez sur « Préparer une autre année »."
         )
     return warnings
+
+
+def _get_expiry_warnings(charter: FundingCharter) -> Iterator[str]:
+    """Ask for a new version of an expired charter, unless its course is finished."""
+    if charter.valid_until is None or charter.valid_until >= today():
+        return
+    course = Course.objects.filter(pk=charter.course_id)
+    if course.finished().exists():
+        return
+    effect = "restent ouvertes" if course.online().exists() else "sont fermées"
+    yield (
+        f"Le dossier de financement a expiré. Les inscriptions {effect}. "
+        "Dans le dossier, cliquez sur « Créer une nouvelle version »."
+    )
 
 
 def _get_seat_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) -> Iterator[str]:

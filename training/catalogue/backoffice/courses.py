@@ -204,7 +204,7 @@ class CourseFilterSet(WagtailFilterSet):
         label="Publication",
         method="filter_online",
         empty_label="Toutes",
-        choices=[("yes", "En ligne"), ("no", "Pas en ligne")],
+        choices=[("yes", "En ligne"), ("kept", "Page conservée"), ("no", "Pas en ligne")],
     )
     kind = django_filters.MultipleChoiceFilter(label="Nature", choices=Course.Kind, widget=CHECKBOXES)
     themes = RelatedRecordsFilter(label="Thème", queryset=lambda request: Theme.objects.all())
@@ -217,11 +217,15 @@ class CourseFilterSet(WagtailFilterSet):
 
     def filter_online(self, queryset, name, value):
         online = Course.objects.online().values("pk")
-        return queryset.filter(pk__in=online) if value == "yes" else queryset.exclude(pk__in=online)
+        if value == "yes":
+            return queryset.filter(pk__in=online)
+        return queryset.exclude(pk__in=online).filter(has_page=value == "kept")
 
 
 def get_online_label(course: Course) -> str:
-    return "En ligne" if course.is_online else "Pas en ligne"
+    if course.is_online:
+        return "En ligne"
+    return "Page conservée" if course.has_page else "Pas en ligne"
 
 
 class CourseIndexView(RecordIndexView):
@@ -295,7 +299,7 @@ class CourseViewSet(EventScopeViewSet):
     ]
 
     def get_queryset(self, request):
-        return super().get_queryset(request).with_next_session()
+        return super().get_queryset(request).with_next_session().with_page_flag()
 
     def after_save(self, course, user):
         """Unassign former trainers, and open a charter amendment if the signed programme has changed."""

@@ -16,9 +16,11 @@ def get_event_rows() -> list[list]:
     """Return one row per session of an event, latest first. The first cell is the session."""
     sessions = CourseSession.objects.filter(course__kind=Course.Kind.EVENT).select_related("course")
     online = set(Course.objects.online().values_list("pk", flat=True))
+    with_page = set(Course.objects.with_page().values_list("pk", flat=True))
     rows = []
     for session in sessions.order_by(F("starts_at").desc(nulls_first=True), "pk"):
-        is_online = session.course_id in online
+        shown = with_page if session.has_ended() else online
+        is_online = session.course_id in shown
         status = render_session_status(session) if is_online else status_tag("Pas en ligne", Tone.NEUTRAL)
         audience = session.course.get_audience_display()
         rows.append([session, session.when, audience, session.seats_display, status])

@@ -291,7 +291,8 @@ class SessionInspectView(DetailPartsMixin, BaseSessionInspectView):
         return get_cited_speaker_notices(self.object.course, can_change=self.can_edit_event)
 
     def get_offline_notices(self) -> list[Notice]:
-        if self.object.course.is_online or self.object.starts_at is None:
+        session = self.object
+        if session.course.is_online or session.starts_at is None or session.has_ended():
             return []
         return [
             Notice("La formation n’est pas en ligne : son dossier de financement n’est pas signé.", "info")

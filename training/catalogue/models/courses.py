@@ -146,6 +146,8 @@ class Course(QuickClusterableModel):
 
     #: An annotation, which `with_next_session()` adds.
     is_online: bool
+    #: An annotation, which `with_page_flag()` adds.
+    has_page: bool
 
     objects = CourseQuerySet.as_manager()
 

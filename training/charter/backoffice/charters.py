@@ -21,7 +21,7 @@ from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspect
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today as this_day
 from cms.core.french import euros
-from training.catalogue.models import CourseSession
+from training.catalogue.models import Course, CourseSession
 from training.charter.backoffice import row_actions
 from training.charter.backoffice.charter_actions import CHARTER_ACTION_VIEWS
 from training.charter.backoffice.sections import (
@@ -281,12 +281,13 @@ def charters_to_publish_panel(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="charter.change_fundingcharter", priority=dashboard.Priority.HIGH)
 def expiring_charters_panel(user: User) -> dashboard.DashboardPanel:
-    """List the published charters that expire soon or have expired."""
+    """List the published charters that expire soon or have expired, unless their course is finished."""
     day = this_day()
     expiring = FundingCharter.objects.filter(
         state=CharterState.PUBLISHED, valid_until__lte=day + EXPIRY_NOTICE_PERIOD
     )
-    # What one person published for a single date needs no renewal once that date is past.
+    expiring = expiring.exclude(course__in=Course.objects.finished())
+    # What one person published without any date to come may simply leave the catalogue.
     upcoming = CourseSession.objects.filter(course=OuterRef("course"), starts_at__gt=timezone.now())
     expiring = expiring.filter(Exists(upcoming) | Q(is_self_declared=False))
     panel = _build_panel(

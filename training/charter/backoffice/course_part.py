@@ -1,6 +1,7 @@
 """The charter part of a course's detail page: whether it is online, why not, and the next step."""
 
 from django.urls import reverse
+from django.utils.functional import cached_property
 
 from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, TableSection
 from cms.core.french import french_date
@@ -39,6 +40,11 @@ class CharterPart(DetailPart):
         self.can_self_declare = is_unsigned and not self.needs_signature
         self.unmet_requirements = get_unmet_requirements(self.latest) if self.needs_signature else []
 
+    @cached_property
+    def has_page(self) -> bool:
+        """Whether the course has a public page, which it keeps after it took place."""
+        return self.online is not None or Course.objects.with_page().filter(pk=self.record.pk).exists()
+
     def notices(self) -> list[Notice]:
         notices = self._get_state_notices()
         if self.latest and not self.latest.is_signed and self.latest.review_note:
@@ -47,7 +53,7 @@ class CharterPart(DetailPart):
 
     def _get_state_notices(self) -> list[Notice]:
         if self.online is None:
-            return [Notice(f"Pas en ligne : {self._get_offline_reason()}")]
+            return [self._get_offline_notice()]
         until = french_date(self.online.valid_until)
         if warning := get_missing_section_warning(self.user):
             notices = [Notice(warning)]
@@ -63,6 +69,16 @@ class CharterPart(DetailPart):
             )
             notices.append(Notice(f"Un avenant {progress}{detail}. Les inscriptions restent ouvertes."))
         return notices + [Notice(warning) for warning in get_warnings_since_signature(self.online)]
+
+    def _get_offline_notice(self) -> Notice:
+        """Say why the course is out of the catalogue. One that is finished asks for nothing."""
+        is_finished = Course.objects.finished().filter(pk=self.record.pk).exists()
+        if is_finished and self.has_page:
+            return Notice("Aucune date n’est à venir. La page reste en ligne, sans inscription.", "info")
+        if is_finished and self.latest and self.latest.state == CharterState.PUBLISHED:
+            return Notice("Aucune date n’est à venir. La page n’est plus en ligne.", "info")
+        status = "La page reste en ligne, sans inscription" if self.has_page else "Pas en ligne"
+        return Notice(f"{status} : {self._get_offline_reason()}")
 
     def _get_offline_reason(self) -> str:
         charter = self.latest
@@ -118,7 +134,7 @@ class CharterPart(DetailPart):
         if self.latest and self.user.has_perm("charter.view_fundingcharter"):
             url = reverse("fundingcharter:inspect", args=[self.latest.pk])
             buttons.append((url, "Voir le dossier de financement", "clipboard-list"))
-        if self.online and (catalogue_url := get_catalogue_url()):
+        if self.has_page and (catalogue_url := get_catalogue_url()):
             button = (f"{catalogue_url}{self.record.slug}/", "Voir sur le site", "link-external")
             buttons.insert(0 if self.online == self.latest else len(buttons), button)
         return [
