@@ -10,6 +10,7 @@ from django.shortcuts import redirect, render
 from django.views.generic import TemplateView
 
 from cms.core.errors import BusinessRuleError
+from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
 from training.charter.models import FundingCharter
 from training.charter.points_to_check import get_points_to_check
@@ -41,6 +42,13 @@ class SignCharterView(PersonalLinkMixin, TemplateView):
         if self.is_about_amounts:
             return ["training/charter/confirm_received.html"]
         return super().get_template_names()
+
+    def load_link(self, token: str) -> PersonalLink | None:
+        """Load the link and, if a change to the charter has ended it, choose the page that says so."""
+        link = super().load_link(token)
+        if link is None and approval.InterruptedSigningLink.load(token):
+            self.invalid_link_template = "training/charter/sign_changed.html"
+        return link
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         charter = self.charter

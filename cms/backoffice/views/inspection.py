@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, TypedDict, cast
+from typing import TYPE_CHECKING, Any, NotRequired, TypedDict, cast
 
 from django.contrib.admin.utils import quote, unquote
 from django.db.models import Model, QuerySet
@@ -166,6 +166,8 @@ class ActionButton(TypedDict):
     icon: str
     is_destructive: bool
     is_primary: bool
+    #: The label and the URL of the other choice, which is shown beside a primary action, with equal weight.
+    alternative: NotRequired[tuple[str, str] | None]
 
 
 class PrimaryButton(HeaderButton):

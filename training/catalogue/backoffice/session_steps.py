@@ -85,13 +85,16 @@ class SessionSteps:
         if next_step:
             label, url = next_step
             action = build_button(label, url, "upload")
+            action["alternative"] = self.funding.get_alternative_step()
+        warning = "À renvoyer à la signature" if self.funding.must_send_again else ""
         if self.session.course.is_online:
             if next_step:
-                return Step("Avenant", "La page reste en ligne", False, action, can_wait=self.is_day_reached)
+                detail = warning or "La page reste en ligne"
+                return Step("Avenant", detail, False, action, can_wait=self.is_day_reached)
             return Step("Publication", "En ligne", True)
         if self.is_over:
             return Step("Publication", "Terminée", True)
-        return Step("Publication", "Pas en ligne", False, action)
+        return Step("Publication", warning or "Pas en ligne", False, action)
 
     def sign_ups(self) -> Step:
         session = self.session

@@ -24,6 +24,7 @@ from cms.core.french import euros
 from training.catalogue.models import Course, CourseSession
 from training.charter.backoffice import row_actions
 from training.charter.backoffice.charter_actions import CHARTER_ACTION_VIEWS
+from training.charter.backoffice.missing_items import SEND_AGAIN_WARNING
 from training.charter.backoffice.sections import (
     build_checklist_section,
     build_funding_section,
@@ -65,7 +66,7 @@ class CharterInspectView(RecordInspectView):
 
     def get_notices(self):
         charter = self.object
-        notices = []
+        notices = [Notice(SEND_AGAIN_WARNING)] if charter.is_changed_since_sent else []
         if (
             charter.state == CharterState.PUBLISHED
             and FundingCharter.objects.filter(course=charter.course, version__gt=charter.version).exists()

@@ -10,7 +10,7 @@ from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.backoffice.missing_section import get_missing_section_warning
 from training.catalogue.event_access import filter_allowed, has_permission
 from training.catalogue.models import Course
-from training.charter.backoffice.missing_items import get_form_url
+from training.charter.backoffice.missing_items import SEND_AGAIN_WARNING, get_form_url
 from training.charter.backoffice.sections import (
     CHANGE_PERMISSION,
     build_checklist_section,
@@ -36,6 +36,7 @@ class CharterPart(DetailPart):
         is_unsigned = self.latest is not None and not self.latest.is_signed
         self.review_reason = get_review_reason(self.latest) if is_unsigned else ""
         self.is_sent = is_unsigned and self.latest.state == CharterState.SUBMITTED
+        self.must_send_again = is_unsigned and self.latest.is_changed_since_sent
         self.needs_signature = bool(self.review_reason) or self.is_sent
         self.can_self_declare = is_unsigned and not self.needs_signature
         self.unmet_requirements = get_unmet_requirements(self.latest) if self.needs_signature else []
@@ -47,6 +48,8 @@ class CharterPart(DetailPart):
 
     def notices(self) -> list[Notice]:
         notices = self._get_state_notices()
+        if self.must_send_again:
+            notices.insert(0, Notice(SEND_AGAIN_WARNING))
         if self.latest and not self.latest.is_signed and self.latest.review_note:
             notices.append(Notice(f"Remarque du signataire : {self.latest.review_note}"))
         return notices
@@ -91,7 +94,7 @@ class CharterPart(DetailPart):
         if charter.state in (CharterState.CLOSED, CharterState.AMENDED):
             return "le dossier de financement est clôturé."
         if self.can_self_declare:
-            return "si aucune entreprise n’y contribue, vous pouvez publier tout de suite."
+            return "si une entreprise y contribue, ajoutez-la aux financeurs. Sinon, publiez tout de suite."
         if self.is_sent:
             return f"le dossier de financement attend la signature de {charter.signatory}."
         return f"le dossier de financement doit être signé, car {self.review_reason}."
@@ -113,7 +116,8 @@ class CharterPart(DetailPart):
             return "Relancer le signataire", get_form_url(charter, "signataire")
         missing = {item.requirement for item in self.unmet_requirements}
         if not missing:
-            return "Envoyer à la signature", get_form_url(charter, "signataire")
+            label = "Renvoyer à la signature" if self.must_send_again else "Envoyer à la signature"
+            return label, get_form_url(charter, "signataire")
         if missing == {CharterRequirement.EXAMINATION}:
             return "Examiner les liens d’intérêts", get_form_url(charter, "intervenants")
         if missing - {CharterRequirement.EXAMINATION} == {CharterRequirement.DECLARATION}:
@@ -121,6 +125,14 @@ class CharterPart(DetailPart):
             label = "Relancer les intervenants" if were_asked else "Demander les déclarations manquantes"
             return label, reverse("fundingcharter:demander", args=[charter.pk])
         return "Compléter le financement", get_form_url(charter)
+
+    def get_alternative_step(self) -> tuple[str, str] | None:
+        """Return the label and the URL of the choice that stands beside publishing without a company."""
+        if not (self.can_self_declare and self.user.has_perm(CHANGE_PERMISSION)):
+            return None
+        if self.must_send_again:
+            return "Renvoyer à la signature", get_form_url(self.latest, "signataire")
+        return "Ajouter un financeur", get_form_url(self.latest, "financeurs")
 
     def _can_change_course(self) -> bool:
         courses = filter_allowed(Course.objects.filter(pk=self.record.pk), self.user)
@@ -137,10 +149,13 @@ class CharterPart(DetailPart):
         if self.has_page and (catalogue_url := get_catalogue_url()):
             button = (f"{catalogue_url}{self.record.slug}/", "Voir sur le site", "link-external")
             buttons.insert(0 if self.online == self.latest else len(buttons), button)
-        return [
+        actions = [
             {"url": url, "label": label, "icon": icon, "is_primary": rank == 0}
             for rank, (url, label, icon) in enumerate(buttons)
         ]
+        if next_step and self.can_self_declare:
+            actions[0]["alternative"] = self.get_alternative_step()
+        return actions
 
     def sections(self) -> list[TableSection]:
         charter = self.latest

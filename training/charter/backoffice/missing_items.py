@@ -17,6 +17,10 @@ if TYPE_CHECKING:
     from training.charter.models import FundingCharter
 
 
+SEND_AGAIN_WARNING = (
+    "Le dossier de financement a été modifié depuis son envoi : le lien du signataire ne fonctionne plus. "
+    "Il faut le renvoyer à la signature."
+)
 MISSING_ITEM_MESSAGES = {
     Requirement.TEXT: "Indiquer la décision qui adopte le texte fourni",
     Requirement.TEAM: "Ajouter les intervenants sur la fiche",

@@ -95,7 +95,8 @@ def _build_signature_row(charter: FundingCharter) -> list[str]:
         return [link, status_tag("En attente", Tone.WARNING), sent]
     task = "Indiquer qui signe : la présidence, ou une personne qui n’est ni vous ni un intervenant."
     if charter.signer_email:
-        task = f"Envoyer le dossier à {signer}."
+        verb = "Renvoyer" if charter.is_changed_since_sent else "Envoyer"
+        task = f"{verb} le dossier à {signer}."
     return [link, status_tag("À faire", Tone.WARNING), task]
 
 

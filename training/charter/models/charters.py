@@ -183,6 +183,11 @@ class FundingCharter(models.Model):
         return self.state in CharterState.signed_states()
 
     @property
+    def is_changed_since_sent(self) -> bool:
+        """Whether a change ended the signer's link, without the signer having asked for corrections."""
+        return self.state == CharterState.DRAFT and self.sent_at is not None and not self.review_note
+
+    @property
     def signed_content(self) -> dict:
         """`content`, typed as never None. A database constraint guarantees this for a signed charter."""
         return cast(dict, self.content)

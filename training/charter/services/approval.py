@@ -74,10 +74,20 @@ class SigningLink(PersonalLink[FundingCharter]):
     @classmethod
     def get_queryset(cls) -> QuerySet[FundingCharter]:
         sent = FundingCharter.objects.filter(sent_at__isnull=False, is_self_declared=False)
-        return sent.exclude(state=CharterState.DRAFT).select_related("course__provider", "text")
+        return sent.select_related("course__provider", "text")
 
     def get_recipient(self) -> str:
         return self.target.signer_email
+
+    def is_valid(self) -> bool:
+        return self.target.state != CharterState.DRAFT
+
+
+class InterruptedSigningLink(SigningLink):
+    """A signing link that a change to its charter has ended. It only serves to tell the signer so."""
+
+    def is_valid(self) -> bool:
+        return self.target.is_changed_since_sent
 
 
 def get_signer(charter: FundingCharter) -> Signer:
