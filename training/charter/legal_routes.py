@@ -13,6 +13,11 @@ if TYPE_CHECKING:
 
 
 REGIME_LABELS = {FilingKind.DECLARATION: "Déclaration", FilingKind.AUTHORISATION: "Autorisation"}
+#: What to do while a company is late with its filing. It has no full stop, as in a cell of a table.
+LATE_FILING_ADVICE = (
+    "Le réseau peut signer et publier, mais ne doit accepter ni argent ni avantage d’une entreprise tant "
+    "qu’elle n’a pas régularisé"
+)
 
 
 def describe_legal_route(line: FundingLine, route: RequiredFiling) -> str:
@@ -33,6 +38,5 @@ def describe_legal_route(line: FundingLine, route: RequiredFiling) -> str:
         return f"{label} à déposer par l’entreprise avant le {deadline}"
     return (
         f"{label} que l’entreprise devait déposer avant le {deadline}, auprès de l’ordre ou de l’ARS. "
-        "Demandez-lui si c’est fait et notez la date dans « Suivi ». Sinon, n’acceptez rien avant qu’elle "
-        "ait régularisé"
+        f"Demandez-lui si c’est fait et notez la date dans « Suivi ». {LATE_FILING_ADVICE}"
     )

@@ -6,14 +6,14 @@ from decimal import Decimal
 
 from association.records.names import normalize_for_search
 from cms.core.dated import today
-from cms.core.french import agree, elide, euros, format_count, format_list
+from cms.core.french import add_article, agree, elide, euros, format_count, format_list
 from training.catalogue.models import Course
 from training.charter.companies import (
     get_named_companies,
     get_undeclared_seats,
     get_unreviewed_companies,
 )
-from training.charter.legal_routes import describe_legal_route
+from training.charter.legal_routes import LATE_FILING_ADVICE, describe_legal_route
 from training.charter.models import Funder, FundingCharter, FundingLine
 from training.charter.rules.company_names import get_main_companies, get_usual_name
 from training.charter.rules.lifecycle import CharterState
@@ -52,7 +52,7 @@ def get_warnings_since_signature(charter: FundingCharter) -> list[str]:
     warnings = list(_get_seat_warnings(charter, get_charter_lines(charter)))
     if names := get_unreviewed_companies([charter]).get(charter.pk):
         warnings.append(
-            f"La page de la formation cite {format_list(names)}, et le site le signale. Retirez "
+            f"La page cite {format_list(names)}, et le site le signale. Retirez "
             "cette mention, ou faites signer une nouvelle version du dossier."
         )
     warnings += _get_expiry_warnings(charter)
@@ -108,7 +108,7 @@ def _get_budget_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) 
     if charter.budget and charter.budget > get_max_plausible_budget(sizes):
         per_hour = charter.budget / sum(hours for hours, _ in sizes)
         yield (
-            f"Le budget de {euros(charter.budget)} représente {euros(per_hour)} par heure de formation. "
+            f"Le budget de {euros(charter.budget)} représente {euros(per_hour)} par heure. "
             "Demandez-en le détail : un budget surestimé réduit la part des entreprises."
         )
 
@@ -125,10 +125,10 @@ def _get_late_filing_warnings(lines: Sequence[FundingLine]) -> Iterator[str]:
             names.append(str(line.funder))
     if names:
         yield (
-            f"Le délai est passé pour {elide('que', format_list(names))} "
+            f"Le délai est passé pour {elide('que', format_list(map(add_article, names)))} "
             f"{agree(len(names), 'soumette sa', 'soumettent leur')} convention à l’ordre professionnel ou à "
-            "l’agence régionale de santé (loi « anti-cadeaux ») : cette démarche n’incombe pas au réseau, "
-            "qui peut signer et publier, mais demandez si elle a été faite."
+            "l’agence régionale de santé (loi « anti-cadeaux ») : demandez si c’est fait. "
+            f"{LATE_FILING_ADVICE}."
         )
 
 
@@ -165,7 +165,10 @@ def _get_interest_warnings(charter: FundingCharter, payers: Collection[Funder]) 
         links = interest.declaration.links.all() if interest.declaration else ()
         for link in links:
             for payer in match_funders_by_name(link.company, payers):
-                yield f"{interest.person} déclare un lien avec {payer}, qui finance cette formation."
+                yield (
+                    f"{interest.person} déclare un lien avec {add_article(payer)}, qui finance "
+                    f"{charter.course.demonstrative_name}."
+                )
 
 
 def match_funders_by_name(company: str, payers: Iterable[Funder]) -> list[Funder]:

@@ -12,6 +12,7 @@ from django.views.generic import TemplateView
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
+from training.catalogue.timetable import format_sitting_days
 from training.charter.models import FundingCharter
 from training.charter.points_to_check import get_points_to_check
 from training.charter.rules.checksum import compute_checksum
@@ -63,11 +64,13 @@ class SignCharterView(PersonalLinkMixin, TemplateView):
             return context | {"content": charter.content}
         content = build_content_to_sign(charter)
         before = get_previous_signed_version(charter)
+        sessions = charter.course.sessions.not_cancelled().filter(starts_at__year=charter.year)
+        sittings = [session.sittings for session in sessions.prefetch_related("slots")]
         return context | {
             "content": content,
             "seen": approval.get_reading_checksum(charter, content),
             "text": get_applicable_text(charter),
-            "sessions": charter.course.sessions.not_cancelled().filter(starts_at__year=charter.year),
+            "session_days": [format_sitting_days(days) for days in sittings if days],
             "changes": describe_version_changes(before.signed_content, content) if before else [],
             "to_check": get_points_to_check(charter),
             "error": kwargs.get("error", ""),

@@ -140,7 +140,7 @@ def test_amendment_replaces_previous_version_and_lists_changes(
     training_factories.add_funding_line(course, training_factories.create_funder())
     with django_capture_on_commit_callbacks(execute=True):
         training_factories.publish_next_charter(course)
-    assert notified_changes == [(["Laboratoire Exemple finance désormais cette formation."], True)]
+    assert notified_changes == [(["Laboratoire Exemple rejoint les financeurs."], True)]
     assert sorted(FundingCharter.objects.values_list("version", "state")) == [
         (1, "amended"),
         (2, "published"),

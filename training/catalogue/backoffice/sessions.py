@@ -294,9 +294,7 @@ class SessionInspectView(DetailPartsMixin, BaseSessionInspectView):
         session = self.object
         if session.course.is_online or session.starts_at is None or session.has_ended():
             return []
-        return [
-            Notice("La formation n’est pas en ligne : son dossier de financement n’est pas signé.", "info")
-        ]
+        return [Notice("La page n’est pas en ligne : son dossier de financement n’est pas signé.", "info")]
 
     def get_action_buttons(self) -> list[ActionButton]:
         buttons = super().get_action_buttons()

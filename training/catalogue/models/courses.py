@@ -210,6 +210,11 @@ class Course(QuickClusterableModel):
         return self.kind != self.Kind.EVENT
 
     @property
+    def demonstrative_name(self) -> str:
+        """The words by which a sentence points to it: « cette formation » or « cet événement »."""
+        return "cette formation" if self.is_training else "cet événement"
+
+    @property
     def is_for_general_public(self) -> bool:
         """Whether patients may register, in which case only a name and an e-mail address are asked."""
         return self.audience != Audience.PROFESSIONALS

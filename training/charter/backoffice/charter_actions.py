@@ -68,14 +68,14 @@ class PublishCharterView(MissingSectionMixin, TransitionView):
     service = staticmethod(approval.publish)
     service_argument = "charter"
     guard = staticmethod(approval.check_can_publish)
-    success_message = "la formation est en ligne."
+    success_message = "la page est en ligne."
 
     def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
         return add_notify_field(super().get_form(form_class), self.object.course)
 
     def get_consequences(self):
         sentences = [
-            "La formation sera publiée dans le catalogue, avec ses financements et les liens d’intérêts de "
+            "La page sera publiée dans le catalogue, avec ses financements et les liens d’intérêts de "
             "ses intervenants.",
             "Ses financements seront inscrits au registre public, avec un lien permanent.",
         ]
@@ -129,11 +129,11 @@ class CloseCharterView(CharterActionView):
     states = (CharterState.PUBLISHED,)
     is_destructive = True
     form_class = forms.CloseCharterForm
-    success_message = "la formation n’est plus en ligne."
+    success_message = "la page est retirée du catalogue."
     consequences = [
-        "La formation sera retirée du catalogue. Ses financements resteront au registre public, avec les "
+        "La page sera retirée du catalogue. Ses financements resteront au registre public, avec les "
         "montants reçus.",
-        "Si elle a déjà eu lieu, sa page reste parmi les événements passés, sans inscription. Pour la "
+        "Si une date a déjà eu lieu, la page reste parmi les événements passés, sans inscription. Pour la "
         "retirer aussi, ouvrez « Supports et replay ».",
         "Pour la remettre en ligne, il faudra une nouvelle version de son dossier de financement.",
     ]

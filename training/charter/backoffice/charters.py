@@ -112,7 +112,7 @@ class CharterInspectView(RecordInspectView):
         charter = self.object
         course_share = get_industry_shares(charter, get_counted_contributions(funding)).course
         rows = [
-            ("Formation", link_to_record(charter.course)),
+            ("Formation" if charter.course.is_training else "Événement", link_to_record(charter.course)),
             ("Année", str(charter.year)),
             ("Budget", euros(charter.budget) if charter.budget is not None else "Non indiqué"),
             (
@@ -277,7 +277,9 @@ def charters_to_publish_panel(user: User) -> dashboard.DashboardPanel:
     waiting = FundingCharter.objects.alias(next_year=Subquery(upcoming.values("starts_at__year")[:1])).filter(
         Q(year__lte=this_day().year) | Q(year__lte=F("next_year")), state=CharterState.SIGNED
     )
-    return _build_panel("Formations à mettre en ligne", waiting, "publier", state=CharterState.SIGNED)
+    return _build_panel(
+        "Formations et événements à mettre en ligne", waiting, "publier", state=CharterState.SIGNED
+    )
 
 
 @dashboard.register(permission="charter.change_fundingcharter", priority=dashboard.Priority.HIGH)

@@ -236,7 +236,7 @@ class FundingFileForm(SellerDetailsForm):
             for link in interest.declaration.links.all() if interest.declaration else ():
                 sentence = format_interest(serialize_interest_link(link))
                 if match_funders_by_name(link.company, payers):
-                    sentence += ". Cette entreprise finance aussi la formation."
+                    sentence += ". Cette entreprise est aussi parmi les financeurs."
                 links.append(sentence)
             yield {
                 "name": interest.person.formal_name,

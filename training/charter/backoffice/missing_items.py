@@ -34,7 +34,7 @@ MISSING_ITEM_MESSAGES = {
     Requirement.DECLARATION: "Obtenir la déclaration {of}",
     Requirement.EXAMINATION: "Examiner les liens {of}",
     Requirement.MITIGATION: "Indiquer la mesure prise pour les liens {of}",
-    Requirement.COURSE_SHARE: "du budget de cette formation",
+    Requirement.COURSE_SHARE: "du budget de ce dossier",
     Requirement.YEAR_SHARE: "des formations de l’année",
     Requirement.PAYER_SHARE: "des formations de l’année",
 }

@@ -87,10 +87,10 @@ READ_DECLARATIONS_PERMISSION = "people.read_interestdeclaration"
 class UsePaperDeclarationView(InterestActionView):
     label = "Utiliser sa déclaration papier"
     icon = "doc-full-inverse"
-    success_message = "sa déclaration est rattachée à cette formation."
+    success_message = "sa déclaration est rattachée au dossier de financement."
     consequences = [
-        "Sa dernière déclaration, saisie sur sa fiche depuis un formulaire signé, sera utilisée pour cette "
-        "formation.",
+        "Sa dernière déclaration, saisie sur sa fiche depuis un formulaire signé, sera utilisée pour ce "
+        "dossier de financement.",
         "La personne a accepté que ces liens soient publiés avec le programme.",
     ]
 

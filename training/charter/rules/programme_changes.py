@@ -26,10 +26,12 @@ def describe_funder_changes(before: dict, after: dict) -> list[str]:
     old_totals = _total_by_funder(before)
     new_totals = _total_by_funder(after)
     sentences = [
-        f"{payer} finance désormais cette formation."
-        for payer in sorted(new_totals.keys() - old_totals.keys())
+        f"{payer} rejoint les financeurs." for payer in sorted(new_totals.keys() - old_totals.keys())
     ]
-    sentences += [f"{payer} ne la finance plus." for payer in sorted(old_totals.keys() - new_totals.keys())]
+    sentences += [
+        f"{payer} ne fait plus partie des financeurs."
+        for payer in sorted(old_totals.keys() - new_totals.keys())
+    ]
     return sentences + [
         f"Le financement de {payer} a changé."
         for payer in sorted(new_totals.keys() & old_totals.keys())

@@ -22,6 +22,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
 from cms.links.tokens import PersonalLink
 from cms.mail.services import AttachmentFile, queue_email
+from training.catalogue.models import Course
 from training.catalogue.section_pages import publish_sections
 from training.charter.documents import charter_pdf
 from training.charter.models import CharterText, FundingCharter, IndependenceThresholds
@@ -122,7 +123,7 @@ def _get_excluded_people(charter: FundingCharter, user: User | None) -> list[Exc
     ]
     for speaker in speakers:
         addresses = [email.address for email in speaker.emails.all()]
-        excluded.append((speaker, addresses, "intervient dans cette formation"))
+        excluded.append((speaker, addresses, f"intervient dans {charter.course.demonstrative_name}"))
     return excluded
 
 
@@ -309,9 +310,14 @@ def sign_and_publish(*, charter: FundingCharter, expected_checksum: str) -> Fund
     The two steps are separate transactions, because publish() must take its first lock before the course's.
     """
     charter = sign(charter=charter, expected_checksum=expected_checksum)
+    had_page = Course.objects.with_page().filter(pk=charter.course_id).exists()
+    previous = get_previous_signed_version(charter)
+    is_amendment = previous is not None and previous.year == charter.year
     with suppress(BusinessRuleError):
         charter = publish(charter=charter, notify=charter.notifies_registrants)
-    notify_preparers(charter, "training/charter/emails/approved.html")
+    notify_preparers(
+        charter, "training/charter/emails/approved.html", had_page=had_page, is_amendment=is_amendment
+    )
     return charter
 
 

@@ -54,7 +54,7 @@ def declare_budget(
         line for line in get_year_funding(charter) if line["industry"] and Decimal(line["counted"])
     ]
     if nothing_received and industry_lines:
-        raise BusinessRuleError(_describe_industry_funding_conflict(industry_lines[0]))
+        raise BusinessRuleError(_describe_industry_funding_conflict(industry_lines[0], charter.course))
     corrected = charter.budget is not None and budget != charter.budget
     if corrected and (budget is None or not reason.strip()):
         raise BusinessRuleError(
@@ -89,12 +89,12 @@ def declare_budget(
     return charter
 
 
-def _describe_industry_funding_conflict(line: dict) -> str:
+def _describe_industry_funding_conflict(line: dict, course: Course) -> str:
     if not line["withdrawn"]:
-        return "Une entreprise finance cette formation : retirez d’abord son financement."
+        return f"Une entreprise finance {course.demonstrative_name} : retirez d’abord son financement."
     return (
-        f"{line['payer']} a financé cette formation en cours d’année. Si rien n’a été versé, indiquez-le "
-        "d’abord dans « Saisir les montants reçus »."
+        f"{line['payer']} a financé {course.demonstrative_name} en cours d’année. Si rien n’a été versé, "
+        "indiquez-le d’abord dans « Saisir les montants reçus »."
     )
 
 

@@ -65,7 +65,7 @@ def get_model_resolutions(
         "next_year": day.year + 1,
         "minutes": minutes or write_minutes_approval([]),
         "dues": dues or "[montant par collège]",
-        "co_opted": elide("de", format_list(co_opted)) if co_opted else "de [noms]",
+        "co_opted": format_list(elide("de", name) for name in co_opted) if co_opted else "de [noms]",
     }
     words = normalize_for_search(title)
     return [text.format(**values) for pattern, text in MODEL_RESOLUTIONS.items() if re.search(pattern, words)]
