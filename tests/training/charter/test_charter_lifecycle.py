@@ -9,12 +9,16 @@ from association.people.models import InterestDeclaration
 from association.people.services.declarations import declare_interests
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from tests.clock import advance_clock
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from training.catalogue.models import Course
+from training.charter.backoffice.charters import expiring_charters_panel
+from training.charter.backoffice.course_part import CharterPart
 from training.charter.models import FundingCharter, FundingLine, IndependenceThresholds
+from training.charter.points_to_check import get_warnings_since_signature
 from training.charter.services import approval, funding, interests, texts
 from training.charter.services.content import get_unmet_requirements, latest_charter
 from training.charter.services.versions import abandon, open_version
@@ -193,6 +197,7 @@ def test_link_ends_when_another_signer_is_named(course):
     treasurer = approval.Signer("Luc Rey", "trésorier", "tresorier@exemple.invalid")
     training_factories.send_for_signature(charter, signer=treasurer)
     assert approval.SigningLink.load(token) is None
+    assert approval.InterruptedSigningLink.load(token) is None
 
 
 def test_expired_charter_keeps_course_online_until_its_last_session(course):
@@ -200,6 +205,25 @@ def test_expired_charter_keeps_course_online_until_its_last_session(course):
     training_factories.create_session(course, days=500)
     assert Course.objects.online(today() + timedelta(days=500)).exists()
     assert not Course.objects.online(today() + timedelta(days=501)).exists()
+
+
+def test_expired_charter_is_to_renew_only_if_a_date_is_to_come(course):
+    user = UserFactory()
+    training_factories.create_session(course)
+    charter = training_factories.publish_with_charter(course)
+    advance_clock(timedelta(days=430))
+    training_factories.create_bare_session(course, cancelled_on=today(), cancellation_reason="Grève")
+    [notice] = CharterPart(course, user).notices()
+    assert notice.tone == "info"
+    assert "La page reste en ligne" in notice.text
+    assert not get_warnings_since_signature(charter)
+    assert expiring_charters_panel(user).count == 0
+
+    training_factories.create_bare_session(course, days=None)
+    assert "Les inscriptions sont fermées" in get_warnings_since_signature(charter)[0]
+    training_factories.create_session(course)
+    assert "Les inscriptions restent ouvertes" in get_warnings_since_signature(charter)[0]
+    assert expiring_charters_panel(user).count == 1
 
 
 def test_charter_expires_with_its_declarations_of_interest():

@@ -51,7 +51,10 @@ def sponsor(row, name, amount):
 
 def test_sponsored_course_is_published_with_one_account_and_a_link(site, client, manager):
     course = training_factories.create_course(price=80)
-    training_factories.create_session(course)
+    session = training_factories.create_two_day_session(course)
+    record = client.get(session.get_backoffice_url()).context["primary_action"]
+    assert record["label"] == "Publier sans financement industriel"
+    assert record["alternative"][0] == "Ajouter un financeur"
     require_review(charter=latest_charter(course), has_company=True, user=manager)
     checklist = CharterPart(course, manager).sections()[0]
     assert sum("À faire" in row[1] for row in checklist.rows) == 8, "all but the title and speakers"
@@ -80,10 +83,18 @@ def test_sponsored_course_is_published_with_one_account_and_a_link(site, client,
     signer.post(link, {"send_back": "1", "note": "Budget à revoir"})
     assert "Budget à revoir" in get_emails_to(manager.email)[-1].text
     assert signer.get(link).status_code == 404
+    assert not latest_charter(course).is_changed_since_sent
+    submit(client, course, send="1")
+    submit(client, course, budget="21000", reason="Salle")
+    record = client.get(session.get_backoffice_url())
+    assert "le lien du signataire ne fonctionne plus" in record.text
+    assert record.context["primary_action"]["label"] == "Renvoyer à la signature"
+    assert "a été modifié depuis son envoi" in signer.get(link).text
     submit(client, course, send="1")
     assert "Luc Rey" in client.get(reverse("course:inspect", args=[course.pk]), follow=True).text
     page = signer.get(link)
     assert "qui finance cette formation" in page.text
+    assert f"{session.starts_on.day} et {session.starts_on.day + 1} mars" in page.text
     assert course.summary[:12] in page.text
     for _click in range(2):
         assert "Le dossier est signé" in signer.post(link, {"seen": page.context["seen"]}, follow=True).text
@@ -97,6 +108,9 @@ def test_sponsored_course_is_published_with_one_account_and_a_link(site, client,
     email = get_emails_to(SIGNER["signer_email"])[-1]
     assert email.subject.startswith("Avenant à signer : «")
     assert "Nouveau financement" in email.text
+    link = extract_link(email, "/financement-a-signer/")
+    signer.post(link, {"seen": signer.get(link).context["seen"]})
+    assert get_emails_to(manager.email)[-1].subject.startswith("Avenant signé : «")
 
 
 def test_first_sponsor_of_a_live_course_is_announced_while_the_page_stays(site, client, manager):

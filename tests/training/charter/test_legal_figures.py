@@ -6,8 +6,9 @@ import pytest
 
 from tests.training import factories as training_factories
 from training.catalogue.models import CourseSession
-from training.charter.legal_routes import describe_legal_route
+from training.charter.legal_routes import LATE_FILING_ADVICE, describe_legal_route
 from training.charter.models import LegalFigure
+from training.charter.points_to_check import get_points_to_check
 from training.charter.services.content import latest_charter
 from training.charter.services.legal import get_required_filings
 
@@ -40,6 +41,18 @@ def test_filing_description_depends_on_gift_amount(amount, word):
     )
     [(_, filing)] = get_required_filings([line])
     assert describe_legal_route(line, filing).startswith(word)
+
+
+def test_late_filing_gets_the_same_advice_everywhere():
+    course = training_factories.create_course()
+    training_factories.create_session(course, days=2)
+    for name in ("Laboratoire Alpha", "Laboratoire Bêta"):
+        line = training_factories.add_funding_line(course, training_factories.create_funder(name))
+    [(_, filing)] = get_required_filings([line])
+    [warning] = get_points_to_check(line.charter)
+    assert "pour que le Laboratoire Alpha et le Laboratoire Bêta soumettent" in warning
+    assert LATE_FILING_ADVICE in warning
+    assert LATE_FILING_ADVICE in describe_legal_route(line, filing)
 
 
 def test_gifts_from_one_company_are_summed():
