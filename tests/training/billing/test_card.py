@@ -411,3 +411,15 @@ def test_card_treats_somebody_who_is_registered_already_like_any_line(helloasso,
     assert {line.state for line in get_lines_for_orderer(order)} == {"confirmed" if is_paid else "cancelled"}
     payment = how_to_pay(order=order)
     assert (payment.card.amount_due, payment.card_credit) == (0, 180 if is_paid else 0)
+
+
+def test_return_page_thanks_for_a_payment_before_it_explains_the_unbilled_part(helloasso, event, client):
+    person = create_person(first_name="Anne", last_name="Martin", email="martin@chu.invalid")
+    register(session=event, person=person, fee={"payer": "person"})
+    order = create_confirmed_order(event, "Martin", "Aubry", fee=FEE | {"by_card": True})
+    link = how_to_pay(order=order).card.link
+    start(link.target)
+    helloasso.pay()
+    page = client.post(link.path, follow=True).text
+    assert page.index("Paiement reçu") < page.index("ne sont pas facturés")
+    assert "en trop" not in page and "Martin" not in page
