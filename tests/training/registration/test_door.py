@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from association.finance.models import Invoice, Payment
 from association.finance.services.files import get_invoice_pdf
-from association.people.models import Person
+from association.people.models import Affiliation, Person
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
@@ -19,6 +19,7 @@ from training.billing.services.door import collect_payment, get_payment_statuses
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course, CourseSession, CourseTrainer, TicketType, Trainer
+from training.registration.backoffice.seat_assignment import WalkInForm
 from training.registration.services import attendance, replacing, speakers, walk_ins
 from training.registration.services.registering import register
 
@@ -133,6 +134,20 @@ def test_walk_in_joins_a_full_room_and_pays_and_only_billing_staff_collect(congr
         officer = staff_client(Role.COMMUNICATION_OFFICER)
         assert officer.post(door, {"collect": f"{seated.pk} cash 80.00"}).url == "/admin/"
     assert Payment.objects.count() == 2
+
+
+def test_walk_in_form_asks_whom_to_bill_unless_it_is_known(congress):
+    def get_errors(**data):
+        data = {"first_name": "Noé", "last_name": "Zola", "payer": "employer"} | data
+        return list(WalkInForm(data, session=congress.session, slots=[], can_collect=True).errors)
+
+    assert get_errors() == get_errors(organisation="Cabinet inconnu") == ["billed_to"]
+    assert get_errors(payer="fund") == ["fund"]
+    assert get_errors(billed_to="Clinique du Parc") == get_errors(payer="person") == []
+    person = factories.create_person(first_name="Noé", last_name="Zola", email="noe@exemple.invalid")
+    assert get_errors(email="noe@exemple.invalid") == ["billed_to"]
+    Affiliation.objects.create(person=person, organisation=create_employer()[0], main=True)
+    assert get_errors(email="noe@exemple.invalid") == []
 
 
 def test_speakers_are_registered_once_and_for_free(congress):

@@ -219,7 +219,28 @@ class WalkInForm(NewcomerFields, QuestionAndPayerFields):
         data = super().clean()
         if data.get("means") and data.get("payer") not in ("", Fee.Payer.PERSON):
             self.add_error("means", "Choisissez « Aucun » : l’employeur ou le financeur paiera sur facture.")
+        if data.get("payer") == Fee.Payer.EMPLOYER and not self._is_employer_known():
+            self.add_error(
+                "billed_to", "Indiquez l’employeur à facturer : son nom, et son adresse si possible."
+            )
+        if data.get("payer") == Fee.Payer.FUND and data.get("fund") == "":
+            self.add_error("fund", "Indiquez le financeur à facturer : son nom, et son adresse si possible.")
         return data
+
+    def _is_employer_known(self) -> bool:
+        """Return whether the form, or else the record of the person, names an employer to bill."""
+        data = self.cleaned_data
+        if data.get("billed_to"):
+            return True
+        if siret := data.get("siret"):
+            return Organisation.objects.filter(siret=siret).exists()
+        if data.get("organisation"):
+            return True
+        if data.get("workplace"):
+            return False
+        identity = {name: data.get(name, "") for name in NewcomerFields.base_fields}
+        person = self.known or walk_ins.find_by_email(**identity)
+        return person is not None and get_employment_fields(person)["organisation"] is not None
 
     def get_prices(self) -> dict:
         """Return what walk-in.js needs to show the total, or nothing if the employer decides the price."""
