@@ -23,13 +23,14 @@ from training.billing.models import Fee
 from training.billing.services.fees import get_order_documents, get_order_payer
 from training.billing.services.issuing import create_document, issue
 from training.billing.services.payers import get_session_payers
-from training.catalogue.models import Course
+from training.catalogue.models import Course, CourseSession
 from training.registration.models import Option, Registration, SignUpTerms
 from training.registration.services import order_amendments, orders
 from training.registration.services.cancelling import cancel
 from training.registration.services.correcting import correct_registration
 from training.registration.services.guests import OrderLink
 from training.registration.services.links import RegistrationLink
+from training.registration.services.options import change_choices
 from training.registration.services.order_claims import get_lines_for_orderer
 from training.registration.services.orders import OrderLine
 from training.registration.services.registering import approve, register
@@ -94,6 +95,8 @@ def test_author_adds_a_colleague_changes_a_line_and_corrects_the_number_with_one
     client.post(f"{link}?facturation=1", FEE | {"order_number": "BC-13"})
     invoice = get_live_invoice()
     assert (invoice.total, invoice.order_number, added.workplace) == (185, "BC-13", "Clinique du Parc")
+    assert get_order_documents(order)[0] == invoice
+    assert "inférieur à ce total" not in client.get(link).text
 
 
 def test_added_line_of_a_stranger_still_needs_approval(congress):
@@ -133,6 +136,8 @@ def test_order_for_a_registered_person_looks_ordinary_but_takes_and_bills_no_sea
     for text in (client.get(OrderLink(order).path).text, get_emails_to(OFFICE)[0].text):
         assert "160" in text and "MARTIN" not in text and "déjà" not in text
     assert (congress.session.registrations.holding().count(), invoice_order(order).total) == (2, 80)
+    page = client.get(OrderLink(order).path).text
+    assert "inférieur à ce total" in page and "déjà" not in page
     assert "a commandé une place à votre nom" in get_emails_to(NURSE)[-1].text
 
 
@@ -176,6 +181,17 @@ def test_she_decides_whether_her_seat_goes_on_the_order(client, congress, own, o
     invoice = get_live_invoice()
     assert invoice.total == total and not invoice.lines.filter(label__contains="Dr").exists()
     assert describe(order)[0][1] == "confirmed" and len(describe(order)) == 2
+
+
+def test_she_keeps_her_lunch_once_the_author_has_ordered_it(congress, own):
+    change_choices(registration=own, options=[congress.lunch])
+    claim = create_confirmed_order(congress.session, "Martin", fee=FEE).registrations.get()
+    with pytest.raises(BusinessRuleError, match="d’y ajouter vos choix"):
+        order_amendments.answer_claim(claim=claim, accept=True)
+    order_amendments.change_line(line=claim, options=[congress.lunch])
+    assert describe(claim.order) == [("Anne Martin", "confirmed", 105)]
+    order_amendments.answer_claim(claim=Registration.objects.get(pk=claim.pk), accept=True)
+    assert describe(claim.order) == [("Anne MARTIN", "confirmed", 105)]
 
 
 def test_only_staff_put_a_dearer_seat_on_an_order(congress, own):
@@ -292,3 +308,14 @@ def test_cancelling_a_line_amends_the_agreement(congress):
     order_amendments.cancel_line(line=order.registrations.get(person__last_name="Aubry"))
     agreement.refresh_from_db()
     assert [line.label for line in agreement.replaced_by.lines.all()] == ["Anne Blanc"]
+
+
+def test_outdated_quote_is_to_issue_again_only_until_its_seats_are_invoiced(congress):
+    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
+    [payer] = get_session_payers(congress.session)
+    create_document(congress.session, payer, payer.fees, "quote", today(), None)
+    congress.session.place = "Salle Pastel"
+    congress.session.save()
+    assert get_session_payers(CourseSession.objects.get())[0].can_be_issued("quote")
+    invoice_order(order)
+    assert not get_session_payers(CourseSession.objects.get())[0].can_be_issued("quote")

@@ -16,6 +16,7 @@ from django.utils import timezone
 from association.finance.card import helloasso
 from association.finance.card.models import Checkout
 from association.finance.models import Invoice, InvoiceLine
+from association.finance.rules import InvoiceState
 from association.finance.services.invoices import (
     check_can_invoice,
     issue_credit_note,
@@ -297,8 +298,15 @@ def is_paid_outside_order(registration: Registration) -> bool:
     return not get_order_fees(registration.order).contains(registration.fee)
 
 
+def is_in_force(document: BillingDocument | Invoice) -> bool:
+    """Return whether a document still binds its payer. A credit note asks nothing of them."""
+    if isinstance(document, BillingDocument):
+        return not document.closing_reason
+    return not document.is_credit_note and document.state != InvoiceState.CREDITED
+
+
 def get_order_documents(order: SignUpRequest) -> list[BillingDocument | Invoice]:
-    """Return the quotes, agreements, invoices and credit notes of an order.
+    """Return the quotes, agreements, invoices and credit notes of an order: those in force, then the others.
 
     They name nobody else, since an order is a payer of its own, and no seat joins it with the documents of
     an employer. Those of a seat that staff have since given to another payer are left out.
@@ -307,4 +315,9 @@ def get_order_documents(order: SignUpRequest) -> list[BillingDocument | Invoice]
     documents = BillingDocument.objects.filter(lines__registration__fee__in=fees, person=None)
     ids = InvoicedSeat.objects.filter(registration__fee__in=fees).values("line__invoice")
     invoices = Invoice.objects.filter(Q(pk__in=ids) | Q(corrected_invoice__in=ids), person=None)
-    return [*documents.distinct().order_by("pk"), *invoices.with_balance().order_by("pk")]
+    documents = documents.select_related("session").distinct()
+    latest_first: list[BillingDocument | Invoice] = [
+        *documents.order_by("-pk"),
+        *invoices.with_balance().order_by("-pk"),
+    ]
+    return sorted(latest_first, key=lambda document: not is_in_force(document))

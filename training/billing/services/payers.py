@@ -118,7 +118,8 @@ class Payer:
         invoiced = {line.seat.registration_id for line in self.invoice_lines}
         if kind == BillingDocumentKind.INVOICE:
             return [fee for fee in fees if fee.registration_id not in invoiced]
-        if kind == BillingDocumentKind.QUOTE and not self.outdated_documents:
+        has_outdated_quote = any(old.kind == BillingDocumentKind.QUOTE for old in self.outdated_documents)
+        if kind == BillingDocumentKind.QUOTE and not has_outdated_quote:
             # A quote comes before the invoice, which a payment by card issues at once.
             fees = [fee for fee in fees if fee.registration_id not in invoiced]
         covered = {
@@ -207,6 +208,11 @@ def get_session_payers(
         ]
     for payer in payers_by_key.values():
         payer.outdated_documents = {line.document for line in payer.issued_lines} & outdated
+        if all(fee.registration_id in invoice_lines for fee in payer.fees):
+            # An invoice has followed the quotes, which there is no reason to issue again.
+            payer.outdated_documents = {
+                old for old in payer.outdated_documents if old.kind != BillingDocumentKind.QUOTE
+            }
         # The key covers the names, trainees and amounts, so a selection is rejected if they have changed
         # since staff saw the page.
         people = [[fee.pk, fee.registration.name_for_payer, str(fee.amount_due)] for fee in payer.fees]

@@ -21,7 +21,7 @@ from training.billing.documents import get_billing_pdf
 from training.billing.models import Fee
 from training.billing.payer_proof import PayerProof
 from training.billing.proof_download import get_proof_response
-from training.billing.services.fees import get_order_documents, is_paid_outside_order
+from training.billing.services.fees import get_order_documents, is_in_force, is_paid_outside_order
 from training.registration.forms import get_form_data
 from training.registration.models import Registration, SignUpRequest
 from training.registration.order_forms import AddedPersonForm, OrderedPersonForm, OrderForm, OrderPayerForm
@@ -193,12 +193,17 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         is_late = chosen is not None and cancelling.is_late_for_refund(chosen)
         is_confirmed = chosen is not None and chosen.state == State.CONFIRMED
         needs_staff = not can_cancel or (is_confirmed and not can_replace)
+        total = sum(row.agreed_price for row in charged)
+        documents = get_order_documents(self.order)
+        invoices = [document for document in documents if isinstance(document, Invoice)]
+        invoiced = sum(invoice.total for invoice in invoices if is_in_force(invoice))
         return {
             "registrations": self.registrations,
             "charged": charged,
             "open_states": State.upcoming() if self.can_amend else (),
-            "total": sum(row.agreed_price for row in charged),
-            "documents": get_order_documents(self.order),
+            "total": total,
+            "is_invoiced_for_less": 0 < invoiced < total,
+            "documents": documents,
             "terms": orders.get_order_terms(self.order),
             "can_amend": self.can_amend,
             "can_correct_payer": self.can_correct_payer,

@@ -186,7 +186,8 @@ def answer_claim(
 ) -> None:
     """Put a person's own seat on the order that named them, or keep it apart. Answering twice does nothing.
 
-    The seat keeps its choices and its price.
+    The seat keeps its choices and its price. If the person accepts, the order spells their name as their
+    record does, without its title.
 
     Args:
         notify: Whether to e-mail the author of the order, and the new documents.
@@ -213,19 +214,21 @@ def answer_claim(
     elif seat.agreed_price > claim.agreed_price and not by_staff:
         raise BusinessRuleError(
             f"Votre place coûte {euros(seat.agreed_price)}, et la commande prévoit "
-            f"{euros(claim.agreed_price)}. Modifiez d’abord vos choix, ou écrivez à "
-            f"{session.course.contact_email}."
+            f"{euros(claim.agreed_price)}. Demandez à {order.ordered_by} d’y ajouter vos choix, retirez "
+            f"le supplément, ou écrivez à {session.course.contact_email}."
         )
     else:
+        name = claim.ordered_name
         if not by_staff:
             orders.check_can_reissue_online(order)
-        _put_on_order(seat, order, claim.ordered_name, user)
+            name = str(seat.participant)
+        _put_on_order(seat, order, name, user)
         if by_staff and notify:
             _announce_new_payer(seat, order)
         reissue_documents(
             registrations=[seat], reason="Place mise sur une commande", notify=notify, user=user
         )
-        news = f"{claim.name_for_payer} avait déjà une place, qui fait maintenant partie de votre commande."
+        news = f"{seat.name_for_payer} avait déjà une place, qui fait maintenant partie de votre commande."
     if notify:
         send_order_summary(order, news)
 
