@@ -88,7 +88,7 @@ def test_sponsored_congress_from_the_empty_site(
     go_to(day + timedelta(days=1), manager)
     close_attendance(manager, event_url)
     share_slides(manager, tmp_path)
-    (certificate,) = nurse.mailbox.search("Votre certificat").files.values()
+    (certificate,) = nurse.mailbox.search("Votre attestation de participation").files.values()
     assert certificate.startswith(b"%PDF")
     assert download_certificates(office) == {"Léa Aubry", "Yann Izard", "Zoé Costes"}
     office.click("payer 265,00")
@@ -103,7 +103,7 @@ def test_sponsored_congress_from_the_empty_site(
     nurse.sees("Cet événement a eu lieu")
     nurse.sees("Diaporama d’ouverture")
     nurse.sign_in_by_code("/espace/formation/")
-    expect(nurse.page.locator("main").get_by_role("link", name="Certificat")).to_have_count(1)
+    expect(nurse.page.locator("main").get_by_role("link", name="Attestation")).to_have_count(1)
 
 
 def fill_rows(actor, prefix: str, *rows: dict[str, object]) -> None:

@@ -85,13 +85,19 @@ def upcoming_session_panels(request: HttpRequest) -> list[EspacePanel]:
     ]
 
 
+def _get_certificate_title(registration: Registration) -> str:
+    course = registration.session.course
+    document = "certificat" if course.is_training else "attestation de participation"
+    return f"Votre {document} : {course}"
+
+
 @register_espace_panel(order=51)
 def new_certificate_panels(request: HttpRequest) -> list[EspacePanel]:
     """Return a panel for each valid certificate that the user was recently issued."""
     return [
         EspacePanel(
-            f"Votre certificat : {registration.session.course}",
-            "Vous pouvez le télécharger sur la page de votre inscription.",
+            _get_certificate_title(registration),
+            "Ce document est à télécharger sur la page de votre inscription.",
             reverse("espace_registration", args=[registration.pk]),
         )
         for registration in _get_announced_registrations(request)

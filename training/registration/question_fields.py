@@ -130,7 +130,7 @@ class QuestionFields(forms.Form):
         self.open_seats = open_seats or seats.count_open_seats(session)
         field = build_ticket_field(self.ticket_types, self.open_seats)
         field.initial = own.pk if own else None
-        field.required = False
+        field.required = self.complete and own is not None
         field.choices = [
             (kind.pk, describe_ticket(kind, self.open_seats.count(kind.pk), sold_out="complet"))
             if kind != own

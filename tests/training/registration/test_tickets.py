@@ -10,6 +10,7 @@ from wagtail.admin.panels import ObjectList
 
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
 from tests import factories
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional
@@ -19,11 +20,12 @@ from training.catalogue.models import Course, CourseSession, TicketType
 from training.catalogue.publishing import duplicate_course
 from training.catalogue.services import apply_ticket_types, update_session_dates
 from training.registration.models import Option, Question, SignUpTerms
-from training.registration.question_fields import QuestionAndPayerFields
+from training.registration.question_fields import QuestionAndPayerFields, QuestionFields
 from training.registration.services import cancelling, guests, registering, replacing, seats, tickets
 from training.registration.services.changes import get_unnotified_changes
 from training.registration.services.invitations import get_calendar_events
 from training.registration.services.notifications import notify
+from training.registration.services.options import change_choices
 
 pytestmark = pytest.mark.django_db
 LINK = "https://visio.exemple.invalid/congres"
@@ -155,6 +157,16 @@ def test_remote_participant_gets_the_link_and_the_other_the_room_and_an_entry_co
     event.session.place = "Salle Pastel"
     event.session.save()
     assert list(get_unnotified_changes(CourseSession.objects.get(pk=event.session.pk))) == [in_room]
+
+
+def test_change_of_ticket_gives_the_link_or_the_room_and_an_entry_code(event):
+    [registration] = register(event, event.room)
+    assert QuestionFields(session=event.session, registration=registration).fields["ticket_type"].required
+    for ticket_type, comes in ((event.remote, False), (event.room, True)):
+        change_choices(registration=registration, options=[], ticket_type=ticket_type)
+        message = Message.objects.filter(kind="registration.changed").latest("pk")
+        assert ("Salle Garonne" in message.text, LINK in message.text) == (comes, not comes)
+        assert message.attachments.filter(name="code-d-entree.png").exists() == comes
 
 
 def test_form_asks_the_ticket_first_and_no_lunch_of_a_remote_participant(event):

@@ -23,7 +23,7 @@ from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import CataloguePage, CourseSession
 from training.catalogue.rules import SessionStatus
 from training.registration.forms import build_sign_up_form, get_form_data
-from training.registration.models import SignUpRequest
+from training.registration.models import Registration, SignUpRequest
 from training.registration.order_forms import OrderForm
 from training.registration.rules.lifecycle import State
 from training.registration.rules.seats import HOLD_DURATION
@@ -163,7 +163,8 @@ class SignUpView(SignUpPage):
     def email_guest(self, request, form):
         ordered_by = form.cleaned_data.get("ordered_by", "")
         email = form.cleaned_data["orderer_email" if ordered_by else "email"]
-        message = f"Dernière étape : ouvrez l’e-mail envoyé à {email} et confirmez votre inscription."
+        purchase = "commande" if ordered_by else "inscription"
+        message = f"Dernière étape : ouvrez l’e-mail envoyé à {email} et confirmez votre {purchase}."
         catalogue_url = get_public_catalogue_url()
         url = f"{catalogue_url}{self.session.course.slug}/" if catalogue_url else request.path
         response = redirect(f"{url}?envoye={self.session.pk}")
@@ -211,6 +212,8 @@ class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):
         form = context["form"]
         is_full = form.is_valid() and form.is_chosen_ticket_full
         context["will_wait"] = is_full and not get_sign_up_terms(self.session.course).is_moderated
+        future_seat = Registration(session=self.session, ticket_type=form.chosen_ticket_type)
+        context["timetable"] = future_seat.timetable
         if self.sign_up.holds_seat(timezone.now()):
             context["available_seats"] = None  # The guest has a seat, even if there is none for others.
             if self.session.status() == SessionStatus.CLOSED:

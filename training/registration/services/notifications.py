@@ -44,6 +44,8 @@ if TYPE_CHECKING:
 NOTIFIED_STATES = State.upcoming() | State.withdrawn()
 #: The e-mails that confirm the seat, place and dates. The first one sent counts as the « convocation ».
 CONVOCATION_TEMPLATES = (State.CONFIRMED, "reminder")
+#: The e-mails that carry the entry code. A change of ticket may bring somebody to the door.
+TEMPLATES_WITH_ENTRY_CODE = (*CONVOCATION_TEMPLATES, "changed")
 #: The e-mails that announce a new seat, a lost one or a change. The other days are sent only with these.
 TEMPLATES_WITH_DAYS = (State.CONFIRMED, State.CANCELLED, "moved")
 #: A notification that is still unsent this long after the change is sent by the scheduled job.
@@ -173,7 +175,7 @@ def send_registration_email(
     if template in TEMPLATES_WITH_DAYS and not is_withheld:
         for invitation in invitations[1:]:
             send_day_invitation(registration, invitation, to=email.address)
-    if template in CONVOCATION_TEMPLATES and registration.has_entry_code:
+    if template in TEMPLATES_WITH_ENTRY_CODE and registration.has_entry_code:
         image = qr_code_png(get_badge_url(registration))
         attachments = [*attachments, AttachmentFile("code-d-entree.png", "image/png", image)]
     return queue_email(
