@@ -230,6 +230,11 @@ class Invoice(CustomerRecord):
     def outstanding(self) -> Decimal:
         return round_to_cents(self.outstanding_sum)
 
+    @property
+    def is_cancelled(self) -> bool:
+        """Whether credit notes cancel all of it."""
+        return 0 < self.total <= self.credited
+
     @cached_property
     def state(self) -> str:
         """An `InvoiceState` value. It costs a query, unless `with_balance()` has annotated it."""

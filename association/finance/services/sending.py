@@ -11,6 +11,7 @@ from django.utils import timezone
 from django_tasks import task
 
 from association.finance.card import helloasso
+from association.finance.credits import get_payments_of_all_versions, sum_credit
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.recipients import get_copied_organisation, get_copy_role, get_invoice_recipient
@@ -103,6 +104,8 @@ def _get_email_context(invoices: Sequence[Invoice]) -> dict[str, object]:
         "total": euros(sum((invoice.total for invoice in invoices), ZERO_EUROS)),
         "outstanding": euros(sum((invoice.outstanding for invoice in invoices), ZERO_EUROS)),
         "left_after_credit": _get_balance_after_credit(invoices[0]),
+        "owed_back": _get_amount_owed_back(invoices[0]),
+        "is_cancelled": invoices[0].is_cancelled,
         "how_to_pay": how_to_pay,
         "has_new_instructions": bool(how_to_pay) and printed != {how_to_pay},
     }
@@ -116,6 +119,14 @@ def _get_balance_after_credit(invoice: Invoice) -> str:
     return euros(outstanding) if outstanding > 0 else ""
 
 
+def _get_amount_owed_back(invoice: Invoice) -> str:
+    """Return the euros that were paid for what a credit note corrects and are not used, or "" if none."""
+    if invoice.corrected_invoice is None:
+        return ""
+    credit = sum_credit(get_payments_of_all_versions(invoice.corrected_invoice).unallocated())
+    return euros(credit) if credit else ""
+
+
 def send_invoice_later(invoice: Invoice) -> None:
     """Leave the PDF and the e-mail of a new invoice to the worker. Call it in the issuing transaction."""
     store_and_send_invoice.using(run_after=timezone.now() + BACKGROUND_DELAY).enqueue(invoice.pk)
@@ -123,7 +134,10 @@ def send_invoice_later(invoice: Invoice) -> None:
 
 @task(backend="background")
 def store_and_send_invoice(pk: int) -> None:
-    """Store the PDF of an invoice and e-mail it, once even if the task restarts after a crash."""
+    """Store the PDF of an invoice and e-mail it, once even if the task restarts after a crash.
+
+    One that was cancelled meanwhile still leaves, since its credit note names it. The e-mail then says so.
+    """
     invoice = Invoice.objects.with_balance().get(pk=pk)
     if send_invoice(invoice, key=f"finance.invoice:{pk}") is None:
         store_invoice_pdf(invoice=invoice)

@@ -1,0 +1,34 @@
+"""What the network owes back to a customer out of the payments of some invoices."""
+
+from collections.abc import Iterable
+from decimal import Decimal
+
+from django.db.models import QuerySet
+
+from association.finance.journal.models import JournalLine
+from association.finance.models import Invoice, Payment
+from association.finance.querysets import PaymentQuerySet
+from cms.core.french import ZERO_EUROS
+
+
+def get_past_payments(invoices: QuerySet[Invoice]) -> PaymentQuerySet:
+    """Return the payments that ever settled one of the invoices. Only the journal remembers them all."""
+    lines = JournalLine.objects.filter(item__in=invoices.values("number"))
+    return Payment.objects.received().filter(number__in=lines.values("entry__reference"))
+
+
+def get_payments_of_all_versions(invoice: Invoice) -> PaymentQuerySet:
+    """Return the payments that ever settled an invoice, or those of the same customer that it replaces."""
+    return get_past_payments(Invoice.objects.filter(pk__in=_list_version_ids(invoice)))
+
+
+def _list_version_ids(invoice: Invoice) -> list[int]:
+    ids = [invoice.pk]
+    for replaced in invoice.get_own_replaced_invoices():
+        ids += _list_version_ids(replaced)
+    return ids
+
+
+def sum_credit(payments: Iterable[Payment]) -> Decimal:
+    """Return the euros that are neither allocated nor refunded. The payments need `with_credit()`."""
+    return sum((payment.credit for payment in payments), ZERO_EUROS)
