@@ -21,6 +21,7 @@ from association.finance.card.models import MAX_CHECKOUT_DURATION, Checkout
 from association.finance.card.services import read_checkouts, read_soon, start_checkout
 from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import FinanceSettings, Invoice, Payment
+from association.finance.querysets import PaymentQuerySet
 from association.finance.receipts import get_receipt_response
 from association.finance.services.files import get_invoice_pdf
 from cms.backoffice.private_files import generated_file_response
@@ -65,11 +66,14 @@ class PaymentPage(PersonalLinkMixin, TemplateView):
         """Return what HelloAsso calls the purchase."""
         return str(self.target)
 
+    def get_card_payments(self) -> PaymentQuerySet:
+        """Return the payments that the page acknowledges."""
+        return Payment.objects.received().filter(checkout__in=Checkout.objects.for_target(self.target))
+
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        payments = Payment.objects.filter(checkout__in=Checkout.objects.for_target(self.target))
         return super().get_context_data(**kwargs) | {
             "takes_cards": helloasso.is_configured(),
-            "card_payments": payments.received().with_credit(),
+            "card_payments": self.get_card_payments().with_credit(),
             "how_to_pay": FinanceSettings.current().payment_instructions,
             "origin": self.request.get_signed_cookie(ORIGIN_COOKIE, default="", salt=self.purchase_key),
         }

@@ -12,6 +12,7 @@ from django.urls import path
 
 from association.finance.models import Invoice
 from association.finance.public import PaymentPage, proof_finders
+from association.finance.querysets import PaymentQuerySet
 from association.finance.rules import Source
 from training.billing.models import Fee
 from training.billing.payer_proof import PayerProof
@@ -31,6 +32,10 @@ class SeatPaymentPage(PaymentPage):
     def get_label(self) -> str:
         """Leave out the title: that of an evening for patients would tell HelloAsso about their health."""
         return f"Inscription n° {self.target.registration_id}"
+
+    def get_card_payments(self) -> PaymentQuerySet:
+        """Leave out the payments of whoever paid for this seat before its present payer."""
+        return super().get_card_payments() & card.get_card_payments(self.target)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         offer = card.get_card_offer(self.target)

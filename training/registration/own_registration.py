@@ -263,8 +263,5 @@ class RegistrationActionsMixin:
         if fee is None or fee.price == previous_price:
             return ""
         sentences = [f"Le prix passe de {euros(previous_price)} à {euros(fee.price)}."]
-        if fee.payer == Fee.Payer.PERSON and reissue.to_pay:
-            sentences.append(f"Il vous reste {euros(reissue.to_pay)} à payer.")
-        if fee.payer == Fee.Payer.PERSON and reissue.to_refund:
-            sentences.append(f"Le réseau vous remboursera {euros(reissue.to_refund)}.")
+        sentences += reissue.for_person(self.registration.participant.pk).describe_own_balance()
         return " ".join(sentences)

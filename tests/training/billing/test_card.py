@@ -13,6 +13,7 @@ from association.finance.card.services import read_checkouts, start_checkout
 from association.finance.models import Invoice, Payment
 from association.finance.services.files import get_invoice_pdf
 from association.finance.services.invoices import issue_credit_note
+from association.finance.services.sending import store_and_send_invoice
 from association.finance.tasks import read_open_checkouts
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.factories import IBAN, set_finance_settings
@@ -22,6 +23,7 @@ from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import create_person
 from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import SIRET, create_employer
+from tests.training.billing.test_corrections import assert_books_balance, pay
 from tests.training.registration.helpers import create_professional
 from tests.training.registration.test_orders import (
     FEE,
@@ -32,7 +34,9 @@ from tests.training.registration.test_orders import (
     verify_email,
 )
 from training.billing.backoffice.detail_sections import PricePart, SalesPart, get_billing_statuses
+from training.billing.backoffice.session_sales import SessionSalesView
 from training.billing.models import Fee
+from training.billing.public import SeatPaymentPage
 from training.billing.services import card
 from training.billing.services.corrections import reissue_documents
 from training.billing.services.fees import correct_fee
@@ -43,8 +47,10 @@ from training.registration.forms import build_sign_up_form
 from training.registration.models import Registration
 from training.registration.services import registering
 from training.registration.services.cancelling import cancel
+from training.registration.services.correcting import correct_registration
 from training.registration.services.guests import OrderLink
 from training.registration.services.links import RegistrationLink
+from training.registration.services.order_amendments import answer_claim
 from training.registration.services.order_claims import get_lines_for_orderer
 from training.registration.services.registering import register
 from training.registration.services.replacing import replace
@@ -393,7 +399,8 @@ def test_credited_or_cancelled_seat_is_not_shown_as_owed(event, client):
         cancelled.pk: "Rien à payer",
     }
     page = client.get(RegistrationLink(credited).path, follow=True).text
-    assert "vous est remboursé" in page and "enverra la facture" not in page
+    assert "un avoir l’annule" in page and "enverra la facture" not in page
+    assert "vous remboursera" not in page
 
 
 @pytest.mark.parametrize("names", [["Martin"], ["Martin", "Aubry"]])
@@ -410,7 +417,7 @@ def test_card_treats_somebody_who_is_registered_already_like_any_line(helloasso,
     assert after(120)[0] == "confirmed"
     assert {line.state for line in get_lines_for_orderer(order)} == {"confirmed" if is_paid else "cancelled"}
     payment = how_to_pay(order=order)
-    assert (payment.card.amount_due, payment.card_credit) == (0, 180 if is_paid else 0)
+    assert (payment.card.amount_due, payment.order_credit) == (0, 180 if is_paid else 0)
 
 
 def test_return_page_thanks_for_a_payment_before_it_explains_the_unbilled_part(helloasso, event, client):
@@ -423,3 +430,85 @@ def test_return_page_thanks_for_a_payment_before_it_explains_the_unbilled_part(h
     page = client.post(link.path, follow=True).text
     assert page.index("Paiement reçu") < page.index("ne sont pas facturés")
     assert "en trop" not in page and "Martin" not in page
+
+
+def pay_by_card(helloasso, fee):
+    start(fee)
+    helloasso.pay()
+    read_open_checkouts()
+
+
+def list_acknowledged_payments(fee):
+    """Return the amount and the credit of each payment that the return page of a fee shows."""
+    page = SeatPaymentPage(target=Fee.objects.get(pk=fee.pk))
+    return [(payment.amount, payment.credit) for payment in page.get_card_payments().with_credit()]
+
+
+@pytest.mark.parametrize("is_order_invoiced", [False, True])
+def test_paid_seat_joins_an_order_and_each_payer_keeps_their_own_money(helloasso, event, is_order_invoiced):
+    person = create_person(first_name="Anne", last_name="Martin", email="martin@chu.invalid")
+    own, _ = register(session=event, person=person, fee=BY_CARD)
+    pay_by_card(helloasso, own.fee)
+    own_token = card.SeatPaymentLink(own.fee).token
+    order = create_confirmed_order(event, "Martin", "Aubry", fee=FEE)
+    if is_order_invoiced:
+        [payer] = [payer for payer in get_session_payers(event) if not payer.person]
+        issue(session=event, payer=payer.key, kind="invoice", send=False)
+    answer_claim(claim=order.registrations.get(person=person), accept=True)
+    colleague = order.registrations.get(person__last_name="Aubry")
+    summary = correct_registration(registration=colleague, price=Decimal(100)).summary
+    payment = how_to_pay(order=order)
+    assert (payment.order_credit, card.get_own_credit(own), card.get_own_credit(colleague)) == (0, 180, 0)
+    assert card.SeatPaymentLink.load(own_token) is None
+    assert card.SeatPaymentLink.load(payment.card.link.token)
+    if is_order_invoiced:
+        assert summary.endswith("Il reste 280,00 € à payer.")
+    else:
+        assert (summary, payment.invoices, payment.card.amount_due) == ("", [], 280)
+        pay_by_card(helloasso, payment.card.link.target)
+        assert list_acknowledged_payments(payment.card.link.target) == [(280, 0)]
+    assert [link.target.total for link in how_to_pay(order=order).invoices] == [280]
+    assert get_refunds() == [(person, 180)]
+    [row] = SessionSalesView(kwargs={"pk": event.pk}).get_payer_rows(set())
+    assert {document.person for document in row["documents"]} == {None}
+    Fee.objects.filter(registration__state="cancelled").delete()  # The claim is never billed.
+    assert_books_balance()
+
+
+def test_payment_stays_with_the_order_when_a_seat_leaves_it_and_comes_back(helloasso, event):
+    order = create_confirmed_order(event, "Barault", "Costier", fee=FEE)
+    seat = order.registrations.earliest("pk")
+    pay_by_card(helloasso, seat.fee)
+    correct_registration(registration=seat, payer_details={"payer": "person"})
+    assert (how_to_pay(order=order).order_credit, card.get_own_credit(seat)) == (180, 0)
+    assert list_acknowledged_payments(seat.fee) == []
+    [invoice] = correct_registration(registration=seat, payer_details={"payer": "employer"}).invoices
+    assert (invoice.total, invoice.outstanding, get_refunds()) == (360, 0, [])
+    assert_books_balance()
+
+
+def test_participant_is_told_of_the_refund_when_the_employer_takes_over(helloasso, event, client):
+    registration = sign_up(event)
+    pay_by_card(helloasso, registration.fee)
+    reissue = correct_registration(registration=registration, payer_details=FEE)
+    [credit_note] = reissue.credit_notes
+    assert f"{reissue.invoices[0].customer_name} doit payer 180,00" in reissue.summary
+    assert reissue.summary.endswith(f"rembourser 180,00 € à {credit_note.customer_name}.")
+    store_and_send_invoice.call(credit_note.pk)
+    emails = "".join(email.text for email in get_emails_to("pro1@exemple.invalid")).replace("\n", " ")
+    assert "vous remboursera 180,00" in emails and "vous doit à ce jour 180,00" in emails
+    assert reissue.invoices[0].number not in emails
+    assert "vous remboursera 180,00" in client.get(RegistrationLink(registration).path).text
+    helloasso.refund(180)
+    read_checkouts(Checkout.objects.all())
+    assert card.get_own_credit(registration) == 0
+
+
+@pytest.mark.parametrize("paid", [0, 100])
+def test_cancelled_order_is_promised_only_what_it_paid(event, paid):
+    order = create_confirmed_order(event, "Barault", fee=FEE)
+    invoice = invoice_by_staff(event)
+    if paid:
+        pay(invoice, paid)
+    cancel(registration=order.registrations.get(), reason="work")
+    assert how_to_pay(order=order).order_credit == paid

@@ -11,8 +11,10 @@ from association.finance.journal.models import JournalLine
 from association.finance.models import Invoice, Payment
 from association.finance.services.invoices import issue_credit_note, write_off
 from association.finance.services.payments import record_payment
+from association.finance.services.sending import store_and_send_invoice
 from association.finance.tasks import read_open_checkouts
 from cms.core.dated import today
+from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import create_employer, register_employees
 from tests.training.registration.helpers import create_professional
@@ -92,6 +94,31 @@ def test_order_ends_with_one_invoice_and_keeps_its_discount(event):
     assert (new.total, new.outstanding, new.lines.count()) == (510, 180, 3)
     assert not correct(first).summary
     assert_books_balance()
+
+
+def test_seat_that_staff_give_back_to_its_order_waits_for_the_invoice_of_the_order(event):
+    seat = create_confirmed_order(event, "Barault", "Costier", fee=FEE).registrations.earliest("pk")
+    correct(seat, payer="person")
+    [payer] = [payer for payer in get_session_payers(event) if payer.person]
+    pay(issue(session=event, payer=payer.key, kind="invoice", send=False), 180)
+    result = correct(seat, payer="employer")
+    assert (len(result.credit_notes), result.invoices, result.to_refund) == (1, [], 180)
+    assert issue_document(event).total == 360
+    assert_books_balance()
+
+
+def test_invoice_that_is_cancelled_before_it_leaves_says_so(event):
+    registration, _ = register(session=event, person=create_professional(1), fee={"payer": "person"})
+    issue_document(event)
+    [cancelled] = correct(registration, price=Decimal(100)).invoices
+    result = correct(registration, price=Decimal(120))
+    for document in (cancelled, *result.credit_notes, *result.invoices):
+        store_and_send_invoice.call(document.pk)
+    first, credit_note, last = get_emails_to("pro1@exemple.invalid")[-3:]
+    assert first.subject.startswith(f"{cancelled} (document annulé)")
+    assert "ne le payez pas" in first.text.replace("\n", " ")
+    assert "Sur ce que vous avez payé" not in credit_note.text
+    assert "annulé" not in last.subject and "Merci de régler 120,00" in last.text
 
 
 def test_loss_stays_written_off_when_the_price_falls(event):

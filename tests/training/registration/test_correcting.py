@@ -121,7 +121,7 @@ def test_withdrawn_option_is_given_back_at_its_agreed_price(congress):
         remove_withdrawn_options(course=congress.session.course)
     assert Payment.objects.with_credit().get().credit == 25
     [email] = [email for email in get_emails_to("pro1@exemple.invalid") if "plus proposé" in email.text]
-    assert "rembourser 25,00" in email.text
+    assert "vous remboursera 25,00" in email.text
     assert "plus proposé" in email.subject and "une erreur" not in email.text
     assert list(registration.options.all()) == [dinner]
     assert congress.lunch not in QuestionFields(session=congress.session).options
@@ -134,7 +134,7 @@ def test_transferred_seat_is_never_charged_again_to_its_new_holder(congress):
     seat = replace(registration=first, person=create_professional(2))
     reissue = correct_registration(registration=seat, options=[])
     assert ([note.total for note in reissue.credit_notes], reissue.invoices) == ([25], [])
-    assert reissue.to_refund == 25
+    assert (reissue.to_refund, reissue.for_person(seat.person_id).to_refund) == (25, 0)
     with pytest.raises(BusinessRuleError, match="facture libre"):
         correct_registration(registration=seat, options=[congress.lunch])
     assert not correct_registration(registration=seat, options=[congress.lunch], price=Decimal(80)).summary

@@ -173,9 +173,9 @@ class SessionSalesView(ActionView):
                 warning = self.payer_warnings.get(fee)
                 people.append((fee, euros(fee.price), warning, describe_partial_attendance(fee)))
                 documents |= documents_by_registration[fee.registration_id]
-            invoices_last = sorted(
-                documents, key=lambda document: (isinstance(document, Invoice), document.pk)
-            )
+            # A seat may have passed from its holder to an employer, or back.
+            own = [document for document in documents if bool(document.person_id) == bool(payer.person)]
+            invoices_last = sorted(own, key=lambda document: (isinstance(document, Invoice), document.pk))
             rows.append(
                 {
                     "payer": payer,

@@ -20,8 +20,9 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from association.finance.card.models import Checkout
+from association.finance.card.models import Checkout, CheckoutQuerySet
 from association.finance.card.services import INVOICE_GETTERS
+from association.finance.credits import get_past_payments, sum_credit
 from association.finance.models import Invoice, InvoiceLine, Payment
 from association.finance.querysets import PaymentQuerySet
 from association.finance.rules import Source
@@ -55,6 +56,13 @@ class SeatPaymentLink(PersonalLink[Fee]):
     def get_queryset(cls) -> QuerySet[Fee]:
         return Fee.objects.select_related("registration__session__course")
 
+    def get_data(self) -> bool:
+        return _is_paid_with_order(self.target)
+
+    def is_valid(self) -> bool:
+        """End the link once its seat has joined or left an order, since it would open another's purchase."""
+        return self.data in (None, _is_paid_with_order(self.target))
+
 
 @dataclass(frozen=True)
 class CardOffer:
@@ -67,9 +75,13 @@ class CardOffer:
     link: SeatPaymentLink
 
 
+def _is_paid_with_order(fee: Fee) -> bool:
+    return fee.registration.order_id is not None and fee.payer != Fee.Payer.PERSON
+
+
 def purchase_q(fee: Fee) -> Q:
     """Return the condition on the fees that are paid together with one."""
-    if fee.registration.order_id and fee.payer != Fee.Payer.PERSON:
+    if _is_paid_with_order(fee):
         return Q(registration__order=fee.registration.order_id) & ~Q(payer=Fee.Payer.PERSON)
     return Q(pk=fee.pk, payer=Fee.Payer.PERSON)
 
@@ -89,17 +101,32 @@ def get_card_payer(fee: Fee) -> Payer | None:
     return next((payer for payer in payers if payer.can_be_issued(BillingDocumentKind.INVOICE)), None)
 
 
-def _get_card_payments(fee: Fee) -> PaymentQuerySet:
-    """Return the payments that a card made for a purchase before it had an invoice."""
-    return Payment.objects.received().filter(
-        checkout__target_model=Fee._meta.label_lower,
-        checkout__target_id__in=Fee.objects.filter(purchase_q(fee)).values("pk"),
-    )
+def _get_checkouts(fees: QuerySet[Fee]) -> CheckoutQuerySet:
+    return Checkout.objects.filter(target_model=Fee._meta.label_lower, target_id__in=fees.values("pk"))
 
 
-def get_card_credit(fee: Fee) -> Decimal:
-    """Return the euros that a card has paid for a purchase, and that no invoice has used."""
-    return sum((payment.credit for payment in _get_card_payments(fee).unallocated()), Decimal(0))
+def get_card_payments(fee: Fee) -> PaymentQuerySet:
+    """Return the payments that the payer of a purchase made by card before it had an invoice.
+
+    A seat may have passed from its holder to an order, or back. Each of them keeps their own payments.
+    """
+    registration = fee.registration
+    if _is_paid_with_order(fee):
+        fees = Fee.objects.filter(registration__order=registration.order_id)
+        person_id = None
+    else:
+        fees = Fee.objects.filter(pk=fee.pk)
+        person_id = registration.person_id
+    return Payment.objects.received().filter(checkout__in=_get_checkouts(fees), person=person_id)
+
+
+def get_own_credit(registration: Registration) -> Decimal:
+    """Return the euros that a participant paid for their seat and no longer owes, whoever pays it now."""
+    checkouts = _get_checkouts(Fee.objects.filter(registration=registration))
+    by_card = Payment.objects.filter(checkout__in=checkouts)
+    on_invoice = get_past_payments(Invoice.objects.filter(lines__seat__registration=registration))
+    own = (by_card | on_invoice).filter(person__isnull=False, person=registration.person_id)
+    return sum_credit(own.unallocated())
 
 
 def _get_claims_payer(fee: Fee) -> Payer | None:
@@ -114,7 +141,8 @@ def _get_claims_payer(fee: Fee) -> Payer | None:
     claimed = fees.filter(registration__in=claims)
     if not claimed.exists():
         return None
-    if InvoicedSeat.objects.filter(registration__fee__in=fees).exists() or _get_card_payments(fee).exists():
+    invoiced = InvoicedSeat.objects.filter(registration__fee__in=fees).exclude(payer_kind=Fee.Payer.PERSON)
+    if invoiced.exists() or get_card_payments(fee).exists():
         return None
     payers = get_session_payers(fee.registration.session, Q(pk__in=claimed), with_withdrawn=True)
     return next((payer for payer in payers if not payer.missing_details_message), None)
@@ -202,8 +230,7 @@ def release_unpaid_seats() -> None:
         looks_confirmed, card_deadline__lt=now, registration__session__starts_at__gt=now
     )
     for fee in overdue.order_by("pk"):
-        first_fee = Fee.objects.filter(purchase_q(fee)).order_by("pk").first() or fee
-        open_checkouts = Checkout.objects.for_target(first_fee).open()
+        open_checkouts = _get_checkouts(Fee.objects.filter(purchase_q(fee))).open()
         grace_ends_at = cast(datetime, fee.card_deadline) + CHECKOUT_GRACE
         if open_checkouts.filter(read_at__lt=grace_ends_at).exists():
             continue

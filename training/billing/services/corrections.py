@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
-from association.finance.journal.models import JournalLine
+from association.finance.credits import get_past_payments, get_payments_of_all_versions, sum_credit
 from association.finance.models import Invoice, InvoiceLine, Payment
 from association.finance.services.invoices import (
     check_can_invoice,
@@ -26,7 +26,7 @@ from association.finance.services.invoices import (
 from association.finance.services.payments import carry_payment_over
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import ZERO_EUROS, euros, format_list
+from cms.core.french import ZERO_EUROS, elide, euros, format_list
 from training.billing.content import describe_options, get_session_details
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
@@ -52,27 +52,70 @@ class Reissue:
     #: The new invoices, with their balance.
     invoices: list[Invoice] = field(default_factory=list)
     documents: list[BillingDocument] = field(default_factory=list)
-    #: The euros that were paid for these seats and that no invoice needs any more.
-    to_refund: Decimal = ZERO_EUROS
+    #: What the payers of these documents paid for the seats and no invoice needs any more, with its credit.
+    overpayments: list[Payment] = field(default_factory=list)
 
     @property
     def to_pay(self) -> Decimal:
         return sum((invoice.outstanding for invoice in self.invoices), ZERO_EUROS)
 
     @property
+    def to_refund(self) -> Decimal:
+        return sum_credit(self.overpayments)
+
+    def for_person(self, person_id: int | None) -> Reissue:
+        """Return the part that concerns somebody who pays alone or, with None, employers and funds."""
+        return Reissue(
+            credit_notes=[note for note in self.credit_notes if note.person_id == person_id],
+            invoices=[invoice for invoice in self.invoices if invoice.person_id == person_id],
+            documents=[document for document in self.documents if document.person_id == person_id],
+            overpayments=[payment for payment in self.overpayments if payment.person_id == person_id],
+        )
+
+    @property
     def summary(self) -> str:
-        """What was issued and what is left to pay or to refund, in French, or "" if nothing was issued."""
-        issued: list[Invoice | BillingDocument] = [*self.credit_notes, *self.invoices, *self.documents]
-        if not issued:
-            return ""
-        names = [f"{document} ({euros(document.total)})" for document in issued]
-        heading = "Document établi" if len(issued) == 1 else "Documents établis"
-        sentences = [f"{heading} : {format_list(names)}."]
+        """What was issued and what is left to pay or to refund, in French, or "" if nothing was issued.
+
+        The payers are named if there are several.
+        """
+        sentences = self.describe_documents()
+        names = {invoice.customer_name for invoice in (*self.credit_notes, *self.invoices)}
+        if len(names) > 1:
+            return " ".join(sentences + self._describe_balance_by_payer())
         if self.to_pay:
             sentences.append(f"Il reste {euros(self.to_pay)} à payer.")
         if self.to_refund:
             sentences.append(f"Le réseau doit rembourser {euros(self.to_refund)}.")
         return " ".join(sentences)
+
+    def describe_documents(self) -> list[str]:
+        """Return the French sentence that lists what was issued, if anything was."""
+        issued: list[Invoice | BillingDocument] = [*self.credit_notes, *self.invoices, *self.documents]
+        if not issued:
+            return []
+        names = [f"{document} ({euros(document.total)})" for document in issued]
+        heading = "Document établi" if len(issued) == 1 else "Documents établis"
+        return [f"{heading} : {format_list(names)}."]
+
+    def describe_own_balance(self) -> list[str]:
+        """Return the French sentences that tell one payer what they owe or get back. See `for_person()`."""
+        sentences = []
+        if self.to_pay:
+            sentences.append(f"Il vous reste {euros(self.to_pay)} à payer.")
+        if self.to_refund:
+            sentences.append(f"Le réseau vous remboursera {euros(self.to_refund)}.")
+        return sentences
+
+    def _describe_balance_by_payer(self) -> list[str]:
+        sentences = [
+            f"{invoice.customer_name} doit payer {euros(invoice.outstanding)}."
+            for invoice in self.invoices
+            if invoice.outstanding
+        ]
+        for name in sorted({payment.customer_name for payment in self.overpayments}):
+            credit = sum_credit(payment for payment in self.overpayments if payment.customer_name == name)
+            sentences.append(f"Le réseau doit rembourser {euros(credit)} {elide('à', name)}.")
+        return sentences
 
 
 @transaction.atomic
@@ -159,7 +202,7 @@ def _reissue_invoices(
         result.credit_notes.append(_cancel_invoice(invoice, reason, notify, user))
     result.credit_notes += _reduce_transferred_seats(payers, lines, reason, notify, user)
     history = Invoice.objects.filter(lines__seat__registration__in={*seat_ids, *lines})
-    payments = _get_past_payments(history)
+    payments = get_past_payments(history)
     for payer in payers:
         fees = [
             fee
@@ -177,7 +220,7 @@ def _reissue_invoices(
             if old.customer_key == invoice.customer_key
             or (corrects_payer and _is_renamed(old, invoice, fees, lines))
         ]
-        paid_before = _get_past_payments(Invoice.objects.filter(pk__in=[old.pk for old in own]))
+        paid_before = get_past_payments(Invoice.objects.filter(pk__in=[old.pk for old in own]))
         for payment in (payments.for_customer(invoice) | paid_before).unallocated().order_by("pk"):
             carry_payment_over(payment=payment, invoice=invoice, user=user)
         [invoice] = lock_invoices([invoice])
@@ -187,8 +230,17 @@ def _reissue_invoices(
                 write_off(invoice=invoice, reason=loss.reason, user=user)
                 [invoice] = lock_invoices([invoice])
         result.invoices.append(invoice)
-    if result.credit_notes or result.invoices:
-        result.to_refund = sum((payment.credit for payment in payments.unallocated()), ZERO_EUROS)
+    result.overpayments = _find_overpayments(payments, result)
+
+
+def _find_overpayments(payments: PaymentQuerySet, result: Reissue) -> list[Payment]:
+    """Return those of some payments that have a credit and whose payer got an invoice or a credit note."""
+    concerned = Payment.objects.none()
+    for document in (*result.credit_notes, *result.invoices):
+        concerned |= payments.for_customer(document)
+        # A payment keeps the name that its payer had before a correction.
+        concerned |= get_payments_of_all_versions(document.corrected_invoice or document)
+    return list(concerned.unallocated())
 
 
 def _get_payers_to_invoice(
@@ -196,16 +248,20 @@ def _get_payers_to_invoice(
 ) -> list[Payer]:
     """Return the payers with only the fees that must end on an invoice.
 
-    These are the fees that are invoiced, those that joined an invoiced order, and those that an earlier
-    correction had made free.
+    These are the fees that are invoiced, those that an earlier correction had made free, and those of an
+    order that has either. The invoice of somebody who paid alone does not count for an order: their seat
+    waits to be invoiced with the others, once staff have checked the payer.
     """
-    invoiced_orders = {
-        line.seat.registration.order_id for line in lines.values() if not line.invoice.person_id
-    }
-    joins_order = Q(registration__order__in=invoiced_orders - {None}) & ~Q(payer=Fee.Payer.PERSON)
-    was_corrected = Q(registration__invoiced_seats__is_corrected=True)
-    added = fees_to_invoice().filter(joins_order | was_corrected, registration__in=seat_ids)
-    wanted = {*lines, *added.values_list("registration", flat=True)}
+    owed = fees_to_invoice().filter(registration__in=seat_ids)
+    candidates = Fee.objects.filter(Q(pk__in=owed) | Q(registration__in=list(lines)))
+    is_on_order = Q(registration__order__isnull=False) & ~Q(payer=Fee.Payer.PERSON)
+    is_live = Q(line__in=[line.pk for line in lines.values()])
+    is_corrected = Q(is_corrected=True, registration__fee__in=candidates)
+    invoiced = InvoicedSeat.objects.filter(is_live | is_corrected)
+    invoiced_orders = invoiced.exclude(payer_kind=Fee.Payer.PERSON).values("registration__order")
+    with_order = is_on_order & Q(registration__order__in=invoiced_orders)
+    apart = ~is_on_order & Q(registration__in=invoiced.values("registration"))
+    wanted = list(candidates.filter(with_order | apart).values_list("registration", flat=True))
     payers = []
     for payer in get_session_payers(session, Q(registration__in=wanted)):
         payer.fees = [
@@ -363,12 +419,6 @@ def _is_on_account(payer: Payer, former: Collection[tuple[int | None, str]], use
     if (None, payer.lines[0]) in former:
         return False
     return user is not None and user.has_perm("billing.manage_billingdocument")
-
-
-def _get_past_payments(invoices: QuerySet[Invoice]) -> PaymentQuerySet:
-    """Return the payments that ever settled one of the invoices. Only the journal remembers them all."""
-    lines = JournalLine.objects.filter(item__in=invoices.values("number"))
-    return Payment.objects.received().filter(number__in=lines.values("entry__reference"))
 
 
 # Quotes and agreements.

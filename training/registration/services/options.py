@@ -314,7 +314,7 @@ def notify_change(
     withdrawn: Collection[Option] = (),
     news: Collection[str] = (),
 ) -> None:
-    """E-mail a participant their registration as it now stands. Only who pays alone reads about the money.
+    """E-mail a participant their registration as it now stands. They read only about their own money.
 
     Args:
         withdrawn: The options that they lost because the network no longer offers them.
@@ -322,14 +322,12 @@ def notify_change(
     """
     registration.change_count += 1
     registration.save(update_fields=["change_count"])
-    pays_alone = hasattr(registration, "fee") and registration.fee.payer == Fee.Payer.PERSON
-    documents = [*reissue.credit_notes, *reissue.invoices]
-    is_own = pays_alone and all(document.person_id == registration.person_id for document in documents)
+    own = reissue.for_person(registration.participant.pk)
     send_registration_email(
         registration,
         "changed",
         registration.change_count,
         withdrawn=sorted(option.label for option in withdrawn),
         news=news,
-        money=reissue.summary if is_own else "",
+        money=" ".join(own.describe_documents() + own.describe_own_balance()),
     )

@@ -259,9 +259,10 @@ def correct_order_payer(
     save_order_payer(order, values)
     reason = "Coordonnées de facturation corrigées"
     lines = order.registrations.all()
-    return reissue_documents(
+    reissue = reissue_documents(
         registrations=lines, reason=reason, corrects_payer=True, notify=notify, user=user
-    ).summary
+    )
+    return reissue.summary if by_staff else reissue.for_person(None).summary
 
 
 # The author of an order acts on a claim as on any other line, and never on the person's own seat.

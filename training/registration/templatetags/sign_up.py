@@ -7,13 +7,20 @@ from decimal import Decimal
 from django import template
 from django.utils import timezone
 
+from association.finance.credits import get_payments_of_all_versions, sum_credit
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
 from association.people.espace.pages import get_linked_person
 from cms.core.modules import is_available
 from training.billing.models import Fee
 from training.billing.payer_proof import PayerProof
-from training.billing.services.card import CardOffer, get_card_credit, get_card_offer, get_purchase_invoices
+from training.billing.services.card import (
+    CardOffer,
+    get_card_offer,
+    get_card_payments,
+    get_own_credit,
+    get_purchase_invoices,
+)
 from training.billing.services.fees import fees_to_invoice, get_order_fees
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.offer import OfferedCourse
@@ -113,8 +120,8 @@ class PaymentInstructions:
     invoices: list[InvoiceLink]
     #: The invoice that a credit note cancelled, if that has left nothing to invoice.
     credited: InvoiceLink | None
-    #: The euros that a card has paid for an order, and that no invoice has used.
-    card_credit: Decimal
+    #: The euros that an order paid by card, or for its cancelled invoice, and that no invoice uses.
+    order_credit: Decimal
     is_flat: bool
     is_taken_over: bool
 
@@ -154,11 +161,20 @@ def how_to_pay(
     credited_link = None
     if credited and not fees_to_invoice().filter(pk__in=fees):
         credited_link = InvoiceLink(credited)
+    payments = get_card_payments(fee)
+    if order and credited_link:
+        payments |= get_payments_of_all_versions(credited_link.target)
     return PaymentInstructions(
         card=get_card_offer(fee),
         invoices=[InvoiceLink(invoice) for invoice in invoices],
         credited=credited_link,
-        card_credit=get_card_credit(fee) if order else Decimal(0),
+        order_credit=sum_credit(payments.unallocated()) if order else Decimal(0),
         is_flat=fee.is_flat,
         is_taken_over=not order and fee.registration.replaces_id is not None,
     )
+
+
+@register.simple_tag
+def own_credit(registration: Registration) -> Decimal:
+    """Return the euros that the network owes back to a participant for their seat."""
+    return get_own_credit(registration) if is_available(Fee) else Decimal(0)
