@@ -39,7 +39,7 @@ from training.billing.models import Fee
 from training.billing.public import SeatPaymentPage
 from training.billing.services import card
 from training.billing.services.corrections import reissue_documents
-from training.billing.services.fees import correct_fee
+from training.billing.services.fees import correct_fee, get_order_payer
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course, CourseSession
@@ -50,7 +50,7 @@ from training.registration.services.cancelling import cancel
 from training.registration.services.correcting import correct_registration
 from training.registration.services.guests import OrderLink
 from training.registration.services.links import RegistrationLink
-from training.registration.services.order_amendments import answer_claim
+from training.registration.services.order_amendments import answer_claim, correct_order_payer
 from training.registration.services.order_claims import get_lines_for_orderer
 from training.registration.services.registering import register
 from training.registration.services.replacing import replace
@@ -512,3 +512,115 @@ def test_cancelled_order_is_promised_only_what_it_paid(event, paid):
         pay(invoice, paid)
     cancel(registration=order.registrations.get(), reason="work")
     assert how_to_pay(order=order).order_credit == paid
+
+
+def register_nurse(event, name="Martin", fee=None):
+    person = create_person(first_name="Anne", last_name=name, email=f"{name.lower()}@chu.invalid")
+    return register(session=event, person=person, fee=fee or {"payer": "person"})[0]
+
+
+def order_by_card(helloasso, event, *names, fee=FEE, **fields):
+    order = create_confirmed_order(event, *names, fee=fee | {"by_card": True}, **fields)
+    pay_by_card(helloasso, how_to_pay(order=order).card.link.target)
+    return order
+
+
+def answer(order, own, accept=True):
+    answer_claim(claim=order.registrations.get(person=own.person), accept=accept)
+
+
+def assert_paid_once(order, total):
+    payment = how_to_pay(order=order)
+    assert [(link.target.total, link.target.outstanding) for link in payment.invoices] == [(total, 0)]
+    assert payment.card.amount_due == 0
+
+
+@pytest.mark.parametrize(
+    ("own_seat", "names"),
+    [("unpaid", ["Martin"]), ("invoiced", ["Martin"]), ("paid", ["Martin"]), ("paid", ["Martin", "Aubry"])],
+)
+def test_card_payment_of_an_order_settles_the_seat_that_joins_it(helloasso, event, own_seat, names):
+    own = register_nurse(event)
+    if own_seat == "invoiced":
+        invoice_by_staff(event)
+    if own_seat == "paid":
+        pay_by_card(helloasso, own.fee)
+    order = order_by_card(helloasso, event, *names)
+    answer(order, own)
+    assert_paid_once(order, 180 * len(names))
+    assert get_refunds() == ([(own.person, 180)] if own_seat == "paid" else [])
+    assert card.get_own_credit(own) == (180 if own_seat == "paid" else 0)
+    invoice = how_to_pay(order=order).invoices[0].target
+    assert "Facture acquittée" in parse_pdf(get_invoice_pdf(invoice)).text
+    Fee.objects.filter(registration__state="cancelled").delete()  # The claim is never billed.
+    assert_books_balance()
+
+
+def test_card_payment_of_an_order_settles_the_claim_that_becomes_a_seat(helloasso, event):
+    own = register_nurse(event)
+    order = order_by_card(helloasso, event, "Martin")
+    cancel(registration=own, reason="mistake")
+    assert_paid_once(order, 180)
+
+
+def test_card_payment_settles_a_seat_that_joins_once_the_invoice_is_credited(helloasso, event):
+    own = register_nurse(event)
+    order = order_by_card(helloasso, event, "Martin", "Aubry")
+    cancel(registration=order.registrations.get(state="confirmed"), reason="work")
+    answer(order, own)
+    assert_paid_once(order, 180)
+    assert get_refunds() == [(None, 180)]
+
+
+def test_card_payment_follows_a_corrected_name_but_not_another_payer(helloasso, event):
+    own = register_nurse(event)
+    order = order_by_card(helloasso, event, "Martin")
+    correct_order_payer(order=order, details=get_order_payer(order) | {"billed_to": "CH d’Albi\n81000 Albi"})
+    answer(order, own)
+    assert_paid_once(order, 180)
+    reissue = correct_registration(registration=own, payer_details={"payer": "fund", "fund": "ANFH\nLabège"})
+    assert (reissue.to_pay, reissue.to_refund) == (180, 180)
+
+
+@pytest.mark.parametrize("is_representative", [False, True])
+def test_seat_that_joins_goes_on_the_account_that_the_card_paid_for(helloasso, event, is_representative):
+    hospital, director = create_employer()
+    verify_email(director.user, OFFICE if is_representative else "direction@exemple.invalid")
+    own = register_nurse(event)
+    order = order_by_card(helloasso, event, "Martin", organisation=hospital, fee={"payer": "employer"})
+    answer(order, own)
+    assert_paid_once(order, 180)
+    account = hospital if is_representative else None
+    assert (Invoice.objects.get().organisation, Payment.objects.get().organisation) == (account, account)
+
+
+@pytest.mark.parametrize("names", [["Martin"], ["Martin", "Aubry"]])
+def test_declined_line_that_a_card_paid_is_to_refund(helloasso, event, client, admin_user, names):
+    own = register_nurse(event)
+    order = order_by_card(helloasso, event, *names)
+    assert SalesPart(event, admin_user).amounts["to_refund"] == 0
+    assert "vous remboursera" not in client.get(OrderLink(order).path).text
+    answer(order, own, accept=False)
+    assert get_refunds() == [(None, 180)]
+    assert SalesPart(event, admin_user).amounts["to_refund"] == 180
+    page = client.get(OrderLink(order).path).text
+    assert "vous remboursera 180,00" in page
+    assert "enverra la facture" not in page
+    assert "vous remboursera 180,00" in " ".join(get_emails_to(OFFICE)[-1].text.split())
+
+
+def test_release_waits_for_a_checkout_on_any_seat_of_the_order(helloasso, event):
+    order = create_confirmed_order(event, "Barault", "Costier", fee=FEE | {"by_card": True})
+    start(order.registrations.latest("pk").fee)
+    assert after(70) == ["confirmed"] * 2
+    assert after(86) == ["cancelled"] * 2
+
+
+def test_credited_invoice_of_a_seat_that_joined_leaves_the_other_claims_to_pay(helloasso, event):
+    own = register_nurse(event)
+    invoice_by_staff(event)
+    register_nurse(event, "Aubry")
+    order = create_confirmed_order(event, "Martin", "Aubry", fee=FEE | {"by_card": True})
+    answer(order, own)
+    assert Invoice.objects.with_balance().get(lines__seat__registration=own).credited == 180
+    assert how_to_pay(order=order).card.amount_due == 360

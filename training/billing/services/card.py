@@ -20,7 +20,6 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from association.finance.card.models import Checkout, CheckoutQuerySet
 from association.finance.card.services import INVOICE_GETTERS
 from association.finance.credits import get_past_payments, sum_credit
 from association.finance.models import Invoice, InvoiceLine, Payment
@@ -31,10 +30,11 @@ from cms.core.errors import get_refusal
 from cms.links.tokens import PersonalLink
 from training.billing.models import Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
+from training.billing.services.card_credits import get_checkouts, get_order_card_payments, get_payable_claims
 from training.billing.services.fees import can_take_cards, fees_to_invoice
-from training.billing.services.issuing import issue
+from training.billing.services.issuing import build_customer, issue
 from training.billing.services.payers import Payer, get_session_payers
-from training.registration.models import Registration
+from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.lifecycle import State
 from training.registration.services.cancelling import cancel
 from training.registration.services.order_claims import close_claim
@@ -101,10 +101,6 @@ def get_card_payer(fee: Fee) -> Payer | None:
     return next((payer for payer in payers if payer.can_be_issued(BillingDocumentKind.INVOICE)), None)
 
 
-def _get_checkouts(fees: QuerySet[Fee]) -> CheckoutQuerySet:
-    return Checkout.objects.filter(target_model=Fee._meta.label_lower, target_id__in=fees.values("pk"))
-
-
 def get_card_payments(fee: Fee) -> PaymentQuerySet:
     """Return the payments that the payer of a purchase made by card before it had an invoice.
 
@@ -112,17 +108,14 @@ def get_card_payments(fee: Fee) -> PaymentQuerySet:
     """
     registration = fee.registration
     if _is_paid_with_order(fee):
-        fees = Fee.objects.filter(registration__order=registration.order_id)
-        person_id = None
-    else:
-        fees = Fee.objects.filter(pk=fee.pk)
-        person_id = registration.person_id
-    return Payment.objects.received().filter(checkout__in=_get_checkouts(fees), person=person_id)
+        return get_order_card_payments([cast(int, registration.order_id)])
+    checkouts = get_checkouts(Fee.objects.filter(pk=fee.pk))
+    return Payment.objects.received().filter(checkout__in=checkouts, person=registration.person_id)
 
 
 def get_own_credit(registration: Registration) -> Decimal:
     """Return the euros that a participant paid for their seat and no longer owes, whoever pays it now."""
-    checkouts = _get_checkouts(Fee.objects.filter(registration=registration))
+    checkouts = get_checkouts(Fee.objects.filter(registration=registration))
     by_card = Payment.objects.filter(checkout__in=checkouts)
     on_invoice = get_past_payments(Invoice.objects.filter(lines__seat__registration=registration))
     own = (by_card | on_invoice).filter(person__isnull=False, person=registration.person_id)
@@ -136,9 +129,8 @@ def _get_claims_payer(fee: Fee) -> Payer | None:
     """
     if not (fee.registration.order_id and fee.is_flat and can_take_cards()):
         return None
-    claims = Registration.objects.awaiting_answer().filter(ordered_state=State.CONFIRMED)
     fees = Fee.objects.filter(purchase_q(fee))
-    claimed = fees.filter(registration__in=claims)
+    claimed = fees.filter(registration__in=get_payable_claims())
     if not claimed.exists():
         return None
     invoiced = InvoicedSeat.objects.filter(registration__fee__in=fees).exclude(payer_kind=Fee.Payer.PERSON)
@@ -192,27 +184,35 @@ def invoice_paid_purchase(pk: int) -> Invoice | None:
     order = None if pays_alone else fee.registration.order
     person = fee.registration.person
     if payer := get_card_payer(fee):
-        on_account = False
-        if order:
-            addresses = EmailAddress.objects.filter(email=order.email, verified=True)
-            on_account = any(
-                is_placed_by_employer(order, payer.organisation, address.user) for address in addresses
-            )
         issue(
             session=fee.registration.session,
             payer=payer.key,
             kind=BillingDocumentKind.INVOICE,
             send=False,
             only=[_payable_q(fee)],
-            on_account=on_account,
+            on_account=order is not None and _is_placed_by_representative(order, payer),
         )
         send_invoice_later(get_purchase_invoices(fee)[0])  # It leaves once the payment is recorded.
     if order:
-        buyer = Invoice(source=Source.TRAINING, customer_name=str(_get_claims_payer(fee) or order.ordered_by))
+        buyer = _build_order_buyer(order, _get_claims_payer(fee))
     else:
         name = person.formal_name if person else "Personne effacée"
         buyer = Invoice(source=Source.TRAINING, customer_name=name, person=person)
     return get_purchase_invoices(fee).first() or buyer
+
+
+def _is_placed_by_representative(order: SignUpRequest, payer: Payer) -> bool:
+    """Return whether the author of an order represents the organisation that it names."""
+    addresses = EmailAddress.objects.filter(email=order.email, verified=True)
+    return any(is_placed_by_employer(order, payer.organisation, address.user) for address in addresses)
+
+
+def _build_order_buyer(order: SignUpRequest, payer: Payer | None) -> Invoice:
+    """Return an unsaved invoice that names the customer of an order as its real invoice would."""
+    buyer = Invoice(source=Source.TRAINING, customer_name=str(payer or order.ordered_by))
+    if payer and _is_placed_by_representative(order, payer):
+        buyer.organisation = build_customer(payer).organisation
+    return buyer
 
 
 INVOICE_GETTERS["billing.fee"] = invoice_paid_purchase
@@ -230,7 +230,7 @@ def release_unpaid_seats() -> None:
         looks_confirmed, card_deadline__lt=now, registration__session__starts_at__gt=now
     )
     for fee in overdue.order_by("pk"):
-        open_checkouts = _get_checkouts(Fee.objects.filter(purchase_q(fee))).open()
+        open_checkouts = get_checkouts(Fee.objects.filter(purchase_q(fee))).open()
         grace_ends_at = cast(datetime, fee.card_deadline) + CHECKOUT_GRACE
         if open_checkouts.filter(read_at__lt=grace_ends_at).exists():
             continue

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
@@ -30,7 +30,8 @@ from cms.core.french import ZERO_EUROS, elide, euros, format_list
 from training.billing.content import describe_options, get_session_details
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
-from training.billing.services.fees import correct_fee, credit_lines, fees_to_invoice
+from training.billing.services.card_credits import get_order_card_payments
+from training.billing.services.fees import correct_fee, credit_lines, fees_to_invoice, is_paid_outside_order
 from training.billing.services.issuing import create_document, create_invoice
 from training.billing.services.payers import Payer, get_session_payers
 from training.billing.services.sending import send_document
@@ -130,8 +131,8 @@ def reissue_documents(
     """Replace the invoices, quotes and agreements that no longer match some seats of one session.
 
     Call it after their price, payer or name has changed, or after they were added to an order. An order that
-    was invoiced ends with one invoice for each of its payers. Nothing is issued if no document was, or if the
-    documents are still right.
+    was invoiced ends with one invoice for each of its payers, and so does one that has a credit by card.
+    Otherwise nothing is issued if no document was, or if the documents are still right.
 
     Args:
         reason: What the credit notes give as their reason, in French.
@@ -147,11 +148,18 @@ def reissue_documents(
     if not registrations:
         return result
     session = lock_session(registrations[0].session_id)
-    orders = {registration.order_id for registration in registrations} - {None}
+    orders = {registration.order_id for registration in registrations if registration.order_id}
     seats = session.registrations.filter(Q(pk__in=[row.pk for row in registrations]) | Q(order__in=orders))
     seat_ids = set(seats.values_list("pk", flat=True))
     _reissue_invoices(
-        session, seat_ids, result, reason=reason, corrects_payer=corrects_payer, notify=notify, user=user
+        session,
+        seat_ids,
+        result,
+        has_card_credit=bool(orders) and get_order_card_payments(orders).unallocated().exists(),
+        reason=reason,
+        corrects_payer=corrects_payer,
+        notify=notify,
+        user=user,
     )
     for kind in (BillingDocumentKind.AGREEMENT, BillingDocumentKind.QUOTE):
         result.documents += _amend_documents(session, seat_ids, kind, user)
@@ -182,19 +190,21 @@ def _reissue_invoices(
     seat_ids: Collection[int],
     result: Reissue,
     *,
+    has_card_credit: bool,
     reason: str,
     corrects_payer: bool,
     notify: bool,
     user: User | None,
 ) -> None:
-    if not InvoicedSeat.objects.filter(registration__in=seat_ids).exists():
+    if not has_card_credit and not InvoicedSeat.objects.filter(registration__in=seat_ids).exists():
         return
     live = get_live_lines().filter(seat__registration__in=seat_ids).values("invoice")
     # Like a payment, lock every invoice before the journal, which the first credit note locks.
     invoices = lock_invoices(Invoice.objects.filter(pk__in=live))
     rows = get_live_lines().filter(invoice__in=invoices).select_related("invoice", "seat__registration")
     lines = {line.seat.registration_id: line for line in rows}
-    payers = _get_payers_to_invoice(session, seat_ids, lines)
+    prepayments = _find_prepayments(session, seat_ids) if has_card_credit else {}
+    payers = _get_payers_to_invoice(session, seat_ids, lines, prepayments)
     stale = _find_stale_invoices(payers, lines)
     cancelled = [invoice for invoice in invoices if invoice in stale]
     losses = {invoice: invoice.write_offs.filter(reversed_on=None).first() for invoice in cancelled}
@@ -213,7 +223,8 @@ def _reissue_invoices(
             continue
         replaced = _get_replaced_invoices(fees, lines)
         _keep_discounts(fees, lines, user)
-        invoice = _replace_invoice(session, payer, fees, replaced, notify, user)
+        prepaid = prepayments.get(fees[0].registration_id, Payment.objects.none())
+        invoice = _replace_invoice(session, payer, fees, replaced, prepaid, notify, user)
         own = [
             old
             for old in replaced
@@ -221,7 +232,7 @@ def _reissue_invoices(
             or (corrects_payer and _is_renamed(old, invoice, fees, lines))
         ]
         paid_before = get_past_payments(Invoice.objects.filter(pk__in=[old.pk for old in own]))
-        for payment in (payments.for_customer(invoice) | paid_before).unallocated().order_by("pk"):
+        for payment in (payments.for_customer(invoice) | paid_before | prepaid).unallocated().order_by("pk"):
             carry_payment_over(payment=payment, invoice=invoice, user=user)
         [invoice] = lock_invoices([invoice])
         for old in own:
@@ -231,6 +242,26 @@ def _reissue_invoices(
                 [invoice] = lock_invoices([invoice])
         result.invoices.append(invoice)
     result.overpayments = _find_overpayments(payments, result)
+
+
+def _find_prepayments(session: CourseSession, seat_ids: Collection[int]) -> dict[int, PaymentQuerySet]:
+    """Return, by registration ID, the card payments of its order whose credit can pay each seat.
+
+    They belong to the order's own payer, even under a corrected name. Once the order has had an invoice,
+    they only go to the customer that they name, and `_is_renamed()` tells a correction from a new payer.
+    """
+    is_on_order = Q(registration__in=seat_ids, registration__order__isnull=False)
+    prepayments = {}
+    for payer in get_session_payers(session, is_on_order, ~Q(payer=Fee.Payer.PERSON)):
+        seat = payer.fees[0].registration
+        order_id = cast(int, seat.order_id)
+        payments = get_order_card_payments([order_id])
+        invoiced = InvoicedSeat.objects.filter(registration__order=order_id)
+        if is_paid_outside_order(seat) or invoiced.exclude(payer_kind=Fee.Payer.PERSON).exists():
+            payments = payments.filter(customer_name=str(payer))
+        if payments.unallocated().exists():
+            prepayments |= {fee.registration_id: payments for fee in payer.fees}
+    return prepayments
 
 
 def _find_overpayments(payments: PaymentQuerySet, result: Reissue) -> list[Payment]:
@@ -244,13 +275,17 @@ def _find_overpayments(payments: PaymentQuerySet, result: Reissue) -> list[Payme
 
 
 def _get_payers_to_invoice(
-    session: CourseSession, seat_ids: Collection[int], lines: Mapping[int, InvoiceLine]
+    session: CourseSession,
+    seat_ids: Collection[int],
+    lines: Mapping[int, InvoiceLine],
+    prepaid_seat_ids: Collection[int],
 ) -> list[Payer]:
     """Return the payers with only the fees that must end on an invoice.
 
     These are the fees that are invoiced, those that an earlier correction had made free, and those of an
     order that has either. The invoice of somebody who paid alone does not count for an order: their seat
-    waits to be invoiced with the others, once staff have checked the payer.
+    waits to be invoiced with the others, once staff have checked the payer. It does not wait if the order
+    has paid for it by card.
     """
     owed = fees_to_invoice().filter(registration__in=seat_ids)
     candidates = Fee.objects.filter(Q(pk__in=owed) | Q(registration__in=list(lines)))
@@ -261,7 +296,8 @@ def _get_payers_to_invoice(
     invoiced_orders = invoiced.exclude(payer_kind=Fee.Payer.PERSON).values("registration__order")
     with_order = is_on_order & Q(registration__order__in=invoiced_orders)
     apart = ~is_on_order & Q(registration__in=invoiced.values("registration"))
-    wanted = list(candidates.filter(with_order | apart).values_list("registration", flat=True))
+    is_prepaid = Q(registration__in=list(prepaid_seat_ids))
+    wanted = list(candidates.filter(with_order | apart | is_prepaid).values_list("registration", flat=True))
     payers = []
     for payer in get_session_payers(session, Q(registration__in=wanted)):
         payer.fees = [
@@ -386,6 +422,7 @@ def _replace_invoice(
     payer: Payer,
     fees: Sequence[Fee],
     replaced: Sequence[Invoice],
+    prepaid: PaymentQuerySet,
     notify: bool,
     user: User | None,
 ) -> Invoice:
@@ -399,10 +436,11 @@ def _replace_invoice(
             "employer", "line__invoice__organisation", "line__invoice__customer_name"
         )
     ]
+    former += prepaid.values_list("organisation", "customer_name")
     if not _is_on_account(payer, former, user):
         payer.organisation = None
     Fee.objects.filter(pk__in=[fee.pk for fee in fees]).update(announced_session=get_session_details(session))
-    return create_invoice(session, payer, fees, send=notify, replaces=replaced, user=user)
+    return create_invoice(session, payer, fees, send=notify, in_background=True, replaces=replaced, user=user)
 
 
 def _is_on_account(payer: Payer, former: Collection[tuple[int | None, str]], user: User | None) -> bool:
@@ -412,7 +450,8 @@ def _is_on_account(payer: Payer, former: Collection[tuple[int | None, str]], use
     This also holds for the employer on whose behalf a fund pays.
 
     Args:
-        former: The employer's ID, if it was checked, and the payer's name on each replaced document.
+        former: The employer's ID, if it was checked, and the payer's name on each replaced document or
+            card payment.
     """
     if payer.organisation and any(employer == payer.organisation.pk for employer, _ in former):
         return True

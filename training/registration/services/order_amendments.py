@@ -12,6 +12,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import elide, euros
 from cms.mail.services import same_mailbox_q
 from training.billing.models import BillingDocument, Fee
+from training.billing.services.card_credits import get_card_refund
 from training.billing.services.corrections import get_documents_in_force, reissue_documents
 from training.billing.services.fees import PAYER_DETAIL_FIELDS, correct_fee, get_order_fees, save_order_payer
 from training.registration.models import Option, Registration, SignUpRequest
@@ -204,6 +205,8 @@ def answer_claim(
     if not accept:
         order_claims.close_claim(claim, CancellationReason.DECLINED, user)
         news = f"{claim.name_for_payer} ne fait plus partie de votre commande : rien n’est dû pour sa place."
+        if refund := get_card_refund(order.pk):
+            news += f" Le réseau vous remboursera {euros(refund)}."
     elif _belongs_to_third_party(seat):
         way_out = "annulez l’inscription actuelle, et la place commandée la remplacera"
         if not by_staff:

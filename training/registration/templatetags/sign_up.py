@@ -21,6 +21,7 @@ from training.billing.services.card import (
     get_own_credit,
     get_purchase_invoices,
 )
+from training.billing.services.card_credits import get_credit_held_for_claims
 from training.billing.services.fees import fees_to_invoice, get_order_fees
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.offer import OfferedCourse
@@ -122,6 +123,8 @@ class PaymentInstructions:
     credited: InvoiceLink | None
     #: The euros that an order paid by card, or for its cancelled invoice, and that no invoice uses.
     order_credit: Decimal
+    #: The part of `order_credit` that will pay the order's claims if they are accepted.
+    held_credit: Decimal
     is_flat: bool
     is_taken_over: bool
 
@@ -130,12 +133,24 @@ class PaymentInstructions:
         return FinanceSettings.current()
 
     @property
+    def order_refund(self) -> Decimal:
+        """The euros that the network owes back to an order."""
+        return self.order_credit - self.held_credit
+
+    @property
+    def has_history(self) -> bool:
+        """Whether there is an invoice or a credit to show, even if no seat is owed any more."""
+        return self.was_invoiced or bool(self.order_credit)
+
+    @property
     def was_invoiced(self) -> bool:
         return bool(self.invoices or self.credited)
 
     @property
     def awaits_invoice(self) -> bool:
-        """Whether no invoice is in force and the seats do not depend on a card payment."""
+        """Whether no invoice is in force, and no card has paid the seats or is expected to."""
+        if self.order_credit:
+            return False
         return not self.invoices and not self.card.deadline
 
 
@@ -169,6 +184,7 @@ def how_to_pay(
         invoices=[InvoiceLink(invoice) for invoice in invoices],
         credited=credited_link,
         order_credit=sum_credit(payments.unallocated()) if order else Decimal(0),
+        held_credit=get_credit_held_for_claims(order.pk) if order else Decimal(0),
         is_flat=fee.is_flat,
         is_taken_over=not order and fee.registration.replaces_id is not None,
     )
