@@ -112,6 +112,10 @@ class PublishedCharter:
         return measure_dossiers([self])
 
     @property
+    def has_received_amounts(self) -> bool:
+        return any(line.received is not None for line in self.lines)
+
+    @property
     def nothing_received(self) -> bool:
         """Whether the charter declares no industry funding, and no line of that year contradicts it."""
         return self.declares_nothing and not self.industry_funding.industry

@@ -1,5 +1,7 @@
 """Tests that a second person checks funding data before it is published."""
 
+from decimal import Decimal
+
 import pytest
 from django.test import Client
 from django.urls import reverse
@@ -11,11 +13,12 @@ from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from training.catalogue.models import Trainer
-from training.charter.models import Funder, FundingLine
+from training.charter.models import Funder, FundingCharter, FundingLine
 from training.charter.register import get_dossiers
 from training.charter.rules.checksum import compute_checksum
 from training.charter.services import approval, funding, received
 from training.charter.services.approval import SigningLink
+from training.charter.services.content import get_year_funding, latest_charter
 from training.charter.services.self_declaration import publish_on_declaration
 
 pytestmark = pytest.mark.django_db
@@ -85,10 +88,29 @@ def test_signer_confirms_from_a_link_that_a_withdrawn_sponsor_paid_nothing(line,
     assert "sont confirmés" in client.post(path, answer).text
     assert "déjà reçu une réponse" in client.post(path, answer).text
     assert get_dossiers(course=course)[0].industry_funding.industry == 0
+    assert [line["counted"] for line in get_year_funding(latest_charter(course))] == ["0.00"]
+    assert "Aucun montant reçu n’attend" in client.get(path).text
 
 
-def test_signer_does_not_confirm_the_amounts_that_they_entered(line):
-    signer = factories.UserFactory(email=line.charter.signer_email)
+def test_pending_amounts_pass_to_the_amendment(line, manager):
+    replaced = received.record_received_amounts(
+        charter=line.charter, received={line.reference: 400}, source="Relevé", user=manager
+    )
+    funding.change_line(line=line, amount=Decimal(2000))
+    charter = training_factories.publish_next_charter(replaced.course)
+    assert (charter.received_pending, charter.received_noted_by) == ({line.reference: "400.00"}, manager)
+    checksum = compute_checksum(charter.received_pending)
+    with pytest.raises(BusinessRuleError, match="est remplacée"):
+        received.review_as_signer(charter=replaced, agrees=True, expected_checksum=checksum)
+
+
+@pytest.mark.parametrize(
+    "account",
+    [{"email": training_factories.SIGNER.email}, {"first_name": "Anne", "last_name": "Martin"}],
+    ids=["address", "name"],
+)
+def test_signer_does_not_confirm_the_amounts_that_they_entered(line, account):
+    signer = factories.UserFactory(**account)
     charter = received.record_received_amounts(
         charter=line.charter, received={line.reference: 0}, source="Relevé", user=signer
     )
@@ -97,7 +119,9 @@ def test_signer_does_not_confirm_the_amounts_that_they_entered(line):
         received.review_as_signer(charter=charter, agrees=True, expected_checksum=checksum)
 
 
-def test_amounts_that_the_signer_refuses_are_dropped_and_the_preparers_are_told(line, manager):
+def test_amounts_that_the_signer_refuses_are_dropped_and_their_author_is_told(line, manager, secretary):
+    FundingCharter.objects.update(opened_by=secretary)
+    secretary.groups.set(manager.groups.all())
     charter = received.record_received_amounts(
         charter=line.charter, received={line.reference: 0}, source="Relevé", user=manager
     )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
@@ -121,12 +122,12 @@ def build_funding_section(charter: FundingCharter, user: User) -> TableSection:
     ]
     can_record = can_change and charter.state == CharterState.PUBLISHED
     record_link = _render_action_links([("fundingcharter:recu", "Saisir le montant reçu")], charter.pk)
-    withdrawn_action = record_link if can_record else ""
-    rows += [
-        [line["payer"], line["purpose"], format_line_amount(line), line["agreement"], "", withdrawn_action]
-        for line in funding
-        if line["withdrawn"]
-    ]
+    for line in funding:
+        if line["withdrawn"]:
+            action = record_link if can_record and Decimal(line["counted"]) else ""
+            rows.append(
+                [line["payer"], line["purpose"], format_line_amount(line), line["agreement"], "", action]
+            )
     headings = ["Financeur", "Objet", "Montant", "Convention", "Démarche de l’entreprise", "Actions"]
     label = "Modifier le financement" if rows else "Ajouter un financeur"
     add_link = (label, get_form_url(charter, "financeurs")) if can_change else None

@@ -137,6 +137,11 @@ def _get_objection(signer: Signer, excluded: list[ExcludedPerson]) -> str:
     return ""
 
 
+def could_be_signer(charter: FundingCharter, user: User) -> bool:
+    """Return whether a user has the e-mail address of the charter's signer, or a name that looks the same."""
+    return bool(_get_objection(get_signer(charter), [(user, [user.email], "signe ce dossier")]))
+
+
 def _check_signer(charter: FundingCharter, signer: Signer, user: User | None) -> None:
     if not (signer.name and signer.capacity and signer.email):
         raise BusinessRuleError("Indiquez le nom, la qualité et l’adresse e-mail de la personne qui signe.")
@@ -381,6 +386,8 @@ def publish(*, charter: FundingCharter, notify: bool = False, user: User | None 
     previous = FundingCharter.objects.filter(course=charter.course, state=CharterState.PUBLISHED).first()
     if previous:
         closing_action = CharterAction.REPLACE if previous.year == charter.year else CharterAction.CLOSE
+        if closing_action == CharterAction.REPLACE:
+            _move_pending_amounts(previous, charter)
         apply_charter_action(previous, closing_action, user=user, closed_at=timezone.now())
     published = apply_charter_action(charter, CharterAction.PUBLISH, user=user, published_at=timezone.now())
     publish_sections(charter.course)
@@ -396,6 +403,15 @@ def publish(*, charter: FundingCharter, notify: bool = False, user: User | None 
             )
         )
     return published
+
+
+def _move_pending_amounts(previous: FundingCharter, charter: FundingCharter) -> None:
+    """Pass the amounts received that await review on to the version that replaces theirs. Save neither."""
+    if previous.received_pending:
+        charter.received_pending = previous.received_pending
+        charter.received_source = previous.received_source
+        charter.received_noted_by_id = previous.received_noted_by_id
+        previous.received_pending = {}
 
 
 @transaction.atomic

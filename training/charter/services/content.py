@@ -107,9 +107,10 @@ def get_year_funding(charter: FundingCharter, lines: list[FundingLine] | None = 
     else:
         lines = get_charter_lines(charter) if lines is None else lines
         own_lines = [_serialize_line(line) for line in lines]
+    received = earlier.received | charter.received
     funding = []
     for line in merge_earlier_lines(own_lines, earlier.lines):
-        counted = get_counted_amount(line, earlier.received.get(line["reference"]))
+        counted = get_counted_amount(line, received.get(line["reference"]))
         funding.append(line | {"counted": _format_amount(counted)})
     return funding
 

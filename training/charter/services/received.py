@@ -20,7 +20,7 @@ from cms.mail.services import queue_email
 from training.charter import register
 from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.lifecycle import CharterState
-from training.charter.services.approval import RESEND_DELAY, SigningLink
+from training.charter.services.approval import RESEND_DELAY, SigningLink, could_be_signer
 from training.charter.services.transitions import lock_charter
 from training.charter.services.turns import notify_preparers
 
@@ -49,7 +49,7 @@ def can_ask_signer(charter: FundingCharter, user: User | None) -> bool:
     """Return whether the charter was signed from a link, by somebody else than the user."""
     if not charter.signer_email or charter.sent_at is None:
         return False
-    return user is None or user.email.lower() != charter.signer_email.lower()
+    return user is None or not could_be_signer(charter, user)
 
 
 def describe_pending_amounts(charter: FundingCharter) -> list[str]:
@@ -176,6 +176,7 @@ def review_as_signer(*, charter: FundingCharter, agrees: bool, expected_checksum
         BusinessRuleError: No amounts are pending, the signer recorded them, or they have changed since.
     """
     charter = lock_charter(charter)
+    check_can_record(charter)
     if not can_ask_signer(charter, charter.received_noted_by):
         raise BusinessRuleError(OWN_AMOUNTS_MESSAGE)
     charter = review_received_amounts(charter=charter, agrees=agrees, expected_checksum=expected_checksum)

@@ -20,9 +20,9 @@ PREPARATION_ACTIONS = (
 
 
 def get_preparer_ids(charter: FundingCharter) -> set[int | None]:
-    """Return the primary keys of the users who opened or edited the charter."""
+    """Return the primary keys of the users who opened or edited the charter, or entered its amounts."""
     log = AuditEntry.objects.for_instance(charter).filter(action__in=PREPARATION_ACTIONS)
-    return {charter.opened_by_id, *log.values_list("user", flat=True)}
+    return {charter.opened_by_id, charter.received_noted_by_id, *log.values_list("user", flat=True)}
 
 
 def notify_preparers(charter: FundingCharter, template: str, **context: object) -> None:
