@@ -39,7 +39,12 @@ class SeatPaymentPage(PaymentPage):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         offer = card.get_card_offer(self.target)
-        return super().get_context_data(amount_due=offer.amount_due, deadline=offer.deadline, link=offer.link)
+        return super().get_context_data() | {
+            "amount_due": offer.amount_due,
+            "deadline": offer.deadline,
+            "link": offer.link,
+            "may_be_invoiced_later": card.is_paid_with_order(self.target),
+        }
 
     def post(self, request: HttpRequest, token: str) -> HttpResponse:
         if "later" not in request.POST:

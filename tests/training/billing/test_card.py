@@ -13,8 +13,10 @@ from association.finance.card.services import read_checkouts, start_checkout
 from association.finance.models import Invoice, Payment
 from association.finance.services.files import get_invoice_pdf
 from association.finance.services.invoices import issue_credit_note
+from association.finance.services.payments import record_payment, refund_payment
 from association.finance.services.sending import store_and_send_invoice
 from association.finance.tasks import read_open_checkouts
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.factories import IBAN, set_finance_settings
 from tests.clock import advance_clock
@@ -24,6 +26,7 @@ from tests.factories import create_person
 from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import SIRET, create_employer
 from tests.training.billing.test_corrections import assert_books_balance, pay
+from tests.training.factories import create_session
 from tests.training.registration.helpers import create_professional
 from tests.training.registration.test_orders import (
     FEE,
@@ -420,10 +423,13 @@ def test_card_treats_somebody_who_is_registered_already_like_any_line(helloasso,
     assert (payment.card.amount_due, payment.order_credit) == (0, 180 if is_paid else 0)
 
 
-def test_return_page_thanks_for_a_payment_before_it_explains_the_unbilled_part(helloasso, event, client):
+@pytest.mark.parametrize("names", [["Martin"], ["Martin", "Aubry"]])
+def test_return_page_thanks_for_a_payment_before_it_explains_the_unbilled_part(
+    helloasso, event, client, names
+):
     person = create_person(first_name="Anne", last_name="Martin", email="martin@chu.invalid")
     register(session=event, person=person, fee={"payer": "person"})
-    order = create_confirmed_order(event, "Martin", "Aubry", fee=FEE | {"by_card": True})
+    order = create_confirmed_order(event, *names, fee=FEE | {"by_card": True})
     link = how_to_pay(order=order).card.link
     start(link.target)
     helloasso.pay()
@@ -512,6 +518,44 @@ def test_cancelled_order_is_promised_only_what_it_paid(event, paid):
         pay(invoice, paid)
     cancel(registration=order.registrations.get(), reason="work")
     assert how_to_pay(order=order).order_credit == paid
+
+
+def test_card_payment_of_a_transferred_seat_is_promised_back_to_who_paid(helloasso, event):
+    first = sign_up(event)
+    pay_by_card(helloasso, first.fee)
+    second = replace(registration=first, person=create_professional(2))
+    cancel(registration=second, reason="work")
+    assert (card.get_own_credit(first), card.get_own_credit(second)) == (180, 0)
+
+
+def test_payment_of_two_seats_is_promised_back_by_the_one_that_released_it(event):
+    first = sign_up(event, fee={"payer": "person"})
+    later = create_session(event.course, days=60)
+    second, _ = register(session=later, person=first.person, fee={"payer": "person"}, by_staff=True)
+    invoices = [invoice_by_staff(event), invoice_by_staff(later)]
+    payment = record_payment(invoices=invoices, amount=Decimal(360), received_on=today())
+    cancel(registration=first, reason="work")
+    assert (card.get_own_credit(first), card.get_own_credit(second)) == (180, 0)
+    correct_registration(registration=second, price=Decimal(150))
+    assert (card.get_own_credit(first), card.get_own_credit(second)) == (180, 30)
+    refund_payment(payment=payment, amount=Decimal(210), received_on=today())
+    cancel(registration=second, reason="work")
+    assert (card.get_own_credit(first), card.get_own_credit(second)) == (0, 150)
+
+
+@pytest.mark.parametrize("for_whole_order", [False, True])
+def test_order_is_promised_the_price_of_each_seat_that_leaves_it(event, client, for_whole_order):
+    order = create_confirmed_order(event, "Barault", "Costier", fee=FEE)
+    pay(invoice_by_staff(event), 360)
+    first, second = order.registrations.order_by("pk")
+    correct_registration(registration=first, payer_details={"payer": "person"})
+    assert how_to_pay(order=order).order_refund == 180
+    fund = {"payer": "fund", "fund": "ANFH\nLabège"}
+    reissue = correct_registration(registration=second, payer_details=fund, for_whole_order=for_whole_order)
+    pay(reissue.invoices[0], 180 if for_whole_order else 200)  # Another payer's excess is theirs.
+    page = client.get(OrderLink(order).path).text
+    assert "vous remboursera 360,00" in page
+    assert "enverra la facture" not in page
 
 
 def register_nurse(event, name="Martin", fee=None):

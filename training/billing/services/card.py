@@ -17,11 +17,11 @@ from typing import cast
 
 from allauth.account.models import EmailAddress
 from django.db import transaction
-from django.db.models import Q, QuerySet
+from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 from association.finance.card.services import INVOICE_GETTERS
-from association.finance.credits import get_past_payments, sum_credit
+from association.finance.credits import get_past_payments, sum_credit, sum_credit_from
 from association.finance.models import Invoice, InvoiceLine, Payment
 from association.finance.querysets import PaymentQuerySet
 from association.finance.rules import Source
@@ -31,7 +31,7 @@ from cms.links.tokens import PersonalLink
 from training.billing.models import Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.card_credits import get_checkouts, get_order_card_payments, get_payable_claims
-from training.billing.services.fees import can_take_cards, fees_to_invoice
+from training.billing.services.fees import can_take_cards, fees_to_invoice, get_order_fees, get_order_payer
 from training.billing.services.issuing import build_customer, issue
 from training.billing.services.payers import Payer, get_session_payers
 from training.registration.models import Registration, SignUpRequest
@@ -57,11 +57,11 @@ class SeatPaymentLink(PersonalLink[Fee]):
         return Fee.objects.select_related("registration__session__course")
 
     def get_data(self) -> bool:
-        return _is_paid_with_order(self.target)
+        return is_paid_with_order(self.target)
 
     def is_valid(self) -> bool:
         """End the link once its seat has joined or left an order, since it would open another's purchase."""
-        return self.data in (None, _is_paid_with_order(self.target))
+        return self.data in (None, is_paid_with_order(self.target))
 
 
 @dataclass(frozen=True)
@@ -75,13 +75,13 @@ class CardOffer:
     link: SeatPaymentLink
 
 
-def _is_paid_with_order(fee: Fee) -> bool:
+def is_paid_with_order(fee: Fee) -> bool:
     return fee.registration.order_id is not None and fee.payer != Fee.Payer.PERSON
 
 
 def purchase_q(fee: Fee) -> Q:
     """Return the condition on the fees that are paid together with one."""
-    if _is_paid_with_order(fee):
+    if is_paid_with_order(fee):
         return Q(registration__order=fee.registration.order_id) & ~Q(payer=Fee.Payer.PERSON)
     return Q(pk=fee.pk, payer=Fee.Payer.PERSON)
 
@@ -107,7 +107,7 @@ def get_card_payments(fee: Fee) -> PaymentQuerySet:
     A seat may have passed from its holder to an order, or back. Each of them keeps their own payments.
     """
     registration = fee.registration
-    if _is_paid_with_order(fee):
+    if is_paid_with_order(fee):
         return get_order_card_payments([cast(int, registration.order_id)])
     checkouts = get_checkouts(Fee.objects.filter(pk=fee.pk))
     return Payment.objects.received().filter(checkout__in=checkouts, person=registration.person_id)
@@ -117,9 +117,28 @@ def get_own_credit(registration: Registration) -> Decimal:
     """Return the euros that a participant paid for their seat and no longer owes, whoever pays it now."""
     checkouts = get_checkouts(Fee.objects.filter(registration=registration))
     by_card = Payment.objects.filter(checkout__in=checkouts)
-    on_invoice = get_past_payments(Invoice.objects.filter(lines__seat__registration=registration))
-    own = (by_card | on_invoice).filter(person__isnull=False, person=registration.person_id)
-    return sum_credit(own.unallocated())
+    invoices = Invoice.objects.filter(lines__seat__registration=registration)
+    is_own = Q(person__isnull=False, person=registration.person_id)
+    on_invoice = get_past_payments(invoices).filter(is_own).exclude(pk__in=by_card)
+    return sum_credit(by_card.filter(is_own).unallocated()) + sum_credit_from(invoices, on_invoice)
+
+
+def get_order_credit(order: SignUpRequest) -> Decimal:
+    """Return the euros that an order paid and that no invoice uses, whoever pays its seats now."""
+    by_card = get_order_card_payments([order.pk])
+    invoices = _get_order_invoices(order)
+    on_invoice = get_past_payments(invoices).exclude(pk__in=by_card)
+    return sum_credit(by_card.unallocated()) + sum_credit_from(invoices, on_invoice)
+
+
+def _get_order_invoices(order: SignUpRequest) -> QuerySet[Invoice]:
+    """Return the invoices of an order's first and present payers, not those of a seat that is paid apart."""
+    apart = Fee.objects.filter(registration__order=order).exclude(pk__in=get_order_fees(order))
+    seats = InvoicedSeat.objects.filter(registration__order=order).exclude(payer_kind=Fee.Payer.PERSON)
+    seats = seats.exclude(registration__fee__in=apart, payer_kind=F("registration__fee__payer"))
+    is_first_payer = Q(payer_kind__in=seats.order_by("pk").values("payer_kind")[:1])
+    is_present_payer = Q(payer_kind=get_order_payer(order)["payer"])
+    return Invoice.objects.filter(lines__seat__in=seats.filter(is_first_payer | is_present_payer))
 
 
 def _get_claims_payer(fee: Fee) -> Payer | None:

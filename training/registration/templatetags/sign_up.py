@@ -1,5 +1,6 @@
 """The template tags of the sign-up form, of a course's timetable and of the ways to pay."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
@@ -7,7 +8,6 @@ from decimal import Decimal
 from django import template
 from django.utils import timezone
 
-from association.finance.credits import get_payments_of_all_versions, sum_credit
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
 from association.people.espace.pages import get_linked_person
@@ -17,7 +17,7 @@ from training.billing.payer_proof import PayerProof
 from training.billing.services.card import (
     CardOffer,
     get_card_offer,
-    get_card_payments,
+    get_order_credit,
     get_own_credit,
     get_purchase_invoices,
 )
@@ -117,16 +117,17 @@ def is_proof_ready(order: SignUpRequest) -> bool:
 class PaymentInstructions:
     """What a page or an e-mail needs to explain how a purchase is paid."""
 
-    card: CardOffer
-    invoices: list[InvoiceLink]
+    #: It is None for an order that has no seat left to pay, but a credit.
+    card: CardOffer | None = None
+    invoices: Sequence[InvoiceLink] = ()
     #: The invoice that a credit note cancelled, if that has left nothing to invoice.
-    credited: InvoiceLink | None
-    #: The euros that an order paid by card, or for its cancelled invoice, and that no invoice uses.
-    order_credit: Decimal
+    credited: InvoiceLink | None = None
+    #: The euros that an order paid and that no invoice uses.
+    order_credit: Decimal = Decimal(0)
     #: The part of `order_credit` that will pay the order's claims if they are accepted.
-    held_credit: Decimal
-    is_flat: bool
-    is_taken_over: bool
+    held_credit: Decimal = Decimal(0)
+    is_flat: bool = False
+    is_taken_over: bool = False
 
     @property
     def settings(self) -> FinanceSettings:
@@ -149,7 +150,7 @@ class PaymentInstructions:
     @property
     def awaits_invoice(self) -> bool:
         """Whether no invoice is in force, and no card has paid the seats or is expected to."""
-        if self.order_credit:
+        if self.order_credit or self.card is None:
             return False
         return not self.invoices and not self.card.deadline
 
@@ -166,8 +167,9 @@ def how_to_pay(
     else:
         fees = Fee.objects.filter(registration=registration, payer=Fee.Payer.PERSON)
     fee = fees.select_related("registration__session__course").order_by("pk").first()
+    order_credit = get_order_credit(order) if order else Decimal(0)
     if fee is None:
-        return None
+        return PaymentInstructions(order_credit=order_credit) if order_credit else None
     # A transferred seat keeps the invoice of the person who first had it.
     person = None if order else fee.registration.person_id
     past = Invoice.objects.filter(lines__seat__registration__fee__in=fees, person=person).order_by("pk")
@@ -176,14 +178,11 @@ def how_to_pay(
     credited_link = None
     if credited and not fees_to_invoice().filter(pk__in=fees):
         credited_link = InvoiceLink(credited)
-    payments = get_card_payments(fee)
-    if order and credited_link:
-        payments |= get_payments_of_all_versions(credited_link.target)
     return PaymentInstructions(
         card=get_card_offer(fee),
         invoices=[InvoiceLink(invoice) for invoice in invoices],
         credited=credited_link,
-        order_credit=sum_credit(payments.unallocated()) if order else Decimal(0),
+        order_credit=order_credit,
         held_credit=get_credit_held_for_claims(order.pk) if order else Decimal(0),
         is_flat=fee.is_flat,
         is_taken_over=not order and fee.registration.replaces_id is not None,
