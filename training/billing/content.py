@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from association.finance.models import FinanceSettings
 from association.finance.seller import describe_seller
+from association.meetings.schedule import format_date_and_hours
 from association.organisations.models import Region, TerritorySettings
 from cms.core.errors import BusinessRuleError
 from cms.core.french import agree, elide, euros, format_list, french_date, french_time
@@ -17,6 +19,9 @@ from training.catalogue.timetable import build_timetable, count_hours, get_atten
 if TYPE_CHECKING:
     from training.billing.services.payers import Payer
     from training.catalogue.models import Course, CourseSession
+
+#: What stands between the length and the dates on an invoice. Issued invoices are searched for it.
+PER_PERSON = " par personne, "
 
 
 def build_document_content(session: CourseSession, payer: Payer, settings: FinanceSettings) -> dict:
@@ -107,15 +112,34 @@ def describe_sale(session: CourseSession, payer: Payer, is_prorated: bool = Fals
         is_prorated: Each line states the hours and days of its person, so they are not stated once for all.
     """
     nature = "Action de formation" if session.course.is_training else "Participation à l’événement"
-    duration = f"{figure(session.hours)} {agree(session.hours, 'heure', 'heures')}"
     if is_prorated:
         sentences = [f"{nature}. Seules les heures suivies sont facturées."]
     else:
-        sentences = [f"{nature}, {duration} par personne, {_format_session(session)}."]
+        sentences = [f"{nature}, {_format_duration(session)}{PER_PERSON}{_format_session(session)}."]
     if payer.kind == Fee.Payer.FUND:
         siret = f", SIRET {payer.siret}" if payer.siret else ""
         sentences.append(f"Pour les salariés de {', '.join(payer.employer)}{siret}.")
     return sentences
+
+
+def list_schedule_phrases(session: CourseSession) -> list[str]:
+    """Return the words with which `describe_sale()` would give the length, days and hours of a session."""
+    days = [format_date_and_hours(sitting) for sitting in session.sittings]
+    return [f", {_format_duration(session)}{PER_PERSON}", *days]
+
+
+def states_other_schedule(notes: str, phrases: Iterable[str]) -> bool:
+    """Return whether the notes of an invoice give a schedule, and it is not that of some phrases.
+
+    An invoice for the hours attended has none in its notes. See `list_schedule_phrases()`.
+    """
+    if PER_PERSON not in notes:
+        return False
+    return any(phrase not in notes for phrase in phrases)
+
+
+def _format_duration(session: CourseSession) -> str:
+    return f"{figure(session.hours)} {agree(session.hours, 'heure', 'heures')}"
 
 
 def format_attended_hours(fee: Fee) -> str:

@@ -1,6 +1,7 @@
 """Tests of amending a confirmed order, and of its lines for people who are registered already."""
 
 from datetime import timedelta
+from decimal import Decimal
 
 import pytest
 import time_machine
@@ -8,6 +9,7 @@ from django.urls import reverse
 
 from association.finance.models import Invoice, InvoiceLine
 from association.finance.services.invoices import write_off
+from association.finance.services.payments import record_payment
 from association.people.models import Profession
 from cms.backoffice.roles import Role
 from cms.core.dated import today
@@ -17,6 +19,7 @@ from tests import factories
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import configure_invoicing
+from tests.training.billing.test_session_changes import move_session
 from tests.training.registration.congress import make_congress
 from tests.training.registration.test_orders import FEE, OFFICE, build_details, create_confirmed_order
 from training.billing.models import Fee
@@ -201,7 +204,8 @@ def test_only_staff_put_a_dearer_seat_on_an_order(congress, own):
         order_amendments.answer_claim(claim=claim, accept=True)
     order_amendments.answer_claim(claim=claim, accept=True, by_staff=True)
     assert describe(claim.order) == [("Anne Martin", "confirmed", 105)]
-    assert Message.objects.filter(kind="registration.put_on_order").count() == 1
+    [notice] = Message.objects.filter(kind="registration.put_on_order")
+    assert f"({OFFICE}). Vous gardez" in " ".join(notice.text.split())
     assert list(congress.session.registrations.without_claims()) == [own]
 
 
@@ -319,3 +323,26 @@ def test_outdated_quote_is_to_issue_again_only_until_its_seats_are_invoiced(cong
     assert get_session_payers(CourseSession.objects.get())[0].can_be_issued("quote")
     invoice_order(order)
     assert not get_session_payers(CourseSession.objects.get())[0].can_be_issued("quote")
+
+
+def test_invoice_with_former_dates_is_replaced_by_choice_and_keeps_its_payment(congress, staff_client):
+    order = create_confirmed_order(congress.session, "Aubry", "Blanc", fee=FEE)
+    old = invoice_order(order)
+    record_payment(invoices=[old], amount=Decimal(100), received_on=today())
+    manager = staff_client(Role.TRAINING_MANAGER)
+    url = reverse("billingdocument:session", args=[congress.session.pk])
+    assert "Aucun document ne reste" in manager.get(url).text
+    move_session(congress.session, 7)
+    page = manager.get(url).text
+    assert "d’autres dates" in page
+    assert "Aucun document ne reste" not in page
+    sent = Message.objects.count()
+    announced = list(Fee.objects.values_list("announced_session"))
+    for _ in range(2):
+        manager.post(url, {"replace": "", "invoices": old.pk})
+    new = Invoice.objects.with_balance().get(pk=get_live_invoice().pk)
+    assert (new.total, new.outstanding, Invoice.objects.count()) == (160, 60, 3)
+    assert old.number in new.notes
+    assert Message.objects.count() == sent
+    assert list(Fee.objects.values_list("announced_session")) == announced
+    assert "Aucun document ne reste" in manager.get(url).text

@@ -25,6 +25,7 @@ from training.billing.services.card_credits import (
     get_credit_held_for_claims,
     get_payable_claims,
 )
+from training.billing.services.corrections import get_misdated_invoices
 from training.billing.services.fees import fees_to_invoice, get_outdated_invoice_lines, get_session_invoices
 from training.billing.services.payers import UNKNOWN_PAYER_LABEL, get_session_payers
 from training.catalogue.backoffice.detail_parts import DetailPart
@@ -83,6 +84,9 @@ class SalesPart(DetailPart):
         tasks = []
         if any(payer.outdated_documents for payer in self.payers) and not self.record.has_ended():
             label = "La session ou ses participants ont changé : établir les devis et conventions modifiés"
+            tasks.append((label, reverse("billingdocument:session", args=[self.record.pk])))
+        if not self.record.has_ended() and get_misdated_invoices(self.record, self.payers):
+            label = "Les dates ou les horaires ont changé : voir les factures qui indiquent les anciens"
             tasks.append((label, reverse("billingdocument:session", args=[self.record.pk])))
         for document in self.invoices:
             if document.state == InvoiceState.LATE:

@@ -2,19 +2,25 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
+from typing import Any
 
 from django import forms
-from django.shortcuts import get_object_or_404
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.functional import cached_property
+from wagtail.admin import messages
 
 from association.finance.backoffice.seller import describe_vat_notice
 from association.finance.models import FinanceSettings, Invoice
 from cms.backoffice.transitions import ActionView
-from cms.core.french import euros, format_list
+from cms.core.errors import apply_to_each
+from cms.core.french import euros, format_count, format_list
 from training.billing.content import format_attended_hours, list_missing_agreement_details
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
 from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind
+from training.billing.services.corrections import get_misdated_invoices, replace_misdated_invoice
 from training.billing.services.fees import fees_to_invoice, get_session_invoices
 from training.billing.services.issuing import count_documents, issue_all
 from training.billing.services.payers import Payer, get_payer_warnings, get_session_payers
@@ -98,6 +104,36 @@ class SessionSalesView(ActionView):
                 kind__in=(SignedDocumentKind.AGREEMENT, SignedDocumentKind.INVOICES)
             )
         )
+
+    @cached_property
+    def misdated_invoices(self) -> list[Invoice]:
+        return get_misdated_invoices(self.session, self.payers)
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if "replace" not in request.POST:
+            return super().post(request, *args, **kwargs)
+        self.replace_invoices(request.POST.getlist("invoices"), notify="notify" in request.POST)
+        return redirect(self.get_detail_url(self.session))
+
+    def replace_invoices(self, ids: Sequence[str], *, notify: bool) -> None:
+        """Replace each ticked invoice that gives former dates independently, and report the outcome."""
+        ticked = [invoice for invoice in self.misdated_invoices if str(invoice.pk) in ids]
+        if not ticked:
+            messages.warning(self.request, "Aucune facture à remplacer n’est cochée.")
+            return
+        started_at = timezone.now()
+        outcome = apply_to_each(
+            ticked,
+            lambda invoice: replace_misdated_invoice(
+                session=self.session, invoice=invoice, notify=notify, user=self.request.user
+            ),
+        )
+        for reason in dict.fromkeys(reason for _, reason in outcome.refused):
+            messages.error(self.request, reason)
+        if outcome.done:
+            count = format_count(len(outcome.done), "facture remplacée")
+            unsent = "" if notify else " Aucun e-mail n’a été envoyé."
+            self.report_success(f"{count}.{unsent}", started_at)
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"payers": self.payers}
@@ -217,6 +253,7 @@ class SessionSalesView(ActionView):
             "vat_notice": describe_vat_notice(settings, is_training=course.is_training),
             "lacks_activity_number": lacks_activity_number,
             "is_changed": any(payer.outdated_documents for payer in self.payers),
+            "misdated_invoices": self.misdated_invoices,
             "missing_details": missing_details,
             "incomplete": any(payer.missing_details_message for payer in self.payers),
             "makes": can_issue,

@@ -27,7 +27,12 @@ from association.finance.services.payments import carry_payment_over
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, elide, euros, format_list
-from training.billing.content import describe_options, get_session_details
+from training.billing.content import (
+    describe_options,
+    get_session_details,
+    list_schedule_phrases,
+    states_other_schedule,
+)
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.card_credits import get_order_card_payments
@@ -185,6 +190,60 @@ def is_invoiced_to_former_holder(line: InvoiceLine, fee: Fee) -> bool:
     return line.invoice.person_id not in (None, registration.person_id)
 
 
+def get_misdated_invoices(session: CourseSession, payers: Iterable[Payer]) -> list[Invoice]:
+    """Return the invoices in force of some payers that give other days or hours than the session's.
+
+    The invoice of somebody who has passed their seat on is left out: a new one would charge the newcomer.
+    """
+    invoices = set()
+    for payer in payers:
+        fees = {fee.registration_id: fee for fee in payer.fees}
+        for line in payer.invoice_lines:
+            if not is_invoiced_to_former_holder(line, fees[line.seat.registration_id]):
+                invoices.add(line.invoice)
+    if not invoices:
+        return []
+    phrases = list_schedule_phrases(session)
+    misdated = [invoice for invoice in invoices if states_other_schedule(invoice.notes, phrases)]
+    return sorted(misdated, key=lambda invoice: invoice.pk)
+
+
+@transaction.atomic
+def replace_misdated_invoice(
+    *, session: CourseSession, invoice: Invoice, notify: bool, user: User | None = None
+) -> Reissue:
+    """Cancel an invoice that gives former days or hours, and issue one that takes over its payments.
+
+    Args:
+        notify: Whether to e-mail the credit note and the new invoice to the payer.
+
+    Raises:
+        BusinessRuleError: The invoice is right or already cancelled, or a new one cannot be issued.
+    """
+    session = lock_session(session.pk)
+    seat_ids = set(get_live_lines().filter(invoice=invoice).values_list("seat__registration", flat=True))
+    payers = get_session_payers(session, Q(registration__in=seat_ids))
+    if invoice not in get_misdated_invoices(session, payers):
+        raise BusinessRuleError(f"« {invoice} » n’est plus à remplacer.")
+    announced = list(Fee.objects.filter(registration__in=seat_ids))
+    result = Reissue()
+    _reissue_invoices(
+        session,
+        seat_ids,
+        result,
+        has_card_credit=False,
+        reason="Changement de dates ou d’horaires",
+        corrects_payer=False,
+        notify=notify,
+        user=user,
+        misdated=invoice,
+    )
+    if not notify:
+        # An invoice that is not sent tells the payer nothing, so the notice of the change stays due.
+        Fee.objects.bulk_update(announced, ["announced_session"])
+    return result
+
+
 def _reissue_invoices(
     session: CourseSession,
     seat_ids: Collection[int],
@@ -195,6 +254,7 @@ def _reissue_invoices(
     corrects_payer: bool,
     notify: bool,
     user: User | None,
+    misdated: Invoice | None = None,
 ) -> None:
     if not has_card_credit and not InvoicedSeat.objects.filter(registration__in=seat_ids).exists():
         return
@@ -205,7 +265,7 @@ def _reissue_invoices(
     lines = {line.seat.registration_id: line for line in rows}
     prepayments = _find_prepayments(session, seat_ids) if has_card_credit else {}
     payers = _get_payers_to_invoice(session, seat_ids, lines, prepayments)
-    stale = _find_stale_invoices(payers, lines)
+    stale = _find_stale_invoices(payers, lines, misdated)
     cancelled = [invoice for invoice in invoices if invoice in stale]
     losses = {invoice: invoice.write_offs.filter(reversed_on=None).first() for invoice in cancelled}
     for invoice in cancelled:
@@ -309,9 +369,11 @@ def _get_payers_to_invoice(
     return payers
 
 
-def _find_stale_invoices(payers: Iterable[Payer], lines: Mapping[int, InvoiceLine]) -> set[Invoice]:
-    """Return the invoices that have a wrong line, or that cover only a part of an order."""
-    stale = set()
+def _find_stale_invoices(
+    payers: Iterable[Payer], lines: Mapping[int, InvoiceLine], misdated: Invoice | None
+) -> set[Invoice]:
+    """Return the invoices that have a wrong line or cover only a part of an order, and the misdated one."""
+    stale = {misdated} if misdated else set()
     right = set()
     for payer in payers:
         own_lines = []
