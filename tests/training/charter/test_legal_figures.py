@@ -55,6 +55,16 @@ def test_late_filing_gets_the_same_advice_everywhere():
     assert LATE_FILING_ADVICE in describe_legal_route(line, filing)
 
 
+@pytest.mark.parametrize(("years_later", "has_deadline"), [(0, True), (1, False)])
+def test_past_session_of_the_charter_year_keeps_the_filing_deadline(years_later, has_deadline):
+    course = training_factories.create_course()
+    session = training_factories.create_session(course, days=-2)
+    line = training_factories.add_funding_line(course, training_factories.create_funder(), given_on=None)
+    line.charter.year = session.starts_on.year + years_later
+    [(_, filing)] = get_required_filings([line])
+    assert (LATE_FILING_ADVICE in describe_legal_route(line, filing)) == has_deadline
+
+
 def test_gifts_from_one_company_are_summed():
     course = training_factories.create_course()
     payer = training_factories.create_funder()

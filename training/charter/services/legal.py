@@ -38,8 +38,8 @@ def get_required_filings(lines: Sequence[FundingLine]) -> list[tuple[FundingLine
     """Pair each funding line of one charter with the filing that it requires.
 
     A company's lines that fall under the same limit are added up. A line without a date takes that of the
-    next session. Only companies have to file. If LegalFigure has no notice periods, those of 1 October 2020
-    apply: 8 working days and 2 months.
+    next session, or else of the last one held in the charter's year. Only companies have to file. If
+    LegalFigure has no notice periods, those of 1 October 2020 apply: 8 working days and 2 months.
     """
     if not lines:
         return []
@@ -48,15 +48,14 @@ def get_required_filings(lines: Sequence[FundingLine]) -> list[tuple[FundingLine
     for line in lines:
         sums[line.funder_id, LIMIT_BY_CATEGORY[line.category]] += line.amount
     sessions = list(lines[0].charter.course.sessions.not_cancelled().dated().order_by("starts_at"))
-    next_start = next((session.starts_at for session in sessions if not session.has_started()), None)
-    next_day = timezone.localdate(next_start) if next_start else None
+    default_day = _get_default_day(sessions, lines[0].charter.year)
     filings = []
     for line in lines:
         if line.funder.kind != Funder.Kind.INDUSTRY:
             filings.append((line, RequiredFiling(FilingKind.NONE)))
             continue
         use = LIMIT_BY_CATEGORY[line.category]
-        day = line.given_on or next_day
+        day = line.given_on or default_day
         if day not in figures:
             figures[day] = LegalFigure.objects.get_values_by_use(day)
         department = _get_department(sessions, day)
@@ -64,6 +63,15 @@ def get_required_filings(lines: Sequence[FundingLine]) -> list[tuple[FundingLine
         filing = get_required_filing(total, day, _get_figures(figures[day], use), department)
         filings.append((line, filing))
     return filings
+
+
+def _get_default_day(sessions: Sequence[CourseSession], year: int) -> date | None:
+    """Return the first day of the next of some sorted sessions, or else of the last one held in a year."""
+    for session in sessions:
+        if not session.has_started():
+            return session.starts_on
+    days = [timezone.localdate(session.starts_at) for session in sessions]
+    return max((day for day in days if day.year == year), default=None)
 
 
 def _get_figures(in_force: Mapping[str, Decimal], use: str) -> FilingFigures:
