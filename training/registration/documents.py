@@ -59,11 +59,13 @@ def badges_pdf(session: CourseSession) -> bytes:
     """Render a badge per on-site participant, in alphabetical order, with the QR code for check-in."""
     badges = []
     registrations = attendance.get_expected_registrations(session).exclude(ticket_type__is_remote=True)
-    for registration in registrations.select_related("profession", "ticket_type").prefetch_related("options"):
+    registrations = registrations.select_related("profession", "ticket_type")
+    for registration in registrations.prefetch_related("options__question"):
         ticket_type = registration.ticket_type
         # A badge shows an invited role, such as a speaker's, but not the price that somebody paid.
         role = ticket_type if ticket_type and not ticket_type.is_public else None
-        details = [role, registration.profession, *registration.options.all()]
+        options = [option.label_with_day for option in registration.sorted_options]
+        details = [role, registration.profession, *options]
         badges.append(
             {
                 "person": registration.participant.formal_name,

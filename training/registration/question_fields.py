@@ -206,7 +206,7 @@ class QuestionFields(forms.Form):
         for name, question in self.questions.items():
             if question.has_options and (value := self.cleaned_data.get(name)):
                 chosen.update(value if question.kind == Kind.MANY else [value])
-        return [option for option in self.options if option.pk in chosen]
+        return sorted((option for option in self.options if option.pk in chosen), key=Option.get_sort_key)
 
     def get_choices(self) -> dict:
         """Return the `options` and `answers` arguments of register(), and `ticket_type` if it was asked."""

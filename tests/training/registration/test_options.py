@@ -22,6 +22,7 @@ from training.billing.content import describe_options
 from training.billing.models import Fee
 from training.catalogue.models import CourseSession
 from training.registration.backoffice.answers import get_count_sections
+from training.registration.backoffice.check_in import CheckInRow
 from training.registration.backoffice.terms import terms as terms_viewset
 from training.registration.models import Option, Question, Registration, SignUpTerms
 from training.registration.question_fields import QuestionAndPayerFields, QuestionFields
@@ -215,7 +216,16 @@ def test_workshop_details_are_in_the_programme_the_form_and_the_answers(congress
     assert "Atelier de 14" in page and "Salle A" in page
     assert "Repas" not in page
     assert f"Douleur : {text} (encore" in str(QuestionFields(session=congress.session))
-    assert choose(congress, 1, congress.pain).get_answers() == [("Atelier de 14 h", f"Douleur : {text}")]
+    assert choose(congress, 1, congress.pain).get_answers() == [("Atelier de 14 h", f"Douleur ({text})")]
+
+
+def test_options_are_listed_by_day_then_hour_and_the_door_gives_their_day(congress):
+    Option.objects.filter(pk=congress.pain.pk).update(day=2, start=time(9))
+    Option.objects.filter(pk=congress.food.pk).update(day=1, start=time(14))
+    registration = choose(congress, 1, congress.pain)
+    registration.options.add(congress.lunch, congress.food)
+    row = CheckInRow(Registration.objects.get(pk=registration.pk), is_present=False, payment=None)
+    assert row.choices[1:] == ["Nutrition (Jour 1)", "Déjeuner", "Douleur (Jour 2)"]
 
 
 @pytest.mark.parametrize("start", [None, time(15)])

@@ -13,6 +13,7 @@ from cms.core.french import euros, format_count, french_date
 from training.billing.backoffice.detail_sections import SalesPart
 from training.catalogue.models import CourseSession
 from training.catalogue.rules import SessionStatus
+from training.catalogue.timetable import format_sitting_days
 from training.charter.backoffice.course_part import CharterPart
 from training.registration.backoffice.detail_parts import RegistrationsPart
 from training.registration.rules.lifecycle import State
@@ -114,6 +115,9 @@ class SessionSteps:
             return None
         next_day = next((day for day in days if day >= timezone.localdate()), days[-1])
         detail = f"Le {french_date(next_day, 'j F')}"
+        if self.is_over and len(days) > 1:
+            sittings = [sitting for sitting in self.session.sittings if sitting.day in days]
+            detail = f"Les {format_sitting_days(sittings)}"
         action = self.get_action("registration:check_in")
         return Step("Accueil", detail, self.is_over, action, can_wait=not self.is_day_reached)
 

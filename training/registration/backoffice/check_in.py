@@ -79,7 +79,8 @@ class CheckInRow:
     @property
     def choices(self) -> list[str]:
         """The ticket, then the workshops and meals."""
-        choices = [self.registration.ticket_type, *self.registration.options.all()]
+        options = [option.label_with_day for option in self.registration.sorted_options]
+        choices = [self.registration.ticket_type, *options]
         return [str(choice) for choice in choices if choice]
 
     @property
@@ -137,7 +138,7 @@ class CheckInView(CourseSessionActionView):
                 is_present=presences.get((registration.pk, self.slot.pk), False),
                 payment=payments.get(registration.pk),
             )
-            for registration in expected.prefetch_related("options")
+            for registration in expected.prefetch_related("options__question")
         ]
 
     def get_context_data(self, **kwargs):

@@ -52,7 +52,7 @@ def get_price_warnings(session: CourseSession) -> dict[int, str]:
 
 
 def format_options(registration: Registration) -> str:
-    return ", ".join(map(str, registration.options.all()))
+    return ", ".join(map(str, registration.sorted_options))
 
 
 class RegistrationIndexView(RecordIndexView):

@@ -284,6 +284,11 @@ class Registration(models.Model):
         options_price = sum(option.price for option in self.options.all())
         return self.session.course.get_price(self.ticket_type) + options_price
 
+    @property
+    def sorted_options(self) -> list[Option]:
+        """The chosen options by day, hour and place in the form. A list prefetches `options__question`."""
+        return sorted(self.options.all(), key=Option.get_sort_key)
+
     def get_choices(self, *, with_details: bool = True) -> list[tuple[str, str]]:
         """Return (question, chosen options), which holds nothing that a visitor typed.
 
@@ -292,8 +297,8 @@ class Registration(models.Model):
         """
         prefetch_related_objects([self], "options__question")
         labels: dict[str, list[str]] = {}
-        for option in sorted(self.options.all(), key=lambda option: option.question.sort_order or 0):
-            label = option.full_label if with_details else option.label
+        for option in self.sorted_options:
+            label = option.label_as_answer if with_details else option.label
             labels.setdefault(option.question.label, []).append(label)
         return [(question, ", ".join(options)) for question, options in labels.items()]
 

@@ -1,6 +1,6 @@
 """The registration settings of a course and the custom questions of its registration form."""
 
-from datetime import date, datetime
+from datetime import date, datetime, time
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
@@ -185,3 +185,23 @@ class Option(Orderable):
     def full_label(self) -> str:
         """The label, followed by the details if there are any."""
         return f"{self.label} : {self.details}" if self.details else self.label
+
+    @property
+    def label_with_day(self) -> str:
+        """The label, followed by the day if there is one: « Nutrition (Jour 2) »."""
+        return f"{self.label} (Jour {self.day})" if self.day else self.label
+
+    @property
+    def label_as_answer(self) -> str:
+        """The label with its details in brackets, as it reads after the question and a colon."""
+        return f"{self.label} ({self.details})" if self.details else self.label
+
+    def get_sort_key(self) -> tuple[int, time, int, int, int]:
+        """Return the day, the hour, then the place in the form. An option without an hour ends its day."""
+        return (
+            self.day or 1,
+            self.start or time.max,
+            self.question.sort_order or 0,
+            self.sort_order or 0,
+            self.pk,
+        )

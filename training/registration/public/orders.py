@@ -30,6 +30,7 @@ from training.registration.question_fields import QuestionFields, get_questions
 from training.registration.rules.lifecycle import State
 from training.registration.services import (
     cancelling,
+    certificates,
     order_amendments,
     order_claims,
     orders,
@@ -199,6 +200,7 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         invoiced = sum(invoice.total for invoice in invoices if is_in_force(invoice))
         return {
             "registrations": self.registrations,
+            "partly_present_ids": certificates.get_partly_present_ids(self.order),
             "charged": charged,
             "open_states": State.upcoming() if self.can_amend else (),
             "total": total,

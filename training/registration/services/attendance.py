@@ -112,8 +112,15 @@ def check_can_change_slots(session: CourseSession, new_days: Mapping[int, date |
         if slot.pk in attended and (session.course.is_training or new_days[slot.pk] != slot.day):
             raise BusinessRuleError(
                 f"Le créneau du {slot} ne peut pas être déplacé ni supprimé : des présences y sont "
-                "enregistrées. Décochez-les d’abord dans « Saisir les présences », sur la fiche."
+                f"enregistrées. {_describe_how_to_undo(session)}"
             )
+
+
+def _describe_how_to_undo(session: CourseSession) -> str:
+    """Say in French where presences are undone. The record offers the grid once the session has started."""
+    if session.has_started():
+        return "Décochez-les d’abord dans « Saisir les présences », sur la fiche."
+    return "Dans « Accueil des participants », cliquez d’abord sur « Annuler » pour chaque personne arrivée."
 
 
 def clear_moved_slots(new_days: Mapping[int, date | None]) -> None:

@@ -24,7 +24,7 @@ from training.registration.certificate_files import (
     get_certificate_file_name,
     render_certificate,
 )
-from training.registration.models import Certificate, Registration
+from training.registration.models import Certificate, Registration, SignUpRequest
 from training.registration.rules import certificate_codes
 from training.registration.services.notifications import send_registration_email
 from training.registration.services.transitions import lock_and_reload
@@ -72,6 +72,15 @@ def is_outdated(certificate: Certificate) -> bool:
 def get_session_certificates(session: CourseSession) -> QuerySet[Certificate]:
     """Return the session's unrevoked certificates."""
     return Certificate.objects.filter(registration__session=session, revoked_at=None)
+
+
+def get_partly_present_ids(order: SignUpRequest) -> set[int]:
+    """Return the IDs of an order's registrations whose certificate states only a part of the hours."""
+    certificates = get_session_certificates(order.session).filter(registration__order=order)
+    if not certificates:
+        return set()
+    hours = order.session.hours
+    return {certificate.registration_id for certificate in certificates if certificate.hours < hours}
 
 
 def get_outdated_certificates(session: CourseSession) -> list[Certificate]:

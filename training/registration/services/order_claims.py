@@ -135,7 +135,7 @@ def get_lines_for_orderer(order: SignUpRequest) -> list[Registration]:
     rows = rows.filter(~Q(cancellation_reason=reasons.REPLACED) | Q(fee__is_cancelled_late=True))
     rows = rows.exclude(cancellation_reason=reasons.DUPLICATE, ordered_state="")
     rows = rows.select_related("session__course__sign_up_terms", "person", "fee", "ticket_type")
-    lines = list(rows.prefetch_related("options").order_by("pk"))
+    lines = list(rows.prefetch_related("options__question").order_by("pk"))
     for line in lines:
         if line.pk in waiting:
             line.state = line.ordered_state

@@ -26,6 +26,7 @@ from training.billing.services.fees import fees_to_invoice, get_order_fees
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.offer import OfferedCourse
 from training.catalogue.programme import ProgrammeDay, build_programme
+from training.catalogue.timetable import format_sitting_days
 from training.registration.forms import SignUpForm, build_sign_up_form
 from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.rules.deadlines import compute_cancellation_deadline
@@ -101,6 +102,14 @@ def order_line_actions(line: Registration) -> str:
     if can_cancel_online(line):
         verbs.append("annuler")
     return " ou ".join(filter(None, [", ".join(verbs[:-1]), verbs[-1]]))
+
+
+@register.filter
+def several_days(session: CourseSession) -> str:
+    """Return the days of a session, as in « 11 et 12 février 2027 », or "" if it has only one."""
+    sittings = session.sittings
+    days = {sitting.day for sitting in sittings}
+    return format_sitting_days(sittings) if len(days) > 1 else ""
 
 
 @register.filter
