@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from association.finance.models import FinanceSettings
 from association.finance.seller import describe_seller
-from association.meetings.schedule import format_date_and_hours
+from association.meetings.schedule import Slot, format_date_and_hours
 from association.organisations.models import Region, TerritorySettings
 from cms.core.errors import BusinessRuleError
 from cms.core.french import agree, elide, euros, format_list, french_date, french_time
@@ -124,7 +124,7 @@ def describe_sale(session: CourseSession, payer: Payer, is_prorated: bool = Fals
 
 def list_schedule_phrases(session: CourseSession) -> list[str]:
     """Return the words with which `describe_sale()` would give the length, days and hours of a session."""
-    days = [format_date_and_hours(sitting) for sitting in session.sittings]
+    days = [format_date_and_hours(Slot(sitting.starts_at, sitting.ends_at)) for sitting in session.sittings]
     return [f", {_format_duration(session)}{PER_PERSON}", *days]
 
 

@@ -311,7 +311,7 @@ def _find_prepayments(session: CourseSession, seat_ids: Collection[int]) -> dict
     they only go to the customer that they name, and `_is_renamed()` tells a correction from a new payer.
     """
     is_on_order = Q(registration__in=seat_ids, registration__order__isnull=False)
-    prepayments = {}
+    prepayments: dict[int, PaymentQuerySet] = {}
     for payer in get_session_payers(session, is_on_order, ~Q(payer=Fee.Payer.PERSON)):
         seat = payer.fees[0].registration
         order_id = cast(int, seat.order_id)
