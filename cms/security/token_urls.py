@@ -47,6 +47,7 @@ TOKEN_PATH_PREFIXES = (
     "reunions/sondage",
     "seances",
     "sentinelle",
+    "voir-le-brouillon",
     "vote/recus",
 )
 #: A URL may be percent-encoded inside another one: /compte/login/?next=%2Fseances%2F…

@@ -65,6 +65,7 @@ ACCOUNT_RATE_LIMITS = {
     #
     # By IP address, for anonymous visitors.
     "public_form": "1000/d/key",  # All public forms together: most of them send an e-mail.
+    "public_form_file": "300/d/key",  # Each request may store 20 MB.
     "first_application": "1/h/key",  # Accepted even beyond MAX_APPLICATIONS_PER_HOUR.
     "organisation_search": "600/10m/key",
     "person_search": "600/h/key",

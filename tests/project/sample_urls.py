@@ -37,6 +37,7 @@ from care.models import BoardsPage, FacilitiesPage, HelpPage
 from cms.imports.models import ImportBatch, ImportRow
 from cms.mail.models import Attachment, Message
 from cms.site.editorial.models import Crisis
+from cms.site.pages.editing.draft_links import DraftLink
 from cms.site.pages.models import NewsPage, StandardPage
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.models import GuidelinePage, GuidelineReview
@@ -135,6 +136,8 @@ VALUES = (
         ("/couleurs/", "colour"): lambda: "1f4e9c",
         ("/", "event"): lambda: "agenda/" + get_first_row("pages.EventPage").slug,
         ("/admin/forms/submissions/", "page_id"): lambda: get_first_row("pages.FormPage").pk,
+        ("/admin/forms/fichiers/", "pk"): lambda: get_first_row("pages.FormAttachment").pk,
+        ("/voir-le-brouillon/", "token"): lambda: DraftLink(get_page()).token,
         ("/documents/", "a"): lambda: get_first_pk(Document),
         ("/documents/", "b"): lambda: get_first_row(Document).filename,
         ("/admin/pages/", "pk"): lambda: get_page().pk,

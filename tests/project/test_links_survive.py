@@ -30,6 +30,7 @@ from association.people.services.account_detaching import secure_reclaimed_perso
 from association.people.services.declaration_requests import DeclarationLink
 from association.privacy.services.erasure import erase_person
 from cms.mail.models import Message, State
+from cms.site.pages.editing.draft_links import DraftLink
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.models import GuidelineReview
 from newsletter.audiences.services import links as newsletter_links
@@ -46,7 +47,7 @@ from tests.project.sample_data import registration as registration_data
 from tests.project.sample_data import site as site_data
 from tests.project.sample_data import steering as steering_data
 from tests.project.sample_data import training as training_data
-from tests.project.sample_urls import get_first_row, get_requested_review
+from tests.project.sample_urls import get_first_row, get_page, get_requested_review
 from training.billing.services.card import SeatPaymentLink
 from training.charter.services.approval import SigningLink
 from training.charter.services.interests import InterestsLink
@@ -134,6 +135,7 @@ def get_sent_links():
         "invoice_page": (InvoiceLink(Invoice.objects.get(subject="En retard")).token, None),
         "invoice_return": (InvoiceReturnLink(Invoice.objects.get(subject="En retard")).token, None),
         "linked_file": (FileLink(FileLink.get_queryset().get()).token, None),
+        "shared_draft": (DraftLink(get_page()).token, None),
         "seat_payment": (SeatPaymentLink(registration.fee).token, None),
         "care_validation": (care_data.get_validation_token(), None),
         "submission_form": (observatory_data.get_submission_token(), None),

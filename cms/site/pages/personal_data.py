@@ -16,7 +16,7 @@ from wagtail.search.models import IndexEntry
 from cms.privacy.mentions import Mentions, iter_strings
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
-from cms.site.pages.models import ImageCredit
+from cms.site.pages.models import FormAttachment, ImageCredit
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -74,6 +74,10 @@ def get_form_submissions(subject: Subject) -> QuerySet[FormSubmission]:
         if any(text.lower() in subject.emails for text in iter_strings(submission.form_data))
     ]
     return submissions.filter(pk__in=own_ids)
+
+
+def get_form_attachments(subject: Subject) -> QuerySet[FormAttachment]:
+    return FormAttachment.objects.filter(submission__in=get_form_submissions(subject))
 
 
 def get_mentioning_pages(subject: Subject) -> QuerySet[Page]:
@@ -165,6 +169,15 @@ declare_table(
     retention="Douze mois",
     erasure=Erasure.DELETE,
     rows=get_form_submissions,
+)
+declare_table(
+    "pages.FormAttachment",
+    "Fichiers joints à un formulaire du site",
+    purpose="Répondre à la personne",
+    retention="Douze mois",
+    erasure=Erasure.DELETE,
+    rows=get_form_attachments,
+    export_columns={"Question": "question", "Fichier": "name"},
 )
 declare_retention(
     "pages.forms",

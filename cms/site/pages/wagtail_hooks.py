@@ -13,10 +13,12 @@ from cms.site.pages.backoffice import news_categories, site_sections_viewset, th
 from cms.site.pages.editing import bulk_publishing as bulk_publishing
 from cms.site.pages.editing import copying as copying  # Importing these registers their hooks.
 from cms.site.pages.editing import page_editor as page_editor
+from cms.site.pages.editing.draft_links import ShareDraftView
 from cms.site.pages.editing.listings import PageTreeView, event_listing, news_listing
 from cms.site.pages.email_settings import EmailOpeningsView
 from cms.site.pages.files.access import is_hidden_from
 from cms.site.pages.files.backoffice import public_links
+from cms.site.pages.public_forms.form_totals import download_attachment
 from cms.site.pages.restrictions import inherited_restrictions as inherited_restrictions
 
 
@@ -25,6 +27,8 @@ def register_urls():
     return [
         path("pages-du-site/", PageTreeView.as_view(), name="site_pages"),
         path("textes-des-e-mails/", EmailOpeningsView.as_view(), name="email_openings"),
+        path("pages/<int:page_id>/partager/", ShareDraftView.as_view(), name="share_draft"),
+        path("forms/fichiers/<int:pk>/", download_attachment, name="form_attachment"),
     ]
 
 

@@ -168,7 +168,13 @@ def create_page_of_each_type():
         home.add_child(instance=page)
     form = home.add_child(instance=pages.FormPage(title="Contact", slug="contact"))
     pages.FormField.objects.create(page=form, label="Message", field_type="multiline")
-    FormSubmission.objects.create(page=form, form_data={"message": f"{knowledge_data.DRAFT} message"})
+    answers = {"message": f"{knowledge_data.DRAFT} message", "Poster": "poster.pdf"}
+    pages.FormAttachment.objects.create(
+        submission=FormSubmission.objects.create(page=form, form_data=answers),
+        question="Poster",
+        name="poster.pdf",
+        file=ContentFile(b"%PDF-1.4", "poster.pdf"),
+    )
 
 
 def create_groups_page():

@@ -10,6 +10,7 @@ from cms.site.pages.models.base import BasePage, IntroducedPage
 from cms.site.pages.models.events import EventIndexPage, EventPage
 from cms.site.pages.models.file_uses import FileUse, PublicLink
 from cms.site.pages.models.form import FormField, FormPage
+from cms.site.pages.models.form_attachments import FormAttachment
 from cms.site.pages.models.generated_pages import PersonalDataPage, SiteMapPage
 from cms.site.pages.models.home import HomePage, LandingPage
 from cms.site.pages.models.image_credit import ImageCredit
@@ -29,6 +30,7 @@ __all__ = [
     "EventPage",
     "FaqPage",
     "FileUse",
+    "FormAttachment",
     "FormField",
     "FormPage",
     "HomePage",

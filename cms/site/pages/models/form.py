@@ -9,21 +9,25 @@ import secrets
 from typing import TYPE_CHECKING, Any
 
 from django.db import models, transaction
-from django.http import HttpRequest, HttpResponse, HttpResponseRedirect, QueryDict
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.template.response import TemplateResponse
 from django.utils.cache import add_never_cache_headers
+from django.utils.datastructures import MultiValueDict
 from modelcluster.fields import ParentalKey
 from wagtail.admin.panels import InlinePanel
 from wagtail.contrib.forms.models import FORM_FIELD_CHOICES, AbstractFormField, FormMixin, FormSubmission
+from wagtail.url_routing import RouteResult
 
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.fields import BodyField
 from cms.site.pages.models.base import IntroducedPage
+from cms.site.pages.models.form_attachments import FormAttachment
 from cms.site.pages.public_forms.form_fields import (
     HONEYPOT_FIELD,
     TIMESTAMP_FIELD,
     AccessibleFormBuilder,
     FormPageForm,
+    SentFile,
     SpamGuardForm,
     SpamVerdict,
 )
@@ -41,6 +45,9 @@ FIELD_TYPE_CHOICES: list[tuple[str, StrOrPromise]] = [
     (name, label) for name, label in FORM_FIELD_CHOICES if name != "hidden"
 ]
 FIELD_TYPE_CHOICES.append(("scale", "Note de 1 à 5"))
+FIELD_TYPE_CHOICES.append(("file", "Fichier à joindre"))
+#: A form with a file is posted to this path below its page, where nginx accepts a large request.
+UPLOAD_PATH = "envoi-de-fichier"
 RESUBMIT_MESSAGE = (
     "Le formulaire est resté ouvert trop longtemps ou a été envoyé trop vite : envoyez-le de nouveau."
 )
@@ -108,6 +115,15 @@ class FormPage(FormMixin, IntroducedPage):
     class Meta:
         verbose_name = "formulaire"
 
+    def route(self, request: HttpRequest, path_components: list[str]) -> RouteResult:
+        if path_components == [UPLOAD_PATH]:
+            return super().route(request, [])
+        return super().route(request, path_components)
+
+    @property
+    def upload_url(self) -> str:
+        return f"{self.get_url()}{UPLOAD_PATH}/"
+
     def serve(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if request.method == "POST":
             response = self.handle_post(request)
@@ -120,7 +136,7 @@ class FormPage(FormMixin, IntroducedPage):
         add_never_cache_headers(response)
         return response
 
-    def guard(self, *data: QueryDict, **options: Any) -> SpamGuardForm:
+    def guard(self, *data: MultiValueDict, **options: Any) -> SpamGuardForm:
         """Build this page's anti-spam form (honeypot field and signed timestamp)."""
         return SpamGuardForm(*data, page_key=self.pk, **options)
 
@@ -153,13 +169,15 @@ class FormPage(FormMixin, IntroducedPage):
 
     def handle_post(self, request: HttpRequest) -> HttpResponse:
         """Validate and save a submission. Bots and duplicates get the confirmation, but are not saved."""
-        guard = self.guard(request.POST)
+        guard = self.guard(request.POST, request.FILES)
         verdict = guard.verdict()
         if verdict is SpamVerdict.BOT:
             return self.redirect_to_confirmation()
         if is_rate_limited(request, "public_form", key=get_ip_key(request)):
             return too_many_requests(request)
-        form = self.get_form(request.POST, page=self, user=request.user)
+        if request.FILES and is_rate_limited(request, "public_form_file", key=get_ip_key(request)):
+            return too_many_requests(request)
+        form = self.get_form(request.POST, request.FILES, page=self, user=request.user)
         if not form.is_valid():
             return self.render_form(request, form, guard)
         if verdict is SpamVerdict.RESUBMIT:
@@ -180,9 +198,19 @@ class FormPage(FormMixin, IntroducedPage):
             raise
 
     def process_form_submission(self, form: Form) -> FormSubmission:
-        """Store each answer under the text of its question, so that editing the form never relabels it."""
+        """Store each answer under the text of its question, so that editing the form never relabels it.
+
+        The answer to a file field is the name of the file, which is stored as a FormAttachment.
+        """
         answers = {question: form.cleaned_data[name] for name, question in self.get_questions().items()}
-        return self.get_submission_class().objects.create(page=self, form_data=answers)
+        files = {question: answer for question, answer in answers.items() if isinstance(answer, SentFile)}
+        file_names = {question: sent.name for question, sent in files.items()}
+        submission = self.get_submission_class().objects.create(page=self, form_data=answers | file_names)
+        for question, sent in files.items():
+            FormAttachment.objects.create(
+                submission=submission, question=question, name=sent.name, file=sent.upload
+            )
+        return submission
 
     def get_questions(self) -> dict[str, str]:
         """Map the name of each field to its label, numbered if several fields have the same one."""

@@ -4,17 +4,26 @@ from __future__ import annotations
 
 import secrets
 from enum import Enum
-from typing import Self
+from pathlib import PurePath
+from typing import Any, NamedTuple, Self
 
 from django import forms
 from django.core import signing
 from django.core.cache import cache
+from django.core.files.uploadedfile import UploadedFile
+from django.utils.html import format_html
 from wagtail.contrib.forms.forms import FormBuilder, WagtailAdminFormPageForm
 
 from cms.backoffice.fields import DateTimeField
+from cms.backoffice.uploaded_documents import CONTENT_TYPES, MAX_DOCUMENT_BYTES, clean_uploaded_document
 from cms.site.pages.editing.forms import PageForm
 
 MAX_MULTILINE_LENGTH = 4000
+MAX_FILE_NAME_LENGTH = 200
+FILE_HELP_TEXT = (
+    "PDF, image, Word, PowerPoint ou Excel, 20 Mo au plus. Le fichier ne doit contenir aucune donnée de "
+    "patient : ni compte rendu, ni ordonnance, ni nom, ni image qui permette de reconnaître un patient."
+)
 #: Maps a field name to the value of its HTML autocomplete attribute.
 AUTOCOMPLETE_BY_FIELD_NAME = {"email": "email", "nom": "name", "prenom": "given-name", "telephone": "tel"}
 
@@ -27,6 +36,33 @@ class ScaleField(forms.ChoiceField):
     def __init__(self, **options):
         labels = ("1 (le moins)", "2", "3", "4", "5 (le plus)")
         super().__init__(choices=[(label[0], label) for label in labels], **options)
+
+
+class SentFile(NamedTuple):
+    """A visitor's file, renamed at random for the storage, and the name to show to staff."""
+
+    name: str
+    upload: UploadedFile
+
+
+class AttachmentField(forms.FileField):
+    """A visitor's document or picture. It cleans to a SentFile, or to None."""
+
+    def widget_attrs(self, widget: forms.Widget) -> dict[str, Any]:
+        extensions = [*CONTENT_TYPES, "jpeg", "heic"]
+        return {
+            "accept": ",".join(f".{extension}" for extension in extensions),
+            "data-max-bytes": MAX_DOCUMENT_BYTES,
+        }
+
+    def clean(self, data: Any, initial: Any = None) -> SentFile | None:
+        upload = super().clean(data, initial)
+        if not upload:
+            return None
+        stem = PurePath(upload.name).stem[:MAX_FILE_NAME_LENGTH]
+        upload = clean_uploaded_document(upload)
+        real_extension = PurePath(upload.name or "").suffix
+        return SentFile(stem + real_extension, upload)
 
 
 class AccessibleFormBuilder(FormBuilder):
@@ -50,6 +86,11 @@ class AccessibleFormBuilder(FormBuilder):
 
     def create_number_field(self, field, options):
         return forms.DecimalField(localize=True, widget=forms.TextInput({"inputmode": "decimal"}), **options)
+
+    def create_file_field(self, field: object, options: dict[str, Any]) -> AttachmentField:
+        options["initial"] = None
+        options["help_text"] = format_html("{} {}", options["help_text"], FILE_HELP_TEXT)
+        return AttachmentField(**options)
 
     def create_scale_field(self, field, options):
         return ScaleField(**options)
@@ -149,7 +190,8 @@ class SpamGuardForm(HoneypotForm):
         submitted = sorted(
             (name, self.data.getlist(name)) for name in self.data if name != "csrfmiddlewaretoken"
         )
-        return "form:" + signing.Signer(salt="cms.pages.copy").signature(repr(submitted))
+        file_sizes = sorted((name, upload.size) for name, upload in self.files.items())
+        return "form:" + signing.Signer(salt="cms.pages.copy").signature(repr([submitted, file_sizes]))
 
     def mark_processed(self) -> bool:
         """Mark this submission as processed. Return False if it already was, as after a double click."""

@@ -1,4 +1,4 @@
-"""The totals of a form's submissions, shown with charts above their list in the back office."""
+"""The submissions of a form in the back office: their list, their totals with charts, and their files."""
 
 from __future__ import annotations
 
@@ -7,11 +7,20 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from decimal import Decimal, InvalidOperation
+from pathlib import PurePath
 from statistics import mean
+from typing import Any
 
 from django import forms
+from django.core.exceptions import PermissionDenied
+from django.http import FileResponse, HttpRequest
+from django.shortcuts import get_object_or_404
+from django.utils.html import format_html
+from wagtail.contrib.forms.utils import get_forms_for_user
 from wagtail.contrib.forms.views import SubmissionsListView
 
+from cms.backoffice.uploaded_documents import document_response
+from cms.site.pages.models.form_attachments import FormAttachment
 from cms.site.pages.public_forms.form_fields import ScaleField
 
 
@@ -93,9 +102,27 @@ class SubmissionsView(SubmissionsListView):
         context = super().get_context_data(**kwargs)
         if self.is_export:
             return context
+        self.link_attachments(context["data_rows"], context["data_headings"])
         submissions = list(self.object_list.values_list("form_data", flat=True))
         fields = self.form_page.get_form().fields
         questions = self.form_page.get_questions()
         totals = [count_answers(question, fields[name], submissions) for name, question in questions.items()]
         totals = [question_totals for question_totals in totals if question_totals]
         return context | {"totals": totals, "is_survey": 2 * len(totals) >= len(questions)}
+
+    def link_attachments(self, rows: list[dict[str, Any]], headings: list[dict[str, str]]) -> None:
+        """Replace the name of each file, in the rows of the listing, with a link that downloads it."""
+        cells_by_submission = {row["model_id"]: row["fields"] for row in rows}
+        questions = [heading["name"] for heading in headings]
+        for attachment in FormAttachment.objects.filter(submission__in=list(cells_by_submission)):
+            cells = cells_by_submission[attachment.submission_id]
+            link = format_html('<a href="{}">{}</a>', attachment.download_path, attachment.name)
+            cells[questions.index(attachment.question)] = link
+
+
+def download_attachment(request: HttpRequest, pk: int) -> FileResponse:
+    """Download the file of a submission, for those who may read the submissions of its form."""
+    attachment = get_object_or_404(FormAttachment.objects.select_related("submission"), pk=pk)
+    if not get_forms_for_user(request.user).filter(pk=attachment.submission.page_id).exists():
+        raise PermissionDenied
+    return document_response(attachment.file, PurePath(attachment.name).stem)

@@ -336,8 +336,9 @@ def test_unexpected_uploads_cannot_fill_disk(endpoints, site):
     with start_upload(endpoints[1], "/adherer/", 2_000_000) as connection:
         assert status(connection) == "413"
     with ExitStack() as stack:
-        for _ in range(50):
+        for _ in range(25):
             stack.enter_context(start_upload(endpoints[1], "/adherer/signer/abc/", 20_000_000))
+            stack.enter_context(start_upload(endpoints[1], "/posters/envoi-de-fichier/", 20_000_000))
         assert (
             status(stack.enter_context(start_upload(endpoints[1], "/adherer/signer/abc/", 20_000_000)))
             == "429"

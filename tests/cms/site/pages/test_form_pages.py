@@ -5,8 +5,12 @@ import re
 from unittest.mock import patch
 
 import pytest
+from bs4 import BeautifulSoup
 from django.core import signing
 from django.core.cache import cache
+from django.core.files.storage import default_storage
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
 from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
@@ -15,7 +19,7 @@ from wagtail.contrib.forms.models import FormSubmission
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from cms.security.ip_networks import get_ip_network
-from cms.site.pages.models import FormField, FormPage
+from cms.site.pages.models import FormAttachment, FormField, FormPage
 from cms.site.pages.public_forms.form_fields import DAY_SECONDS, SpamGuardForm, SpamVerdict
 from tests.public_site import add_page
 from tests.shared_fixtures import shared_fixture
@@ -315,3 +319,59 @@ def test_field_may_share_honeypot_name(client, form):
     assert "site_web_" in client.get(form.url).text
     send(client, form, site_web_="https://exemple.invalid")
     assert FormSubmission.objects.get().form_data["Site web"] == "https://exemple.invalid"
+
+
+POSTER = b"%PDF-1.4\nUn poster\n%%EOF"
+
+
+@pytest.fixture
+def call_for_posters(site):
+    return write_form(site, "Posters", "posters", [FIELDS[1], {"label": "Poster", "field_type": "file"}])
+
+
+def send_poster(client, page, content=POSTER, name="Mon poster.pdf", **changes):
+    data = {"email": ANSWER["email"], "passage": make_signed_timestamp(page)} | changes
+    if content:
+        data["poster"] = SimpleUploadedFile(name, content)
+    return client.post(page.upload_url, data)
+
+
+def test_file_is_stored_privately_and_deleted_with_its_submission(
+    client, officer_client, call_for_posters, django_capture_on_commit_callbacks
+):
+    assert "aucune donnée de patient" in client.get(call_for_posters.url).text
+    assert send_poster(client, call_for_posters).status_code == 302
+    attachment = FormAttachment.objects.get()
+    assert attachment.submission.form_data["Poster"] == "Mon poster.pdf"
+    assert "poster" not in attachment.file.name
+    assert not default_storage.exists(attachment.file.name)
+
+    listing = officer_client.get(reverse("wagtailforms:list_submissions", args=[call_for_posters.pk])).text
+    assert f'<a href="{attachment.download_path}">Mon poster.pdf</a>' in listing
+    download = officer_client.get(attachment.download_path)
+    assert download.getvalue() == POSTER
+    assert "Mon poster.pdf" in download["Content-Disposition"]
+
+    with django_capture_on_commit_callbacks(execute=True):
+        attachment.submission.delete()
+    assert not attachment.file.storage.exists(attachment.file.name)
+
+
+def test_disguised_file_is_refused(client, call_for_posters):
+    assert "ni un PDF" in send_poster(client, call_for_posters, b"<script>alert(1)</script>").text
+    assert not FormSubmission.objects.exists()
+
+
+def test_file_survives_an_error_in_another_field(client, call_for_posters):
+    refusal = send_poster(client, call_for_posters, email="camille")
+    kept = BeautifulSoup(refusal.text, "html.parser").find("input", {"name": "poster-kept"})
+    send_poster(client, call_for_posters, content=None, **{"poster-kept": kept["value"]})
+    with FormAttachment.objects.get().file.open() as file:
+        assert file.read() == POSTER
+
+
+def test_same_answers_with_another_file_are_no_double_click(client, call_for_posters):
+    timestamp = make_signed_timestamp(call_for_posters)
+    for content in (POSTER, POSTER, POSTER + b"\n"):
+        send_poster(client, call_for_posters, content, passage=timestamp)
+    assert FormAttachment.objects.count() == 2
