@@ -87,13 +87,20 @@ class UnsubscribeView(PersonalLinkMixin, TemplateView):
 # Subscribing is a double opt-in: a form, an e-mail, then a button. Opening the link alone changes nothing.
 
 
+@method_decorator(csrf_exempt, name="dispatch")
 class SubscribeView(VisitorFormView):
+    """The subscription page, which also receives the forms of the site's pages and footer.
+
+    These are cached, so they have no CSRF token. The view needs none: it never acts for the signed-in user,
+    and only sends a link to the address typed.
+    """
+
     template_name = "newsletter/audiences/subscribe.html"
     form_class = EmailAddressForm
     success_url_name = "newsletter_subscription_requested"
 
     def load_object(self, slug):
-        self.newsletter = Newsletter.objects.filter(slug=slug, has_public_form=True, in_use=True).first()
+        self.newsletter = Newsletter.objects.open_to_public().filter(slug=slug).first()
         if self.newsletter is None:
             raise Http404
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Any
+from typing import Any, Self
 
 from django.contrib.auth.models import AbstractUser
 from django.core.exceptions import ValidationError
@@ -32,6 +32,12 @@ from newsletter.issues.editor_actions import SEND_PERMISSION, EditorActionsPanel
 from newsletter.issues.issue_content import build_issue_sections
 from newsletter.issues.issue_form import IssueForm
 from newsletter.issues.merge_tags import fill_merge_tags
+
+
+class NewsletterQuerySet(models.QuerySet):
+    def open_to_public(self) -> Self:
+        """Return the newsletters to which a visitor can subscribe."""
+        return self.filter(has_public_form=True, in_use=True)
 
 
 class Newsletter(models.Model):
@@ -103,6 +109,8 @@ class Newsletter(models.Model):
     #: The template: the blocks that each new issue starts with (see services.py).
     issue_template = BodyField(ISSUE_BLOCKS, verbose_name="modèle", blank=True, editable=False)
 
+    objects = NewsletterQuerySet.as_manager()
+
     class Meta:
         verbose_name = "newsletter"
         verbose_name_plural = "newsletters"
@@ -150,6 +158,9 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
 
     class Meta:
         verbose_name = "page des newsletters"
+
+    def allows_newsletter_in_footer(self) -> bool:
+        return False
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         """Save the page and, if it is new, sync the roles so that newsletter managers can add issues."""

@@ -323,6 +323,30 @@ class MembersMapBlock(SectionBlock):
         description = "Le nombre d’adhérents et leur carte, avec un lien vers l’annuaire."
 
 
+def get_newsletter_choices() -> list[tuple[int, str]]:
+    """Return the id and the name of the newsletters that visitors can subscribe to, whose app is above."""
+    return list(apps.get_model("issues", "Newsletter").objects.open_to_public().values_list("pk", "name"))
+
+
+class NewsletterBlock(SectionBlock):
+    title = make_title_block("Recevez notre newsletter")
+    newsletter = blocks.ChoiceBlock(
+        label="newsletter",
+        choices=get_newsletter_choices,
+        required=False,
+        search_index=False,
+        help_text="Par défaut : la première newsletter ouverte à l’abonnement. S’il n’y en a pas, le bloc ne "
+        "s’affiche pas.",
+    )
+
+    class Meta:
+        label = "Abonnement à la newsletter"
+        icon = "mail"
+        group = AUTOMATIC_GROUP
+        template = "cms/site/pages/blocks/sections/newsletter.html"
+        description = "Un champ pour l’adresse e-mail et un bouton pour s’abonner."
+
+
 class SpeakerBlock(PersonBlock):
     photo = SiteImageChooserBlock(
         label="photo",
@@ -408,6 +432,7 @@ SECTION_BLOCKS = [
     ("agenda", AgendaBlock()),
     ("courses", CoursesBlock()),
     ("map", MembersMapBlock()),
+    ("newsletter", NewsletterBlock()),
     ("programme", ProgrammeBlock()),
     ("speakers", SpeakersBlock()),
     ("sign_up", SignUpBlock()),

@@ -54,6 +54,7 @@ class SiteFrame:
         contact: The link to the contact page, or None.
         privacy: The link to the privacy page, or None.
         social: The network's social network accounts.
+        shows_newsletter_form: Whether the footer offers the newsletter, if there is one.
     """
 
     def __init__(self, request: HttpRequest, network: NetworkSettings) -> None:
@@ -89,6 +90,7 @@ class SiteFrame:
             for account in social
             if account["kind"] in names
         ]
+        self.shows_newsletter_form = settings.shows_newsletter_form
         self._public_ids = set(self._pages)
         del self._pages, self._items  # Each request copies the frame.
 

@@ -94,6 +94,10 @@ class BasePage(EditableWhenScheduledMixin, Page):
     class Meta:
         abstract = True
 
+    def allows_newsletter_in_footer(self) -> bool:
+        """Return whether the footer may offer the newsletter. It does not under another form or offer."""
+        return True
+
     def route(self, request: HttpRequest, path_components: list[str]) -> RouteResult:
         """Route the request, and record the pages traversed so that the breadcrumbs need no query."""
         record_walked_page(request, self)

@@ -124,6 +124,9 @@ class FormPage(FormMixin, IntroducedPage):
     def upload_url(self) -> str:
         return f"{self.get_url()}{UPLOAD_PATH}/"
 
+    def allows_newsletter_in_footer(self) -> bool:
+        return False
+
     def serve(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if request.method == "POST":
             response = self.handle_post(request)

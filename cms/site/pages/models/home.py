@@ -38,6 +38,7 @@ def get_default_home_blocks() -> list[dict]:
         {"type": "news", "value": {}},
         {"type": "agenda", "value": {}},
         {"type": "map", "value": {}},
+        {"type": "newsletter", "value": {}},
     ]
 
 
@@ -65,6 +66,9 @@ class ComposedPage(BasePage):
             "block_types": {block.block_type for block in self.body},
             "has_sign_up": any(block.value["course"] for block in sign_up_blocks),
         }
+
+    def allows_newsletter_in_footer(self) -> bool:
+        return all(block["type"] not in ("newsletter", "sign_up") for block in self.body.raw_data)
 
     @property
     def raw_hero(self) -> dict:

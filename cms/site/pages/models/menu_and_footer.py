@@ -44,8 +44,13 @@ class MenuAndFooterSettings(LayoutSettings):
         FOOTER_BLOCKS, verbose_name="colonnes du pied de page", blank=True, max_num=3, collapsed=True
     )
     social = BodyField(SOCIAL_BLOCKS, verbose_name="réseaux sociaux", blank=True, max_num=8, collapsed=True)
+    shows_newsletter_form = models.BooleanField(
+        "proposer l’abonnement à la newsletter dans le pied de page",
+        default=True,
+        help_text="Le formulaire apparaît dès qu’une newsletter accepte les abonnements sur le site.",
+    )
 
-    panels = ["menu", "footer", "social"]
+    panels = ["menu", "footer", "shows_newsletter_form", "social"]
 
     class Meta:
         verbose_name = "menu et pied de page"

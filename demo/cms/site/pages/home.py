@@ -46,6 +46,7 @@ def fill_home_page(pictures):
             ("agenda", {}),
             ("courses", {}),
             ("map", {"text": "Hôpitaux, cliniques, soignants de ville et associations de patients."}),
+            ("newsletter", {}),
             landing_pages.build_logos("Nos partenaires", pictures),
         ],
     )
