@@ -30,6 +30,7 @@ class CustomField(models.Model):
     class Target(models.TextChoices):
         ORGANISATION = "organisations.organisation", "Organisations"
         PERSON = "people.person", "Personnes"
+        CONTACT = "audiences.contact", "Contacts des newsletters"
 
     class Kind(models.TextChoices):
         TEXT = "text", "Texte"
@@ -67,6 +68,10 @@ class CustomField(models.Model):
             raise ValidationError({"label": "Ce nom est déjà utilisé."})
         if self.is_tag and {";", "|"} & set(self.label):
             raise ValidationError({"label": "Retirez « ; » et « | » : ils séparent les étiquettes."})
+        if self.target == self.Target.CONTACT and not self.is_tag:
+            raise ValidationError({"kind": "Les contacts des newsletters n’ont que des étiquettes."})
+        if self.target == self.Target.CONTACT and "," in self.label:
+            raise ValidationError({"label": "Retirez la virgule : elle sépare les étiquettes."})
 
     @property
     def key(self) -> str:
@@ -128,8 +133,11 @@ class CustomFieldSet:
         """Return the changes that give a record these tags and no others."""
         return {tag.key: YES if tag.key in keys else "" for tag in self.tags}
 
+    def get_tag_labels(self, values: Mapping[str, str]) -> list[str]:
+        return [tag.label for tag in self.tags if tag.key in values]
+
     def format_tags(self, values: Mapping[str, str]) -> str:
-        return " ; ".join(tag.label for tag in self.tags if tag.key in values)
+        return " ; ".join(self.get_tag_labels(values))
 
     def describe(self, values: Mapping[str, str]) -> dict[str, str]:
         """Return {label: French text} for the values that are not empty, the tags first."""

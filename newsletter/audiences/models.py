@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.custom_fields import uses
-from association.custom_fields.models import CustomField
+from association.custom_fields.models import CustomField, CustomValuesModel
 from association.people.models import Consent, ConsentPurpose, Person, PersonEmail
 from association.records.names import normalize_for_search
 from cms.core.cleaners import canonical_email
@@ -57,7 +57,7 @@ class ContactQuerySet(models.QuerySet):
         return {contact: person for contact, person in contacts.values_list("pk", "owner_id") if person}
 
 
-class Contact(models.Model):
+class Contact(CustomValuesModel):
     """An e-mail address that receives newsletters: a journalist's, a partner's or a website subscriber's.
 
     If a person of the address book has that address, the contact is that person. The link is computed and not
