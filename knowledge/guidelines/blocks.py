@@ -1,5 +1,7 @@
 """StreamField blocks of a guideline: sources, clinical situations, decision trees, criteria, attachments."""
 
+from zlib import crc32
+
 from django.db.models import TextChoices
 from django.template.defaultfilters import linebreaksbr
 from django.utils.html import format_html
@@ -14,8 +16,10 @@ from knowledge.guidelines.tree_outline import hide_outline_syntax, parse_outline
 OUTLINE_EXAMPLE = """Le bilan est-il complet ?
 - Non -> Compléter le bilan.
 - Oui -> La tumeur est-elle opérable ?
--- Oui -> Chirurgie.
--- Non -> Discussion en RCP."""
+-- Oui -> Chirurgie. -> [Suivi]
+-- Non -> Discussion en RCP. -> [Suivi]
+[Suivi]
+Consultation à trois mois."""
 
 
 class SourceLevel(TextChoices):
@@ -67,7 +71,8 @@ class DecisionTreeBlock(blocks.StructBlock):
         rows=6,
         validators=[parse_outline],
         help_text=format_html(
-            "La question, puis une réponse par ligne. Un tiret de plus à chaque niveau. Exemple :<br>{}",
+            "La question, puis une réponse par ligne. Un tiret de plus à chaque niveau. Les branches qui se "
+            "rejoignent renvoient à une partie commune, nommée entre crochets. Exemple :<br>{}",
             linebreaksbr(OUTLINE_EXAMPLE),
         ),
     )
@@ -87,9 +92,11 @@ class DecisionTreeBlock(blocks.StructBlock):
         template = "knowledge/guidelines/blocks/tree.html"
 
     def get_context(self, value, parent_context=None):
-        root = parse_outline(value["outline"]) if value["outline"] else None
+        root = parse_outline(value["outline"], checks_names=False) if value["outline"] else None
         is_image_only = bool(value["image"]) and not root
-        return super().get_context(value, parent_context) | {"root": root, "is_image_only": is_image_only}
+        checksum = crc32(f"{value['title']}{value['outline']}".encode())
+        context = {"root": root, "is_image_only": is_image_only, "tree_id": f"arbre-{checksum:x}"}
+        return super().get_context(value, parent_context) | context
 
     def get_searchable_content(self, value):
         return [hide_outline_syntax(text) for text in super().get_searchable_content(value)]

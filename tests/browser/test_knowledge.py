@@ -84,8 +84,10 @@ def test_reader_steps_through_a_tree_without_javascript(open_page, site):
     answers.get_by_text("Oui").click()
     expect(steps.get_by_text("Chirurgie.")).to_be_hidden()
     answers.get_by_text("Non").click()
-    expect(steps.locator(".tree-conclusion:visible")).to_have_text(["Discussion en RCP."])
+    expect(steps.locator(".tree-conclusion:visible")).to_have_text(
+        ["Discussion en RCP.", "Consultation à trois mois."]
+    )
     answers.first.click()
     expect(steps.locator(".tree-conclusion:visible")).to_have_count(0)
     page.get_by_text("Voir l’arbre entier").click()
-    expect(page.locator(".tree-conclusion:visible")).to_have_count(3)
+    expect(page.locator(".tree-conclusion:visible")).to_have_count(4)

@@ -6,9 +6,10 @@ import pytest
 from django.core.exceptions import ValidationError
 from hypothesis import given
 from hypothesis import strategies as st
+from lxml.html import fromstring
 
 from knowledge.guidelines.blocks import OUTLINE_EXAMPLE, DecisionTreeBlock
-from knowledge.guidelines.tree_outline import MAX_TREE_DEPTH, parse_outline
+from knowledge.guidelines.tree_outline import MAX_TREE_DEPTH, hide_outline_syntax, parse_outline
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.knowledge import factories as knowledge_factories
 from tests.public_site import create_image
@@ -44,6 +45,47 @@ def test_signs_of_an_answer_are_kept():
     assert [(node.answer, node.text) for node in root.branches] == [("-2 DS", "A -> B"), ("> 5 ou => 3", "C")]
 
 
+def render_tree(outline):
+    block = DecisionTreeBlock()
+    return fromstring(block.render(block.to_python({"title": "Arbre", "outline": outline})))
+
+
+def get_texts(element, path):
+    return [" ".join(match.text_content().split()) for match in element.xpath(path)]
+
+
+def test_common_part_follows_each_branch_in_the_steps_and_is_drawn_once():
+    tree = render_tree(
+        "Inclusion.\nBras ?\n- A -> 60 mg [3] -> [Suivi]\n- B → [ suivi ].\n- C -> Fin [3]\n"
+        "[Suivi]\nVisite 1.\nVisite 2. -> [Fin]\n[Fin] Guéri ?\n- Oui -> Sortie.\n- Non -> RCP."
+    )
+    steps, whole = tree.xpath("div | details")
+    common = ["Ensuite : Suivi", "Visite 1.", "Visite 2.", "Ensuite : Fin", "Guéri ?"]
+    assert get_texts(steps, "p") == ["Inclusion.", "Bras ?"]
+    assert [get_texts(answer, "p") for answer in steps.xpath("div/details")] == [
+        ["60 mg [3]", *common],
+        common,
+        ["Fin [3]"],
+    ]
+    assert whole.text_content().count("Visite 1.") == 1
+    targets = [get_texts(whole, f"div/p[@id='{href[1:]}']") for href in whole.xpath(".//a/@href")]
+    assert targets == [[f"Partie commune «\x20{name}\x20»"] for name in ("Suivi", "Suivi", "Fin")]
+
+
+def test_stored_tree_keeps_brackets_that_name_no_part():
+    assert "[à compléter]" in render_tree("Q ?\n- Oui -> [à compléter]\n- Non -> B").text_content()
+
+
+def test_excerpt_reads_without_the_syntax():
+    text = hide_outline_syntax("Q ?\n- Oui -> A [3] -> [Suivi]\n- Non -> [Suivi]\n[Suivi]\nB")
+    assert text == "Q ?\n• Oui → A [3] → Suivi\n• Non → Suivi\nSuivi :\nB"
+
+
+def make_chain(length, answers):
+    parts = (f"[{rank}]\nQ ?\n{answers.format(rank + 1)}" for rank in range(length))
+    return "\n".join([*parts, f"[{length}] Fin."]).removeprefix("[0]")
+
+
 @pytest.mark.parametrize(
     ("outline", "message"),
     [
@@ -58,6 +100,15 @@ def test_signs_of_an_answer_are_kept():
         ("Q ?\n- Oui -> R ?\n-- 1 -> A\n- 2 -> B", "Ligne 2.*au moins deux réponses"),
         ("Q ?\n- Oui -> A\n-- 1 -> B\n- Non -> C", "Ligne 2.*ôtez un tiret"),
         ("Q ?\n- Oui -> A\n- oui -> B", "Ligne 1.*deux fois la même réponse"),
+        ("Q ?\n- Oui -> A -> [Suivi]\n- Non -> B", "Ligne 2.*aucune partie commune"),
+        ("Q ?\n- Oui -> A [S]\n- Non -> B\n[S] C", "Ligne 4.*aucune branche ne mène"),
+        ("Q ?\n- Oui -> [S]\n- Non -> B\n[S]", "Ligne 4.*écrivez le texte"),
+        ("Q ?\n- Oui -> [S]\n- Non -> B\n[S] C\n[s] D", "Ligne 5.*deux parties"),
+        ("Q ?\n- Oui -> [S]\n- Non -> B\n[S] C -> [T]\n[T] D -> [S]", "Ligne 5.*une boucle"),
+        ("Q ?\n- Oui -> [S]\n- Non -> [T]\n[S] C -> [T]\nD\n[T] E", "Ligne 4.*dernière ligne"),
+        ("Q ?\n- Oui -> [S]\n-- 1 -> A\n- Non -> B\n[S] C", "Ligne 2.*après un renvoi"),
+        (make_chain(9, "- A -> [{0}]\n- B -> [{0}]"), "trop de parcours"),
+        (make_chain(14, "- A -> Fin.\n- B -> [{0}]"), "trop longs"),
         (make_deep_outline(MAX_TREE_DEPTH + 1), "Ligne 12.*un second arbre"),
     ],
 )
@@ -80,6 +131,7 @@ def test_tree_is_in_its_place_on_the_page_and_whole_in_the_pdf(site, client):
     assert "79 &lt;b&gt;" in html
     words = parse_pdf(client.get(f"{page.url}a-imprimer/").content).words
     assert [words.count(f"Conclusion {rank} <b> #x.") for rank in range(80)] == [1] * 80
+    assert (words.count("Continuer à"), words.count("Consultation à trois mois")) == (2, 1)
     assert words.index("Conclusion 79") < words.index("Après les arbres")
 
 

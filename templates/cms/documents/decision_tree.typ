@@ -6,6 +6,12 @@
 
 #let question(body) = block(sticky: true, below: 0pt, inset: 6pt, radius: 3pt, stroke: 1pt + teal, strong(body))
 
+// A box outside the branches. A line joins it to the next one, unless it ends its part of the tree.
+#let step(body, is-last: false) = block(sticky: not is-last, breakable: false, below: if is-last { 10pt } else { 0pt }, {
+  block(below: 0pt, inset: 6pt, radius: 3pt, stroke: wire, fill: teal.lighten(88%), text(size: 9.5pt, body))
+  if not is-last { block(above: 0pt, inset: (left: 3mm), line(angle: 90deg, length: 8pt, stroke: wire)) }
+})
+
 // The rows are not nested, which Typst allows for a few levels only. `wires` says, for each level above,
 // whether its line goes on to a later answer.
 #let branches(part, drawn, wires: ()) = for (index, branch) in part.children.enumerate() {

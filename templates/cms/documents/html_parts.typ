@@ -1,6 +1,6 @@
 // Draws what cms/documents/html_parts.py made of the text of a page.
 #import "/cms/documents/letterhead.typ": line-colour, madder, soft
-#import "/cms/documents/decision_tree.typ": branches, question, tree
+#import "/cms/documents/decision_tree.typ": branches, question, step, tree
 
 #let is-figure(part) = type(part) == dictionary and (
   part.tag in ("table", "picture") or part.tag == "par" and is-figure(part.children.at(0, default: none))
@@ -81,6 +81,10 @@
     tree(drawn(part.children))
   } else if part.tag == "question" {
     question(drawn(part.children))
+  } else if part.tag in ("step", "conclusion") {
+    step(drawn(part.children), is-last: part.tag == "conclusion")
+  } else if part.tag == "part-name" {
+    block(above: 16pt, below: 8pt, sticky: true, drawn(part.children))
   } else if part.tag == "branches" {
     branches(part, drawn)
   } else if part.tag == "heading" {
