@@ -51,8 +51,6 @@ class PageCacheMiddleware:
         query = request.META.get("QUERY_STRING", "")
         if request.method not in ("GET", "HEAD") or len(query) > MAX_QUERY_STRING_LENGTH:
             return None
-        if getattr(request, "is_dummy", False):  # Wagtail previews a draft at the URL of the published page.
-            return None
         if "HTTP_COOKIE" in request.META and not self.allowed_cookies.issuperset(request.COOKIES):
             return None
         try:
