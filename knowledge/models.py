@@ -1,6 +1,7 @@
 """The models and page types of the knowledge app, imported from its subpackages."""
 
 from knowledge.cancers.models import CancerIndexPage, CancerPage
+from knowledge.changes.models import ChangeNote
 from knowledge.drugs.models.drug_index import DrugIndexPage
 from knowledge.drugs.models.drug_sheets import DrugSheetPage
 from knowledge.drugs.models.drugs import Drug
@@ -24,6 +25,7 @@ from knowledge.other_networks.models import OtherNetwork, SharedItem
 __all__ = [
     "CancerIndexPage",
     "CancerPage",
+    "ChangeNote",
     "DocumentVersion",
     "DossierPage",
     "Drug",

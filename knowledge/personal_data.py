@@ -78,6 +78,15 @@ declare_table(
     export_columns={"Référentiel": "page__title", "Version": "number", "Contenu": "content"},
 )
 declare_table(
+    "knowledge.ChangeNote",
+    "Modifications publiées d’un référentiel ou d’une fiche médicament qui citent la personne",
+    purpose="Dire aux lecteurs ce qui a changé",
+    retention="Aussi longtemps que la page",
+    erasure=Erasure.ANONYMISE,
+    texts=("sentence", "passages"),
+    export_columns={"Page": "page__title", "Publié le": "published_on", "Ce qui change": "sentence"},
+)
+declare_table(
     "knowledge.GuidelineRevision",
     "Révisions de référentiels ouvertes par la personne, ou qui la citent",
     **GUIDELINE_POLICY,

@@ -29,6 +29,7 @@ from cms.site.pages.models import ThemedPage
 from cms.site.pages.restrictions.public_documents import get_unrestricted_documents, in_restricted_collection
 from knowledge import api_fields, search_kinds
 from knowledge.blocks import CONTACT_BLOCKS, DRUG_SHEET_BLOCK_COUNTS, DRUG_SHEET_BLOCKS, GUIDELINE_BLOCKS
+from knowledge.changes.models import MAX_SUMMARY_LENGTH
 from knowledge.drugs.forms import PUBLICATION_CHECK_FIELDS, DrugSheetForm, get_publication_errors
 from knowledge.drugs.models.drugs import Drug
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION, notify_owner
@@ -99,11 +100,25 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
     contacts = BodyField(CONTACT_BLOCKS, verbose_name="contacts en cas de toxicité", blank=True)
     guidelines = BodyField(GUIDELINE_BLOCKS, verbose_name="référentiels liés", blank=True)
     pdf = optional_foreign_key("wagtaildocs.Document", "fiche à télécharger", help_text="Le fichier PDF.")
+    # These two fields describe a draft. They are emptied once it is published (drugs/publication.py).
+    change_sentence = models.CharField(
+        "ce qui change",
+        max_length=MAX_SUMMARY_LENGTH,
+        blank=True,
+        help_text="Une phrase pour les lecteurs, affichée sur le site avec les passages modifiés.",
+    )
+    is_minor_correction = models.BooleanField(
+        "simple correction d’une coquille",
+        default=False,
+        help_text="Elle est signalée sur le site avec sa date, sans nouvelle version et sans e-mail.",
+    )
 
     objects: ClassVar = PageManager.from_queryset(DrugSheetQuerySet)()
 
     #: Whether access to the PDF is restricted. `with_file` and `prefetch_for_api` set it.
     pdf_reserved: bool
+    #: During a publication, the sheet as readers saw it until then.
+    replaced_sheet: DrugSheetPage | None = None
 
     search_kind = search_kinds.DRUG_SHEETS
     searched_fields = ("summary", "sections", "contacts", "validator")

@@ -25,7 +25,7 @@ class GuidelineRevision(models.Model):
     page = models.ForeignKey(
         "knowledge.GuidelinePage", models.CASCADE, related_name="opened_revisions", verbose_name="référentiel"
     )
-    trigger = models.CharField("événement", max_length=10, choices=Trigger)
+    trigger = models.CharField("cause de la révision", max_length=10, choices=Trigger)
     reason = models.TextField("motif")
     opened_on = models.DateField("ouverte le")
     opened_by = account_field("ouverte par", editable=True)

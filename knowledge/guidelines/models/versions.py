@@ -14,6 +14,7 @@ from wagtail.documents import get_document_model_string
 from association.groups.models import WorkingGroup
 from cms.site.pages.fields import optional_foreign_key
 from cms.site.pages.models import Theme
+from knowledge.changes.models import MAX_SUMMARY_LENGTH
 from knowledge.guidelines.rules import PublicStatus, State, get_public_status, is_overdue
 
 if TYPE_CHECKING:
@@ -104,6 +105,8 @@ class GuidelineLifecycle(models.Model):
     # The following fields describe the version in preparation. Only the revision submitted to the reviewers
     # can be validated.
     submitted_revision = optional_foreign_key("wagtailcore.Revision")
+    #: The sentence for readers that was typed when the revision was opened. The publication form proposes it.
+    change_sentence = models.CharField("ce qui change", max_length=MAX_SUMMARY_LENGTH, blank=True)
     reviews_closed_on = models.DateField("relectures closes le", null=True, blank=True)
     validated_on = models.DateField("validé le", null=True, blank=True)
     validating_body = models.CharField("validé par", max_length=200, blank=True)
@@ -147,6 +150,12 @@ class GuidelineLifecycle(models.Model):
     def next_number(self) -> int:
         """Return the number of the version in preparation."""
         return self.current_version.number + 1 if self.current_version else 1
+
+    def get_published_text(self) -> GuidelinePage | None:
+        """Return the text that is online, with its minor corrections, or None if there is none."""
+        if self.public_revision:
+            return self.public_revision.as_object()
+        return self.current_version.as_page() if self.current_version else None
 
     def public_status_on(self, day: date) -> PublicStatus | None:
         """Return the status shown to visitors on a day, or None if no version has been published."""

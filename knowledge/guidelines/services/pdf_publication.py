@@ -43,6 +43,7 @@ def publish_pdf(
     validated_on: date,
     body: str,
     reason: str = "",
+    sentence: str = "",
     user: User | None = None,
 ) -> GuidelineVersion:
     """Publish the latest draft of a guideline as a version that was validated outside the site.
@@ -89,6 +90,7 @@ def publish_pdf(
         GuidelineAction.PUBLISH_PDF,
         user=user,
         number=number,
+        sentence=sentence,
         validated_on=validated_on,
         validating_body=body,
         review_due=get_latest_review_date(validated_on),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any, cast
 
@@ -13,6 +14,8 @@ from wagtail.models import Revision
 
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
+from knowledge.changes.services import build_note, record_note
+from knowledge.guidelines.compared_text import compare_guidelines
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import (
     GuidelineAction,
@@ -28,7 +31,7 @@ from knowledge.guidelines.services.states import (
     reset_validation,
 )
 from knowledge.guidelines.services.validation_checks import get_validation_errors
-from knowledge.models import GuidelineRevision
+from knowledge.models import ChangeNote, GuidelinePage, GuidelineRevision
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -100,8 +103,13 @@ def validate(
 
 
 @transaction.atomic
-def publish(*, lifecycle: GuidelineLifecycle, user: User | None = None) -> GuidelineVersion:
+def publish(
+    *, lifecycle: GuidelineLifecycle, sentence: str = "", user: User | None = None
+) -> GuidelineVersion:
     """Publish the validated text and store it as a new version.
+
+    Args:
+        sentence: What readers are told about the changes since the previous version.
 
     Raises:
         BusinessRuleError: The text is not validated, has changed since, or no longer meets the requirements
@@ -125,6 +133,7 @@ def publish(*, lifecycle: GuidelineLifecycle, user: User | None = None) -> Guide
         GuidelineAction.PUBLISH,
         user=user,
         number=lifecycle.next_number,
+        sentence=sentence,
         validated_on=validated_on,
         validating_body=lifecycle.validating_body,
         review_due=review_due,
@@ -138,9 +147,11 @@ def publish_version(
     *,
     user: User | None,
     number: int,
+    sentence: str = "",
     **fields: Any,
 ) -> GuidelineVersion:
     """Put a revision of a locked guideline online, as the version with this number and these fields."""
+    note = build_version_note(lifecycle, revision.as_object(), number=number, sentence=sentence)
     revision.content["review_due"] = fields["review_due"].isoformat()
     revision.save(update_fields=["content"])
     version, _ = GuidelineVersion.objects.update_or_create(
@@ -152,12 +163,37 @@ def publish_version(
     lifecycle.public_revision = revision
     lifecycle.withdrawn_on = None
     lifecycle.withdrawal_reason = ""
+    lifecycle.change_sentence = ""
     _mark_pdfs(lifecycle)
     reset_validation(lifecycle)
     changes = {"reason": ["", version.outside_reason]} if version.outside_reason else None
     apply_guideline_action(lifecycle, action, user=user, data={"version": version.pk}, changes=changes)
     PublishPageRevisionAction(revision, user=user).execute(skip_permission_checks=True)
+    if note:
+        record_note(page=GuidelinePage.objects.get(pk=lifecycle.page_id), note=note)
     return version
+
+
+def build_version_note(
+    lifecycle: GuidelineLifecycle, text: GuidelinePage, *, number: int, sentence: str = ""
+) -> ChangeNote | None:
+    """Return what readers are told if a text goes online under this number, or None if they are told nothing.
+
+    A version that is a PDF, or that replaces one, has its sentence alone.
+    """
+    published = lifecycle.get_published_text()
+    if published is None:
+        return None
+    comparison = compare_guidelines(published, text)
+    if number < lifecycle.next_number:
+        return (
+            build_note(comparison=comparison, version=str(number), is_minor=True)
+            if comparison.passages
+            else None
+        )
+    if not (published.body and text.body):
+        comparison = replace(comparison, passages=[])
+    return build_note(comparison=comparison, version=str(number), sentence=sentence)
 
 
 @transaction.atomic

@@ -1,0 +1,124 @@
+"""A changed passage, before and after, and the marking of the words that differ."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from difflib import SequenceMatcher
+from itertools import groupby
+from typing import Any, Self
+
+#: A whole number (« 1 500 », « 0,25 », « 4.4.1 »), a word or a sign, with the space that follows it.
+TOKEN_PATTERN = re.compile(r"(?:\d{1,3}(?:[ \u00a0\u202f]\d{3})+(?!\w)|\w+(?:[.,]\d+)*|\S)\s*")
+#: How many unchanged words are shown on each side of a change.
+CONTEXT_WORDS = 14
+MAX_SHORTHAND_LENGTH = 30
+UNIT_PATTERN = re.compile(r"\s?(?:%|[^\W\d_][\w/]*)")
+
+
+@dataclass(frozen=True)
+class Segment:
+    """Consecutive words, with their spaces, that either all changed or all stayed."""
+
+    text: str
+    is_changed: bool
+
+
+@dataclass(frozen=True)
+class ChangedPassage:
+    """A paragraph, a row of a table or a branch of a tree that differs between two versions.
+
+    Attributes:
+        section_label: The section, such as « § 4.4 Chimiothérapie ».
+        section_url: The address of the section. It is only a fragment, or "", until a page is known.
+        before: The former text. It is empty if the passage is new.
+        after: The new text. It is empty if the passage was removed.
+        context: The table or the tree that holds the passage, if any.
+    """
+
+    section_label: str
+    section_url: str
+    before: tuple[Segment, ...]
+    after: tuple[Segment, ...]
+    context: str = ""
+
+    @classmethod
+    def from_json(cls, data: dict[str, Any]) -> Self:
+        """Return the passage that `dataclasses.asdict` wrote."""
+        before = tuple(Segment(**segment) for segment in data["before"])
+        after = tuple(Segment(**segment) for segment in data["after"])
+        return cls(data["section_label"], data["section_url"], before, after, data["context"])
+
+    @property
+    def shorthand(self) -> str:
+        """The change as « 85 → 65 mg/m² » if one number replaces another and nothing else differs, or ""."""
+        old = [segment.text for segment in self.before if segment.is_changed]
+        new = [segment.text for segment in self.after if segment.is_changed]
+        if len(old) != 1 or len(new) != 1 or len(old[0] + new[0]) > MAX_SHORTHAND_LENGTH:
+            return ""
+        if not (old[0][0].isdigit() and new[0][0].isdigit()):
+            return ""
+        last = self.after[-1]
+        unit = None if last.is_changed or not new[0][-1].isdigit() else UNIT_PATTERN.match(last.text)
+        return f"{old[0]} → {new[0]}{unit[0] if unit else ''}"
+
+
+def normalize(text: str) -> str:
+    """Return a text without the differences of typography that Word and the editor make by themselves."""
+    return " ".join(
+        token.strip() for token in TOKEN_PATTERN.findall(" ".join(text.replace("’", "'").split()))
+    )
+
+
+def mark_words(before: str, after: str, renumbered: str) -> tuple[tuple[Segment, ...], tuple[Segment, ...]]:
+    """Return both texts as segments, with the words that differ marked.
+
+    Args:
+        renumbered: `before`, with the new numbers of the sections and references that it cites.
+    """
+    old = TOKEN_PATTERN.findall(before)
+    new = TOKEN_PATTERN.findall(after)
+    old_keys = [normalize(token) for token in old]
+    new_keys = [normalize(token) for token in new]
+    renumbered_keys = [normalize(token) for token in TOKEN_PATTERN.findall(renumbered)]
+    old_marks = [False] * len(old)
+    new_marks = [False] * len(new)
+    matcher = SequenceMatcher(None, old_keys, new_keys, autojunk=False)
+    for operation, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+        is_renumbered = (
+            operation == "replace" and renumbered_keys[old_start:old_end] == new_keys[new_start:new_end]
+        )
+        if operation != "equal" and not is_renumbered:
+            old_marks[old_start:old_end] = [True] * (old_end - old_start)
+            new_marks[new_start:new_end] = [True] * (new_end - new_start)
+    return _make_segments(old, old_marks), _make_segments(new, new_marks)
+
+
+def _make_segments(tokens: Sequence[str], marks: Sequence[bool]) -> tuple[Segment, ...]:
+    """Join the tokens into segments. The space after a changed segment belongs to the next one."""
+    segments = []
+    space = ""
+    for is_changed, group in groupby(zip(tokens, marks, strict=True), key=lambda pair: pair[1]):
+        text = space + "".join(token for token, _ in group)
+        kept = text.rstrip() if is_changed else text
+        space = text[len(kept) :]
+        segments.append(Segment(kept, is_changed))
+    return tuple(segments)
+
+
+def shorten(segments: Sequence[Segment]) -> tuple[Segment, ...]:
+    """Replace with « […] » the unchanged words that are far from a change, at the start and at the end."""
+    shortened = list(segments)
+    if len(shortened) < 2:
+        return tuple(shortened)
+    first_words = shortened[0].text.split(" ")
+    if not shortened[0].is_changed and len(first_words) > 2 * CONTEXT_WORDS:
+        # The cut falls between two sentences, so that a dose keeps the drug and the condition that it is for.
+        start = " ".join(first_words[:-CONTEXT_WORDS]).rfind(". ")
+        if start > 0:
+            shortened[0] = Segment(f"[…]{shortened[0].text[start + 1 :]}", False)
+    last_words = shortened[-1].text.split(" ")
+    if not shortened[-1].is_changed and len(last_words) > 2 * CONTEXT_WORDS:
+        end = shortened[-1].text.find(". ", len(" ".join(last_words[:CONTEXT_WORDS])))
+        if end > 0:
+            shortened[-1] = Segment(f"{shortened[-1].text[: end + 1]} […]", False)
+    return tuple(shortened)

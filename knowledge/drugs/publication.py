@@ -1,0 +1,139 @@
+"""What readers are told when a drug sheet that they could already read is published again."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from wagtail.models import PageLogEntry, Revision
+
+from knowledge.blocks import DRUG_SHEET_BLOCKS
+from knowledge.changes.comparison import Comparison, compare
+from knowledge.changes.minor_corrections import get_minor_refusal
+from knowledge.changes.models import ChangeNote
+from knowledge.changes.services import build_note, record_note
+from knowledge.changes.texts import TextSection, get_block_lines, join_values, split_text
+from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION
+
+if TYPE_CHECKING:
+    from knowledge.drugs.models.drug_sheets import DrugSheetPage
+
+#: The fields that `get_change_errors` reads.
+COMPARED_FIELDS = (
+    "title",
+    "summary",
+    "sections",
+    "contacts",
+    "pdf",
+    "version",
+    "change_sentence",
+    "is_minor_correction",
+)
+WAY_OUT = "Décochez cette case, dites ce qui change et publiez une nouvelle version."
+
+
+def get_published_sheet(sheet: DrugSheetPage) -> DrugSheetPage | None:
+    """Return a sheet as readers last saw it, even if it is now offline, or None if they never did."""
+    if not sheet.pk or sheet.alias_of_id:
+        return None
+    if online := type(sheet).objects.live().filter(pk=sheet.pk).first():
+        return online
+    entries = PageLogEntry.objects.filter(
+        page=sheet.pk, action__in=["wagtail.publish", SCHEDULED_PUBLISH_ACTION]
+    )
+    revision_id = entries.order_by("-pk").values_list("revision", flat=True).first()
+    revision = Revision.objects.filter(pk=revision_id).first()
+    return revision.as_object() if revision else None
+
+
+def get_text_sections(sheet: DrugSheetPage) -> list[TextSection]:
+    """Return all that a reader reads of a sheet. A box belongs to the section that it follows."""
+    contacts = [
+        join_values(*(block.value[name] for name in ("label", "place", "phone", "email", "hours")))
+        for block in sheet.contacts
+    ]
+    sections = [
+        TextSection("", "Titre", split_text(sheet.title)),
+        TextSection("contacts", "En cas d’effet gênant", contacts),
+        TextSection("", "Résumé", split_text(sheet.summary)),
+    ]
+    for block in sheet.sections.get_prep_value():
+        if block["type"] == "callout":
+            sections[-1].lines += get_block_lines(block)
+        else:
+            title = dict(DRUG_SHEET_BLOCKS)[block["type"]].label
+            sections.append(TextSection(block["type"], title, split_text(block["value"])))
+    return sections
+
+
+def _has_new_file(before: DrugSheetPage, after: DrugSheetPage) -> bool:
+    """Return whether the PDF changes, in a sheet that is or was only a PDF."""
+    old_file = None if before.has_generated_pdf else before.pdf_id
+    new_file = None if after.has_generated_pdf else after.pdf_id
+    return old_file != new_file
+
+
+def _compare_sheets(before: DrugSheetPage, after: DrugSheetPage) -> Comparison:
+    if _has_new_file(before, after):
+        return Comparison([], {})
+    return compare(get_text_sections(before), get_text_sections(after))
+
+
+def _get_minor_refusal(before: DrugSheetPage, after: DrugSheetPage, comparison: Comparison) -> str:
+    if _has_new_file(before, after):
+        return "Le site ne peut pas comparer deux PDF."
+    if before.version != after.version:
+        return "La correction d’une coquille garde le numéro de version."
+    return get_minor_refusal(comparison.passages)
+
+
+def get_change_errors(sheet: DrugSheetPage) -> dict[str, str]:
+    """Return what prevents publishing a changed text, as {field name: French message}."""
+    published = get_published_sheet(sheet)
+    if published is None:
+        return {}
+    comparison = _compare_sheets(published, sheet)
+    if not (comparison.passages or _has_new_file(published, sheet)):
+        return {}
+    if sheet.is_minor_correction:
+        refusal = _get_minor_refusal(published, sheet, comparison)
+        return {"is_minor_correction": f"{refusal} {WAY_OUT}"} if refusal else {}
+    errors = {}
+    if not sheet.change_sentence.strip():
+        errors["change_sentence"] = (
+            "Le texte a changé : dites en une phrase ce qui change, ou cochez "
+            "« Simple correction d’une coquille »."
+        )
+    if published.version and sheet.version == published.version:
+        errors["version"] = f"Les lecteurs ont déjà eu la version {published.version} : changez ce numéro."
+    return errors
+
+
+def build_sheet_note(published: DrugSheetPage | None, sheet: DrugSheetPage) -> ChangeNote | None:
+    """Return what readers are told if `sheet` replaces `published`, or None if they are told nothing."""
+    if published is None:
+        return None
+    comparison = _compare_sheets(published, sheet)
+    has_new_text = bool(comparison.passages) or _has_new_file(published, sheet)
+    has_new_number = bool(published.version) and sheet.version != published.version
+    if not (has_new_text or has_new_number):
+        return None
+    is_minor = sheet.is_minor_correction and not _get_minor_refusal(published, sheet, comparison)
+    return build_note(
+        comparison=comparison, version=sheet.version, sentence=sheet.change_sentence, is_minor=is_minor
+    )
+
+
+def remember_published_sheet(
+    instance: DrugSheetPage, raw: bool, update_fields: object, **kwargs: Any
+) -> None:
+    """Keep the text that a publication is about to overwrite, because Wagtail only signals it afterwards."""
+    if instance.live and not (raw or update_fields):
+        instance.replaced_sheet = get_published_sheet(instance)
+
+
+def record_sheet_changes(instance: DrugSheetPage, **kwargs: Any) -> None:
+    """Record what a publication changed, and leave the editor's form blank for the next one."""
+    if note := build_sheet_note(instance.replaced_sheet, instance):
+        record_note(page=instance, note=note)
+    if instance.change_sentence or instance.is_minor_correction:
+        type(instance).objects.filter(pk=instance.pk).update(change_sentence="", is_minor_correction=False)

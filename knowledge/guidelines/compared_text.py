@@ -1,0 +1,46 @@
+"""The parts of a guideline that two of its versions are compared by."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from knowledge.changes.comparison import Comparison, compare
+from knowledge.changes.texts import TextSection, get_block_lines, get_body_sections, join_values, split_text
+from knowledge.guidelines.blocks import CaseClass
+
+if TYPE_CHECKING:
+    from knowledge.guidelines.models.guidelines import GuidelinePage
+
+
+def get_text_sections(page: GuidelinePage) -> list[TextSection]:
+    """Return all that a reader reads of a guideline, in the order of its page."""
+    case_labels = dict(CaseClass.choices)
+    situations = [
+        join_values(row["situation"], case_labels.get(row["case_class"]), row.get("note"))
+        for row in (block["value"] for block in page.situations.raw_data)
+    ]
+    criteria = [
+        join_values(row["criterion"], row.get("target"), row.get("source"))
+        for row in (block["value"] for block in page.criteria.raw_data)
+    ]
+    sources = [
+        join_values(row.get("publisher"), row["title"], row.get("year"))
+        for row in (block["value"] for block in page.sources.raw_data)
+    ]
+    attachments = [line for block in page.attachments.raw_data for line in get_block_lines(block)]
+    return [
+        TextSection("", "Titre", split_text(page.title)),
+        TextSection("", "Introduction", split_text(page.introduction)),
+        TextSection("patients", "En bref, pour les patients", split_text(page.patient_summary)),
+        TextSection("situations", "Situations et réunion de concertation", situations),
+        *get_body_sections(page.body.raw_data),
+        TextSection("documents", "Documents", attachments),
+        TextSection("criteres", "Indicateurs de suivi", criteria),
+        TextSection("methode", "Méthode", split_text(page.method)),
+        TextSection("actualisation", "Actualisation", split_text(page.update_procedure)),
+        TextSection("sources", "Sources", sources),
+    ]
+
+
+def compare_guidelines(before: GuidelinePage, after: GuidelinePage) -> Comparison:
+    return compare(get_text_sections(before), get_text_sections(after))
