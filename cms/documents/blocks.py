@@ -44,12 +44,14 @@ class Cover:
         logo: A PNG or an SVG file.
         outlines: The areas drawn under the title, by name.
         footnote: A line printed at the foot of every other page.
+        logo_has_name: The network's name is in the logo, and is not printed beside it.
     """
 
     note: str
     logo: bytes
     outlines: Mapping[str, Sequence[Ring]]
     footnote: str = ""
+    logo_has_name: bool = False
 
 
 @dataclass(frozen=True)

@@ -147,7 +147,13 @@ def _add_table(document: Document, block: Block) -> None:
 
 
 def _add_cover(
-    document: Document, title: str, note: str, logo: list[int], footnote: str, **_: object
+    document: Document,
+    title: str,
+    note: str,
+    logo: list[int],
+    footnote: str,
+    logo_has_name: bool,
+    **_: object,
 ) -> None:
     """Put the cover and the contents before the text. The word processor computes the page numbers."""
     from docx.shared import Mm
@@ -157,8 +163,10 @@ def _add_cover(
         heading._p.extend(_render_xml("bookmark", number=str(number)))
     document.sections[0].footer.paragraphs[0].insert_paragraph_before(footnote, "Footer")
     png = compile_png("cms/documents/logo.typ", {"logo": logo})
-    document.add_picture(BytesIO(png), height=Mm(22))._inline.docPr.set("descr", "Logo")
-    cover = _render_xml("cover", title=title, note=note, headings=[heading.text for heading in headings])
+    description = to_template_value(identity.get_current_identity().name) if logo_has_name else "Logo"
+    document.add_picture(BytesIO(png), height=Mm(22))._inline.docPr.set("descr", description)
+    titles = [heading.text for heading in headings]
+    cover = _render_xml("cover", title=title, note=note, headings=titles, logo_has_name=logo_has_name)
     document.element.body[:0] = [document.paragraphs[-1]._p, *cover]
 
 

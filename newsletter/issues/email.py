@@ -57,7 +57,7 @@ def render_issue_email(issue: IssuePage, now: datetime | None = None) -> EmailCo
         "parts": [part for part in build_issue_sections(issue.body, now) if not part.is_empty],
         "address": absolute_url(issue.get_url() or "/") if issue.pk else settings.SITE_URL,
         "identity": identity.get_current_identity(),
-        "logo": NetworkSettings.current().logo,
+        "network": NetworkSettings.current(),
         "site": settings.SITE_URL,
         "demo": settings.DEMO,
     }

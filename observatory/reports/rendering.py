@@ -266,10 +266,11 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
     blocks += _make_closing_blocks(content, approval)
     blocks += _make_annex_blocks(content, outlines)
     note = f"{reference}. Chiffres de {year}, calculés le {content['read_on']}. {content['basis']}"
-    logo = (
-        get_logo_png(NetworkSettings.current()) or Path(settings.BASE_DIR, "static/img/logo.svg").read_bytes()
-    )
-    return BlockDocument(content["title"], reference, blocks, Cover(note, logo, outlines, footnote))
+    network = NetworkSettings.current()
+    own_logo = get_logo_png(network)
+    logo = own_logo or Path(settings.BASE_DIR, "static/img/logo.svg").read_bytes()
+    cover = Cover(note, logo, outlines, footnote, logo_has_name=bool(own_logo) and network.logo_has_name)
+    return BlockDocument(content["title"], reference, blocks, cover)
 
 
 def get_figure_rows(content: dict) -> list[list]:

@@ -52,9 +52,9 @@ def test_upload_shows_crops_and_saves_chosen_point_and_credit(open_page_as_role,
     )
     crop = page.locator(".image-crops figure img").first
     expect(crop).to_be_visible()
-    expect(crop).not_to_have_css("object-position", "50% 50%")
+    expect(crop).to_have_css("padding-left", "55px")
     page.locator(".image-crops button").click()
-    expect(crop).to_have_css("object-position", "50% 50%")
+    expect(crop).to_have_css("padding-left", "0px")
     page.get_by_label("Titre").fill("La présidente")
     page.get_by_label("Crédit").fill("Claire Exemple")
     page.get_by_role("button", name="Mettre à jour").click()

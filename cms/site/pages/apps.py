@@ -1,5 +1,5 @@
 from django.apps import AppConfig
-from django.db.models.signals import post_migrate, pre_save
+from django.db.models.signals import post_migrate
 
 
 class PagesConfig(AppConfig):
@@ -16,7 +16,6 @@ class PagesConfig(AppConfig):
         from cms.site.pages.editing.copying import copy_restrictions
         from cms.site.pages.files.services import index_files_after_migrate
         from cms.site.pages.images import renditions
-        from cms.site.pages.images.image_crops import keep_top_of_portrait
         from cms.site.pages.layout import banners
         from cms.site.pages.layout import identity as identity  # The import registers the sender identity.
         from cms.site.pages.sections.site_section_creation import publish_section_of
@@ -29,7 +28,6 @@ class PagesConfig(AppConfig):
         page_copied.connect(copy_restrictions)
         page_published.connect(publish_section_of)
         post_migrate.connect(index_files_after_migrate, sender=self)
-        pre_save.connect(keep_top_of_portrait, sender="wagtailimages.Image")
         renditions.connect_signals()
         scheduled_changes.register(banners.get_next_change)
         scheduled_changes.register(agenda.next_change)

@@ -6,7 +6,7 @@ from django.http import Http404, HttpRequest
 from django.urls import path
 from wagtail import hooks
 from wagtail.documents.models import Document
-from wagtail.images.image_operations import FillOperation, FormatOperation, WidthHeightOperation
+from wagtail.images.image_operations import FormatOperation, WidthHeightOperation
 
 from cms.site.pages import backoffice as backoffice
 from cms.site.pages.backoffice import news_categories, site_sections_viewset, themes
@@ -18,6 +18,7 @@ from cms.site.pages.editing.listings import PageTreeView, event_listing, news_li
 from cms.site.pages.email_settings import EmailOpeningsView
 from cms.site.pages.files.access import is_hidden_from
 from cms.site.pages.files.backoffice import public_links
+from cms.site.pages.images.framing import FrameOperation
 from cms.site.pages.public_forms.form_totals import download_attachment
 from cms.site.pages.restrictions import inherited_restrictions as inherited_restrictions
 
@@ -46,8 +47,8 @@ def hide_unpublished_document(document: Document, request: HttpRequest) -> None:
 
 #: Wagtail parses a filter spec again for each picture shown, by introspection. An operation never changes.
 IMAGE_OPERATIONS = {
-    "fill": lru_cache(FillOperation),
     "format": lru_cache(FormatOperation),
+    "frame": lru_cache(FrameOperation),
     "width": lru_cache(WidthHeightOperation),
 }
 hooks.register("register_image_operations", IMAGE_OPERATIONS.items, order=1)

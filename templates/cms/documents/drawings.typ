@@ -125,12 +125,16 @@
   rows: (46mm, 1fr, 36mm),
   inset: (x: 22mm),
   fill: (_, row) => if row == 1 { teal },
-  align(horizon, grid(
-    columns: 2,
-    column-gutter: 7mm,
-    image(bytes(cover.logo), height: 20mm, alt: "Logo"),
-    text(size: 17pt, weight: "bold", fill: teal, data.network.name),
-  )),
+  align(horizon, if cover.logo_has_name {
+    image(bytes(cover.logo), height: 26mm, alt: data.network.name)
+  } else {
+    grid(
+      columns: 2,
+      column-gutter: 7mm,
+      image(bytes(cover.logo), height: 20mm, alt: "Logo"),
+      text(size: 17pt, weight: "bold", fill: teal, data.network.name),
+    )
+  }),
   {
     show heading: it => block(width: 135mm, text(size: 44pt, weight: "bold", fill: white, it.body))
     place(bottom + right, dy: -14mm, areas(cover.outlines, 145mm, name => teal.lighten(16%), 1pt + teal.lighten(65%)))

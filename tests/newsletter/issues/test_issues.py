@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import Module
-from cms.site.pages.models import EventIndexPage, EventPage
+from cms.site.pages.models import EventIndexPage, EventPage, NetworkSettings
 from newsletter.issues import merge_tags, services
 from newsletter.issues import services as whats_new
 from newsletter.issues.email import personalize_email, personalize_with_sample, render_issue_email
@@ -22,7 +22,7 @@ from newsletter.issues.preflight import run_preflight_checks
 from tests.factories import UserFactory
 from tests.knowledge import factories as knowledge_factories
 from tests.newsletter.conftest import add_news, build_page_item
-from tests.public_site import publish
+from tests.public_site import create_image, publish
 from tests.training import factories as training_factories
 from training.catalogue.models import CataloguePage
 
@@ -39,6 +39,14 @@ def test_page_html_and_plain_text_have_same_content(client, issue, settings):
     assert "Bonjour Dr Camille Exemple," in email.text
     assert "Bonjour," in page
     assert f"{settings.SITE_URL}{issue.url}" in email.text
+
+
+@pytest.mark.parametrize("logo_has_name", [True, False])
+def test_email_names_the_network_once_in_its_header(issue, logo_has_name):
+    NetworkSettings.objects.update(name="OncoVal", logo=create_image(), logo_has_name=logo_has_name)
+    html = render_issue_email(issue).html
+    assert ('alt="OncoVal"' in html) == logo_has_name
+    assert ("<strong>OncoVal</strong>" in html) != logo_has_name
 
 
 def test_email_keeps_superscript_in_html_and_plain_text(issue):

@@ -120,8 +120,8 @@ def test_pictures_are_public_once_published_and_a_portrait_is_erased(site, clien
     assert has_public_use(picture)
     assert has_public_use(portrait)
     text = client.get(f"/formations/{course.slug}/").text
-    assert picture.get_rendition("fill-1200x630|format-jpeg").url in text
-    assert portrait.get_rendition("fill-192x192|format-webp").url in text
+    assert picture.get_rendition("frame-1200x630|format-jpeg").url in text
+    assert portrait.get_rendition("frame-192x192|format-webp").url in text
     erase_trainers(Trainer.objects.all(), None)
     assert type(portrait).objects.get() == picture
 

@@ -1,4 +1,4 @@
-"""The focal point of an image, which every crop keeps: its default, and the field that sets it at upload."""
+"""The focal point of an image, which every crop keeps, and the field that sets it at upload."""
 
 from django import forms
 from django.template.loader import render_to_string
@@ -6,10 +6,10 @@ from wagtail.images.models import Image
 from wagtail.images.rect import Rect
 from wagtail.images.shortcuts import get_rendition_or_not_found
 
+from cms.site.pages.images.framing import MIN_KEPT_HEIGHT
+
 #: The side of the area kept around a chosen point, as a share of the image's width and of its height.
 FOCAL_AREA_SHARE = 0.32
-#: Where a face usually is in an upright or square picture, as shares of its width and height.
-PORTRAIT_POINT = (0.5, 0.24)
 
 
 def set_focal_point(image: Image, x: float, y: float) -> None:
@@ -18,20 +18,6 @@ def set_focal_point(image: Image, x: float, y: float) -> None:
     height = image.height
     area = Rect.from_point(x * width, y * height, FOCAL_AREA_SHARE * width, FOCAL_AREA_SHARE * height)
     image.set_focal_point(area.move_to_clamp(Rect(0, 0, width, height)).round())
-
-
-def set_default_focal_point(image: Image) -> None:
-    """Put the focal point near the top of an upright or square image, and remove that of any other."""
-    if image.height >= image.width:
-        set_focal_point(image, *PORTRAIT_POINT)
-    else:
-        image.set_focal_point(None)
-
-
-def keep_top_of_portrait(instance: Image, raw: bool, **kwargs) -> None:
-    """Give the default focal point to an image that is being created without one, however it was added."""
-    if instance.pk is None and instance.width and not raw and not instance.has_focal_point():
-        set_default_focal_point(instance)
 
 
 class CropsWidget(forms.TextInput):
@@ -44,7 +30,7 @@ class CropsWidget(forms.TextInput):
         context = self.get_context(name, value, attrs) | {
             "source": get_rendition_or_not_found(self.image, "max-800x600").url if self.image else None,
             "share": FOCAL_AREA_SHARE,
-            "portrait_y": PORTRAIT_POINT[1],
+            "min_kept_height": MIN_KEPT_HEIGHT,
         }
         return render_to_string("cms/site/pages/backoffice/image_crops.html", context)
 

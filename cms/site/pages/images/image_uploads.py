@@ -15,7 +15,7 @@ from cms.backoffice.image_encoding import (
     reencode_upload,
     with_decoding_lock,
 )
-from cms.site.pages.images.image_crops import FocalPointField, set_default_focal_point, set_focal_point
+from cms.site.pages.images.image_crops import FocalPointField, set_focal_point
 from cms.site.pages.models import ImageCredit
 from cms.site.pages.rules import FILE_NAME_PATTERN, is_file_name
 
@@ -92,7 +92,7 @@ class ImageForm(BaseImageForm):
         if point := self.cleaned_data["focal_point"]:
             set_focal_point(self.instance, *point)
         elif "file" in self.changed_data and self.instance.pk:
-            set_default_focal_point(self.instance)  # The focal point belonged to the former file.
+            self.instance.set_focal_point(None)  # The focal point belonged to the former file.
         image = super().save(commit)
         if commit:
             image.file.close()  # Wagtail leaves it open after a multiple upload.

@@ -17,23 +17,23 @@ if TYPE_CHECKING:
 
 
 #: The filter spec used by templates/components/news_item.html.
-NEWS_ITEM_SPEC = "fill-640x360|format-webp"
+NEWS_ITEM_SPEC = "frame-640x360|format-webp"
 #: The filter spec of social network previews.
-SHARE_IMAGE_SPEC = "fill-1200x630|format-jpeg"
+SHARE_IMAGE_SPEC = "frame-1200x630|format-jpeg"
 #: The filter specs of the responsive sources in templates/components/picture.html.
 PICTURE_SPECS = [f"format-{kind}|width-{width}" for kind in ("avif", "webp", "jpeg") for width in (480, 960)]
 #: The enlargement that templates/cms/site/pages/blocks/picture.html offers of a picture wider than those.
 ENLARGED_SPEC = "format-webp|width-1920"
 #: The poster filter specs of templates/cms/site/pages/blocks/video.html: external, then hosted.
-POSTER_SPECS = {"url": "fill-960x540|format-webp", "film": "fill-960x540|format-jpeg"}
+POSTER_SPECS = {"url": "frame-960x540|format-webp", "film": "frame-960x540|format-jpeg"}
 #: The filter specs of templates/cms/site/pages/includes/hero.html, by layout.
 HERO_SIZES = {"cover": ("800x400", "1600x800"), "side": ("560x420", "1120x840")}
 #: By section of templates/blocks/sections/: its list, the image of each item, and the filter specs.
 SECTION_SPECS = {
     "columns": ("columns", "image", [NEWS_ITEM_SPEC]),
-    "gallery": ("photos", "image", ["max-1600x1600|format-webp", "fill-560x420|format-webp"]),
+    "gallery": ("photos", "image", ["max-1600x1600|format-webp", "frame-560x420|format-webp"]),
     "logos": ("logos", "image", ["max-360x160|format-webp"]),
-    "speakers": ("people", "photo", ["fill-288x288|format-webp"]),
+    "speakers": ("people", "photo", ["frame-288x288|format-webp"]),
     "featured": ("items", "image", [NEWS_ITEM_SPEC]),
 }
 
@@ -65,7 +65,7 @@ def create_renditions(instance: Page, **kwargs) -> None:
 def _get_section_images(page: Page) -> Iterator[tuple[Image | None, list[str]]]:
     """Yield the images of a page's sections, with their filter specs."""
     for value in _get_block_values(page, "hero"):
-        yield value["image"], [f"fill-{size}|format-webp" for size in HERO_SIZES.get(value["layout"], ())]
+        yield value["image"], [f"frame-{size}|format-webp" for size in HERO_SIZES.get(value["layout"], ())]
     for value in _get_block_values(page, "banner"):
         yield value["image"], [NEWS_ITEM_SPEC]
     for block_type, (list_name, image_name, specs) in SECTION_SPECS.items():
@@ -80,7 +80,7 @@ def _get_block_values(page: Page, block_type: str) -> list:
 
 
 #: The filter spec used by templates/cms/site/pages/team_page.html.
-TEAM_PHOTO_SPEC = "fill-192x192|format-webp"
+TEAM_PHOTO_SPEC = "frame-192x192|format-webp"
 
 
 def create_team_photo_renditions(instance: TeamPage, **kwargs) -> None:

@@ -21,15 +21,17 @@ from cms.site.pages.rules import get_colour_tokens
 #: The size, in pixels, that LinkedIn and Facebook recommend.
 WIDTH = 1200
 HEIGHT = 630
-#: The height of the white band that holds the logo and the official label, and the side margins.
+#: The height of the lower band, which holds the official label, and the side margins.
 BAND_HEIGHT = 190
 MARGIN = 80
+MAX_LOGO_SIZE = (800, 320)
 FONT_PATH = Path(settings.BASE_DIR, "static", "fonts", "atkinson-hyperlegible-next-bold.ttf")
 
 
 def get_share_card_url(network: NetworkSettings) -> str:
     """Return the image's URL, which changes with its content because social networks never fetch it again."""
-    version = crc32(f"{network.name}{network.structure_label}{network.accent}{network.logo_id}".encode())
+    content = (network.name, network.structure_label, network.accent, network.logo_id, network.logo_has_name)
+    version = crc32(repr(content).encode())
     return absolute_url(reverse("share_card", query={"v": version}))
 
 
@@ -48,7 +50,7 @@ def get_logo_png(network: NetworkSettings) -> bytes:
     if network.logo and is_unrestricted_image(network.logo):
         with suppress(OSError), network.logo.open_file() as file:  # The file may be missing.
             logo = Image.open(file).convert("RGBA")
-            logo.thumbnail((640, 280))
+            logo.thumbnail(MAX_LOGO_SIZE)
             logo.save(output, "PNG")
     return output.getvalue()
 
@@ -58,24 +60,36 @@ def draw_share_card(network: NetworkSettings) -> bytes:
     from PIL import Image, ImageDraw, ImageFont
 
     colour = get_colour_tokens(network.accent)["teal"]
-    card = Image.new("RGB", (WIDTH, HEIGHT), colour)
+    content = get_logo_png(network)
+    logo = Image.open(BytesIO(content)) if content else None
+    is_logo_alone = logo is not None and network.logo_has_name
+    # A logo is always on white.
+    ground, band = ("white", colour) if is_logo_alone else (colour, "white")
+    card = Image.new("RGB", (WIDTH, HEIGHT), ground)
     draw = ImageDraw.Draw(card)
-    draw.rectangle((0, HEIGHT - BAND_HEIGHT, WIDTH, HEIGHT), "white")
+    draw.rectangle((0, HEIGHT - BAND_HEIGHT, WIDTH, HEIGHT), band)
     left = MARGIN
+    ground_middle = (HEIGHT - BAND_HEIGHT) // 2
     band_middle = HEIGHT - BAND_HEIGHT // 2
-    if content := get_logo_png(network):
-        logo = Image.open(BytesIO(content))
+    if logo and is_logo_alone:
+        card.paste(logo, ((WIDTH - logo.width) // 2, ground_middle - logo.height // 2), logo)
+    elif logo:
         logo.thumbnail((320, BAND_HEIGHT - 50))
         card.paste(logo, (left, band_middle - logo.height // 2), logo)
         left += logo.width + MARGIN // 2
-    name_size = 60 if len(network.name) > 50 else 88
+    name = "" if is_logo_alone else network.name
+    name_size = 60 if len(name) > 50 else 88
     for text, position, size, fill in (
-        (network.name, (MARGIN, (HEIGHT - BAND_HEIGHT) // 2), name_size, "white"),
-        (network.structure_label, (left, band_middle), 34, colour),
+        (name, (MARGIN, ground_middle), name_size, band),
+        (network.structure_label, (left, band_middle), 34, ground),
     ):
         characters_per_line = int((WIDTH - MARGIN - position[0]) / (0.55 * size))
         lines = "\n".join(wrap(text, characters_per_line))
-        draw.multiline_text(position, lines, fill, ImageFont.truetype(FONT_PATH, size), "lm", spacing=14)
+        font = ImageFont.truetype(FONT_PATH, size)
+        if is_logo_alone:
+            draw.multiline_text((WIDTH // 2, position[1]), lines, fill, font, "mm", 14, "center")
+        else:
+            draw.multiline_text(position, lines, fill, font, "lm", spacing=14)
     output = BytesIO()
     card.save(output, "PNG")
     return output.getvalue()

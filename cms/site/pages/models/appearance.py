@@ -13,13 +13,14 @@ from cms.site.pages.models.settings import NetworkSettings
 
 @register_setting(icon="image")
 class Appearance(PreviewableMixin, NetworkSettings):
-    """A proxy that gives three fields of NetworkSettings their own screen and permission."""
+    """A proxy that gives four fields of NetworkSettings their own screen and permission."""
 
     edit_handler = ObjectList(
         [
             FieldPanel("site_theme", widget=forms.RadioSelect),
             FieldPanel("accent", widget=forms.ColorInput),
             FieldPanel("logo"),
+            FieldPanel("logo_has_name"),
         ]
     )
 

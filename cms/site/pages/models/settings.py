@@ -58,7 +58,12 @@ class NetworkSettings(BaseGenericSetting):
     logo = optional_foreign_key(
         "wagtailimages.Image",
         "logo",
-        help_text="Par défaut : le logo de Maillage. Le nom du réseau est toujours affiché à côté.",
+        help_text="Par défaut : le logo de Maillage. Choisissez un fichier PNG, sans marge autour du dessin.",
+    )
+    logo_has_name = models.BooleanField(
+        "le logo contient le nom du réseau",
+        default=True,
+        help_text="Décochez si le logo n’est qu’un symbole : le nom sera écrit à côté.",
     )
     accent = models.CharField(
         "couleur",
@@ -164,6 +169,10 @@ class NetworkSettings(BaseGenericSetting):
     def theme_fonts(self) -> list[str]:
         """The static paths of the fonts to preload."""
         return [f"fonts/{name}.woff2" for name in THEME_FONTS[self.site_theme]]
+
+    @property
+    def logo_replaces_name(self) -> bool:
+        return self.logo_id is not None and self.logo_has_name
 
     @property
     def has_contact(self) -> bool:

@@ -1,5 +1,7 @@
 // Shows how an image will be cropped, and lets the editor choose its focal point (cms/site/pages/images/image_crops.py).
 // It is a custom element because Wagtail inserts its upload forms after the page has loaded.
+const NO_AREA = { x: 0.5, y: 0, width: 0, height: 0 };
+
 customElements.define("image-crops", class extends HTMLElement {
   connectedCallback() {
     const form = this.closest("form");
@@ -78,19 +80,17 @@ customElements.define("image-crops", class extends HTMLElement {
       const { originalWidth, originalHeight } = this.chooser.querySelector("[data-original-width]").dataset;
       const read = (name, side) => this.chooser.elements[`focal_point_${name}`].value / side;
       const [width, height] = [read("width", originalWidth), read("height", originalHeight)];
-      return width ? { x: read("x", originalWidth), y: read("y", originalHeight), width, height } : { x: 0.5, y: 0.5, width: 0, height: 0 };
+      return width ? { x: read("x", originalWidth), y: read("y", originalHeight), width, height } : NO_AREA;
     }
-    const isPortrait = this.picture.naturalHeight >= this.picture.naturalWidth;
-    const [x, y] = this.input.value
-      ? this.input.value.split(",").map((percent) => percent / 100)
-      : [0.5, isPortrait ? Number(this.dataset.portraitY) : 0.5];
+    if (!this.input.value) return NO_AREA;
+    const [x, y] = this.input.value.split(",").map((percent) => percent / 100);
     return { x, y, width: Number(this.dataset.share), height: Number(this.dataset.share) };
   }
 
   draw() {
     const { x, y, width, height } = this.getArea();
     const ratio = this.picture.naturalWidth / this.picture.naturalHeight;
-    // This is the rule of Wagtail's "fill" filter, along one axis. `kept` is the share that the crop keeps.
+    // This is the rule of cms/site/pages/images/framing.py, along one axis. `kept` is the share that the crop keeps.
     const position = (centre, size, kept) => {
       if (kept >= 1) return "50%";
       const start = Math.max(Math.min(centre * (1 - kept), centre - size / 2), centre + size / 2 - kept);
@@ -98,9 +98,18 @@ customElements.define("image-crops", class extends HTMLElement {
     };
     for (const crop of this.querySelectorAll("figure img")) {
       const cropRatio = crop.getAttribute("width") / crop.getAttribute("height");
-      crop.style.objectPosition = `${position(x, width, cropRatio / ratio)} ${position(y, height, ratio / cropRatio)}`;
+      const keptWidth = Math.min(1, Math.max(cropRatio / ratio, width));
+      let keptHeight = Math.min(1, Math.max(ratio / cropRatio, height));
+      if (!height && keptHeight < Number(this.dataset.minKeptHeight)) keptHeight = 1;
+      // The padding stands for the blurred backdrop.
+      const filled = (ratio * keptWidth) / keptHeight / cropRatio;
+      const margin = (side, share) => `${(crop.getAttribute(side) * Math.max(0, 1 - share)) / 2}px`;
+      crop.style.padding = `${margin("height", 1 / filled)} ${margin("width", filled)}`;
+      crop.style.objectPosition = `${position(x, width, keptWidth)} ${position(y, height, keptHeight)}`;
     }
-    Object.assign(this.querySelector("button span").style, { left: `${100 * x}%`, top: `${100 * y}%` });
+    const marker = this.querySelector("button span");
+    marker.hidden = !height;
+    Object.assign(marker.style, { left: `${100 * x}%`, top: `${100 * y}%` });
     this.querySelector(".image-crops__waiting").hidden = true;
     this.querySelector(".image-crops__picker").hidden = Boolean(this.chooser);
     this.querySelector(".image-crops__results").hidden = false;

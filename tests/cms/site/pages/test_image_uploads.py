@@ -221,19 +221,10 @@ def test_public_renditions_have_no_gps_data(officer_client, media, sent):
             assert (rendered.size, dict(rendered.getexif())) == ((20, 30), {})
 
 
-def test_crop_of_portrait_keeps_its_top(officer_client, media):
-    portrait = PIL.Image.new("RGB", (400, 600), "blue")
-    portrait.paste("red", (0, 60, 400, 240))
-    portrait.save(buffer := BytesIO(), "PNG")
-    add(officer_client, "portrait.png", buffer.getvalue())
-    with Image.objects.get().get_rendition("fill-640x360").file.open() as file:
-        colours = {colour: count for count, colour in PIL.Image.open(file).getcolors()}
-    assert colours[255, 0, 0] == 400 * 180
-
-
 def test_replacing_file_resets_focal_point_and_emptied_credit_is_removed(officer_client, media):
     add(officer_client, "portrait.png", make_png(40, 60))
     image = Image.objects.get()
+    Image.objects.update(focal_point_x=20, focal_point_y=20, focal_point_width=10, focal_point_height=10)
     ImageCredit.objects.create(image=image, author="Claire Exemple")
     url = reverse("wagtailimages:edit", args=[image.pk])
     officer_client.post(

@@ -132,7 +132,7 @@ def test_page_shows_audience_unless_for_everyone(site, model):
 def test_news_card_shows_audience(client, site):
     add_news(site, 1, audience="patients")
     for path in ("/", site.news.url):
-        card = client.get(path).text.partition('<article class="card">')[2].partition("</article>")[0]
+        card = client.get(path).text.partition('<article class="news-item">')[2].partition("</article>")[0]
         assert "Patients et proches" in card, path
 
 

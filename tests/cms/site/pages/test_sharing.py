@@ -42,18 +42,23 @@ def test_indexable_pages_have_a_preview_and_a_line_in_the_sitemap(client, full_s
 
 def test_page_without_picture_is_shared_with_the_network_card(client, site):
     url = get_property(client.get(site.missions.url).text, "image")
-    NetworkSettings.objects.update(accent="#1f4e9c", logo=create_image())
+    NetworkSettings.objects.update(accent="#1f4e9c", logo=create_image(), logo_has_name=False)
     new_url = get_property(client.get(site.missions.url).text, "image")
     assert new_url != url
     card = Image.open(BytesIO(client.get(new_url).content))
     assert (card.size, card.getpixel((0, 0))) == ((1200, 630), (0x1F, 0x4E, 0x9C))
+    NetworkSettings.objects.update(logo_has_name=True)
+    logo_url = get_property(client.get(site.missions.url).text, "image")
+    assert logo_url != new_url
+    start_of_name = Image.open(BytesIO(client.get(logo_url).content)).crop((0, 0, 200, 400))
+    assert start_of_name.getcolors() == [(200 * 400, (255, 255, 255))]
 
 
 def test_page_is_shared_with_the_first_picture_of_its_text(client, site):
     page = add_page(
         site.home, StandardPage(title="Congrès", slug="c", body=[("picture", {"image": create_image()})])
     )
-    assert "fill-1200x630" in get_property(client.get(page.url).text, "image")
+    assert "frame-1200x630" in get_property(client.get(page.url).text, "image")
 
 
 def test_news_item_has_escaped_structured_data(client, site):

@@ -11,7 +11,7 @@ from cms.site.pages.layout import banners
 from cms.site.pages.models import AlertBanner, NetworkSettings, StandardPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from demo.cms.site.pages.layout import FOOTER_LINKS, MENU
-from tests.public_site import add_page, restrict_to_signed_in
+from tests.public_site import add_page, create_image, restrict_to_signed_in
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 
 
@@ -213,7 +213,7 @@ def test_preview_offers_phone_tablet_and_desktop_sizes(editor_client, site):
     assert "Preview in" not in page
 
 
-def test_phone_layout_shows_short_name_when_set(client, site):
+def test_header_shows_name_or_short_name_unless_the_logo_has_it(client, site):
     short = '<span class="brand__name brand__name--short" aria-hidden="true">{}</span>'
     NetworkSettings.objects.update(name="Réseau régional de Bretagne")
     assert short.format("Réseau régional de Bretagne") in client.get("/").text
@@ -221,6 +221,12 @@ def test_phone_layout_shows_short_name_when_set(client, site):
     page = client.get("/").text
     assert short.format("OncoBretagne") in page
     assert '<span class="brand__name brand__name--full">Réseau régional de Bretagne</span>' in page
+    NetworkSettings.objects.update(logo=create_image())
+    page = client.get("/").text
+    assert 'alt="Réseau régional de Bretagne"' in page
+    assert "brand__name" not in page
+    NetworkSettings.objects.update(logo_has_name=False)
+    assert short.format("OncoBretagne") in client.get("/").text
 
 
 def test_form_accepts_the_menu_and_the_footer_of_the_demonstration(db):
