@@ -13,6 +13,7 @@ class KnowledgeConfig(AppConfig):
         from knowledge import validated_files
         from knowledge.cancers import default_pages as default_pages  # Importing it connects a signal.
         from knowledge.drugs import publication
+        from knowledge.following import services as following
         from knowledge.guidelines import review_workflow
         from knowledge.library import version_files as version_files  # Importing it connects signals.
 
@@ -21,3 +22,4 @@ class KnowledgeConfig(AppConfig):
         sheet_model = self.get_model("DrugSheetPage")
         pre_save.connect(publication.remember_published_sheet, sender=sheet_model)
         page_published.connect(publication.record_sheet_changes, sender=sheet_model)
+        following.connect_signals()

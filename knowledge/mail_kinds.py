@@ -11,3 +11,9 @@ kinds.register(
     "Demande de relecture d’un référentiel",
     resend_advice="Relancez le relecteur depuis le suivi du référentiel.",
 )
+kinds.register("knowledge.follow_request", "Confirmation du suivi d’une page", is_secret=True)
+kinds.register(
+    "knowledge.follow_notice",
+    "Nouvelle version ou retrait d’une page suivie",
+    resend_advice="Le lecteur trouve les mêmes informations sur le site.",
+)

@@ -5,6 +5,7 @@ from knowledge.changes.models import ChangeNote
 from knowledge.drugs.models.drug_index import DrugIndexPage
 from knowledge.drugs.models.drug_sheets import DrugSheetPage
 from knowledge.drugs.models.drugs import Drug
+from knowledge.following.models import Follower
 from knowledge.guidelines.models.authors import GuidelineAuthor
 from knowledge.guidelines.models.follow_up import (
     GuidelineDispatch,
@@ -31,6 +32,7 @@ __all__ = [
     "Drug",
     "DrugIndexPage",
     "DrugSheetPage",
+    "Follower",
     "GuidelineAuthor",
     "GuidelineDispatch",
     "GuidelineFeedback",

@@ -1,4 +1,4 @@
-"""The personal data held by guidelines: authors, reviewers and readers' feedback.
+"""The personal data held by guidelines: authors, reviewers, followers and readers' feedback.
 
 A guideline names its authors and reviewers, so that patients treated under it can know who is accountable for
 it.
@@ -10,7 +10,8 @@ from wagtail.models import Page, Revision
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
-from knowledge.models import GuidelineFeedback
+from knowledge.following.links import CONFIRMATION_DAYS
+from knowledge.models import Follower, GuidelineFeedback
 
 GUIDELINE_LIFETIME = "Aussi longtemps que le référentiel"
 GUIDELINE_POLICY = {
@@ -112,6 +113,20 @@ declare_table(
     },
     erase=erase_feedback,
 )
+declare_table(
+    "knowledge.Follower",
+    "Référentiels et fiches médicament suivis par e-mail",
+    purpose="Prévenir les lecteurs qui le demandent d’une nouvelle version ou d’un retrait",
+    retention="Jusqu’à la désinscription, ou deux ans après un retrait ; sept jours sans confirmation",
+    erasure=Erasure.DELETE,
+    address=("email",),
+    export_columns={
+        "Page": "page__title",
+        "Adresse": "email",
+        "Demandé le": "requested_at",
+        "Confirmé le": "confirmed_at",
+    },
+)
 declare_no_personal_data(
     "knowledge", GuidelineDispatch="how many were written to; only names who in the staff sent it"
 )
@@ -121,4 +136,19 @@ declare_retention(
     months=24,
     basis="Durée qui sépare deux révisions d’un référentiel",
     find_expired=lambda cutoff: GuidelineFeedback.objects.filter(received_at__lt=cutoff),
+)
+declare_retention(
+    "knowledge.unconfirmed_followers",
+    "Demandes de suivi d’une page non confirmées",
+    days=CONFIRMATION_DAYS,
+    minimum=CONFIRMATION_DAYS,
+    basis="Durée de validité du lien de confirmation",
+    find_expired=lambda cutoff: Follower.objects.filter(confirmed_at=None, requested_at__lt=cutoff),
+)
+declare_retention(
+    "knowledge.followers",
+    "Adresses qui suivent un texte retiré",
+    months=24,
+    basis="Durée pendant laquelle une nouvelle version peut remplacer le texte",
+    find_expired=lambda cutoff: Follower.objects.filter(withdrawn_at__lt=cutoff),
 )

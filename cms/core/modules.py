@@ -77,7 +77,7 @@ PACKAGES = {
     Module.TRAINING: ("training",),
     Module.QUALIOPI: ("training.quality",),
     Module.BILLING: ("association.finance", "association.membership.dues", "training.billing"),
-    Module.GUIDELINES: ("knowledge.guidelines", "knowledge.drugs", "knowledge.tasks"),
+    Module.GUIDELINES: ("knowledge.guidelines", "knowledge.drugs", "knowledge.following", "knowledge.tasks"),
     Module.DIRECTORIES: ("care", "association.organisations.models.reference.SupportiveCare"),
     Module.OBSERVATORY: ("observatory",),
     Module.PROJECTS: ("steering.agreements", "steering.projects", "steering.public", "steering.tasks"),
@@ -94,6 +94,7 @@ PACKAGES = {
 ALWAYS_ON = (
     "newsletter.audiences.public.SubscriptionPreferencesView",
     "newsletter.audiences.public.UnsubscribeView",
+    "knowledge.following.public.UnfollowView",
     "newsletter.sending.relay_webhook",
     "newsletter.sending.tracked_links",
     "training.registration.public.certificates.VerifyCertificateView",

@@ -4,15 +4,18 @@ from collections.abc import Callable, Iterable, Mapping
 
 from django.db.models import Model
 
-_finders: list[Callable[[Mapping[str, Model]], Iterable[str]]] = []
+_finders: list[Callable[[Mapping[str, Model | None]], Iterable[str]]] = []
 
 
-def register_opt_out_finder(find: Callable[[Mapping[str, Model]], Iterable[str]]) -> Callable:
+def register_opt_out_finder(find: Callable[[Mapping[str, Model | None]], Iterable[str]]) -> Callable:
     """Register a function that takes {e-mail address: Person} and returns the addresses to exclude."""
     _finders.append(find)
     return find
 
 
-def get_opted_out(people: Mapping[str, Model]) -> set[str]:
-    """Return the addresses of {e-mail address: Person} that have opted out or are on the suppression list."""
+def get_opted_out(people: Mapping[str, Model | None]) -> set[str]:
+    """Return the addresses of {e-mail address: Person} that have opted out or are on the suppression list.
+
+    An address whose person is None is only looked up in that list.
+    """
     return {address for find in _finders for address in find(people)}

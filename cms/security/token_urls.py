@@ -48,6 +48,8 @@ TOKEN_PATH_PREFIXES = (
     "seances",
     "sentinelle",
     "voir-le-brouillon",
+    "suivre/confirmer",
+    "suivre/stop",
     "vote/recus",
 )
 #: A URL may be percent-encoded inside another one: /compte/login/?next=%2Fseances%2F…

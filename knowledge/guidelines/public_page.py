@@ -81,6 +81,10 @@ class DisplayedText:
         return self.latest is not None and self.version != self.latest
 
     @property
+    def is_in_force(self) -> bool:
+        return self.version is not None and not (self.is_old_version or self.withdrawn)
+
+    @property
     def overdue(self):
         return self.public_status == PublicStatus.OVERDUE
 

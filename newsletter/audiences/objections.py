@@ -19,18 +19,19 @@ def suppress_dead_address(address: str, **kwargs) -> None:
 
 
 @opt_outs.register_opt_out_finder
-def get_opted_out_addresses(people: Mapping[str, Person]) -> set[str]:
+def get_opted_out_addresses(people: Mapping[str, Person | None]) -> set[str]:
     """Return the addresses that are suppressed or whose person has opted out of all newsletters.
 
     While some suppressions cannot be matched because their hashing key is lost, every address is returned.
 
     Args:
-        people: The person for each e-mail address.
+        people: The person for each e-mail address, or None to ignore their choices about newsletters.
     """
     if Suppression.objects.with_obsolete_key().exists():
         return set(people)
-    consents = Consent.objects.filter(person__in=people.values(), purpose=ConsentPurpose.NEWSLETTERS)
-    opt_outs = SubscriptionPreference.objects.filter(person__in=people.values(), newsletter=None)
+    known = {address: person for address, person in people.items() if person}
+    consents = Consent.objects.filter(person__in=known.values(), purpose=ConsentPurpose.NEWSLETTERS)
+    opt_outs = SubscriptionPreference.objects.filter(person__in=known.values(), newsletter=None)
     history = sorted(
         [
             *consents.values_list("at", "person", "given"),
@@ -43,5 +44,5 @@ def get_opted_out_addresses(people: Mapping[str, Person]) -> set[str]:
         "address_hash", flat=True
     )
     return {hashes[digest] for digest in suppressed_hashes} | {
-        address for address, person in people.items() if agrees.get(person.pk) is False
+        address for address, person in known.items() if agrees.get(person.pk) is False
     }

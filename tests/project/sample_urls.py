@@ -39,6 +39,7 @@ from cms.mail.models import Attachment, Message
 from cms.site.editorial.models import Crisis
 from cms.site.pages.editing.draft_links import DraftLink
 from cms.site.pages.models import NewsPage, StandardPage
+from knowledge.following.links import ConfirmFollowingLink, UnfollowLink
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.models import GuidelinePage, GuidelineReview
 from newsletter.issues.models import Newsletter, NewsletterIndexPage
@@ -191,6 +192,10 @@ VALUES = (
         ("/admin/membership/lettre/", "pk"): lambda: get_first_pk("membership.Resignation"),
         ("/adherer/suivi/", "token"): lambda: ApplicationLink(get_first_row("membership.Application")).token,
         ("/avis/relecture/", "token"): lambda: ReviewLink(get_requested_review()).token,
+        ("/suivre/confirmer/", "token"): lambda: (
+            ConfirmFollowingLink(get_first_row("knowledge.Follower")).token
+        ),
+        ("/suivre/stop/", "token"): lambda: UnfollowLink(get_first_row("knowledge.Follower")).token,
         ("/adherer/signer/", "token"): lambda: SignatureLink(get_first_row("membership.SigningLink")).token,
         ("/admin/correspondance/", "pk"): lambda: get_first_pk("correspondence.Correspondence"),
         ("/admin/correspondance/", "file"): lambda: FileLink.get_queryset().get().pk,
@@ -264,6 +269,7 @@ VALUES = (
         ("/admin/equipe/", "pk"): lambda: get_first_row(RoleAssignment).user_id,
         ("/admin/equipe/roles/", "pk"): lambda: get_first_pk(RoleAssignment),
         ("/admin/equipe/invitations/", "pk"): lambda: get_first_pk(Invitation),
+        ("/suivre/", "pk"): lambda: GuidelinePage.objects.live().get().pk,
         ("/avis/referentiel/", "pk"): lambda: GuidelinePage.objects.live().get().pk,
         ("/compte/invitation/", "key"): lambda: "cle-d-invitation",
         ("/compte/premier/", "key"): lambda: "cle-du-premier-compte",

@@ -31,6 +31,7 @@ from association.people.services.declaration_requests import DeclarationLink
 from association.privacy.services.erasure import erase_person
 from cms.mail.models import Message, State
 from cms.site.pages.editing.draft_links import DraftLink
+from knowledge.following.links import ConfirmFollowingLink, UnfollowLink
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.models import GuidelineReview
 from newsletter.audiences.services import links as newsletter_links
@@ -146,6 +147,8 @@ def get_sent_links():
         "group_join_status": (ApplicantLink(get_first_row("groups.JoinRequest")).token, None),
         "sign_up_confirm": (SignUpLink(SignUpLink.get_queryset().get()).token, None),
         "order_page": (OrderLink(OrderLink.get_queryset().get()).token, None),
+        "follow_page_confirm": (ConfirmFollowingLink(get_first_row("knowledge.Follower")).token, None),
+        "unfollow_page": (UnfollowLink(get_first_row("knowledge.Follower")).token, None),
         "newsletter_confirm": (
             newsletter_links.make_subscription_token("a@exemple.invalid", newsletter),
             None,

@@ -19,7 +19,10 @@ RECORD_CONTEXT_NAMES = ("page", "image", "document", "object")
 
 @register.inclusion_tag("cms/backoffice/list_references.html", takes_context=True)
 def list_references(context):
-    """List the objects that reference the view's record or, for a page, any of its descendants."""
+    """List the objects that reference the view's record or, for a page, any of its descendants.
+
+    A record whose removal has other effects describes them in `removal_warnings`.
+    """
     record = next((context[name] for name in RECORD_CONTEXT_NAMES if name in context), None)
     record = record["item"] if isinstance(record, dict) else record
     referrers = _load_records(get_referrers(with_descendants(record))) if record else []
@@ -31,6 +34,7 @@ def list_references(context):
             (str(referrer), finder.get_edit_url(referrer)) for referrer in referrers[:MAX_LISTED_REFERRERS]
         ],
         "unlisted_count": max(len(referrers) - MAX_LISTED_REFERRERS, 0),
+        "warnings": getattr(record, "removal_warnings", ()),
         "retention_days": TRASH_RETENTION.days if is_deletion else None,
     }
 

@@ -33,6 +33,7 @@ from knowledge.changes.models import MAX_SUMMARY_LENGTH
 from knowledge.drugs.forms import PUBLICATION_CHECK_FIELDS, DrugSheetForm, get_publication_errors
 from knowledge.drugs.models.drugs import Drug
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION, notify_owner
+from knowledge.following.recipients import FollowersPanel, describe_mailing
 from knowledge.guidelines.linked_pages import get_public_linked_pages
 from knowledge.guidelines.rules import is_overdue
 
@@ -163,6 +164,7 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
             help_text="Seulement pour une fiche sans rubriques. Sinon, le PDF est fabriqué à partir de la "
             "page, et ce fichier est signalé comme une copie qui peut être plus ancienne.",
         ),
+        FollowersPanel(heading="Suivi par e-mail"),
     ]
     promote_panels = [
         MultiFieldPanel(["audience", "owner"], heading="Public et suivi"),
@@ -250,6 +252,11 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
         """Return what prevents publishing the sheet, such as a missing phone number or validation."""
         errors = get_publication_errors({name: getattr(self, name) for name in PUBLICATION_CHECK_FIELDS})
         return [*super().get_publication_blockers(), *errors.values()]
+
+    @property
+    def removal_warnings(self) -> list[str]:
+        """What the editor reads before unpublishing or deleting the sheet."""
+        return describe_mailing(self, "l’annonce de son retrait") if self.live else []
 
     def has_published_duplicate(self) -> bool:
         """Return whether another sheet is live for the same drug and audience."""

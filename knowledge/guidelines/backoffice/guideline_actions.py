@@ -18,6 +18,7 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
 from cms.core.errors import apply_to_each
 from cms.core.french import format_count, format_list, french_date
+from knowledge.following.recipients import describe_mailing
 from knowledge.guidelines.backoffice import guideline_forms as forms
 from knowledge.guidelines.rules import GuidelineAction, State
 from knowledge.guidelines.services import (
@@ -204,6 +205,7 @@ class PublishGuidelineView(GuidelineTransition):
                 f"La version {self.object.current_version.number} reste consultable à son adresse, avec un "
                 "avertissement."
             )
+        sentences += describe_mailing(self.object.page, "ce qui a changé")
         return [*sentences, "Son auteur et son groupe recevront un rappel 6, 3 et 1 mois avant sa révision."]
 
 
@@ -236,6 +238,11 @@ class WithdrawGuidelineView(GuidelineTransition):
         "Il n’apparaît plus dans la liste, sauf avec le filtre « Retiré ».",
     ]
 
+    def get_consequences(self) -> list[str]:
+        is_new = not self.object.withdrawn_on
+        mailing = describe_mailing(self.object.page, "l’annonce du retrait, avec son motif") if is_new else []
+        return [*self.consequences, *mailing]
+
 
 class DispatchGuidelineView(GuidelineTransition):
     slug = "diffuser"
@@ -249,7 +256,7 @@ class DispatchGuidelineView(GuidelineTransition):
         before = dispatch.get_dispatch_messages(self.object.current_version).count()
         super().perform(data)
         added = dispatch.get_dispatch_messages(self.object.current_version).count() - before
-        self.success_message = f"{format_count(added, 'message')} de plus."
+        self.success_message = f"la diffusion est lancée ({format_count(added, 'e-mail')})."
         return self.object
 
     @cached_property
@@ -265,7 +272,8 @@ class DispatchGuidelineView(GuidelineTransition):
         if not self.remaining_audiences:
             return ["Il ne reste aucun destinataire."]
         return [
-            "Chaque destinataire reçoit un seul e-mail pour cette version.",
+            "Chaque destinataire reçoit un seul e-mail pour cette version, avec ce qui a changé. Ceux qui "
+            "suivent ce référentiel l’ont déjà reçu.",
             "Les généralistes sont ceux de vos fiches de personnes, sauf ceux qui ont refusé les "
             "newsletters.",
         ]

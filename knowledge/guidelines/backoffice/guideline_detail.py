@@ -20,8 +20,9 @@ from cms.backoffice.views.inspection import (
     TableSection,
 )
 from cms.core.dated import today
-from cms.core.french import french_date
+from cms.core.french import format_count, french_date
 from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
+from knowledge.following.recipients import get_recipients
 from knowledge.guidelines.backoffice.guideline_actions import AskDeclarationsView
 from knowledge.guidelines.services import practices, validation_checks
 
@@ -180,6 +181,7 @@ class GuidelineInspectView(RecordInspectView):
         if version.is_validated_outside:
             rows.append(("Hors du site", version.outside_reason or "PDF"))
         rows.append(("À réviser avant le", french_date(version.review_due)))
+        rows.append(("Suivi par e-mail", format_count(len(get_recipients(lifecycle.page)), "personne")))
         if lifecycle.withdrawn_on:
             rows += [
                 ("Retiré le", french_date(lifecycle.withdrawn_on)),

@@ -13,6 +13,7 @@ from cms.core.errors import apply_to_each, get_refusal
 from cms.core.french import format_count
 from cms.core.modules import is_available
 from cms.site.pages.models import Theme
+from knowledge.following.recipients import describe_mailing
 from knowledge.guidelines.backoffice.guideline_actions import GuidelineTransition
 from knowledge.guidelines.rules import GuidelineAction
 from knowledge.guidelines.services.pdf_publication import check_pdf, create_pdf_guideline, publish_pdf
@@ -74,6 +75,10 @@ class PublishPdfView(GuidelineTransition):
         "La version précédente reste consultable, avec un avertissement.",
         "Pour corriger la date ou l’instance de la version en ligne, gardez son numéro et son éventuel PDF.",
     )
+
+    def get_consequences(self) -> list[str]:
+        mailing = describe_mailing(self.object.page, "ce qui a changé, si le numéro de version est nouveau")
+        return [*self.consequences, *mailing]
 
     def get_initial(self):
         return {"number": self.object.next_number}

@@ -12,6 +12,9 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.mail.services import queue_email
+from knowledge.changes.summaries import get_latest_changes
+from knowledge.following.emails import render_changes
+from knowledge.following.recipients import get_followers
 from knowledge.guidelines.rules import State
 from knowledge.guidelines.services.recipients import dispatch_recipients
 from knowledge.guidelines.services.states import lock_guideline
@@ -60,6 +63,8 @@ def dispatch(
 ) -> GuidelineDispatch:
     """E-mail the published version to the given audiences. An address in several receives one e-mail.
 
+    A follower who was sent this version when it was published receives none.
+
     Raises:
         BusinessRuleError: The guideline is not in the published state, or one of the audiences has already
             received this version or has no recipients.
@@ -74,6 +79,11 @@ def dispatch(
     already_sent = {
         address.lower() for address in get_dispatch_messages(version).values_list("address", flat=True)
     }
+    changes_html = ""
+    if changes := get_latest_changes(lifecycle.page):
+        changes_html = render_changes(changes)
+        notified = get_followers(lifecycle.page).filter(notified_version=changes.version_label)
+        already_sent.update(notified.values_list("email", flat=True))
     for audience in audiences:
         recipients = dispatch_recipients(audience)
         if not recipients:
@@ -88,6 +98,7 @@ def dispatch(
                     "audience": audience,
                     "page": lifecycle.page,
                     "version": version,
+                    "changes_html": changes_html,
                 },
                 recipient=recipients[address].record,
                 key=f"knowledge.dispatch:{version.pk}:{audience}:{rank}",

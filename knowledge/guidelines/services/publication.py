@@ -15,6 +15,7 @@ from wagtail.models import Revision
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
 from knowledge.changes.services import build_note, record_note
+from knowledge.following.services import notify_of_return, notify_of_withdrawal
 from knowledge.guidelines.compared_text import compare_guidelines
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import (
@@ -169,8 +170,10 @@ def publish_version(
     changes = {"reason": ["", version.outside_reason]} if version.outside_reason else None
     apply_guideline_action(lifecycle, action, user=user, data={"version": version.pk}, changes=changes)
     PublishPageRevisionAction(revision, user=user).execute(skip_permission_checks=True)
+    page = GuidelinePage.objects.get(pk=lifecycle.page_id)
     if note:
-        record_note(page=GuidelinePage.objects.get(pk=lifecycle.page_id), note=note)
+        record_note(page=page, note=note)
+    notify_of_return(page=page)
     return version
 
 
@@ -250,6 +253,7 @@ def withdraw(
     lifecycle.withdrawn_on = lifecycle.withdrawn_on or on or today()
     lifecycle.withdrawal_reason = check_length(reason, 300)
     page = lifecycle.page
+    notify_of_withdrawal(page=page, reason=lifecycle.withdrawal_reason)
     page.title = _mark_title(page.title, is_withdrawn=True)
     # With unpublished changes, the editor starts from the latest revision and not from the live page.
     page.seo_title = ""

@@ -28,6 +28,7 @@ PARTS = {
     "care/emails/includes/otherwise.html",
     "association/groups/emails/answers.html",
     "association/governance/meetings/emails/meeting_details.html",
+    "knowledge/following/emails/changes.html",
     "training/charter/emails/industry_funding.html",
     "training/registration/emails/connections.html",
     "training/registration/emails/facts.html",

@@ -49,6 +49,7 @@ def create_guidelines():
         version=1, stage="internal", person=factories.create_person(last_name=f"{DRAFT} relectrice"),
         asked_on=date(2026, 1, 5), comment=f"{DRAFT} remarques",
     )  # fmt: skip
+    knowledge.Follower.objects.create(page=page, email="canari.suit@exemple.invalid")
     page.feedback.create(
         version=1, reader_type="other", usefulness="no", message=f"{DRAFT} avis", name=f"{DRAFT} lectrice",
         email="canari.lectrice@exemple.invalid",

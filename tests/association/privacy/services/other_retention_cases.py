@@ -5,6 +5,17 @@ from django.contrib.contenttypes.models import ContentType
 from tests.association.privacy.services.factories import DAY, create_row
 from tests.association.privacy.services.retention import Case, case
 
+# Guidelines
+
+
+@case("knowledge.unconfirmed_followers", days=7)
+def unconfirmed_followers(bounds):
+    expired = create_row("knowledge.Follower", requested_at=bounds.expired_at)
+    recent = create_row("knowledge.Follower", requested_at=bounds.kept_at)
+    confirmed = create_row("knowledge.Follower", requested_at=bounds.expired_at, confirmed_at=bounds.kept_at)
+    return Case([expired], [recent, confirmed])
+
+
 # Training
 
 REGISTRATION_DETAILS = {"answers": ["Oui"], "needs": "Fauteuil", "diet": "Sans sel", "workplace": "Albi"}

@@ -53,6 +53,7 @@ add_simple_case("groups.groupdocument.removed", "groups.GroupDocument", "removed
 add_simple_case("groups.join_requests", "groups.JoinRequest", "created_at", months=6)
 add_simple_case("groups.unconfirmed_requests", "groups.JoinRequest", "created_at", days=7)
 add_simple_case("knowledge.feedback", "knowledge.GuidelineFeedback", "received_at", years=2)
+add_simple_case("knowledge.followers", "knowledge.Follower", "withdrawn_at", years=2)
 add_simple_case("knowledge.versions", "knowledge.DocumentVersion", "replaced_at", years=5)
 add_simple_case("pages.forms", "wagtailforms.FormSubmission", "submit_time", months=12)
 add_simple_case("people.interest_declarations", "people.InterestDeclaration", "valid_until", years=10)
