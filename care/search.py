@@ -1,10 +1,12 @@
-"""Site search sources for the tumour boards, authorised facilities and care services that are public."""
+"""Site search sources for the public tumour boards, facilities and care services, and for their finders."""
 
 from collections.abc import Collection, Iterable, Iterator
 
 from association.membership.search import get_ids_for_import, get_ids_for_merge
 from association.merging.models import Merge
-from association.organisations.models import Organisation, TreatmentLicence
+from association.organisations.models import Organisation, TreatmentLicence, TumourSite
+from care.care_services.kinds import SERVICE_KINDS_BY_CODE
+from care.care_services.needs import EVERYDAY_SITE_LABELS, NEEDS_BY_CODE
 from care.care_services.search import get_public_services
 from care.facilities.directory import FacilitySearch
 from care.models import AssociatedSite, BoardsPage, CareService, Entry, FacilitiesPage, HelpPage, TumorBoard
@@ -13,10 +15,12 @@ from cms.imports.models import ImportBatch
 from cms.site.pages.audiences import Audience
 from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.search import registry
+from cms.site.search.view_source import SearchableView, register_views
 
 BOARD_SEARCH_KIND = SearchKind("rcp", "RCP", order=55, icon="calendar")
 FACILITY_SEARCH_KIND = SearchKind("etablissements", "Établissements autorisés", order=58, icon="building")
 SERVICE_SEARCH_KIND = SearchKind("aide", "Aide et soins", order=56, icon="pin")
+NEED_SEARCH_KIND = SearchKind("besoins", "Aide selon vos besoins", order=8, icon="pin")
 BULK_WRITE_TRIGGERS = ((ImportBatch, get_ids_for_import), (Merge, get_ids_for_merge))
 
 
@@ -26,17 +30,18 @@ def board_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
     for board in (
         TumorBoard.objects.public()
         .filter(pk__in=ids)
-        .select_related("organisation")
+        .select_related("organisation__department")
         .prefetch_related("sites")
     ):
         parts = (*board.sites.all(), board.get_kind_display(), board.organisation.town, board.schedule)
+        names = ("RCP", board.organisation.department, *get_everyday_labels(board.sites.all()))
         yield registry.Entry(
             board.pk,
             BOARD_SEARCH_KIND,
             title=str(board),
             url=f"{page_url}{board.slug}/",
             text=" · ".join(map(str, filter(None, parts))),
-            keywords="RCP",
+            keywords=", ".join(map(str, filter(None, names))),
             audience=Audience.PROFESSIONALS,
             notice="Suspendue" if board.is_suspended else "",
         )
@@ -63,8 +68,15 @@ def facility_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
 def service_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
     if not (page_url := get_public_page_url(HelpPage)):
         return
-    for service in get_public_services().filter(pk__in=ids).prefetch_related("care_types"):
-        parts = (service.town, service.kind_definition.label, *service.care_types.all(), service.summary)
+    for service in get_public_services().filter(pk__in=ids).prefetch_related("care_types", "sites"):
+        parts = (
+            service.town,
+            service.kind_definition.label,
+            *service.care_types.all(),
+            service.summary,
+            *get_everyday_labels(service.sites.all()),
+            *(getattr(service, name) for name in ("techniques", "criteria") if service.has_field(name)),
+        )
         yield registry.Entry(
             service.pk,
             SERVICE_SEARCH_KIND,
@@ -72,8 +84,18 @@ def service_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             url=f"{page_url}{service.slug}/",
             text=" · ".join(map(str, filter(None, parts))),
             keywords=service.trial_number,
-            notice="Suspendue" if service.is_suspended else "",
+            notice=get_service_notice(service),
         )
+
+
+def get_everyday_labels(sites: Iterable[TumourSite]) -> list[str]:
+    return [EVERYDAY_SITE_LABELS.get(site.code, site.label) for site in sites]
+
+
+def get_service_notice(service: CareService) -> str:
+    if service.is_suspended:
+        return "Suspendue"
+    return "" if service.is_recruiting else "Fermé aux inclusions"
 
 
 def get_entry_ids(organisation: Organisation) -> Iterable[int]:
@@ -125,4 +147,73 @@ registry.register(
         dependencies=((Organisation, get_entry_ids), *BULK_WRITE_TRIGGERS),
         page_type=HelpPage,
     )
+)
+register_views(
+    "needs",
+    HelpPage,
+    [
+        SearchableView(
+            f"?pour={need.code}", need.label, f"{need.examples}.", need.keywords, kind=NEED_SEARCH_KIND
+        )
+        for need in NEEDS_BY_CODE.values()
+    ],
+)
+register_views(
+    "service_kinds",
+    HelpPage,
+    [
+        SearchableView(f"?type={kind.code}", kind.label, kind.description, keywords="annuaire, liste")
+        for kind in SERVICE_KINDS_BY_CODE.values()
+    ],
+)
+register_views(
+    "help_views",
+    HelpPage,
+    [
+        SearchableView(
+            "depliants/",
+            "Dépliants et affiches",
+            "Les adresses de l’annuaire, à imprimer pour une salle d’attente ou à intégrer à votre site.",
+            keywords="flyer, plaquette, code QR",
+        ),
+        SearchableView(
+            "donnees/",
+            "Données ouvertes",
+            "Toutes les offres de soins et les RCP publiées, en un seul fichier.",
+            keywords="open data, export, CSV, JSON",
+        ),
+        SearchableView(
+            "/annuaires/rejoindre/",
+            "Figurer dans l’annuaire",
+            "Professionnels et associations : demandez à inscrire votre offre de soins de support.",
+            keywords="référencement, inscription",
+            audience=Audience.PROFESSIONALS,
+        ),
+    ],
+)
+register_views(
+    "board_views",
+    BoardsPage,
+    [
+        SearchableView(
+            "trouver/",
+            "Quelle RCP pour ce dossier ?",
+            "Choisissez la localisation ou la situation : vous verrez les séances encore ouvertes.",
+            keywords="présenter un dossier, inscrire un patient, prochaine RCP",
+            audience=Audience.PROFESSIONALS,
+        ),
+    ],
+)
+register_views(
+    "facility_views",
+    FacilitiesPage,
+    [
+        SearchableView(
+            "centres-de-coordination/",
+            "Centres de coordination en cancérologie (3C)",
+            "Le 3C de votre établissement renseigne patients et professionnels, et suit les réunions de "
+            "concertation.",
+            keywords="annuaire, liste",
+        ),
+    ],
 )

@@ -45,6 +45,11 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     OFFLINE = "La page « Observatoire » n’est pas encore en ligne : activez-la dans « Rubriques du site »."
 
     template = "observatory/bulletin.html"
+    search_summary = (
+        "Chaque quinzaine, le nombre de dossiers présentés aux réunions de concertation "
+        "pluridisciplinaire (RCP)."
+    )
+    search_keywords = "observatoire, chiffres, statistiques, indicateurs, activité"
     cacheable_query_params = ("page",)
     max_count = 1
     sitemap_paths = ("bulletins/", "methode/", "sentinelles/", "rapports/")

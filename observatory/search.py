@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from cms.core.rich_text import html_to_text
 from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.search import registry
+from cms.site.search.view_source import SearchableView, register_views
 from observatory.models import Edition, ObservatoryPage
 
 REPORT_SEARCH_KIND = SearchKind("rapports", "Rapports d’activité", order=70, icon="document")
@@ -25,7 +26,7 @@ def get_edition_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
             title=edition.content["title"],
             url=f"{page_url}rapports/{edition.pk}/",
             text=" · ".join([*texts, *headlines]),
-            keywords="bilan annuel indicateurs",
+            keywords=f"bilan annuel indicateurs {edition.year}",
             date=edition.published_on,
         )
 
@@ -44,4 +45,34 @@ registry.register(
         dependencies=((Edition, get_same_year_edition_ids),),
         page_type=ObservatoryPage,
     )
+)
+register_views(
+    "observatory_views",
+    ObservatoryPage,
+    [
+        SearchableView(
+            "rapports/",
+            "Rapports d’activité et tableaux de bord",
+            "Chaque année, le réseau rend compte de son activité et de ses résultats.",
+            keywords="rapport annuel, bilan",
+        ),
+        SearchableView(
+            "bulletins/",
+            "Bulletins de l’observatoire",
+            "Tous les bulletins sur l’activité des réunions de concertation.",
+            keywords="archives",
+        ),
+        SearchableView(
+            "methode/",
+            "Méthode de calcul de l’observatoire",
+            "Les données recueillies, et la façon dont les quinzaines sont comparées.",
+            keywords="méthodologie",
+        ),
+        SearchableView(
+            "sentinelles/",
+            "Enquêtes sentinelles",
+            "Des correspondants signalent au réseau les difficultés dans les soins.",
+            keywords="synthèses",
+        ),
+    ],
 )

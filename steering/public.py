@@ -17,6 +17,7 @@ from training.charter.models import FundingRegisterPage
 
 class ProjectsPage(RoutablePageMixin, IntroducedPage):
     template = "steering/projects.html"
+    search_keywords = "projets, études, évaluations, liste"
     max_count = 1
     subpage_types = []
 
@@ -62,6 +63,7 @@ class FundersPage(IntroducedPage):
     body = BodyField(verbose_name="texte", blank=True, help_text="Affiché sous la liste des financements.")
 
     template = "steering/funders.html"
+    search_keywords = "financeurs, financement, subventions, budget"
     max_count = 1
     subpage_types = []
     content_panels = [*IntroducedPage.content_panels, "body"]

@@ -24,7 +24,7 @@ def get_search_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
             title=group.name,
             url=f"{page_url}{group.slug}/",
             text=group.mission,
-            keywords=f"{group.get_kind_display()} {group.tumour_site or ''}",
+            keywords=f"GT {group.get_kind_display()} {group.tumour_site or ''}",
         )
 
 

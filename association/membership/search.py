@@ -11,6 +11,7 @@ from cms.imports.models import ImportBatch
 from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search import registry
+from cms.site.search.view_source import SearchableView, register_views
 
 MEMBER_SEARCH_KIND = SearchKind("adherents", "Adhérents", order=60, icon="building")
 
@@ -79,4 +80,22 @@ registry.register(
         ),
         page_type=MembersPage,
     )
+)
+register_views(
+    "member_views",
+    MembersPage,
+    [
+        SearchableView(
+            "/adherer/",
+            "Demander l’adhésion",
+            "Établissements, professionnels et associations : demandez en ligne à devenir membre du réseau.",
+            keywords="adhérer, rejoindre le réseau, bulletin d’adhésion, candidature",
+        ),
+        SearchableView(
+            "partenaires/",
+            "Partenaires",
+            "Ces organisations travaillent avec le réseau sans en être adhérentes.",
+            keywords="partenariats, tutelles",
+        ),
+    ],
 )

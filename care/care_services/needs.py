@@ -10,10 +10,12 @@ class Need:
     """A heading of the directory, in everyday words. It only selects services, and never carries advice.
 
     Attributes:
-        examples: Shown under the label, to help the visitor choose. Nothing is matched against them.
+        examples: Shown under the label, to help the visitor choose, and in the results of the site search.
         care_types: Codes of the supportive cares that answer the need.
         kinds: Codes of the kinds of services that answer the need.
         is_common: Whether the leaflets and the cancer pages offer it too.
+        keywords: Its other names for the site search, which never shows them: the trouble in everyday and in
+            medical words, the professionals, and the schemes. No sign of an emergency belongs here.
     """
 
     code: str
@@ -22,6 +24,7 @@ class Need:
     care_types: tuple[str, ...] = ()
     kinds: tuple[str, ...] = ()
     is_common: bool = True
+    keywords: str = ""
 
 
 CHEMOTHERAPY_AT_HOME = "chimio-domicile"
@@ -33,37 +36,56 @@ NEEDS_BY_CODE = {
             "Parler à quelqu’un",
             "Peur, tristesse, solitude, sommeil : psychologue, groupe de parole",
             ("psychologique", "groupe-parole"),
+            keywords="angoisse, anxiété, stress, déprime, dépression, moral, pleurer, triste, seul, "
+            "insomnie, dormir, écoute, soutien psychologique, psy, psychiatre, psycho-oncologie, sophrologie",
         ),
         Need(
             "fatigue",
             "Être moins fatigué",
             "Retrouver de l’énergie pendant et après les traitements",
             ("activite-physique", "hygiene-de-vie"),
+            keywords="fatigue, épuisé, épuisement, asthénie, faiblesse, forces, repos",
         ),
         Need(
             "douleur",
             "Soulager une douleur",
             "Consultation de la douleur, hypnose",
             ("douleur", "hypnoanalgesie", "analgesie-intrathecale"),
+            keywords="avoir mal, souffrir, souffrance, douloureux, antidouleur, antalgique, morphine, "
+            "neuropathie, algologue, acupuncture",
         ),
         Need(
             "manger",
             "Mieux manger",
             "Perte d’appétit, de goût ou de poids : diététicien",
             ("dietetique-nutrition",),
+            keywords="alimentation, nutrition, dénutrition, nourriture, repas, aliments, régime, jeûne, "
+            "faim, maigrir, amaigrissement, grossir, kilos, avaler, compléments alimentaires, nutritionniste",
         ),
-        Need("bouger", "Bouger", "Sport adapté, marche, gym douce, yoga", ("activite-physique",)),
+        Need(
+            "bouger",
+            "Bouger",
+            "Sport adapté, marche, gym douce, yoga",
+            ("activite-physique",),
+            keywords="activité physique adaptée, APA, exercice, gymnastique, natation, piscine, vélo, "
+            "courir, muscles",
+        ),
         Need(
             "image",
             "Cheveux, peau, image de soi",
             "Perruque, foulard, ongles, maquillage",
             ("socio-esthetique",),
+            keywords="chute des cheveux, alopécie, chauve, prothèse capillaire, turban, cils, sourcils, "
+            "coiffeur, prothèse mammaire, lingerie, beauté, esthéticienne, socio-esthétique",
         ),
         Need(
             "demarches",
             "Argent, droits, démarches",
             "Arrêt de travail, loyer, prêt, assurance, mutuelle",
             ("social",),
+            keywords="aides financières, payer, factures, dettes, revenus, salaire, frais, coût, "
+            "remboursement, reste à charge, indemnités journalières, invalidité, allocation, ALD, MDPH, "
+            "Sécurité sociale, CPAM, banque, crédit, emprunter, droit à l’oubli, AERAS, assistante sociale",
         ),
         Need(
             "transport",
@@ -71,19 +93,32 @@ NEEDS_BY_CODE = {
             "Taxi, trajets, dormir près de l’hôpital",
             ("social",),
             is_common=False,
+            keywords="ambulance, VSL, voiture, conduire, train, déplacement, bon de transport, frais de "
+            "route, logement, loger, hôtel, maison d’accueil",
         ),
         Need(
             "quotidien",
             "Enfants, ménage, courses",
             "Garde d’enfants, aide à domicile",
             ("social", "acces-domicile"),
+            keywords="aide ménagère, auxiliaire de vie, portage des repas, cuisine, linge, garder, nounou, "
+            "crèche, vie quotidienne",
         ),
-        Need("travail", "Travailler", "Reprise, temps partiel, reconversion", ("reprise-emploi", "social")),
+        Need(
+            "travail",
+            "Travailler",
+            "Reprise, temps partiel, reconversion",
+            ("reprise-emploi", "social"),
+            keywords="travail, emploi, employeur, patron, collègues, métier, reprendre, mi-temps "
+            "thérapeutique, médecin du travail, aménagement de poste, licenciement, chômage, RQTH",
+        ),
         Need(
             "proches",
             "Aider un proche",
             "Du soutien pour vous, mari, femme ou parent : répit, parler aux enfants, deuil",
             ("soutien-proches",),
+            keywords="aidant, entourage, famille, conjoint, époux, épouse, compagnon, père, mère, frère, "
+            "sœur, accompagner, soutenir, congé de proche aidant, décès",
         ),
         Need(
             "rencontrer",
@@ -91,20 +126,33 @@ NEEDS_BY_CODE = {
             "Associations, groupes de parole",
             ("groupe-parole",),
             kinds=("associations",),
+            keywords="association de patients, échanger, discuter, partager, témoignages, entraide, forum, "
+            "bénévoles, patient partenaire, pair-aidant",
         ),
         Need(
             "informer",
             "S’informer",
             "Lieux d’accueil, brochures, comités de la Ligue",
             kinds=("information",),
+            keywords="information, se renseigner, documentation, comprendre, espace de rencontre et "
+            "d’information, ERI, Ligue contre le cancer",
         ),
-        Need("intimite", "Vie intime", "Sexualité, désir, vie de couple", ("sexualite",)),
+        Need(
+            "intimite",
+            "Vie intime",
+            "Sexualité, désir, vie de couple",
+            ("sexualite",),
+            keywords="sexe, rapports sexuels, faire l’amour, libido, érection, impuissance, sécheresse "
+            "vaginale, intimité, sexologue, oncosexologie",
+        ),
         Need(
             "fertilite",
             "Avoir un enfant plus tard",
             "Conserver des ovocytes ou du sperme avant un traitement",
             ("preservation-fertilite",),
             kinds=("fertilite",),
+            keywords="fertilité, stérilité, infertilité, stérile, grossesse, enceinte, bébé, congeler, "
+            "ovules, spermatozoïdes, CECOS, PMA, oncofertilité",
         ),
         Need(
             "domicile",
@@ -112,12 +160,15 @@ NEEDS_BY_CODE = {
             "Hospitalisation à domicile (HAD), retour à la maison",
             ("acces-domicile",),
             kinds=(HOME_CARE,),
+            keywords="soins à domicile, chez moi, rentrer, sortie de l’hôpital, infirmière, perfusion, "
+            "pansements, lit médicalisé",
         ),
         Need(
             CHEMOTHERAPY_AT_HOME,
             "Chimiothérapie à domicile",
             "Les équipes autorisées à la donner chez vous",
             is_common=False,
+            keywords="chimio à la maison, chez moi, chez soi, perfusion, injection, HAD",
         ),
         Need(
             "palliatifs",
@@ -125,6 +176,8 @@ NEEDS_BY_CODE = {
             "Être soulagé et accompagné, à l’hôpital ou à domicile, finir sa vie à la maison",
             ("soins-palliatifs",),
             is_common=False,
+            keywords="mourir, mort, incurable, phase terminale, arrêt des traitements, soins de confort, "
+            "sédation, directives anticipées, personne de confiance, équipe mobile, USP",
         ),
         Need(
             "reeducation",
@@ -132,6 +185,8 @@ NEEDS_BY_CODE = {
             "Lymphœdème (bras gonflé) déjà vu par un médecin, cicatrice, raideur",
             ("reeducation",),
             is_common=False,
+            keywords="kinésithérapeute, réadaptation, drainage lymphatique, œdème, gros bras, manchon, "
+            "massage, périnée, incontinence, orthophoniste, ergothérapeute",
         ),
         Need(
             "tabac",
@@ -139,14 +194,25 @@ NEEDS_BY_CODE = {
             "Arrêter de fumer : tabacologue, addictologue",
             ("sevrage",),
             is_common=False,
+            keywords="cigarette, fumeur, vapoter, nicotine, boire, cannabis, sevrage, addiction, dépendance",
         ),
-        Need("creer", "Créer", "Peinture, musique, écriture", ("art-therapie",), is_common=False),
+        Need(
+            "creer",
+            "Créer",
+            "Peinture, musique, écriture",
+            ("art-therapie",),
+            is_common=False,
+            keywords="art-thérapie, musicothérapie, ateliers créatifs, dessin, chant, danse, théâtre, "
+            "loisirs",
+        ),
         Need(
             "heredite",
             "Savoir si c’est héréditaire",
             "Plusieurs cancers dans la famille : consultation de génétique",
             kinds=("genetique",),
             is_common=False,
+            keywords="hérédité, oncogénétique, test génétique, gène, mutation, prédisposition, antécédents "
+            "familiaux, transmettre, BRCA, Lynch",
         ),
         Need(
             "second-avis",
@@ -154,6 +220,8 @@ NEEDS_BY_CODE = {
             "Second avis, cancer rare, équipe spécialisée",
             kinds=("recours",),
             is_common=False,
+            keywords="deuxième avis, autre médecin, changer de médecin, cancérologue, oncologue, "
+            "spécialiste, expert, centre de référence, recours",
         ),
         Need(
             "essai",
@@ -161,6 +229,8 @@ NEEDS_BY_CODE = {
             "Les essais cliniques de la région, par cancer",
             kinds=(TRIAL,),
             is_common=False,
+            keywords="essai thérapeutique, recherche clinique, étude, protocole, inclusion, traitement "
+            "expérimental, nouveau traitement, innovation",
         ),
         Need(
             "apprendre",
@@ -168,6 +238,7 @@ NEEDS_BY_CODE = {
             "Ateliers d’éducation, comprimés à prendre chez soi",
             kinds=("education",),
             is_common=False,
+            keywords="éducation thérapeutique, ETP, observance, chimiothérapie orale, cachets, pilulier",
         ),
         Need(
             "effets",
@@ -176,6 +247,8 @@ NEEDS_BY_CODE = {
             ("dietetique-nutrition",),
             kinds=("education",),
             is_common=False,
+            keywords="effets indésirables, chimio, chimiothérapie, radiothérapie, nausées, vomir, "
+            "vomissements, diarrhée, constipation, aphtes, bouche sèche, fourmillements, bouffées de chaleur",
         ),
     )
 }

@@ -26,6 +26,14 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "care/facilities/facilities.html"
+    search_summary = (
+        "Où être soigné pour un cancer : les hôpitaux et les cliniques autorisés en chirurgie, "
+        "radiothérapie, curiethérapie et chimiothérapie, par organe et près de votre commune."
+    )
+    search_keywords = (
+        "hôpital, clinique, centre, annuaire, liste, carte, autorisation, choisir, se faire soigner, se "
+        "faire opérer"
+    )
     # « commune » is left out because it is free text, which would fill the page cache.
     cacheable_query_params = ("traitement", "organe", "age", "territoire", "page", "v")
     max_count = 1

@@ -19,6 +19,7 @@ from cms.site.pages.models import IntroducedPage, Theme
 from cms.site.pages.sections.site_sections import get_section_page
 from cms.site.pages.serving.page_lookup import record_walked_page
 from knowledge import search_kinds
+from knowledge.cancers.tumour_names import get_tumour_names
 from knowledge.drugs.models.drug_index import DrugIndexPage
 from knowledge.drugs.models.drugs import Drug
 from knowledge.guidelines.guideline_search import is_withdrawn
@@ -48,6 +49,7 @@ PATIENT_GUIDES = {
 
 class CancerIndexPage(IntroducedPage):
     template = "knowledge/cancers/cancer_index_page.html"
+    search_keywords = "types de cancer, localisations, organes, liste"
     max_count = 1
     subpage_types = ["knowledge.CancerPage"]
     add_label = "Ajouter un cancer"
@@ -106,6 +108,13 @@ class CancerPage(IntroducedPage):
     class Meta:
         verbose_name = "page d’un cancer"
         verbose_name_plural = "pages des cancers"
+
+    def get_search_keywords(self) -> list[str]:
+        """Add the official names of the tumours and organs of the page's cancer site."""
+        names = get_tumour_names()
+        by_site = names.get(self.tumour_site.code) if self.tumour_site else None
+        by_theme = names.get(self.localisation.slug) if self.localisation else None
+        return [*super().get_search_keywords(), "cancer, tumeur", *(by_site or by_theme or ())]
 
     def search_themes(self) -> tuple[int, ...]:
         return (self.localisation_id,) if self.localisation_id else ()

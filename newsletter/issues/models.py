@@ -150,6 +150,8 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "newsletter/issues/newsletter_index_page.html"
+    search_summary = "S’abonner aux lettres d’information du réseau, et lire les numéros parus."
+    search_keywords = "newsletter, infolettre, abonnement, inscription, désabonnement, archives"
     cacheable_query_params = ("page",)
     max_count = 1
     subpage_types = ["issues.IssuePage"]

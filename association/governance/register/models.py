@@ -32,6 +32,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "association/governance/register/governance_page.html"
+    search_keywords = "gouvernance, instances, présidence, élus"
     max_count = 1
     sitemap_paths = ("textes-fondateurs/",)
     subpage_types = []

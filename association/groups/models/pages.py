@@ -17,6 +17,7 @@ class GroupsPage(RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "association/groups/groups_page.html"
+    search_keywords = "groupes de travail, GT, commissions, liste, participer, rejoindre"
     max_count = 1
     subpage_types = []
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]

@@ -26,6 +26,11 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "association/membership/directory/members_page.html"
+    search_summary = (
+        "Les établissements, les professionnels et les associations membres du réseau, par collège et par "
+        "département."
+    )
+    search_keywords = "membres, adhérents, annuaire, liste, carte"
     cacheable_query_params = ("v",)
     max_count = 1
     sitemap_paths = ("partenaires/",)

@@ -33,6 +33,13 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "care/boards/boards.html"
+    search_summary = (
+        "Les réunions de concertation pluridisciplinaire (RCP) de la région, par localisation et par "
+        "département : jours, horaires, prochaines séances et secrétariats."
+    )
+    search_keywords = (
+        "RCP, réunion de concertation pluridisciplinaire, staff, annuaire, liste, calendrier, planning"
+    )
     cacheable_query_params = ("localisation", "type", "departement", "territoire", "visio", "page", "v")
     max_count = 1
     subpage_types = []

@@ -27,8 +27,6 @@ from care.sharing import open_data
 from care.sharing.news import changes_since
 from cms.core.dated import today
 from cms.site.pages.fields import BodyField
-from cms.site.pages.indexing.search_kinds import SearchKind
-from cms.site.pages.indexing.search_text import Passage
 from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
 
@@ -68,15 +66,8 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     )
 
     template = "care/care_services/help.html"
-    #: Its order puts it before the guidelines that hold the words of a need only in passing.
-    search_kind = SearchKind("besoins", "Aide selon vos besoins", order=8, icon="pin")
-    searched_fields = ("intro", "body", "also_holds")
-    also_holds = " ".join(
-        [
-            *(f"{need.label}. {need.examples}." for need in ServiceSearch.needs),
-            "Dépliants et affiches à imprimer pour une salle d’attente, liste à intégrer, données ouvertes.",
-        ]
-    )
+    search_summary = "Les soins de support, les soins à domicile et les associations près de chez vous."
+    search_keywords = "soins de support, accompagnement, annuaire, adresses, carte"
     # « commune » is left out because it is free text, which would fill the page cache.
     cacheable_query_params = (
         "pour",
@@ -99,15 +90,6 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
 
     class Meta:
         verbose_name = "annuaire de l’aide et des soins"
-
-    def search_details(self) -> dict:
-        """Return a passage for each need, so that a search result opens the addresses for that need."""
-        return {
-            "passages": tuple(
-                Passage(f"{self.url}?pour={need.code}", need.label, f"{need.label}. {need.examples}.")
-                for need in ServiceSearch.needs
-            )
-        }
 
     @path("", name="list")
     def list_services(self, request):

@@ -25,7 +25,8 @@ _pending = local()
 
 def connect_signals(source: Source) -> None:
     """Connect the save and delete signals of a source's model and of the models that it depends on."""
-    _connect_model(source, source.model, lambda row: [row.pk])
+    if not source.fixed_ids:
+        _connect_model(source, source.model, lambda row: [row.pk])
     for model, ids in source.dependencies:
         _connect_model(source, model, ids)
     if source.page_type:

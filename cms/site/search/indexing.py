@@ -55,7 +55,7 @@ def refresh_entries(source: Source, ids: Iterable[int]) -> Counter[str]:
 
 def refresh_all(source: Source) -> Counter[str]:
     """Refresh the entries of all the objects of a source. It is safe to rerun after an interruption."""
-    ids = set(source.model._default_manager.values_list("pk", flat=True))
+    ids = set(source.fixed_ids or source.model._default_manager.values_list("pk", flat=True))
     ids.update(SearchEntry.objects.filter(source=source.name).values_list("record_id", flat=True))
     return refresh_entries(source, ids)
 

@@ -50,7 +50,7 @@ def get_page_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             title=page.title,
             url=url,
             text=page.search_text(),
-            keywords=page.seo_title,
+            keywords=" ".join(filter(None, page.get_search_keywords())),
             audience=page.search_audience,
             themes=page.search_themes(),
             date=page.search_date,

@@ -67,6 +67,7 @@ class Source:
             function takes it and returns the primary keys to reindex, or None for all.
         page_type: The page type under whose URL the entries are served. They are all reindexed when such a
             page changes.
+        fixed_ids: The ids of entries that are not objects of the model (see view_source.py).
     """
 
     name: str
@@ -75,6 +76,7 @@ class Source:
     entries: Callable
     dependencies: tuple = field(default=())
     page_type: type | None = None
+    fixed_ids: range | None = None
 
 
 _sources: dict[str, Source] = {}

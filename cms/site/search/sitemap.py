@@ -35,7 +35,7 @@ class RecordsSitemap(Sitemap):
         sources = [
             source.name
             for source in registry.get_sources()
-            if source.page_type and is_available(source.model)
+            if source.page_type and not source.fixed_ids and is_available(source.model)
         ]
         entries = exclude_persons(SearchEntry.objects.filter(source__in=sources)).exclude(url__contains="?")
         urls = entries.order_by("url").values_list("url", flat=True).distinct()

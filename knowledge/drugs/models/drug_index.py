@@ -16,6 +16,13 @@ PER_PAGE = 15
 
 class DrugIndexPage(IntroducedPage):
     template = "knowledge/drugs/drug_index_page.html"
+    search_summary = (
+        "Par médicament ou par marque : comment le prendre, ses effets indésirables et ses interactions."
+    )
+    search_keywords = (
+        "médicaments, anticancéreux, chimiothérapie orale, thérapie ciblée, immunothérapie, "
+        "hormonothérapie, liste"
+    )
     cacheable_query_params = ("q", "lettre", "public", "localisation", "voie", "page")
     max_count = 1
     parent_page_types = ["pages.HomePage", "pages.StandardPage"]

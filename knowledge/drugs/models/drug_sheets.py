@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import TYPE_CHECKING, Any, ClassVar, Self
 
+from bs4 import BeautifulSoup
 from django.contrib.auth.models import AbstractUser
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -197,6 +198,16 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
         drug = self.drug
         about = f"{drug.name}, {drug.brand_names}\n{drug.get_route_display()}\n" if drug else ""
         return about + super().search_text()
+
+    def get_search_keywords(self) -> list[str]:
+        """Add the brands and the class of the drug, and the subheadings that name its side effects."""
+        keywords = [*super().get_search_keywords(), "médicament"]
+        if self.drug:
+            keywords += [self.drug.brand_names, self.drug.drug_class]
+        if section := self.sections.first_block_by_name("side_effects"):
+            headings = BeautifulSoup(section.value.source, "html.parser").find_all(["h3", "h4"])
+            keywords += ["effets indésirables", *(heading.get_text() for heading in headings)]
+        return keywords
 
     @property
     def search_date(self) -> date | None:

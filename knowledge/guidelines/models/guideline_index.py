@@ -22,6 +22,8 @@ PER_PAGE = 24
 
 class GuidelineIndexPage(IntroducedPage):
     template = "knowledge/guidelines/guideline_index_page.html"
+    search_summary = "Les référentiels, les protocoles et les procédures de la région, par localisation."
+    search_keywords = "référentiels régionaux, recommandations, bonnes pratiques, thésaurus, liste"
     cacheable_query_params = (*guideline_search.FACETS, "page")
     max_count = 1
     subpage_types = ["knowledge.GuidelinePage"]

@@ -295,6 +295,9 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
             passages.append(Passage(f"{url}#{section.anchor}", section.title, text))
         return {"passages": tuple(passages)}
 
+    def get_search_keywords(self) -> list[str]:
+        return [*super().get_search_keywords(), self.get_family_display()]
+
     def search_themes(self) -> tuple[int, ...]:
         """Return the IDs of the page's themes and of its localisation (cancer site)."""
         theme_ids = super().search_themes()

@@ -13,6 +13,7 @@ PER_PAGE = 15
 
 class LibraryPage(IntroducedPage):
     template = "knowledge/library/library_page.html"
+    search_keywords = "documents, documentation, brochures, publications, téléchargements"
     cacheable_query_params = ("q", "nature", "theme", "public", "editeur", "page")
     max_count = 1
     parent_page_types = ["pages.HomePage", "pages.StandardPage"]

@@ -44,6 +44,8 @@ class CataloguePage(RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "training/catalogue/catalogue_page.html"
+    search_summary = "Les formations par thème, profession, date ou lieu, et comment s’y inscrire."
+    search_keywords = "formations, se former, catalogue, calendrier, inscription, DPC"
     cacheable_query_params = (*offer.CATALOGUE_FACETS, "q", "page", "passes")
     max_count = 1
     subpage_types = []

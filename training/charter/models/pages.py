@@ -18,6 +18,7 @@ class FundingRegisterPage(RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "training/charter/register_page.html"
+    search_keywords = "transparence, registre, laboratoires, industrie pharmaceutique, sponsors"
     cacheable_query_params = ("annee", "financeur", "page")
     max_count = 1
     subpage_types = []

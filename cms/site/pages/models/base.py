@@ -62,6 +62,10 @@ class BasePage(EditableWhenScheduledMixin, Page):
     search_kind: search_kinds.SearchKind | None = search_kinds.PAGE_SEARCH_KIND
     #: The fields whose text is indexed by the site search. Never list a field that is not public.
     searched_fields: tuple[str, ...] = DEFAULT_SEARCHED_FIELDS
+    #: What a finder or a list is for. The search shows it after the editor's text, which may be empty.
+    search_summary = ""
+    #: The other names of what every page of this type offers. They are searched, and never shown.
+    search_keywords = ""
     #: The query parameters that a URL may have and still be stored in the page cache. None disables caching.
     cacheable_query_params: tuple[str, ...] | None = ()
 
@@ -235,7 +239,13 @@ class BasePage(EditableWhenScheduledMixin, Page):
 
     def search_text(self) -> str:
         """Return the text to index in addition to the title."""
-        return fill_identity_placeholders(get_searchable_text(self, self.searched_fields))
+        text = fill_identity_placeholders(get_searchable_text(self, self.searched_fields))
+        return f"{text}\n{self.search_summary}".strip()
+
+    def get_search_keywords(self) -> list[str]:
+        """Return the other names of the page's subject, and its year if it has a date."""
+        year = str(day.year) if (day := self.search_date) else ""
+        return [self.seo_title, self.search_keywords, year]
 
 
 class IntroducedPage(BasePage):

@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import Q
 from django.http import HttpRequest
 from django.utils import timezone
+from django.utils.formats import date_format
 from wagtail.admin.panels import FieldRowPanel, MultiFieldPanel
 from wagtail.models import PageManager
 from wagtail.query import PageQuerySet
@@ -43,6 +44,8 @@ class EventIndexPage(IntroducedPage):
     """
 
     template = "cms/site/pages/event_index_page.html"
+    search_summary = "Les prochains rendez-vous, et ceux qui sont passés."
+    search_keywords = "agenda, calendrier, événements, manifestations, dates"
     max_count = 1
     subpage_types = ["pages.EventPage"]
     add_label = "Annoncer un événement"
@@ -175,3 +178,6 @@ class EventPage(ThemedPage):
     @property
     def search_notice(self) -> str:
         return "Annulé" if self.cancelled else ""
+
+    def get_search_keywords(self) -> list[str]:
+        return [*super().get_search_keywords(), date_format(self.search_date, "F"), self.place]

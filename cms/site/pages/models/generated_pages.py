@@ -36,6 +36,7 @@ class PersonalDataPage(IntroducedPage):
     body = BodyField(verbose_name="texte", blank=True)
 
     template = "cms/site/pages/personal_data_page.html"
+    search_keywords = "RGPD, confidentialité, vie privée, cookies, DPO"
     max_count = 1
     subpage_types = []
     content_panels = [*IntroducedPage.content_panels, "body"]

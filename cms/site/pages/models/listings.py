@@ -51,6 +51,7 @@ class FaqPage(ListingPage):
 
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "subjects")
     template = "cms/site/pages/faq_page.html"
+    search_keywords = "FAQ, foire aux questions, réponses"
     api_fields = ["introduction", "subjects"]
     content_panels = [*ListingPage.content_panels, "subjects"]
 
@@ -105,6 +106,7 @@ class TeamPage(ListingPage):
 
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "teams")
     template = "cms/site/pages/team_page.html"
+    search_keywords = "équipe, salariés, organigramme, trombinoscope"
     content_panels = [*ListingPage.content_panels, "teams", "body"]
 
     class Meta:
@@ -133,6 +135,7 @@ class PressPage(ListingPage):
 
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "contact_name", "contact_role", "releases", "kits")
     template = "cms/site/pages/press_page.html"
+    search_keywords = "presse, médias, journalistes, communiqués, dossier de presse"
     content_panels = [
         *ListingPage.content_panels,
         MultiFieldPanel(

@@ -51,6 +51,7 @@ class NewsIndexPage(IntroducedPage):
 
     cacheable_query_params = ("annee", "page")
     template = "cms/site/pages/news_index_page.html"
+    search_keywords = "actualités, nouvelles, nouveautés, articles"
     api_fields = ["introduction"]
     max_count = 1
     subpage_types = ["pages.NewsPage"]

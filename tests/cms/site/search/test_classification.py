@@ -150,3 +150,9 @@ def test_library_records_query_count_is_constant(django_assert_max_num_queries, 
     documents = Resource.objects.values_list("document", flat=True)
     with django_assert_max_num_queries(8):
         assert len(list(document_source.get_document_entries(list(documents)))) == 20
+
+
+def test_side_effects_are_keywords_of_a_drug_sheet(sheets):
+    sheet = create_drug_sheet(sheets, create_drug("Démotinib", ["digestif"]), "patients")
+    sheet.sections = [("side_effects", "<h3>Diarrhée</h3><p>Buvez.</p>"), ("taking", "<h3>Oubli</h3>")]
+    assert {"Diarrhée", "Buvez.", "Oubli"} & set(sheet.get_search_keywords()) == {"Diarrhée"}
