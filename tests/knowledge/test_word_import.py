@@ -212,8 +212,29 @@ def test_deleted_and_hidden_text_is_left_out_and_quoted(removed):
     assert remark.endswith("n’a pas été repris : « 100 ».")
 
 
+def deletion_xml(text):
+    return f'<w:del><w:r><w:delText xml:space="preserve">{text}</w:delText></w:r></w:del>'
+
+
+def test_deletions_are_quoted_whole_and_the_longest_is_never_omitted():
+    contents = paragraph_xml(run_xml("Bilan") + "<w:r><w:tab/></w:r>" + deletion_xml("13"), "TM1")
+    doses = [paragraph_xml(run_xml(f"Cure {number} à ") + deletion_xml("85")) for number in range(11)]
+    sentence = paragraph_xml(deletion_xml("Arr") + deletion_xml("êter en cas de neuropathie"))
+    [remark] = convert(word_file(contents, *doses, sentence)).remarks
+    assert "repris : « 85 » (après « Cure 0 à »), " in remark
+    assert remark.endswith("« Arrêter en cas de neuropathie », et 2 autres à voir dans Word.")
+
+
+def test_drop_cap_joins_its_word():
+    letter = run_xml("D", '<w:position w:val="-12"/>')
+    drop_cap = f'<w:p><w:pPr><w:framePr w:dropCap="drop"/></w:pPr>{letter}</w:p>'
+    assert get_block_values(drop_cap, paragraph_xml("ose")) == ["<p>Dose</p>"]
+
+
 def test_lost_colour_is_quoted():
-    [remark] = convert(word_file(paragraph_xml(run_xml("Hors AMM", '<w:color w:val="FF0000"/>')))).remarks
+    red = '<w:color w:val="FF0000"/>'
+    runs = run_xml("Ho", red) + run_xml("rs", red) + run_xml(" ") + run_xml("AMM", red)
+    [remark] = convert(word_file(paragraph_xml(runs))).remarks
     assert remark == "La couleur, le surlignage ou le soulignement a été retiré : « Hors AMM »."
 
 
@@ -280,6 +301,12 @@ def test_drawing_leaves_a_mark_in_its_place(content, html):
     [
         (run_xml("Vu [2, 9]"), 'Vu [<a href="#ref-2">2</a>, 9]'),
         (run_xml("survie") + run_xml("2", RAISED), 'survie<sup><a href="#ref-2">2</a></sup>'),
+        (
+            run_xml("6 mg") + run_xml(" (2) ", RAISED) + run_xml("et"),
+            '6 mg<sup> (<a href="#ref-2">2</a>) </sup>et',
+        ),
+        (run_xml("J12") + run_xml("(± 2 jours)", RAISED), "J12<sup>(± 2 jours)</sup>"),
+        (run_xml("deux (2) cures"), "deux (2) cures"),
         (run_xml("85 mg/m") + run_xml("2", RAISED), "85 mg/m<sup>2</sup>"),
         (
             run_xml("10") + field_xml("ADDIN ZOTERO_ITEM CSL_CITATION {}", run_xml("2", RAISED)),
@@ -296,6 +323,33 @@ def test_citation_links_to_its_reference(runs, html):
         "<h2>Références</h2>",
         "<p>1. Essai A.</p><p>2. Essai B.</p>",
     ]
+
+
+@pytest.mark.parametrize(
+    ("title", "is_bibliography"),
+    [
+        ("14. Références de la littérature", True),
+        ("Annexe 2 : LISTE DES REFERENCES", True),
+        ("Bibliographie et références", True),
+        ("Sources bibliographiques", True),
+        ("Références réglementaires", False),
+        ("Revue de la littérature", False),
+        ("Traitement de référence", False),
+    ],
+)
+def test_bibliography_is_recognised_by_its_title(title, is_bibliography):
+    text, *_ = get_block_values(
+        paragraph_xml("Vu [1]"), paragraph_xml(title, "Heading1"), paragraph_xml("1. Essai")
+    )
+    assert ("#ref-1" in text) == is_bibliography
+
+
+@pytest.mark.parametrize(("below", "is_linked"), [("(1) À jeun, le matin", False), ("Suite du texte", True)])
+def test_raised_number_of_a_table_is_not_linked_if_it_has_a_note(below, is_linked):
+    table = table_xml(cell_xml(run_xml("Bilan") + run_xml("(1)", RAISED)) + cell_xml("J1"))
+    references = paragraph_xml("Bibliographie") + paragraph_xml("1. Essai")
+    value, *_ = get_block_values(table, paragraph_xml(below), references)
+    assert ("#ref-1" in value["cells"]) == is_linked
 
 
 def test_number_that_two_references_have_is_not_linked():

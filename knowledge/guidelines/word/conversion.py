@@ -82,13 +82,22 @@ CAPTIONED_XPATH = (
     "(preceding-sibling::*[1] | following-sibling::*[1])"
     "[name() = $tag and not(@title) or $tag = 'img' and self::p[starts-with(., '[à compléter')]]"
 )
-#: A link, which stays as it is; numbers in brackets; raised numbers after a word too long to be a unit.
-CITATION_PATTERN = re.compile(rf"<a .*?</a>|\[{NUMBERS}\]|(?<=[^\W\d]{{4}})[.,;]?\s?<sup>{NUMBERS}</sup>")
+#: A link, which stays as it is, or numbers in brackets.
+BRACKETED_CITATION_PATTERN = re.compile(rf"<a .*?</a>|\[{NUMBERS}\]")
+#: The same, or raised numbers: in parentheses, or after a word too long to be a unit.
+CITATION_PATTERN = re.compile(
+    rf"{BRACKETED_CITATION_PATTERN.pattern}"
+    rf"|<sup>(?:[\s,]*\(\s?{NUMBERS}\s?\))+[\s.,;]*</sup>|\(<sup>{NUMBERS}</sup>\)"
+    rf"|(?<=[^\W\d]{{4}})[.,;]?\s?<sup>\s?{NUMBERS}[\s.,;]*</sup>"
+)
+#: A note typed in a table or under it, such as « (1) À jeun ». The table's raised numbers then refer to it.
+TABLE_NOTE_XPATH = (
+    "(.//td/p | following-sibling::*[1][self::p])[starts-with(., '(1)') or node()[1][self::sup]]"
+    "[string-length() > 8]"
+)
 #: « L’essentiel » becomes a box, unless the box would lack part of it: a heading, a table or a picture.
 SUMMARY_PATTERN = re.compile(r"<h2>[\W\d]*l.essentiel\W*</h2>((?!.*<h\d).+)", re.IGNORECASE)
 CONTINUATION_XPATH = "following-sibling::*[self::h2 or self::table or self::img][1][not(self::h2)]"
-MAX_REMARK_QUOTES = 8
-MAX_QUOTE_LENGTH = 80
 
 
 @dataclass(frozen=True)
@@ -130,20 +139,7 @@ def convert(content: bytes) -> ConvertedDocument:
     _arrange_lists(root)
     _arrange_pictures(root)
     blocks = list(_make_blocks(root))
-    return ConvertedDocument(blocks, pictures, _format_remarks(document.remarks))
-
-
-def _format_remarks(passages_by_remark: dict[str, list[str]]) -> list[str]:
-    """Return each remark that concerns some text, followed by the start of its first passages."""
-    remarks = []
-    for remark, passages in passages_by_remark.items():
-        distinct_passages = dict.fromkeys(passage.strip() for passage in passages)
-        quotes = [passage[:MAX_QUOTE_LENGTH] for passage in distinct_passages if passage]
-        if remark and quotes:
-            quoted = " », « ".join(quotes[:MAX_REMARK_QUOTES])
-            ending = "…" if len(quotes) > MAX_REMARK_QUOTES else "."
-            remarks.append(f"{remark} : « {quoted} »{ending}")
-    return remarks
+    return ConvertedDocument(blocks, pictures, document.remarks.format())
 
 
 def _add_picture(image: Image, pictures: list[bytes]) -> str:
@@ -192,7 +188,7 @@ def _arrange_pictures(root: HtmlElement) -> None:
                 root.remove(paragraph)
 
 
-def _link_citations(html: str, references: Counter[str]) -> str:
+def _link_citations(html: str, references: Counter[str], pattern: re.Pattern[str] = CITATION_PATTERN) -> str:
     """Link each cited number to its reference, unless none or several have that number."""
 
     def link_number(match: re.Match[str]) -> str:
@@ -205,7 +201,7 @@ def _link_citations(html: str, references: Counter[str]) -> str:
             return citation
         return re.sub(r"\d+", link_number, citation)
 
-    return CITATION_PATTERN.sub(link_citation, html)
+    return pattern.sub(link_citation, html)
 
 
 def _count_references(root: HtmlElement) -> Counter[str]:
@@ -245,7 +241,8 @@ def _make_blocks(root: HtmlElement) -> Iterator[dict]:
             image = {"image": int(first.get("src")), "alt_text": alt[:255], "decorative": False}
             yield {"type": "picture", "value": {"image": image, "caption": caption}}
         elif kind == "table":
-            cells = _link_citations(clean_table(html), references)
+            pattern = BRACKETED_CITATION_PATTERN if first.xpath(TABLE_NOTE_XPATH) else CITATION_PATTERN
+            cells = _link_citations(clean_table(html), references, pattern)
             yield {
                 "type": kind,
                 "value": {"caption": caption, "cells": cells, "row_titles": False, "source": ""},

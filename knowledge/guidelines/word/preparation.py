@@ -5,7 +5,6 @@ numbers, charts and simple fields. What cannot be converted gets a draft mark in
 """
 
 import re
-from collections import defaultdict
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -15,30 +14,40 @@ from docx.text.font import Font
 from lxml import etree
 from lxml.etree import _Element as Element
 
+from cms.core.cleaners import fold_text
 from cms.core.symbol_fonts import PRIVATE_USE_OFFSET, SYMBOL_FONT_TO_UNICODE, WINGDINGS_TO_UNICODE
 from cms.site.pages.tables import MAX_COLUMNS, MAX_ROWS
 from knowledge.guidelines.word.colours import TextColours, mark_coloured_cells
 from knowledge.guidelines.word.drawings import gather_drawings
 from knowledge.guidelines.word.formats import Formats, ListMarker, Properties, find, is_on, read_properties
 from knowledge.guidelines.word.marks import make_mark, make_run
+from knowledge.guidelines.word.remarks import Remarks
 
 PART_PATTERN = re.compile(r"word/(document|styles|numbering|footnotes|endnotes)\d*\.xml")
-#: What is removed first, and the remark that quotes it, if any.
-REMOVALS = {
-    "//w:del[w:r]": "Le texte supprimé dans le suivi des modifications n’a pas été repris",
-    "//w:moveFrom[w:r]": "",
-    "//w:p[w:pPr/w:rPr[w:del or w:moveFrom]][not(.//w:r)]": "",  # It would take a number.
-    "//w:tr[w:trPr/w:del]": "",
-    "//mc:Choice[../mc:Fallback]": "",  # Word writes a drawing twice.
-    "//w:tblHeader[@w:val = '0' or @w:val = 'false']": "",
+#: What is removed first, so that no remark quotes it.
+REDUNDANT_XPATHS = (
+    "//mc:Choice[../mc:Fallback]",  # Word writes a drawing twice.
+    "//w:tblHeader[@w:val = '0' or @w:val = 'false']",
     # Word's table of contents, with its title: the site makes its own.
-    "//w:sdt[w:sdtPr//w:docPartGallery/@w:val = 'Table of Contents']//w:p[w:hyperlink or "
+    "//w:sdt[w:sdtPr//w:docPartGallery/@w:val = 'Table of Contents']//w:p[.//w:hyperlink or "
     "not(preceding-sibling::w:p) and w:pPr/w:pStyle/@w:val = /*/w:styles/w:style[w:name/@w:val = "
-    "'TOC Heading']/@w:styleId]": "",
+    "'TOC Heading']/@w:styleId]",
     "//w:p[w:pPr/w:pStyle/@w:val = /*/w:styles/w:style[w:name[starts-with(@w:val, 'toc ') or @w:val = "
-    "'table of figures']]/@w:styleId][.//w:r/w:tab or w:hyperlink]": "",
-    "//w:p[not(../w:tcPr)][normalize-space() = 'Sommaire' or normalize-space() = 'Table des matières']": "",
-}
+    "'table of figures']]/@w:styleId][.//w:r/w:tab or w:hyperlink]",
+    "//w:p[not(../w:tcPr)][normalize-space() = 'Sommaire' or normalize-space() = 'Table des matières']",
+)
+#: What tracked changes delete or move away.
+DELETED_XPATHS = (
+    "//w:del[w:r]",
+    "//w:moveFrom[w:r]",
+    "//w:p[w:pPr/w:rPr[w:del or w:moveFrom]][not(.//w:r)]",  # It would take a number.
+    "//w:tr[w:trPr/w:del]",
+)
+#: Word puts a drop cap in a paragraph of its own, before the rest of its word.
+DROP_CAP_XPATH = "//w:p[w:pPr/w:framePr/@w:dropCap != 'none'][following-sibling::*[1][self::w:p]]"
+DELETED_REMARK = "Le texte supprimé dans le suivi des modifications n’a pas été repris"
+HIDDEN_REMARK = "Le texte masqué, barré ou écrit en blanc n’a pas été repris"
+COLOUR_REMARK = "La couleur, le surlignage ou le soulignement a été retiré"
 #: What gets a draft mark, and the problem that the mark names.
 MARKS = {
     "//w:object[*[starts-with(@ProgID, 'Excel.')]]": (
@@ -79,8 +88,13 @@ HEADER_ROW_XPATH = (
     " or ../w:tblPr[not(w:tblLook/@w:firstRow = '0')]/w:tblStyle/@w:val"
     " = /*/w:styles/w:style[w:tblStylePr/@w:type = 'firstRow']/@w:styleId]"
 )
+#: The title of a bibliography, without its accents. « Références réglementaires » is another list.
 REFERENCES_TITLE_PATTERN = re.compile(
-    r"[\W\dIVX]*(r[ée]f[ée]rences?( bibliographiques?)?|bibliograph(ie|y))\W*", re.IGNORECASE
+    r"(annexe\s\w+)?[\W\dIVX]*(liste\sdes\s|principales\s|(sources|notes)\set\s)?"
+    r"(references?|bibliograph(ie|y)|sources(?=\sbiblio)|litterature(?=\scitee))"
+    r"(\s(bibliographiques?|scientifiques|citees?|utilisees|principales|selective|(de|a)\sla\slitterature"
+    r"(\sscientifique)?|et\s(references|bibliographie|sources)))*\W*",
+    re.IGNORECASE,
 )
 SIGN_FONT_PATTERN = re.compile(r"symbol(mt)?$|wingdings|webdings|.*dingbats|marlett|mtextra|monotypesorts")
 SIGN_FONTS = {
@@ -114,7 +128,7 @@ def translate_signs(text: str, font: str) -> str:
 
 
 class Preparation:
-    """The rewriting of one document. `file` is its result, and `remarks` the passages of each remark.
+    """The rewriting of one document. `file` is its result, and `remarks` quotes what it lost.
 
     The styles that it gives to paragraphs and runs are those of `conversion.STYLE_MAP`. Automatic numbers
     become text, since the text refers to them.
@@ -127,7 +141,7 @@ class Preparation:
         root = OxmlElement("w:package")
         root.extend(parts.values())
         self.formats = Formats(root)
-        self.remarks: dict[str, list[str]] = defaultdict(list)
+        self.remarks = Remarks()
         self.is_in_references = False
         self.colours = TextColours()
         self.rewrite_structure(root)
@@ -158,12 +172,13 @@ class Preparation:
                 copy.writestr(name, etree.tostring(parts[name]) if name in parts else data)
 
     def rewrite_structure(self, root: Element) -> None:
-        for path, remark in REMOVALS.items():
-            for element in find(root, path):
-                self.remarks[remark].append("".join(find(element, ".//w:delText/text()")))
-                element.getparent().remove(element)
+        _remove(root, REDUNDANT_XPATHS)
+        for paragraph in find(root, "//w:p[.//w:del/w:r]"):
+            self.remarks.add(DELETED_REMARK, find(paragraph, ".//w:r"), set(find(paragraph, ".//w:del/w:r")))
+        _remove(root, DELETED_XPATHS)
         # mammoth drops the first three with their text, and a bookmark stops it from merging cells.
         etree.strip_tags(root, "{*}fldSimple", "{*}dir", "{*}bdo", "{*}bookmarkStart", "{*}bookmarkEnd")
+        _join_drop_caps(root)
         gather_drawings(root)
         for path, problem in MARKS.items():
             for element in find(root, path):
@@ -183,6 +198,7 @@ class Preparation:
         own = read_properties(paragraph)
         properties = self.formats.get_style(own.get("pStyle")) | own
         runs = {run: self.rewrite_run(run, properties) for run in list(paragraph.iter(qn("w:r")))}
+        self.remove_hidden_text(runs)
         text = "".join(find(paragraph, ".//w:t/text()")).strip()
         marker = self.rewrite_list_item(paragraph, properties, text)
         outline = int(properties.get("outlineLvl", BODY_TEXT_LEVEL))
@@ -227,16 +243,38 @@ class Preparation:
         for separator in run.iterchildren("{*}br", "{*}cr", "{*}ptab"):  # mammoth only keeps line breaks.
             separator.tag = qn("w:br")
             separator.attrib.clear()
-        text = "".join(find(run, "w:t/text()"))
-        if _is_hidden(run, properties, text):
-            self.remarks["Le texte masqué, barré ou écrit en blanc n’a pas été repris"].append(text)
-            run[:] = find(run, "w:fldChar | w:instrText")
-        elif is_on(own, "highlight", "u") or not NEUTRAL_COLOUR_PATTERN.fullmatch(own.get("color", "auto")):
-            self.remarks["La couleur, le surlignage ou le soulignement a été retiré"].append(text)
         script = _get_vertical_alignment(properties)
-        if script in ("superscript", "subscript") and text:
+        if script in ("superscript", "subscript") and find(run, "w:t/text()"):
             setattr(Font(run), script, True)
         return properties
+
+    def remove_hidden_text(self, runs: dict[Element, Properties]) -> None:
+        """Empty the hidden runs of a paragraph. Quote them, and those that lose their colour."""
+        hidden = {run for run, properties in runs.items() if _is_hidden(run, properties)}
+        self.remarks.add(HIDDEN_REMARK, runs, hidden)
+        for run in hidden:
+            run[:] = find(run, "w:fldChar | w:instrText")
+        self.remarks.add(COLOUR_REMARK, runs, set(filter(_is_coloured, runs)))
+
+
+def _remove(root: Element, paths: tuple[str, ...]) -> None:
+    for path in paths:
+        for element in find(root, path):
+            element.getparent().remove(element)
+
+
+def _join_drop_caps(root: Element) -> None:
+    for paragraph in find(root, DROP_CAP_XPATH):
+        etree.strip_elements(paragraph, "{*}position")  # The letter would be taken for a subscript.
+        rest = paragraph.getnext()
+        start = len(find(rest, "w:pPr"))
+        rest[start:start] = find(paragraph, "*[not(self::w:pPr)]")
+        paragraph.getparent().remove(paragraph)
+
+
+def _is_coloured(run: Element) -> bool:
+    own = read_properties(run)
+    return is_on(own, "highlight", "u") or not NEUTRAL_COLOUR_PATTERN.fullmatch(own.get("color", "auto"))
 
 
 def _is_in_cell(paragraph: Element) -> bool:
@@ -244,17 +282,17 @@ def _is_in_cell(paragraph: Element) -> bool:
 
 
 def _is_references_title(paragraph: Element, text: str, has_heading_style: bool) -> bool:
-    if not REFERENCES_TITLE_PATTERN.fullmatch(text):
+    if not REFERENCES_TITLE_PATTERN.fullmatch(fold_text(text)):
         return False
     # In many guidelines, a « Référence » that recurs without a heading style is the standard treatment.
     return has_heading_style or find(paragraph, "count(//w:p[normalize-space() = $text]) < 2", text=text)
 
 
-def _is_hidden(run: Element, properties: Properties, text: str) -> bool:
+def _is_hidden(run: Element, properties: Properties) -> bool:
     """Return whether a run is hidden, struck out, or written in white on the white page."""
     if is_on(properties, "vanish", "strike", "dstrike"):
         return True
-    if not text or properties.get("color") != "FFFFFF":
+    if properties.get("color") != "FFFFFF" or not find(run, "w:t/text()"):
         return False
     has_background = "highlight" in properties or properties.get("shd", "auto") != "auto"
     return not has_background and bool(find(run, "ancestor::w:p/parent::w:body"))
