@@ -95,7 +95,7 @@ def test_guideline_table_does_not_break_words_on_mobile(open_page, site):
 
 def test_wide_table_shows_every_row_and_keeps_its_header_and_labels(open_page, site, find_defects):
     rows = ("\t".join([f"Ligne {row}", *["Oxaliplatine"] * 6]) for row in range(60))
-    cells = "\n".join(["Nom\tA\tB\tC\tD\tE\tF", *rows])
+    cells = "\n".join(["Nom\tA\tB\tC\tD\tE\tF", *rows, "Un libellé très long. " * 8])
     page = open_page(NARROW)
     page.goto(
         knowledge_factories.create_published_guideline(site, body=[("table", {"cells": cells})]).page.url

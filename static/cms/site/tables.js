@@ -33,14 +33,14 @@ function assistScrolling(scroller) {
     head.style.setProperty("--head-shift", `${hint.hidden ? 0 : Math.max(0, Math.min(shift, room))}px`);
   };
 
-  // A first column that takes half of the screen would leave no room for the others.
+  // A first column that takes most of the screen would leave no room for the others.
   const pinLabels = () => {
     const cells = [...table.rows].map((row) => row.cells[0]).filter((cell) => cell?.colSpan === 1);
     for (const cell of cells) cell.classList.remove("table__label");
     const { left } = table.getBoundingClientRect();
     const labels = cells.filter((cell) => cell.getBoundingClientRect().left - left < 2);
     const width = labels[0]?.offsetWidth;
-    const isPinned = !hint.hidden && width < scroller.clientWidth / 2;
+    const isPinned = !hint.hidden && width < scroller.clientWidth * 0.6;
     for (const cell of labels) cell.classList.toggle("table__label", isPinned);
     frame.style.setProperty("--label-width", `${isPinned ? width : 0}px`);
   };
