@@ -42,9 +42,9 @@ Lire <a href="/?p=10">l’article</a> et <a href="{UPLOADS}/ftp/programmé.pdf">
 
 [gallery ids="20"]
 
-https://www.youtube.com/watch?v=exemple
+https://www.youtube.com/watch?v=exemple"""
 
-[contact-form-7 id="5" title="Inscription"]"""
+PLUGIN = 'Demandez nos fiches : [contact-form-7 id="5" title="Inscription"]'
 
 
 def make_item(
@@ -150,11 +150,13 @@ def make_site_files():
         make_item(19, "Halle", "/lieu/halle/", kind="tribe_venue", extra=make_meta("_VenueCity", "Albi")),
         make_item(25, "Essai clinique", "/essais/un/", kind="essai"),
         make_item(27, "La Ligue", "/organisateur/ligue/", kind="tribe_organizer"),
+        make_item(28, "Fiches", "/fiches/", PLUGIN, kind="page"),
         make_item(26, "Blog", "/blog/", kind="page"),
         make_menu_item(30, "Nous connaître", url="#"),
         make_menu_item(31, page=14, parent=30),
         make_menu_item(32, "Partenaire", url="https://partenaire.invalid/", parent=31),
         make_menu_item(33, page=13, parent=30),
+        make_menu_item(37, page=28, parent=30),
         make_menu_item(34, page=26),
         make_menu_item(35, "Agenda", url=f"{SITE}/evenements/"),
         make_menu_item(36, page=15, menu="Pied de page"),

@@ -42,7 +42,7 @@ def test_wordpress_site_is_imported_with_its_old_urls_then_undone(
     page.get_by_role("button", name="Lancer l’import").click()
     expect(page.get_by_role("progressbar")).to_be_visible()
     services.run_import.call(WordPressImport.objects.get().pk)
-    expect(page.get_by_role("link", name="Journée régionale").first).to_be_visible()
+    expect(page.get_by_role("link", name="Fiches", exact=True).first).to_be_visible()
     assert_accessible(page, fits=True)
 
     visitor = open_page()

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from html import escape
 from urllib.parse import unquote
 
+from cms.site.wordpress.plugins import mark_loss
 from cms.site.wordpress.wxr import Export
 
 #: What an attribute holds, from "module attribute". The first alternative that matches wins.
@@ -33,6 +34,8 @@ SETTING_VALUE_PATTERN = re.compile(r"|left|right|center|top|bottom|on|off|yes|no
 ESCAPES = {"%22": '"', "%91": "[", "%93": "]", "`{`": "[", "`}`": "]", "``": '"'}
 ESCAPE_PATTERN = re.compile("|".join(re.escape(code) for code in ESCAPES))
 SENTENCE_PATTERN = re.compile(r"[^\W\d]{2},? [^\W\d]{2}")
+#: Fewer words may be a setting, such as "top left".
+MIN_LOST_SENTENCE_WORDS = 4
 
 
 @dataclass(frozen=True)
@@ -59,7 +62,11 @@ def render_module(name: str, attributes: dict, export: Export, warn: Callable[[s
         elif not SETTING_VALUE_PATTERN.fullmatch(value) and (role := ROLE_PATTERN.fullmatch(f"{name} {key}")):
             values["url" if value.startswith("url:") else role.lastgroup].append(value)
     for text in filter(SENTENCE_PATTERN.search, values["other"]):
-        warn(f"Le texte « {text[:150]} » du module « {name} » n’est pas repris.")
+        if len(text.split()) >= MIN_LOST_SENTENCE_WORDS:
+            mark = mark_loss(f"le texte « {text[:150]} » du module « {name} »", warn)
+            items.append(f"<p>{mark}</p>")
+        else:
+            warn(f"Le texte « {text[:150]} » du module « {name} » n’est pas repris.")
     # Divi's counters are percentages unless they say otherwise.
     is_percentage = re.fullmatch(r"et_pb_\w*counter", name) and attributes.get("percent_sign") != "off"
     unit = " %" if is_percentage else ""

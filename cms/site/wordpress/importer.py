@@ -110,7 +110,7 @@ class Importer:
 
     def get_counts(self) -> list[str]:
         """Return the French counts of what this import created."""
-        kinds = {post.key: post.type if post.is_public else "draft" for post in self.plan.posts}
+        kinds = {post.key: post.type if post.goes_live else "draft" for post in self.plan.posts}
         kinds |= {file.key: file.kind for file in self.plan.files.values()}
         keys = (key for key, item in self.items.items() if item.batch_id == self.batch.pk)
         return format_counts(Counter(kinds.get(key) or key.partition(":")[0] for key in keys))
@@ -285,7 +285,7 @@ class Importer:
 
     @transaction.atomic
     def save_text(self, post: Post, item: ImportedItem, body: list[dict]) -> None:
-        """Give a page its text, and make it live if the post was public.
+        """Give a page its text, and make it live if the post was public and lost nothing.
 
         This does not call publish(), which would date the page from today and resize all its images.
         """
@@ -318,7 +318,7 @@ class Importer:
         page.body = page.body.stream_block.to_python(body)
         page.search_description = post.get_meta("_yoast_wpseo_metadesc")
         revision = page.save_revision(user=self.batch.created_by, clean=False)
-        if post.is_public:
+        if post.goes_live:
             page.live = True
             page.live_revision = revision
             page.has_unpublished_changes = False

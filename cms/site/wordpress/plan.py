@@ -17,7 +17,7 @@ from cms.core.cleaners import normalize_line, normalize_unicode
 from cms.core.french import format_count
 from cms.core.rich_text import html_to_text
 from cms.site.pages.rules import is_file_name
-from cms.site.wordpress import restrictions
+from cms.site.wordpress import plugins, restrictions, tablepress
 from cms.site.wordpress.content import MISSING_FILE_NOTE, Converter, Target
 from cms.site.wordpress.shortcodes import expand_content
 from cms.site.wordpress.wxr import Export, Post, read_date
@@ -44,7 +44,7 @@ VAGUE_LABEL_PATTERN = re.compile(
 #: The post types that hold settings, or content that is imported with the pages that use it.
 TECHNICAL_TYPE_PATTERN = re.compile(
     r"attachment|revision|custom_css|customize_changeset|oembed_cache|nav_menu_item|tribe_(venue|organizer)"
-    r"|(wp_(?!navigation)|acf-|elementor_|et_).*"
+    rf"|{tablepress.POST_TYPE}|(wp_(?!navigation)|acf-|elementor_|et_).*"
 )
 #: The credit of a photograph, in the metadata that WordPress serializes with PHP.
 CREDIT_PATTERN = re.compile(r'"(?:credit|copyright)";s:[1-9]\d*:"(.{1,300}?)";')
@@ -60,6 +60,14 @@ EXTERNAL_RULES_NOTE = (
     "Une extension réservait des contenus, et l’export ne dit pas lesquels : tous restent en brouillon. "
     "Pour l’éviter, rendez-les privés dans WordPress, mettez à la corbeille les pages et les règles de "
     "l’extension (dont « {} »), puis exportez de nouveau."
+)
+INCOMPLETE_NOTE = (
+    "Reste en brouillon, car il y manque le contenu d’une extension de WordPress. Remplacez ou effacez "
+    "chaque mention « à compléter », puis publiez."
+)
+UNPLACED_TABLES_NOTE = (
+    "L’export ne dit pas dans quelles pages allaient ces tableaux TablePress : ce brouillon les réunit. "
+    "Copiez chacun depuis son aperçu, et collez-le dans sa page."
 )
 CHANGED_NOTE = "Ce contenu a été modifié dans WordPress depuis son import : reportez la modification ici."
 LATE_FILE_NOTE = (
@@ -210,6 +218,8 @@ class Plan:
         )
         self.html = {post.id: self._expand(post) for post in self.posts}
         self._restrict_posts()
+        self._hold_incomplete_posts()
+        self._report_unused_tables()
         links = ((urlsplit(post.link), post) for post in self.posts)
         self.posts_by_path = {unquote(link.path).rstrip("/"): post for link, post in links if not link.query}
         self.files: dict[str, File] = {}
@@ -242,11 +252,13 @@ class Plan:
             elif post.type != "page" or post.slug not in LIST_SLUGS or post.content or post.id in parent_ids:
                 self._warn_about_settings(post)
                 yield post
+        for page in tablepress.gather_unnumbered_tables(self.export):
+            self.warn(page, UNPLACED_TABLES_NOTE)
+            yield page
 
     def _warn_about_settings(self, post: Post) -> None:
         if self.imported_keys.get(post.key, post.modified) != post.modified:
             self.notes[Section.TO_COMPLETE, post.key, post.title, CHANGED_NOTE] = None
-        has_fields = any(value.startswith("field_") for values in post.meta.values() for value in values)
         has_builder = post.get_meta("_elementor_data") or re.search(
             r"\[(et_pb|vc|fusion|siteorigin)_", post.content
         )
@@ -256,7 +268,7 @@ class Plan:
                 Section.TO_COMPLETE,
                 "Des caractères illisibles ont été remplacés : relisez le texte.",
             ),
-            (has_fields, Section.TO_COMPLETE, "Les champs personnalisés (ACF) ne sont pas repris."),
+            (post.has_acf_fields, Section.TO_COMPLETE, "Les champs personnalisés (ACF) ne sont pas repris."),
             (
                 '"type"' in post.get_meta("_EventRecurrence"),
                 Section.TO_COMPLETE,
@@ -316,6 +328,20 @@ class Plan:
                 self.warn(post, post.restriction, Section.HIDDEN)
             elif post.is_public and post.type == "page" and not all(p.is_public for p in ancestors):
                 self.warn(post, "Son adresse contient le nom d’une page parente non publiée : déplacez-la.")
+
+    def _hold_incomplete_posts(self) -> None:
+        """Keep as drafts the posts that lost a plugin's content. Their files and menu entries are kept."""
+        for post in self.posts:
+            post.is_incomplete = plugins.MARK_START in self.html[post.id]
+            if post.is_incomplete and post.is_public:
+                self.warn(post, INCOMPLETE_NOTE)
+
+    def _report_unused_tables(self) -> None:
+        for table in self.export.posts.values():
+            if table.type != tablepress.POST_TYPE:
+                continue
+            if not any(tablepress.is_displayed(table, html) for html in self.html.values()):
+                self.warn(table, "Tableaux TablePress qui ne sont repris dans aucune page.", Section.LEFT_OUT)
 
     def _find_restriction(self, post: Post, has_restricted_parent: bool) -> str:
         """Return the French reason why a post must stay a draft, or ""."""
@@ -489,6 +515,6 @@ class Plan:
         keys.update(file.key for file in files)
         for post in posts:
             self.convert(post, lambda source: Location(1, "") if source.key in keys else None)
-        counts = Counter(post.type if post.is_public else "draft" for post in posts)
+        counts = Counter(post.type if post.goes_live else "draft" for post in posts)
         counts.update(file.kind for file in files)
         return Preview(format_counts(counts), list(self.notes))

@@ -58,6 +58,8 @@ class Post:
     is_repaired: bool = False
     #: The French reason why the post must stay a draft whatever its status, or "".
     restriction: str = ""
+    #: Whether it lost the content of a plugin, which also keeps it a draft.
+    is_incomplete: bool = False
 
     @property
     def key(self) -> str:
@@ -65,7 +67,17 @@ class Post:
 
     @property
     def is_public(self) -> bool:
+        """Whether every visitor of the old site could read it."""
         return self.status == "publish" and not self.has_password and not self.restriction
+
+    @property
+    def goes_live(self) -> bool:
+        """Whether the import publishes it."""
+        return self.is_public and not self.is_incomplete
+
+    @property
+    def has_acf_fields(self) -> bool:
+        return any(value.startswith("field_") for values in self.meta.values() for value in values)
 
     def get_meta(self, name: str) -> str:
         return self.meta.get(name, [""])[0]

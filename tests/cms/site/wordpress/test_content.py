@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
-from cms.site.wordpress.plan import Location, Plan, Section
+from cms.site.wordpress.plan import INCOMPLETE_NOTE, Location, Plan, Section
 from cms.site.wordpress.wxr import read_export
 from tests.wordpress_export import SITE, UPLOADS, make_attachment, make_export, make_item, make_meta
 
@@ -49,7 +49,12 @@ def convert(content):
         ),
         ('[toggle title="T"]a[/toggle]', "<h3>T</h3><p>a</p>", ""),
         ("J1\x0b5 mg, J2\x0c5 mg, J3&#11;5 mg", "<p>J1 5 mg, J2 5 mg, J3 5 mg</p>", "remplacés"),
-        ("J1[saut_de_ligne]5 mg", "<p>J1</p><p>5 mg</p>", "saut_de_ligne"),
+        ("J1[su_spacer]5 mg[su_share]", "<p>J1</p><p>5 mg</p>", "su_share"),
+        (
+            'a[wpdm_package id="5"]b',
+            "<p>a</p><p>[à compléter : le module « wpdm_package » n° 5 n’est pas repris]</p><p>b</p>",
+            "wpdm_package",
+        ),
         ("[dropcap]L[/dropcap]e soin [IC p=0,03]", "<p>Le soin [IC p=0,03]</p>", ""),
         (
             '[et_pb_number_counter title="sites" number="180" percent_sign="off"]',
@@ -81,6 +86,7 @@ def test_text_keeps_its_meaning_or_is_reported(content, html, note):
         (f'[pdf-embedder url="{UPLOADS}/b.pdf"]', "document"),
         ('<iframe src="//www.youtube.com/embed/abc?rel=0"></iframe>', "video"),
         ("[embed]https://vimeo.com/12[/embed]", "video"),
+        ("[youtube https://youtu.be/abc]", "video"),
         ("<blockquote><p>Ensemble.</p><cite>Éva</cite></blockquote>", "quote"),
         ("<details><summary>Q</summary><p>R</p></details>", "accordion"),
         ('<div class="wp-block-button"><a href="/essai/">Lire</a></div>', "button"),
@@ -157,6 +163,44 @@ def test_what_the_old_site_hid_stays_a_draft_with_its_files_and_the_reason(conte
     plan = make_plan(item, make_attachment(2, "a.png"), members=["a.png"])
     has_reason = any(note[:2] == (Section.HIDDEN, "post:1") for note in plan.notes)
     assert (plan.posts[0].is_public, not has_reason, not plan.files["a.png"].is_private) == (is_public,) * 3
+
+
+@pytest.mark.parametrize(
+    ("content", "meta", "lost"),
+    [
+        ('Nos fiches : [wpdm_package id="5"]', {}, "wpdm_package"),
+        ("Voir [WPSM_AC id=5] ici", {}, "WPSM_AC"),
+        ("Nos fiches\n\n[downloads]", {}, "downloads"),
+        ("<!-- wp:shortcode -->\n[metaslider 12]\n<!-- /wp:shortcode -->", {}, "metaslider"),
+        ('[ninja_tables id="3"]', {}, "ninja_tables"),
+        ('[diaporama id="3" title="Nos équipes"]', {}, "diaporama"),
+        ('[vc_row][vc_basic_grid post_type="post"][/vc_row]', {}, "vc_basic_grid"),
+        ('[theme_card title="T" slogan="Tous ensemble contre le cancer"]', {}, "Tous ensemble"),
+        ('<!-- wp:wpforms/form-selector {"formId":"5"} /-->', {}, "wpforms/form-selector"),
+        ('<!-- wp:acme/map {"a":1} -->\n<div class="map"></div>\n<!-- /wp:acme/map -->', {}, "acme/map"),
+        ('<!-- wp:block {"ref":99} /-->', {}, "réutilisable"),
+        ("<form><input></form>", {}, "formulaire"),
+        ("a", {"_elementor_edit_mode": "builder", "_elementor_data": '{"widgetType":"form"}'}, "Elementor"),
+        ("", {"_bricks_page_content_2": "a:1:{}"}, "Bricks"),
+        ("", {"_texte": "field_5e58"}, "ACF"),
+        ("a", {"_couleur": "field_5e58"}, ""),
+        ("Vu [1] [sic], [sous-groupe], [soit p=0,03], [avec HR=0,7] et [[gallery]].\n\n[sic]", {}, ""),
+        ("[voir plus bas]\n\n[Communiqué]\n\n<em>[suite]</em>", {}, ""),
+        ('[vc_row][vc_empty_space height="9px"][/vc_row][ez-toc]<hr>[toc]', {}, ""),
+        ("<!-- wp:latest-posts /--><!-- wp:jetpack/sharing-buttons /-->", {}, ""),
+        ("<!-- wp:acme/box --><div>Texte</div><!-- /wp:acme/box -->", {}, ""),
+    ],
+)
+def test_page_that_lost_the_content_of_a_plugin_stays_a_draft_with_a_mark_and_the_reason(content, meta, lost):
+    extra = "".join(make_meta(key, value) for key, value in meta.items())
+    plan = make_plan(make_item(1, "Fiches", "/fiches/", content, extra=extra))
+    preview = plan.preview()
+    messages = [note[3] for note in preview.notes]
+    marks = UNFILLED_PLACEHOLDER_PATTERN.findall(plan.html[1])
+    assert preview.counts == ["1 brouillon" if lost else "1 actualité"]
+    assert (INCOMPLETE_NOTE in messages) == bool(lost)
+    assert [lost in mark for mark in marks] == ([True] if lost else [])
+    assert lost in " ".join(messages)
 
 
 def test_hidden_passage_blocks_publication_until_it_is_looked_at():

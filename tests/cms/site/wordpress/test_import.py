@@ -86,7 +86,7 @@ def test_import_creates_pages_and_files_and_reports_the_rest(run):
         "2 actualités",
         "3 pages",
         "1 événement",
-        "3 brouillons",
+        "4 brouillons",
         "1 image",
         "3 documents",
     ]
@@ -96,7 +96,7 @@ def test_import_creates_pages_and_files_and_reports_the_rest(run):
     assert [block.block_type for block in news.body] == ["paragraph", "picture", "document", "table"]
     for page in NewsPage.objects.all():
         page.body.stream_block.clean(page.body)  # An editor can save it again.
-    assert {page.slug for page in Page.objects.not_live()} == {"projet", "bureau", "protege"}
+    assert {page.slug for page in Page.objects.not_live()} == {"projet", "bureau", "protege", "fiches"}
     assert {document.title for document in get_unrestricted_documents()} == {
         "Référentiel sein",
         "le programme",
@@ -104,6 +104,7 @@ def test_import_creates_pages_and_files_and_reports_the_rest(run):
     for reported in (
         "latest-posts",
         "contact-form-7",
+        "Reste en brouillon",
         "une extension de WordPress",
         "faux.pdf",
         "perdu.pdf",
@@ -120,7 +121,11 @@ def test_import_creates_pages_and_files_and_reports_the_rest(run):
     assert "Tarif\u00a0: 40" in event.body[0].value.source
     assert Redirect.objects.get(old_path="/evenement/congres").link == "/agenda/congres/"
     assert get_menu() == [
-        ("Nous connaître", None, [("Histoire", "histoire"), ("Partenaire", "https://partenaire.invalid/")]),
+        (
+            "Nous connaître",
+            None,
+            [("Histoire", "histoire"), ("Partenaire", "https://partenaire.invalid/"), ("Fiches", "fiches")],
+        ),
         ("Blog", "actualites", []),
         ("Agenda", "agenda", []),
     ]
