@@ -8,6 +8,7 @@ from django.apps import apps
 from django.db import connection
 from django.test import Client
 
+from cms.core.modules import Module
 from cms.mail.models import Message
 from cms.site.pages.models import HomePage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
@@ -19,10 +20,12 @@ from tests.newsletter.audiences.factories import create_other_newsletter
 pytestmark = pytest.mark.django_db
 
 
-def test_oldest_open_newsletter_is_offered_unless_another_is_chosen(newsletter):
+def test_oldest_open_newsletter_is_offered_unless_another_is_chosen(newsletter, disable_modules):
     other = create_other_newsletter()
     assert get_offered_newsletter()["pk"] == newsletter.pk
     assert get_offered_newsletter(str(other.pk))["pk"] == other.pk
+    disable_modules(Module.NEWSLETTERS)
+    assert get_offered_newsletter() is None
 
 
 @pytest.mark.parametrize("change", [{"in_use": False}, {"has_public_form": False}, {"is_for_crises": True}])
