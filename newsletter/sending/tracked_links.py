@@ -20,7 +20,8 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from cms.core.absolute_urls import absolute_url, update_local_links
-from cms.site.traffic.downloads import LINK_KIND_CODE, count_download
+from cms.site.traffic.downloads import LINK_KIND_CODE, SCANNED_LINK_KIND_CODE
+from cms.site.traffic.link_clicks import record_click
 from cms.site.traffic.models import Downloads
 from newsletter.issues.merge_tags import fill_merge_tags
 from newsletter.sending.models import Campaign, TrackedLink
@@ -66,18 +67,24 @@ def rewrite_links(campaign: Campaign) -> str:
 
 
 def get_links_with_clicks(campaigns: Iterable[Campaign]) -> QuerySet:
-    """Return the links of the campaigns, each annotated with its total of `clicks`."""
-    months = Downloads.objects.filter(kind=LINK_KIND_CODE, object_id=OuterRef("pk"))
+    """Return the links of the campaigns, annotated with readers' `clicks` and robots' `scanner_clicks`."""
+    return TrackedLink.objects.filter(campaign__in=campaigns).annotate(
+        clicks=_sum_clicks(LINK_KIND_CODE), scanner_clicks=_sum_clicks(SCANNED_LINK_KIND_CODE)
+    )
+
+
+def _sum_clicks(kind: str) -> Coalesce:
+    months = Downloads.objects.filter(kind=kind, object_id=OuterRef("pk"))
     total = months.values("object_id").annotate(total=Sum("count")).values("total")
-    return TrackedLink.objects.filter(campaign__in=campaigns).annotate(clicks=Coalesce(Subquery(total), 0))
+    return Coalesce(Subquery(total), 0)
 
 
 @require_safe
 @never_cache
 def follow_link(request: HttpRequest, key: str) -> HttpResponse:
-    """Count a click, unless a robot or staff made it, and redirect to the destination of the link."""
+    """Note a click, and redirect to the destination of the link."""
     link = get_object_or_404(TrackedLink, key=key)
-    count_download(request, LINK_KIND_CODE, link.pk)
+    record_click(request, campaign_id=link.campaign_id, link_id=link.pk)
     return redirect(update_local_links(link.url))
 
 

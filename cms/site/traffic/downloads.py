@@ -24,6 +24,8 @@ from cms.site.traffic.visit_filters import is_staff
 DOCUMENT_KIND_CODE = "documents"
 #: Clicks on the links of newsletters are counted like downloads, but are left out of the site's figures.
 LINK_KIND_CODE = "links"
+#: The clicks of robots and mail scanners on those links (see link_clicks.py).
+SCANNED_LINK_KIND_CODE = "scanned-links"
 KIND_CODE_PATTERN = re.compile(r"[a-z-]{1,20}")
 
 
@@ -93,4 +95,5 @@ def get_document_titles(keys: set[int]) -> dict[int, tuple[str, str]]:
 
 register_kind(DownloadKind(DOCUMENT_KIND_CODE, "Document", get_titles=get_document_titles))
 register_kind(DownloadKind(LINK_KIND_CODE, "Lien", get_titles=lambda keys: {}))
+register_kind(DownloadKind(SCANNED_LINK_KIND_CODE, "Lien", get_titles=lambda keys: {}))
 document_served.connect(count_document, dispatch_uid="traffic.downloads")

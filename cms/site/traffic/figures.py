@@ -14,7 +14,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from wagtail.models import Page
 
-from cms.site.traffic.downloads import LINK_KIND_CODE, get_download_kinds
+from cms.site.traffic.downloads import LINK_KIND_CODE, SCANNED_LINK_KIND_CODE, get_download_kinds
 from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits
 
 DELETED_PAGES_LABEL = "Pages supprimées depuis"
@@ -210,7 +210,7 @@ def get_measured_years() -> dict[str, dict[int, tuple[int, str]]]:
 def _get_rows(model: type[Model]) -> QuerySet:
     """Return the rows of a table of counts, without the clicks of newsletters."""
     rows = model.objects.all()
-    return rows.exclude(kind=LINK_KIND_CODE) if model is Downloads else rows
+    return rows.exclude(kind__in=(LINK_KIND_CODE, SCANNED_LINK_KIND_CODE)) if model is Downloads else rows
 
 
 def _filter_by_period(period: MonthRange, model: type[Model], date_field: str) -> QuerySet:

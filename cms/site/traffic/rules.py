@@ -3,7 +3,8 @@
 import ipaddress
 import math
 import re
-from collections.abc import Mapping
+from collections import Counter
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 
@@ -72,6 +73,38 @@ def truncate_ip_address(address: str) -> str:
     if ip.version == 6 and ip.ipv4_mapped:
         ip = ip.ipv4_mapped
     return str(ipaddress.ip_network((ip, 24 if ip.version == 4 else 48), strict=False).network_address)
+
+
+# Which clicks on the links of an e-mail are a scanner's.
+
+#: (number of different links, seconds). No reader opens that many links in that time. Scanners open them all
+#: at once, or about one a second.
+BURST_LIMITS = ((3, 1), (4, 6))
+
+
+@dataclass(frozen=True, order=True)
+class Click:
+    seconds: float
+    link_id: int
+
+
+def find_bursts(clicks: Iterable[Click]) -> set[Click]:
+    """Return, among the clicks of one source in one e-mail, those that are part of a burst."""
+    ordered = sorted(clicks)
+    bursts: set[Click] = set()
+    for link_count, seconds in BURST_LIMITS:
+        window: Counter[int] = Counter()
+        start = 0
+        first_unmarked = 0
+        for end, click in enumerate(ordered, start=1):
+            window[click.link_id] += 1
+            while click.seconds - ordered[start].seconds > seconds:
+                window -= Counter([ordered[start].link_id])
+                start += 1
+            if len(window) >= link_count:
+                bursts.update(ordered[max(start, first_unmarked) : end])
+                first_unmarked = end
+    return bursts
 
 
 # Percentages.

@@ -16,7 +16,7 @@ from newsletter.sending.services.results import CampaignResults, get_campaign_re
 MAX_LISTED_CAMPAIGNS = 24
 COLUMN_HEADINGS = [
     "Newsletter", "Numéro", "Objet", "Date d’envoi", "Délivrés", "Refusés", "Rebonds", "Plaintes",
-    "À vérifier", "Désabonnements", "Clics",
+    "À vérifier", "Désabonnements", "Clics", "Clics automatiques écartés",
 ]  # fmt: skip
 
 
@@ -95,7 +95,7 @@ class ResultsReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
 def _get_export_values(results: CampaignResults) -> list[int]:
     return [
         results.delivered, results.refused, results.bounced, results.complaints, results.uncertain,
-        results.opt_outs, results.clicks,
+        results.opt_outs, results.clicks, results.scanner_clicks,
     ]  # fmt: skip
 
 

@@ -25,6 +25,7 @@ class CampaignResults:
         bounced: E-mails that were accepted and then bounced, not counting complaints.
         opt_outs: Opt-outs from the newsletter, or from all of them, between this campaign and the next.
         clicks: Clicks on all the links together. A reader who clicks twice counts twice.
+        scanner_clicks: The clicks of robots and mail scanners, which `clicks` leaves out.
     """
 
     sent: int = 0
@@ -34,6 +35,7 @@ class CampaignResults:
     complaints: int = 0
     opt_outs: int = 0
     clicks: int = 0
+    scanner_clicks: int = 0
 
     @property
     def delivered(self) -> int:
@@ -58,8 +60,10 @@ def get_campaign_results(campaigns: Iterable[Campaign]) -> dict[int, CampaignRes
     )
     opt_outs = _count_opt_outs(campaigns)
     clicks: Counter[int] = Counter()
+    scanner_clicks: Counter[int] = Counter()
     for link in get_links_with_clicks(campaigns):
         clicks[link.campaign_id] += link.clicks
+        scanner_clicks[link.campaign_id] += link.scanner_clicks
     return {
         item.pk: CampaignResults(
             sent=states[item.pk][State.ACCEPTED],
@@ -69,6 +73,7 @@ def get_campaign_results(campaigns: Iterable[Campaign]) -> dict[int, CampaignRes
             complaints=complaints.get(item.pk, 0),
             opt_outs=opt_outs[item.pk],
             clicks=clicks[item.pk],
+            scanner_clicks=scanner_clicks[item.pk],
         )
         for item in campaigns
     }

@@ -63,6 +63,7 @@ def issue_status(issue: IssuePage, request: AuthenticatedRequest) -> dict:
         "totals": [
             (label, sum(getattr(result, name) for result in results)) for name, label in RESULT_LABELS.items()
         ],
+        "scanner_clicks": sum(result.scanner_clicks for result in results),
         "clicks": TableSection("Clics par lien", ["Lien", "Clics"], rows),
     }
 

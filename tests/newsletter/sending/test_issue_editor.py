@@ -33,8 +33,10 @@ from newsletter.sending.services.campaign_actions import (
     send_issue,
     start_due_campaigns,
 )
+from newsletter.sending.services.results import get_campaign_results
 from newsletter.sending.templatetags.issue_sending import issue_sending
 from newsletter.sending.tracked_links import get_links_with_clicks
+from tests.clock import advance_clock
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.forms.helpers import read_form
 from tests.cms.site.traffic.conftest import FIREFOX
@@ -255,9 +257,16 @@ def test_clicks_are_counted_by_link_and_identify_nobody(draft, press, news, sink
         response = Client().get(f"{first[1]}?url=https://ailleurs.invalid", headers={"User-Agent": agent})
         assert response.url.endswith(news.url) and not response.cookies
     assert Client().get("/lettre/lien/inconnu/").status_code == 404
+    advance_clock(timedelta(seconds=10))
+    scanned = [campaign.links.create(key=f"key{rank}", url=news.full_url, label="Autre") for rank in range(4)]
+    for rank, link in enumerate(scanned):
+        url = reverse("newsletter_link", args=[link.key])
+        Client().get(url, headers={"User-Agent": "Mozilla/5.0 Chrome/120"}, REMOTE_ADDR=f"192.0.2.{rank}")
     load_traffic_counts()
+    assert not list(tmp_path.rglob("*.clicks"))
+    assert get_campaign_results([campaign])[campaign.pk].scanner_clicks == 5
     clicks = {link.label: link.clicks for link in get_links_with_clicks([campaign])}
-    assert clicks == {"Lire cette newsletter sur le site": 0, "Le service déménage": 2}
+    assert clicks == {"Lire cette newsletter sur le site": 0, "Le service déménage": 2, "Autre": 0}
     assert not any(
         month.downloads for month in get_monthly_totals(get_year_period(timezone.localdate().year))
     )

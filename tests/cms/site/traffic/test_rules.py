@@ -120,3 +120,31 @@ def test_change_is_formatted_as_text():
     changes = (Decimal("-3.04").quantize(Decimal("0.1")), get_percent_change(5, 5), None)
     assert [format_percent_change(change) for change in changes] == ["\u22123,0 %", "0,0 %", ""]
     assert get_percent_change(0, 5) is get_percent_change(None, 5) is get_percent_change(5, None) is None
+
+
+@pytest.mark.parametrize(
+    ("clicks", "counted"),
+    [
+        ({0: 1, 0.1: 2, 0.2: 3}, []),
+        ({0: 1, 1.2: 2, 2.4: 3, 3.6: 4, 4.8: 5, 6: 6, 7.2: 7}, []),
+        ({0: 1, 0.1: 2, 0.2: 3, 0.3: 4, 30: 2, 32: 3}, [30, 32]),
+        ({0: 1, 0.8: 2, 1.6: 3}, [0, 0.8, 1.6]),
+        ({0: 1, 3: 2, 6: 3, 9: 4}, [0, 3, 6, 9]),
+        ({0: 1, 0.1: 1, 0.2: 1, 0.3: 2}, [0, 0.1, 0.2, 0.3]),
+    ],
+    ids=["at once", "one a second", "reader after scanner", "three tabs", "four links", "colleagues"],
+)
+def test_bursts_are_a_scanners_and_other_clicks_a_readers(clicks, counted):
+    bursts = rules.find_bursts(rules.Click(*click) for click in clicks.items())
+    assert sorted(clicks.keys() - {click.seconds for click in bursts}) == counted
+
+
+@given(st.lists(st.builds(rules.Click, st.integers(0, 20), st.integers(1, 5)), max_size=15))
+def test_bursts_are_the_clicks_of_every_period_that_reaches_a_limit(clicks):
+    expected = set()
+    for link_count, seconds in rules.BURST_LIMITS:
+        for first in clicks:
+            period = {click for click in clicks if 0 <= click.seconds - first.seconds <= seconds}
+            if len({click.link_id for click in period}) >= link_count:
+                expected |= period
+    assert rules.find_bursts(clicks) == expected
