@@ -16,7 +16,7 @@ from wagtail.admin.widgets import AdminDateInput
 from association.custom_fields import services
 from association.custom_fields.forms import build_tags_field
 from association.custom_fields.imports import get_heading
-from association.custom_fields.models import TAGS_LABEL, CustomField, CustomFieldSet
+from association.custom_fields.models import MAX_LABEL_LENGTH, TAGS_LABEL, CustomField, CustomFieldSet
 from cms.backoffice.filters import CHECKBOXES, DateFilter
 from cms.backoffice.transitions import TransitionView
 from cms.imports.columns import CLEAR_FIELD_MARKER
@@ -133,14 +133,17 @@ class TagView(TransitionView):
     service_argument = "record"
     guard = staticmethod(services.check_not_erased)
 
+    def can_create_tags(self) -> bool:
+        return self.request.user.has_perm("custom_fields.add_customfield")
+
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
         choices = CustomFieldSet(self.model).tag_choices
         if choices:
             form.fields["added"] = build_tags_field("Ajouter", choices)
-        if self.request.user.has_perm("custom_fields.add_customfield"):
+        if self.can_create_tags():
             form.fields["new_label"] = forms.CharField(
-                label="Nouvelle étiquette", max_length=60, required=False
+                label="Nouvelle étiquette", max_length=MAX_LABEL_LENGTH, required=False
             )
         if choices:
             form.fields["removed"] = build_tags_field("Retirer", choices)

@@ -18,6 +18,7 @@ from cms.core.cleaners import fold_text
 from cms.documents.cell_text import format_cell
 
 TAGS_LABEL = "Étiquettes"
+MAX_LABEL_LENGTH = 60
 MAX_TEXT_LENGTH = 500
 #: Numbers stay below this limit and have this many decimal places at most.
 MAX_NUMBER = 10**12 - 1
@@ -40,7 +41,7 @@ class CustomField(models.Model):
         CHOICE = "choice", "Liste de choix"
         TAG = "tag", "Étiquette"
 
-    label = models.CharField("nom", max_length=60)
+    label = models.CharField("nom", max_length=MAX_LABEL_LENGTH)
     target = models.CharField("fiches", max_length=30, choices=Target, default=Target.ORGANISATION)
     kind = models.CharField("type", max_length=6, choices=Kind, default=Kind.TEXT)
     #: The [code, label] pairs of a list of choices (see rules.update_choices).

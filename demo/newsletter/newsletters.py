@@ -6,6 +6,7 @@ from django.utils import timezone
 from django.utils.text import slugify
 from wagtail.images import get_image_model
 
+from association.custom_fields.rules import YES
 from association.organisations.models import Department
 from association.people.models import Person, Specialty
 from cms.site.pages.models import EventIndexPage, HomePage, NewsPage
@@ -19,6 +20,7 @@ from demo.utils.randomness import seeded_random
 from knowledge.models import GuidelinePage
 from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
 from newsletter.audiences.services.recipients import get_mailing_lists, get_recipients
+from newsletter.audiences.tags import get_or_create_tag_keys
 from newsletter.issues.email import render_issue_email
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.issues.services import save_as_template
@@ -86,7 +88,10 @@ def _create_contacts():
         Contact(kind=kind, name=name, organisation=organisation, address=address, source=OPENED)
         for kind, name, organisation, address in CONTACTS
     ]
+    keys = get_or_create_tag_keys(["Presse régionale", "Journée régionale"])
     for row in rows:
+        label = "Presse régionale" if row.kind == Contact.Kind.PRESS else "Journée régionale"
+        row.custom_values = {keys[label]: YES}
         row.prepare_for_save()
     Contact.objects.bulk_create(rows)
 

@@ -1,5 +1,7 @@
 """The columns of the contact import file, with the headings and values used by other e-mailing tools."""
 
+from typing import Any
+
 from import_export import resources
 
 from cms.core.cleaners import clean_email
@@ -16,6 +18,7 @@ from cms.imports.widgets import (
 )
 from newsletter.audiences.models import Contact
 from newsletter.audiences.provider_exports import ExclusionReason, get_file_status, is_flagged
+from newsletter.audiences.tags import parse_tags
 from newsletter.issues.models import Newsletter
 
 EMAIL_HEADING = "Adresse e-mail"
@@ -76,6 +79,16 @@ class FlagWidget(CellWidget):
         return is_flagged(value)
 
 
+class TagListWidget(CellWidget):
+    """A widget for a list of tags, cleaned to their labels."""
+
+    def clean(self, value: str, row: object = None, **kwargs: Any) -> list[str]:
+        return parse_tags(value)
+
+    def render(self, value: list[str] | None, obj: object = None, **kwargs: object) -> str:
+        return ", ".join(value or ())
+
+
 def clean_lowercase_email(text: str) -> str:
     return clean_email(text).lower()
 
@@ -100,6 +113,29 @@ class ContactResource(resources.ModelResource):
         essential=False,
         help="Presse, Partenaire ou Autre.",
         example="Presse",
+    )
+    tags = Column(
+        "Étiquettes",
+        "tags",
+        widget=TagListWidget(),
+        exact_heading_only=True,
+        help="Séparées par des virgules. Elles s’ajoutent à celles du contact, et sont créées au besoin.",
+        example="Presse régionale, Congrès 2026",
+        aliases=("étiquette", "tags", "tag"),
+    )
+    other_tags = Column(
+        "Autres étiquettes",
+        widget=TagListWidget(),
+        exact_heading_only=True,
+        help="Une seconde colonne à lire comme des étiquettes, par exemple la profession.",
+        aliases=("profession",),
+    )
+    file_tags = Column(
+        "Étiquette pour tout le fichier",
+        widget=TagListWidget(),
+        ask_if_missing=True,
+        exact_heading_only=True,
+        help="Facultative. Par exemple le nom de la liste dans votre ancien outil.",
     )
     source = Column(
         "Source",
@@ -171,7 +207,7 @@ class ContactResource(resources.ModelResource):
     class Meta:
         model = Contact
         fields = (
-            "address", "name", "organisation", "kind", "source", "known_since", "newsletters", "status",
-            "unsubscribed", "bounced",
+            "address", "name", "organisation", "kind", "tags", "other_tags", "file_tags", "source",
+            "known_since", "newsletters", "status", "unsubscribed", "bounced",
         )  # fmt: skip
         import_order = export_order = fields

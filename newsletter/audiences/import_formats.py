@@ -4,17 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from contextlib import suppress
+from functools import cached_property
 
 from django.db.models import QuerySet
 
+from association.custom_fields.models import CustomFieldSet
+from association.custom_fields.rules import YES
 from association.people.models import PersonEmail
-from cms.core.cleaners import normalize_line
+from cms.core.cleaners import fold_text, normalize_line
 from cms.core.french import format_count
 from cms.imports.columns import normalise_label
 from cms.imports.confirmation import get_rows_to_import
 from cms.imports.formats import INFO, FileWarning, register
 from cms.imports.keyed_records import KeyedFormat, KeyedReader
-from cms.imports.models import ImportRow
+from cms.imports.models import ImportBatch, ImportRow
 from newsletter.audiences.contact_columns import EMAIL_HEADING, ContactResource
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression, address_hash
 from newsletter.audiences.provider_exports import STATUS_COLUMNS, ExclusionReason, get_statuses
@@ -25,12 +28,14 @@ from newsletter.audiences.services.imported_subscriptions import (
     import_subscriptions,
 )
 from newsletter.audiences.services.suppression_list import suppress_all
+from newsletter.audiences.tags import get_or_create_tag_keys, remove_repeated_tags
 from newsletter.issues.models import Newsletter
 
 #: A list of this many subscribers from which nobody ever opted out has probably lost its opt-outs.
 MIN_SUBSCRIBERS_TO_ASK = 50
 #: A contact has one field for its whole name, and the exports of e-mail providers have two.
 FIRST_NAME_HEADINGS = {"prenom", "firstname", "first name"}
+TAG_COLUMNS = ("tags", "other_tags", "file_tags")
 
 
 class ContactsFormat(KeyedFormat):
@@ -52,9 +57,9 @@ class ContactsFormat(KeyedFormat):
     is_noun_feminine = False
     keys = {"address": "address"}
     derived_fields = ("search_text",)
-    related_fields = frozenset({"status", "newsletters"})
+    related_fields = frozenset({"status", "newsletters", "tags"})
     child_models = (SubscriptionPreference,)
-    undo_note = "Les adresses bloquées le restent."
+    undo_note = "Les adresses bloquées le restent, et les étiquettes créées restent proposées."
 
     def get_reader(self, headings):
         return ContactReader(self, headings)
@@ -124,6 +129,7 @@ class ContactsFormat(KeyedFormat):
         return super().find_records_by_key(values_list)
 
     def check_record(self, values, record, line_result, reader):
+        reader.merge_tags(values, record)
         newsletters = values.pop("newsletters", None)
         if values.get("address") and address_hash(values["address"]) in self.suppressed_hashes:
             line_result.add_message(
@@ -194,6 +200,18 @@ class ContactsFormat(KeyedFormat):
             "J’ai vérifié qu’aucun de ces contacts ne s’est désinscrit",
         )
 
+    def find_stale_rows(self, batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow]:
+        """Also return the rows whose contact's tags have changed since the preview."""
+        stale_rows = super().find_stale_rows(batch, rows)
+        tagged_rows = [row for row in rows if "tags" in row.changes and row not in stale_rows]
+        contacts = Contact.objects.in_bulk([row.object_id for row in tagged_rows])
+        definitions = CustomFieldSet(Contact)
+        return stale_rows + [
+            row
+            for row in tagged_rows
+            if definitions.get_tag_labels(contacts[row.object_id].custom_values) != row.changes["tags"][0]
+        ]
+
     def title(self, values, record):
         return str(record or values.get("name") or values.get("address") or "")
 
@@ -208,10 +226,11 @@ class ContactsFormat(KeyedFormat):
         suppress_all(get_refused_opt_outs([batch.pk]))
 
     def write_related(self, written, user):
-        """Suppress or subscribe the imported addresses.
+        """Tag the imported contacts, and suppress or subscribe their addresses.
 
         Undoing the import does not lift a suppression, because only the owner of an address can do that.
         """
+        _write_tags(written)
         suppress_all({record.address: values["status"] for record, values in written if values.get("status")})
         import_subscriptions(
             [(record, values["newsletters"]) for record, values in written if values.get("newsletters")], user
@@ -226,6 +245,7 @@ class ContactsFormat(KeyedFormat):
         return dict.fromkeys(answers.values_list("contact", flat=True), message)
 
     def restore_related(self, back, effects, user):
+        _write_tags(back)
         newsletters = {effect.object_id: effect.row.values.get("newsletters", ()) for effect in effects}
         delete_imported_subscriptions(
             {(contact, newsletter) for contact, chosen in newsletters.items() for newsletter in chosen}
@@ -235,7 +255,9 @@ class ContactsFormat(KeyedFormat):
         contacts = list(Contact.objects.exclude(kind=Contact.Kind.READER))
         suppression_reasons = dict(Suppression.objects.values_list("address_hash", "reason"))
         answers = get_preferences_by_newsletter(Newsletter.objects.all())
+        definitions = CustomFieldSet(Contact)
         for contact in contacts:
+            contact.tags = definitions.get_tag_labels(contact.custom_values)
             contact.newsletters = [
                 newsletter_id
                 for newsletter_id, preferences in answers.items()
@@ -244,6 +266,15 @@ class ContactsFormat(KeyedFormat):
             contact.status = suppression_reasons.get(address_hash(contact.address), "")
         data = ContactResource().export(contacts)
         return data.headers, list(data)
+
+
+def _write_tags(written: list[tuple[Contact, dict]]) -> None:
+    """Give each contact the tags that its values list under "tags", and no others."""
+    tagged = [(contact, values["tags"]) for contact, values in written if "tags" in values]
+    keys = get_or_create_tag_keys(label for _, labels in tagged for label in labels)
+    for contact, labels in tagged:
+        contact.custom_values = {keys[label]: YES for label in labels}
+    Contact.objects.bulk_update([contact for contact, _ in tagged], ["custom_values"], batch_size=200)
 
 
 def get_refused_opt_outs(batch_ids: Iterable[int] | QuerySet) -> dict[str, str]:
@@ -259,8 +290,28 @@ def get_refused_opt_outs(batch_ids: Iterable[int] | QuerySet) -> dict[str, str]:
 
 
 class ContactReader(KeyedReader):
+    @cached_property
+    def definitions(self) -> CustomFieldSet:
+        return CustomFieldSet(Contact)
+
+    def merge_tags(self, values: dict, record: Contact | None) -> None:
+        """Replace the tag columns of a line with "tags": all those of the contact, if the line changes them.
+
+        Tags are added to those of the contact, and « (vide) » in the main column removes them first.
+        """
+        current = self.definitions.get_tag_labels(record.custom_values) if record else []
+        is_cleared = "tags" in values and values["tags"] is None
+        labels = [] if is_cleared else list(current)
+        for name in TAG_COLUMNS:
+            labels += values.pop(name, None) or []
+        labels = remove_repeated_tags(labels)
+        if set(map(fold_text, labels)) != set(map(fold_text, current)):
+            values["tags"] = labels
+
     def _changes(self, values, record):
         beside = {name: [None, values[name]] for name in self.format.related_fields if name in values}
+        if "tags" in values:
+            beside["tags"] = [self.definitions.get_tag_labels(record.custom_values), values["tags"]]
         if address_hash(record.address) in self.format.suppressed_hashes:
             beside.pop("status", None)
         return super()._changes(values, record) | beside

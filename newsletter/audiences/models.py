@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.custom_fields import uses
-from association.custom_fields.models import CustomField, CustomValuesModel
+from association.custom_fields.models import TAGS_LABEL, CustomField, CustomValuesModel
 from association.people.models import Consent, ConsentPurpose, Person, PersonEmail
 from association.records.names import normalize_for_search
 from cms.core.cleaners import canonical_email
@@ -113,6 +113,9 @@ class Contact(CustomValuesModel):
             normalize_for_search(f"{self.name} {self.organisation}")[:200] + f" {self.address}"[:200]
         )
 
+    def format_tags(self) -> str:
+        return self.describe_custom_values().get(TAGS_LABEL, "")
+
     def get_owner(self) -> Person | None:
         """Return the person of the address book who is this contact, if there is one."""
         owner_ids = Contact.objects.filter(pk=self.pk).with_owner().values("owner_id")
@@ -131,12 +134,12 @@ class MailingList(models.TextChoices):
 
 
 class Segment(models.Model):
-    """A set of conditions on people, plus kinds of contacts. Its members are computed at each use."""
+    """A set of conditions on people, plus kinds or tags of contacts. It is computed at each use."""
 
     name = models.CharField("nom", max_length=120, unique=True, help_text="« Oncologues libéraux ».")
     #: A list of {"join": …, "is": …, "of": […]} conditions, described in rules.py.
     lines = models.JSONField("conditions", default=list, editable=False)
-    #: The kinds of contacts (Contact.Kind) that the segment also includes.
+    #: The kinds of contacts (Contact.Kind) and the keys of the tags whose contacts it also includes.
     contacts = models.JSONField("contacts", default=list, editable=False)
     changed_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, editable=False, related_name="+"
@@ -165,7 +168,8 @@ class Segment(models.Model):
 def find_segments(field: CustomField) -> Iterator[uses.FieldUse]:
     """Yield the segments that use a custom field or a tag. Deleting it would change their recipients."""
     for segment in Segment.objects.all():
-        if lines := [line for line in segment.lines if field.key in (line["is"], *line["of"])]:
+        lines = [line for line in segment.lines if field.key in (line["is"], *line["of"])]
+        if lines or field.key in segment.contacts:
             choices = [value for line in lines for value in line["of"]]
             yield uses.FieldUse(f"le segment de newsletter « {segment} »", choices)
 

@@ -51,13 +51,21 @@ def erase_contacts(rows, subject=None):
 
 declare_table(
     "audiences.Contact",
-    "Adresse, nom et organisation des destinataires des newsletters",
+    "Adresse, nom, organisation et étiquettes des destinataires des newsletters",
     purpose="Envoyer les newsletters à ceux qui les ont demandées, et prévenir en cas de crise",
     retention="Trois ans après le dernier contact de la personne",
     erasure=Erasure.DELETE,
     address=("address",),
     erase=erase_contacts,
-    hidden=("search_text",),
+    export_columns={
+        "Adresse e-mail": "address",
+        "Nom": "name",
+        "Organisation": "organisation",
+        "Nature": Contact.get_kind_display,
+        "Étiquettes": Contact.format_tags,
+        "Source": "source",
+        "Date de collecte": "known_since",
+    },
 )
 declare_table(
     "audiences.SubscriptionPreference",

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
 
 import django_filters
 from django import forms
@@ -10,10 +11,15 @@ from django.db.models import QuerySet
 from django.shortcuts import redirect
 from django.urls import path, reverse
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.panels import FieldPanel
+from wagtail.admin.forms.models import WagtailAdminModelForm
+from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
+from association.custom_fields.forms import build_tags_field
+from association.custom_fields.lists import CustomColumnsMixin, CustomFiltersMixin, TagView
+from association.custom_fields.models import TAGS_LABEL, CustomFieldSet
+from association.custom_fields.rules import YES
 from association.people.backoffice import sections
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.filters import CHECKBOXES
@@ -25,12 +31,66 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.suppression_list import get_suppression_reason, suppress
+from newsletter.audiences.tags import get_or_create_tag_keys, parse_tags
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
 
 
 CONTACT_FIELDS = ["address", "name", "organisation", "kind", "source", "known_since"]
+
+
+class ContactForm(WagtailAdminModelForm):
+    """The form of a contact, in which staff tick its tags or type new ones."""
+
+    tags = build_tags_field(TAGS_LABEL, [])
+    new_tags = forms.CharField(
+        label="Nouvelles étiquettes",
+        required=False,
+        max_length=500,
+        help_text="Séparées par des virgules : « Sage-femme, Congrès 2027 ». La personne a le droit de les "
+        "connaître : n’y mettez aucune donnée de santé.",
+    )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        choices = CustomFieldSet(Contact).tag_choices
+        self.fields["tags"].choices = choices
+        self.initial["tags"] = [key for key, _ in choices if key in self.instance.custom_values]
+        if not choices:
+            del self.fields["tags"]
+
+    def clean_new_tags(self) -> list[str]:
+        try:
+            return parse_tags(self.cleaned_data["new_tags"])
+        except ValueError as error:
+            raise forms.ValidationError(str(error)) from None
+
+    def save(self, commit: bool = True) -> Contact:
+        typed_keys = get_or_create_tag_keys(self.cleaned_data["new_tags"]).values()
+        self.instance.custom_values = dict.fromkeys([*self.cleaned_data.get("tags", ()), *typed_keys], YES)
+        return super().save(commit)
+
+
+class ContactTagView(TagView):
+    def can_create_tags(self) -> bool:
+        """Let whoever manages the contacts create their tags, which concern no other record."""
+        return True
+
+
+class ContactIndexView(RecordIndexView):
+    @cached_property
+    def columns(self) -> list[Column]:
+        """The columns of the list, with the tags after the name if the network has any."""
+        columns = list(super().columns)
+        definitions = CustomFieldSet(Contact)
+        if definitions.tags:
+            tags = Column(
+                "tags", label=TAGS_LABEL, accessor=lambda row: definitions.format_tags(row.custom_values)
+            )
+            position = [column.name for column in columns].index("__str__")
+            columns.insert(position + 1, tags)
+        return columns
 
 
 class ContactInspectView(RecordInspectView):
@@ -55,10 +115,11 @@ class ContactInspectView(RecordInspectView):
         history = TableSection(
             "Newsletters", PREFERENCE_HEADINGS, rows, empty=message or "Aucun abonnement ni désinscription."
         )
-        return [self.build_fields_section("Contact", CONTACT_FIELDS), history]
+        fields = [*CONTACT_FIELDS, (TAGS_LABEL, Contact.format_tags)]
+        return [self.build_fields_section("Contact", fields), history]
 
 
-class ContactFilterSet(WagtailFilterSet):
+class ContactFilterSet(CustomFiltersMixin, WagtailFilterSet):
     kind = django_filters.MultipleChoiceFilter(label="Nature", choices=Contact.Kind, widget=CHECKBOXES)
     known = django_filters.ChoiceFilter(
         label="Personne du réseau",
@@ -71,12 +132,16 @@ class ContactFilterSet(WagtailFilterSet):
         return queryset.filter(owner_id__isnull=value == "non")
 
 
-class ContactViewSet(RecordViewSet):
+class ContactViewSet(CustomColumnsMixin, RecordViewSet):
     model = Contact
     filterset_class = ContactFilterSet
     icon = "user"
     add_label = "Ajouter un contact"
-    panels = [FieldPanel(name) for name in CONTACT_FIELDS]
+    edit_handler = ObjectList(
+        [FieldPanel(name) for name in (*CONTACT_FIELDS, "tags", "new_tags")], base_form_class=ContactForm
+    )
+    transitions = [ContactTagView]
+    index_view_class = ContactIndexView
     search_fields = ("search_text",)
     ordering = ("search_text",)
     list_display = [
@@ -213,10 +278,11 @@ def build_contacts_section(person: Person, user: User) -> TableSection | None:
         [
             link_if_allowed(reverse("contact:edit", args=[contact.pk]), contact.address),
             contact.get_kind_display(),
+            contact.format_tags(),
             contact.source,
             french_date(contact.known_since),
         ]
         for contact in Contact.objects.owned_by(person)
     ]
-    headings = ["Adresse e-mail", "Nature", "Source", "Date de collecte"]
+    headings = ["Adresse e-mail", "Nature", TAGS_LABEL, "Source", "Date de collecte"]
     return TableSection("Contact des newsletters", headings, rows, tab="E-mails") if rows else None

@@ -1,11 +1,13 @@
 """Forms that edit a segment as an ordered list of conditions."""
 
 from collections.abc import Iterable
+from typing import Any
 
 from django import forms
 from django.forms import BaseFormSet, formset_factory
 from django.http import QueryDict
 
+from association.custom_fields.models import CustomFieldSet
 from cms.core.modules import get_disabled_modules
 from cms.core.primary_keys import parse_pk
 from newsletter.audiences.criteria import (
@@ -25,12 +27,25 @@ OPERATOR_CHOICES = [(AND, "et"), (OR, "ou bien"), (EXCEPT, "sauf")]
 MAX_CONDITIONS = 12
 
 
+def get_contact_choices() -> list[tuple[str, str]]:
+    """Return the values that `Segment.contacts` may hold, with their labels: the kinds, then the tags."""
+    kinds = [(kind.value, kind.label) for kind in Contact.Kind if kind != Contact.Kind.READER]
+    tags = [(key, f"Étiquette « {label} »") for key, label in CustomFieldSet(Contact).tag_choices]
+    return kinds + tags
+
+
+def describe_contacts(segment: Segment) -> list[str]:
+    """Return the labels of the kinds and the tags of contacts that a segment includes."""
+    return [label for value, label in get_contact_choices() if value in segment.contacts]
+
+
 class SegmentForm(forms.ModelForm):
     contacts = forms.MultipleChoiceField(
         label="Contacts hors réseau à inclure",
-        choices=[(kind.value, kind.label) for kind in Contact.Kind if kind != Contact.Kind.READER],
         required=False,
         widget=forms.CheckboxSelectMultiple,
+        help_text="Ils s’ajoutent aux personnes des conditions. Pour n’écrire qu’à eux, ne cochez aucune "
+        "valeur plus haut.",
     )
     newsletter = forms.ModelChoiceField(
         label="Newsletter utilisée pour le décompte",
@@ -43,6 +58,10 @@ class SegmentForm(forms.ModelForm):
     class Meta:
         model = Segment
         fields = ["name"]
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["contacts"].choices = get_contact_choices()
 
 
 #: Each criterion has its own values, so htmx renders the form again when the criterion changes.

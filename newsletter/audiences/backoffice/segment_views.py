@@ -18,13 +18,14 @@ from newsletter.audiences.backoffice.segment_forms import (
     ConditionFormSet,
     SegmentForm,
     describe_conditions,
+    get_contact_choices,
     get_initial_lines,
     get_submitted_lines,
     make_blank_line,
     normalize_first_line,
     to_stored_lines,
 )
-from newsletter.audiences.models import Contact, Segment
+from newsletter.audiences.models import Segment
 from newsletter.audiences.services.recipients import add_recipient_details, get_candidates
 from newsletter.issues.models import Newsletter
 
@@ -152,6 +153,6 @@ class RecipientCountView(PermissionCheckedMixin, View):
         conditions = lines.get_cleaned_lines() if lines.is_valid() else []
         newsletter_id = parse_pk(request.POST.get("newsletter", ""))
         newsletter = Newsletter.objects.filter(pk=newsletter_id).first() if newsletter_id else None
-        contacts = [kind for kind in request.POST.getlist("contacts") if kind in Contact.Kind.values]
+        contacts = [value for value, _ in get_contact_choices() if value in request.POST.getlist("contacts")]
         preview = preview_segment(conditions, contacts, newsletter)
         return render(request, "newsletter/audiences/backoffice/count.html", {"preview": preview})

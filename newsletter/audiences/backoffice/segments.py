@@ -7,10 +7,14 @@ from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSect
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.errors import get_refusal
 from cms.core.french import format_large_count
-from newsletter.audiences.backoffice.segment_forms import describe_conditions, get_condition_rows
+from newsletter.audiences.backoffice.segment_forms import (
+    describe_conditions,
+    describe_contacts,
+    get_condition_rows,
+)
 from newsletter.audiences.backoffice.segment_views import RecipientCountView, SegmentFormView, preview_segment
 from newsletter.audiences.criteria import check_segments
-from newsletter.audiences.models import Contact, Segment
+from newsletter.audiences.models import Segment
 
 
 class SegmentInspectView(RecordInspectView):
@@ -24,14 +28,11 @@ class SegmentInspectView(RecordInspectView):
         return f"{count_label} aujourd’hui, avant déduction des désinscriptions."
 
     def get_sections(self):
-        kinds = [Contact.Kind(kind).label for kind in self.object.contacts]
-        sections = [
-            TableSection(
-                "Conditions", ["", "Critère", "Valeurs"], get_condition_rows(self.object.lines), "Personne."
-            )
-        ]
-        if kinds:
-            sections.append(TableSection("Contacts inclus", ["Nature"], [[kind] for kind in kinds]))
+        sections = []
+        if rows := get_condition_rows(self.object.lines):
+            sections.append(TableSection("Conditions", ["", "Critère", "Valeurs"], rows))
+        if rows := [[label] for label in describe_contacts(self.object)]:
+            sections.append(TableSection("Contacts inclus", ["Nature ou étiquette"], rows))
         return sections
 
 

@@ -18,6 +18,7 @@ from cms.core.french import format_thousands
 from cms.mail.rules import to_envelope_address
 from newsletter.audiences.criteria import (
     CRITERIA_BY_CODE,
+    MATCH_NOBODY,
     STAFF_CONTROLLED_CRITERIA,
     build_segment_filter,
     check_segments,
@@ -33,7 +34,7 @@ from newsletter.audiences.models import (
     Suppression,
     address_hash,
 )
-from newsletter.audiences.rules import get_matching_conditions, matches_tree
+from newsletter.audiences.rules import EXCEPT, get_matching_conditions, matches_tree
 from newsletter.audiences.services.addresses import get_emails_by_person
 from newsletter.audiences.services.preferences import (
     NEWSLETTER_CONSENT_PURPOSE,
@@ -361,14 +362,28 @@ def format_conditions(
     )
 
 
+def _build_contact_filter(segment: Segment) -> Q:
+    """Select the contacts of a segment's kinds and tags, except the people whom a « sauf » excludes."""
+    chosen = Q(kind__in=segment.contacts)
+    if tag_keys := [value for value in segment.contacts if value not in Contact.Kind.values]:
+        chosen |= Q(custom_values__has_any_keys=tag_keys)
+    exclusions = [line for line in segment.lines if line["join"] == EXCEPT]
+    if segment.contacts and exclusions:
+        excluded_people = Person.objects.filter(build_segment_filter({"any": exclusions}))
+        excluded = Contact.objects.with_owner().filter(owner_id__in=excluded_people.values("pk"))
+        chosen &= ~Q(pk__in=excluded.values("pk"))
+    return chosen
+
+
 def _get_contact_candidates(
     newsletter: Newsletter | None,
     segments: Sequence[Segment],
     lists: Collection[str],
     preferences: NewsletterPreferences,
 ) -> Iterator[Recipient]:
-    kinds = {kind for segment in segments for kind in segment.contacts}
-    chosen: Q | Combinable = Q(kind__in=kinds)
+    chosen: Q | Combinable = MATCH_NOBODY
+    for segment in segments:
+        chosen |= _build_contact_filter(segment)
     if newsletter and MailingList.SUBSCRIBERS in lists:
         chosen |= Exists(_get_subscriptions(newsletter).filter(contact=OuterRef("pk")))
     if MailingList.NETWORK in lists:

@@ -297,7 +297,7 @@ MACHINERY = {
 
 def iter_text_columns(handling):
     """Yield the free-text columns of a table that has no custom description function."""
-    if handling.export_columns and handling.model != "people.Person":
+    if handling.export_columns and handling.model not in ("people.Person", "audiences.Contact"):
         return
     for field in handling.model_class._meta.concrete_fields:
         if not isinstance(field, TEXTS) or isinstance(field, models.FileField):

@@ -120,7 +120,7 @@ def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager_client
     batch = stage_rows("contacts", *lines, {"E-mail": "gone@presse.invalid", "Statut": "Désabonné"})
     url = reverse("imports:columns", args=[batch.pk])
     form = manager_client.get(url).context["form"]
-    assert {"Abonné à", "Source", "Date de collecte"} == {
+    assert {"Abonné à", "Source", "Date de collecte", "Étiquette pour tout le fichier"} == {
         field.label for field in form.needed_constant_fields
     }
     answers = {
