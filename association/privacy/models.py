@@ -1,5 +1,7 @@
 """Models for erasure requests, retention periods, purges and the register of processing activities."""
 
+from typing import Any
+
 from django.conf import settings
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
@@ -8,6 +10,7 @@ from django.utils import timezone
 
 from association.reference.models import ShippedDataModel
 from cms.core.account_field import account_field
+from cms.core.slugs import make_unique_slug
 
 
 class ProcessingActivity(ShippedDataModel):
@@ -47,6 +50,10 @@ class ProcessingActivity(ShippedDataModel):
 
     def __str__(self) -> str:
         return self.name
+
+    def save(self, *args: Any, **kwargs: Any) -> None:
+        self.code = self.code or make_unique_slug(ProcessingActivity, self.name, "code")
+        super().save(*args, **kwargs)
 
 
 class ErasureRequest(models.Model):

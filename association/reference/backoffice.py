@@ -1,11 +1,29 @@
 """The base viewset of reference data, whose values are retired instead of being deleted."""
 
-from wagtail.admin.panels import FieldPanel, FieldRowPanel
+from typing import Any
+
+from wagtail.admin.forms import WagtailAdminModelForm
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column
 
 from cms.backoffice.fields import LastDayPanel
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import is_exclusive_end
+from cms.core.slugs import make_unique_slug
+
+
+class ReferenceEntryForm(WagtailAdminModelForm):
+    """The form of a coded value. Without an official code, the value gets one from its label."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if "code" in self.fields:
+            self.fields["code"].required = False
+            self.fields["code"].help_text = "Seulement si cette valeur a un code officiel."
+
+    def clean_code(self) -> str:
+        code = self.cleaned_data["code"] or self.instance.code
+        return code or make_unique_slug(type(self.instance), self.cleaned_data.get("label", ""), "code")
 
 
 class VocabularyViewSet(RecordViewSet):
@@ -20,6 +38,10 @@ class VocabularyViewSet(RecordViewSet):
     search_fields = ("label", "code")
     add_label = "Ajouter une valeur"
     ordering = ("order", "label", "pk")
+
+    @property
+    def edit_handler(self) -> ObjectList:
+        return ObjectList(self.panels, base_form_class=ReferenceEntryForm)
 
     @property
     def panels(self):

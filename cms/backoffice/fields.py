@@ -6,36 +6,8 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 from django.forms.renderers import TemplatesSetting
-from wagtail.admin.panels import FieldPanel, TitleFieldPanel
+from wagtail.admin.panels import FieldPanel
 from wagtail.admin.widgets import AdminDateInput
-from wagtail.admin.widgets.slug import SlugInput
-
-
-class NamePanel(TitleFieldPanel):
-    """Panel for a record's name, which fills in the slug as the user types.
-
-    The slug follows the name only until the record is first saved, so that existing links do not break.
-    """
-
-    def __init__(self, *args, classname="", placeholder=False, **kwargs):
-        super().__init__(*args, classname=classname, placeholder=placeholder, **kwargs)
-
-    class BoundPanel(TitleFieldPanel.BoundPanel):
-        def get_should_apply(self):
-            return self.instance.pk is None
-
-
-class SlugPanel(FieldPanel):
-    """Panel for a record's slug, with a heading and a help text for non-technical users."""
-
-    def __init__(self, field_name="slug", **kwargs):
-        defaults = {
-            "heading": "Nom dans l’adresse web",
-            "help_text": "Utilisé dans l’adresse des pages du site. Rempli automatiquement à partir du nom.",
-            "widget": SlugInput,
-        }
-        super().__init__(field_name, **defaults | kwargs)
-
 
 # The range of plausible dates. It rejects typos such as the year 0206 or 20261, and dates so extreme that
 # subtracting a day or adding a year would overflow in Python.

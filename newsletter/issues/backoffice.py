@@ -21,7 +21,7 @@ from wagtail.admin.widgets.button import HeaderButton
 from wagtail.models import Page
 
 from cms.backoffice.display import StatusColumn, Tone, status_tag, tone_by
-from cms.backoffice.fields import NamePanel, SlugPanel, parse_plausible_date
+from cms.backoffice.fields import parse_plausible_date
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import PrimaryButton, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -84,8 +84,7 @@ class IssueActionView(ActionView):
 NEWSLETTER_FORM_PANELS = [
     MultiFieldPanel(
         [
-            NamePanel("name"),
-            SlugPanel(help_text=Newsletter._meta.get_field("slug").help_text),
+            FieldPanel("name"),
             FieldPanel("description"),
         ],
         heading="Newsletter",
@@ -141,9 +140,8 @@ class NewsletterInspectView(RecordInspectView):
     @property
     def header_buttons(self):
         buttons = list(super().header_buttons)
-        url = get_new_issue_url()
-        url = f"{url}?lettre={self.object.pk}" if url else get_add_page_url(IssuePage, self.request.user)
-        if url and self.object.in_use:
+        if self.object.in_use and get_add_page_url(IssuePage, self.request.user):
+            url = reverse("issue_create", query={"lettre": self.object.pk})
             buttons.append(PrimaryButton("Écrire un numéro", url=url, icon_name="plus"))
         if self.request.user.has_perm("audiences.view_subscriptionpreference"):
             url = reverse("subscriptionpreference:index", query={"newsletter": self.object.pk})
@@ -364,14 +362,16 @@ class DuplicateIssueForm(IssueTitleForm):
 
 
 class CanAddIssueMixin:
-    """Mixin that restricts a view to users who may add a page below the newsletter index page."""
+    """Mixin that restricts a view to users who may add a page below the newsletter index page.
+
+    That page is created with the first issue.
+    """
 
     model = IssuePage
     success_message = "le brouillon est créé."
 
     def dispatch(self, request, *args, **kwargs):
-        index_page = NewsletterIndexPage.objects.first()
-        if index_page is None or not index_page.permissions_for_user(request.user).can_add_subpage():
+        if not get_add_page_url(IssuePage, request.user):
             raise Http404
         return super().dispatch(request, *args, **kwargs)
 

@@ -21,6 +21,7 @@ from wagtail.images.models import Image
 from association.groups.models import WorkingGroup
 from cms.backoffice.roles import sync_roles
 from cms.core.absolute_urls import get_original_host
+from cms.core.slugs import GeneratedSlugModel
 from cms.mail.preview import make_preview_response
 from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.indexing.search_kinds import NEWSLETTER_SEARCH_KIND
@@ -40,7 +41,7 @@ class NewsletterQuerySet(models.QuerySet):
         return self.filter(has_public_form=True, in_use=True)
 
 
-class Newsletter(models.Model):
+class Newsletter(GeneratedSlugModel):
     """A newsletter: its topic, sender, frequency and audience."""
 
     class Cadence(models.TextChoices):

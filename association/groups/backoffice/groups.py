@@ -18,7 +18,6 @@ from association.groups.permissions import can_view_meeting_details
 from association.organisations.models import Organisation
 from association.people.models import User
 from cms.backoffice.display import StatusColumn, link, link_to_record, status_tag, tone_by
-from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.views.inspection import (
     CollapsedTableSection,
@@ -62,14 +61,14 @@ MAX_MEETINGS_SHOWN = 12
 GROUP_FORM_PANELS = [
     MultiFieldPanel(
         [
-            NamePanel("name"),
+            FieldPanel("name"),
             FieldRowPanel([FieldPanel("kind"), FieldPanel("tumour_site")]),
             FieldPanel("order"),
         ],
         heading="Identité",
     ),
     MultiFieldPanel(
-        [FieldPanel("mission"), FieldPanel("referral_guidance"), FieldPanel("is_published"), SlugPanel()],
+        [FieldPanel("mission"), FieldPanel("referral_guidance"), FieldPanel("is_published")],
         heading="Sur le site",
     ),
     FieldPanel("source"),

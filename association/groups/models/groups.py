@@ -11,9 +11,10 @@ from association.meetings.models import DatePollOwner
 from association.organisations.models import TumourSite
 from association.reference.models import ShippedDataModel
 from cms.core.dated import Dated, end_after_start_constraint
+from cms.core.slugs import GeneratedSlugModel
 
 
-class WorkingGroup(ShippedDataModel, DatePollOwner):
+class WorkingGroup(ShippedDataModel, DatePollOwner, GeneratedSlugModel):
     """A group of professionals who work on one subject.
 
     Only the default groups shipped with the product have a code. The status (active, suspended or closed) is

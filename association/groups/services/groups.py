@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 
 from django.db import IntegrityError, transaction
 from django.db.models import QuerySet
-from django.utils.text import slugify
 
 from association.groups.models import GroupMeeting, StatusPeriod, WorkingGroup
 from association.groups.rules.periods import (
@@ -27,6 +26,7 @@ from association.records.changes import apply_changes
 from cms.core import audit
 from cms.core.dated import has_ended
 from cms.core.errors import BusinessRuleError
+from cms.core.slugs import make_unique_slug
 
 if TYPE_CHECKING:
     from association.meetings.emails import NotificationResult
@@ -81,7 +81,7 @@ def create_group(
     """
     if WorkingGroup.objects.filter(name__iexact=name).exists():
         raise BusinessRuleError(f"Un groupe s’appelle déjà « {name} ».")
-    fields.setdefault("slug", make_unique_slug(name))
+    fields.setdefault("slug", make_unique_slug(WorkingGroup, name))
     try:
         with transaction.atomic():
             group = WorkingGroup.objects.create(name=name, kind=kind, **fields)
@@ -225,18 +225,6 @@ def describe_status_problem(
         f"« {group} » est {STATUS_LABELS[status]} depuis le {last:%d/%m/%Y} : choisissez une date "
         "postérieure."
     )
-
-
-def make_unique_slug(name: str) -> str:
-    """Return a slug that no group uses yet: « Thorax » gives thorax, then thorax-2, and so on."""
-    first = slugify(name)[:50] or "groupe"
-    taken = set(WorkingGroup.objects.filter(slug__startswith=first).values_list("slug", flat=True))
-    slug = first
-    number = 1
-    while slug in taken:
-        number += 1
-        slug = f"{first}-{number}"
-    return slug
 
 
 def get_meetings_convened_from(group: WorkingGroup, on: date) -> QuerySet[GroupMeeting]:

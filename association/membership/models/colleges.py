@@ -1,14 +1,12 @@
 """Colleges: the classes into which the statutes divide the members for voting."""
 
-from typing import Any
-
 from django.db import models
-from django.utils.text import slugify
 
 from association.membership.querysets import CollegeQuerySet
+from cms.core.slugs import GeneratedSlugModel
 
 
-class College(models.Model):
+class College(GeneratedSlugModel):
     """A class of members, with its voting right and its number of seats on the board."""
 
     class VotingRight(models.TextChoices):
@@ -33,14 +31,3 @@ class College(models.Model):
 
     def __str__(self) -> str:
         return self.name
-
-    def save(self, *args: Any, **kwargs: Any) -> None:
-        self.slug = self.slug or self._make_slug()
-        super().save(*args, **kwargs)
-
-    def _make_slug(self) -> str:
-        """Return a free slug from the name. It is made once, so that links to the college keep working."""
-        base = slugify(self.name)[:55] or "college"
-        taken = set(College.objects.values_list("slug", flat=True))
-        candidates = [base, *(f"{base}-{number}" for number in range(2, len(taken) + 2))]
-        return next(slug for slug in candidates if slug not in taken)

@@ -43,7 +43,7 @@ PROCESSING_ACTIVITY_PANELS = [
         [
             FieldPanel("responsible_unit"),
             FieldRowPanel([FieldPanel("started_on"), FieldPanel("reviewed_on")]),
-            FieldRowPanel([FieldPanel("code"), FieldPanel("order")]),
+            FieldPanel("order"),
             FieldPanel("in_use"),
         ],
         heading="Suivi",

@@ -19,7 +19,7 @@ def create_newsletter(drill: Drill) -> None:
     """Create a newsletter for the people of the members, to which anybody can also subscribe."""
     manager = drill.as_role(Role.NEWSLETTER_MANAGER)
     options = {"legal_basis": "mission", "sending_hours": "any", "has_public_form": True}
-    manager.submit(url("newsletter:add"), {"name": "La lettre", "slug": "la-lettre"} | options)
+    manager.submit(url("newsletter:add"), {"name": "La lettre"} | options)
     condition = {"criterion": "college", "rendered_criterion": "college", "of": list(College.objects.all())}
     manager.submit(
         url("segment:add"),

@@ -21,13 +21,11 @@ from wagtail.models import Page, TaskState
 
 from cms.backoffice import dashboard
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
-from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import get_hidden_page_types
 from cms.site.pages.layout.menu_and_footer import get_site_frame
 from cms.site.pages.models import NetworkSettings, NewsCategory, NewsIndexPage, Theme
-from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.sections import site_section_creation, site_sections
 
 if TYPE_CHECKING:
@@ -51,9 +49,9 @@ class ThemeViewSet(RecordViewSet):
         Column("get_kind_display", label="Nature", sort_key="kind"),
         Column("order", label="Ordre", sort_key="order"),
     ]
-    panels = [NamePanel("name"), FieldRowPanel(["kind", "order"]), SlugPanel()]
+    panels = ["name", FieldRowPanel(["kind", "order"])]
     export = [("Thème", "name"), ("Nature", "get_kind_display"), ("Ordre", "order")]
-    sections = [("Thème", ["name", "kind", "slug", "order"])]
+    sections = [("Thème", ["name", "kind", "order"])]
 
 
 class NewsCategoryViewSet(RecordViewSet):
@@ -64,9 +62,9 @@ class NewsCategoryViewSet(RecordViewSet):
     ordering = ("order", "name")
     search_fields = ("name",)
     list_display = ["name", Column("order", label="Ordre", sort_key="order")]
-    panels = [FieldRowPanel([NamePanel("name"), "order"]), SlugPanel()]
+    panels = [FieldRowPanel(["name", "order"])]
     export = [("Catégorie", "name"), ("Ordre", "order")]
-    sections = [("Catégorie", ["name", "slug", "order"])]
+    sections = [("Catégorie", ["name", "order"])]
 
 
 themes = ThemeViewSet()
@@ -190,13 +188,16 @@ class SiteSectionsView(TopLevelPageMixin, TemplateView):
             "form": kwargs.get("form") or SiteSectionsForm(self.missing()),
             "present": [(section, page) for section, page in self.sections if page],
             "in_menu": self.get_pages_in_menu(),
-            "has_own_menu": bool(MenuAndFooterSettings.for_network(NetworkSettings.current()).menu),
-            "home_url": site_sections.get_home_page().full_url,
+            "home": site_sections.get_home_page(),
         }
 
     def post(self, request, *args, **kwargs):
         if self.needed_section:
             page = site_section_creation.get_or_create_section(self.needed_section.page, request.user)
+            if not page.first_published_at and not page.live:
+                messages.info(
+                    request, f"La rubrique « {page.title} » sera mise en ligne avec sa première page publiée."
+                )
             return HttpResponseRedirect(reverse("wagtailadmin_pages:add_subpage", args=[page.pk]))
         form = SiteSectionsForm(self.missing(), request.POST)
         if not form.is_valid():

@@ -303,7 +303,7 @@ def test_manually_created_body_gets_slug_and_keeps_its_kind(secretary_client):
     body = Body.objects.get()
     assert body.slug == "conseil-scientifique"
     create_seat(body)
-    secretary_client.post(reverse("body:edit", args=[body.pk]), data | {"kind": "assembly", "slug": "cs"})
+    secretary_client.post(reverse("body:edit", args=[body.pk]), data | {"kind": "assembly"})
     body.refresh_from_db()
     assert (body.kind, body.slug) == ("scientific", "cs")
     non_latin_data = data | {"name": "Συμβούλιο", "short_name": "Σ"}

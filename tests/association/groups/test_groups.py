@@ -61,9 +61,9 @@ def test_group_name_and_slug_are_unique(backoffice_client, thorax):
 @pytest.mark.parametrize("name", ["Thorax", "Thorax !"])
 def test_concurrent_creation_of_same_group_shows_error(backoffice_client, monkeypatch, name):
     """Another request creates the group between the slug check and the insert."""
-    slug = groups.make_unique_slug(name)
+    slug = groups.make_unique_slug(groups.WorkingGroup, name)
 
-    def meanwhile(name):
+    def meanwhile(model, name):
         factories.create_working_group(name="Thorax", slug=slug)
         return slug
 
@@ -219,7 +219,7 @@ def test_the_list_and_its_export_count_people_and_name_leads(backoffice_client, 
 
 def test_group_texts_are_edited_in_form(backoffice_client, thorax):
     url = reverse("group:edit", args=[thorax.pk])
-    data = {"name": "Thorax", "kind": "specialty", "order": 10, "mission": "Poumon", "slug": "thorax",
+    data = {"name": "Thorax", "kind": "specialty", "order": 10, "mission": "Poumon",
             "tumour_site": "", "source": ""}  # fmt: skip
     backoffice_client.post(url, data)
     thorax.refresh_from_db()

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from django.db.models import Exists, F, OuterRef
 from django.urls import path, reverse
 from django.utils.functional import cached_property
-from django.utils.text import slugify
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column
@@ -43,7 +42,6 @@ from association.governance.votes.services.usual_votes import plan_meeting_with_
 from association.meetings.date_poll_views import DatePollMixin
 from association.membership.models import College
 from cms.backoffice.display import link_to_record, status_tag
-from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
@@ -60,32 +58,13 @@ if TYPE_CHECKING:
 
 
 class BodyForm(WagtailAdminModelForm):
-    """The form of a body. An empty slug is derived from the name.
-
-    The kind is read-only for an assembly, and for a body that has seats.
-    """
+    """The form of a body. The kind is read-only for an assembly, and for a body that has seats."""
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["slug"].required = False
-        self.fields["slug"].help_text = "Laissez vide pour la générer à partir du nom."
         if self.instance.pk and (self.instance.is_assembly or self.instance.seats.exists()):
             self.fields["kind"].disabled = True
             self.fields["kind"].help_text = "Non modifiable : la composition de l’instance en dépend."
-
-    def clean(self):
-        data = super().clean()
-        if not data.get("slug") and "slug" not in self.errors:
-            data["slug"] = slugify(data.get("name", ""))[:60]
-            if not data["slug"] and data.get("name"):
-                self.add_error(
-                    "slug", "Le nom ne contient ni lettre latine ni chiffre : saisissez une adresse."
-                )
-            elif Body.objects.exclude(pk=self.instance.pk).filter(slug=data["slug"]).exists():
-                self.add_error(
-                    "slug", "Une autre instance utilise déjà cette adresse : saisissez-en une autre."
-                )
-        return data
 
 
 def get_default_seat_start(body: Body) -> date:
@@ -334,7 +313,7 @@ MAX_MEETINGS_SHOWN = 10
 BODY_FORM_PANELS = [
     MultiFieldPanel(
         [
-            FieldRowPanel([NamePanel("name"), FieldPanel("short_name")]),
+            FieldRowPanel([FieldPanel("name"), FieldPanel("short_name")]),
             FieldRowPanel([FieldPanel("kind"), FieldPanel("role")]),
             FieldRowPanel([FieldPanel("term_years"), FieldPanel("order")]),
             FieldPanel("in_use"),
@@ -346,7 +325,6 @@ BODY_FORM_PANELS = [
             FieldPanel("mission"),
             FieldPanel("published"),
             FieldPanel("publishes_decisions"),
-            SlugPanel(),
         ],
         heading="Sur le site",
     ),

@@ -19,11 +19,12 @@ from association.people.models import Person
 from association.records.terms import Term
 from cms.core.dated import Dated, end_after_start_constraint
 from cms.core.french import french_date
+from cms.core.slugs import GeneratedSlugModel
 
 NUMBERED_LABEL_PATTERN = re.compile(r"Siège (\d+)")
 
 
-class Body(DatePollOwner):
+class Body(DatePollOwner, GeneratedSlugModel):
     """A governing body: the general assembly of the members, or a body made of seats (board, committee)."""
 
     class Kind(models.TextChoices):

@@ -3,12 +3,14 @@
 from threading import RLock
 from typing import Any
 
+from django import forms
 from django.contrib.auth import get_user_model
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 from django.utils.text import slugify
 from wagtail.admin.forms import WagtailAdminPageForm
+from wagtail.admin.forms.pages import CopyForm
 from wagtail.blocks import StreamValue
 from wagtail.blocks.stream_block import StreamBlockValidationError
 from wagtail.models import Page
@@ -16,11 +18,13 @@ from wagtail.models import Page
 from cms.core.cleaners import fold_text
 from cms.core.dated import today
 from cms.core.page_addresses import find_free_slug, is_slug_reserved
+from cms.core.slugs import make_slug
 from cms.site.pages.editing.placeholders import get_placeholder_errors
 
 #: The page fields that publishing updates.
 PUBLICATION_FIELDS = ("live", "expired", "first_published_at", "last_published_at", "live_revision")
 VALIDATION_LOCK = RLock()
+MAX_COPY_SLUG_LENGTH = 200
 
 
 class PageForm(WagtailAdminPageForm):
@@ -111,6 +115,21 @@ class NewsForm(PageForm):
                 "haut à droite, puis « Programmer ». Pour publier maintenant, effacez-la.",
             )
         return cleaned
+
+
+class PageCopyForm(CopyForm):
+    """The form that copies a page. The copy gets a free address, made from its title."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        # Wagtail's template renders this field by name.
+        self.fields["new_slug"] = forms.CharField(label="", required=False, widget=forms.HiddenInput)
+
+    def clean(self) -> dict[str, Any]:
+        parent = self.cleaned_data.get("new_parent_page") or self.page.get_parent()
+        slug = make_slug(self.cleaned_data.get("new_title", ""))[:MAX_COPY_SLUG_LENGTH] or self.page.slug
+        self.cleaned_data["new_slug"] = find_free_slug(parent, slug)
+        return super().clean()
 
 
 def _get_placeholder_errors(value: object) -> list[str] | StreamBlockValidationError | None:

@@ -19,7 +19,7 @@ from wagtail.url_routing import RouteResult
 
 from cms.core.modules import is_available
 from cms.site.pages.audiences import Audience
-from cms.site.pages.editing.forms import PageForm
+from cms.site.pages.editing.forms import PageCopyForm, PageForm
 from cms.site.pages.editing.page_head import PageHeadPanel
 from cms.site.pages.editing.placeholders import fill_identity_placeholders, get_placeholder_errors
 from cms.site.pages.fields import optional_foreign_key
@@ -87,6 +87,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
     search_fields: list
 
     base_form_class = PageForm
+    copy_form_class = PageCopyForm
     show_in_menus_default = False
     content_panels: list = [PageHeadPanel(), *Page.content_panels]
     promote_panels: list = [

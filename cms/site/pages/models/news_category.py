@@ -2,8 +2,10 @@
 
 from django.db import models
 
+from cms.core.slugs import GeneratedSlugModel
 
-class NewsCategory(models.Model):
+
+class NewsCategory(GeneratedSlugModel):
     name = models.CharField("nom", max_length=60, unique=True)
     slug = models.SlugField("identifiant d’URL", max_length=60, unique=True)
     order = models.PositiveSmallIntegerField("ordre", default=100)

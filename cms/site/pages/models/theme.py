@@ -3,10 +3,11 @@
 from django.db import models
 from modelcluster.fields import ParentalManyToManyField
 
+from cms.core.slugs import GeneratedSlugModel
 from cms.site.pages.models.base import BasePage
 
 
-class Theme(models.Model):
+class Theme(GeneratedSlugModel):
     """A cancer site (one of the network's eleven specialty groups) or a cross-cutting subject."""
 
     class Kind(models.TextChoices):

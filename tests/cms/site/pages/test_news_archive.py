@@ -184,7 +184,7 @@ def test_feed_tolerates_unknown_category(client, site, life):
 
 
 def test_the_editor_in_chief_adds_a_category(editor_client):
-    data = {"name": "Appels à projets", "slug": "appels-a-projets", "order": 70}
+    data = {"name": "Appels à projets", "order": 70}
     assert editor_client.post(reverse("news_categories:add"), data).status_code == 302
     assert NewsCategory.objects.get(slug="appels-a-projets").name == "Appels à projets"
     assert "Appels à projets" in editor_client.get(reverse("news_categories:index")).text

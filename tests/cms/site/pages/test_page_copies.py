@@ -55,7 +55,7 @@ def test_singleton_page_cannot_be_copied_nor_newsletter_issue_aliased(editor_cli
         (issue, "alias", "pas avoir d’alias"),
     ):
         page.refresh_from_db()
-        form = {"new_title": "Bis", "new_slug": "bis", "new_parent_page": page.get_parent().pk, option: "on"}
+        form = {"new_title": "Bis", "new_parent_page": page.get_parent().pk, option: "on"}
         assert message in editor_client.post(f"/admin/pages/{page.pk}/copy/", form, follow=True).text
     assert Page.objects.count() == page_count
 

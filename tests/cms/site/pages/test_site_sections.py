@@ -9,7 +9,6 @@ from wagtail.models import Page, PageLogEntry, get_page_models
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.models import BasePage, FaqPage, HomePage, StandardPage
-from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.sections import site_sections
 from cms.site.pages.sections.site_section_creation import create_missing_sections
 from knowledge.models import DrugIndexPage, DrugSheetPage, GuidelineIndexPage
@@ -124,12 +123,6 @@ def test_drug_offers_its_first_sheet_while_there_is_no_section(editor_client, si
     )
 
 
-def test_place_in_the_menu_is_promised_only_while_the_menu_is_the_default_one(officer_client, site):
-    assert "Dans le menu dès sa publication" in officer_client.get(SCREEN).text
-    MenuAndFooterSettings(menu=[("entry", {"label": "Réseau", "page": site.about})]).save()
-    assert "Dans le menu dès sa publication" not in officer_client.get(SCREEN).text
-
-
 def test_duplicate_section_registration_is_rejected():
     section = site_sections.get_all_sections()[0]
     with pytest.raises(ImproperlyConfigured, match="twice"):
@@ -147,6 +140,7 @@ def test_view_previews_sections_and_locations(officer_client, site):
     assert text.index("À créer") < text.index("Référentiels")
     assert text.index("Déjà créées") < text.rindex("Actualités")
     assert "tant que vous ne les publiez pas" in text
+    assert "Dans le menu dès sa publication" in text
     assert Page.objects.count() == before
 
 
