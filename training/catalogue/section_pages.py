@@ -32,4 +32,3 @@ def publish_sections(course: Course) -> None:
     """Publish the sections that show a course, with their menu entries. A withdrawn one stays so."""
     for page in Page.objects.type(*_get_section_models(course)).filter(live=False, first_published_at=None):
         site_section_creation.publish_new_section(page)
-        site_section_creation.add_to_menu(page)

@@ -1,5 +1,5 @@
 from django.apps import AppConfig
-from django.db.models.signals import post_migrate
+from django.db.models.signals import post_migrate, pre_save
 
 
 class PagesConfig(AppConfig):
@@ -18,6 +18,7 @@ class PagesConfig(AppConfig):
         from cms.site.pages.images import renditions
         from cms.site.pages.layout import banners
         from cms.site.pages.layout import identity as identity  # The import registers the sender identity.
+        from cms.site.pages.layout.menu_updates import follow_menu_box
         from cms.site.pages.sections.site_section_creation import publish_section_of
         from cms.site.pages.serving import scheduled_changes
 
@@ -28,6 +29,7 @@ class PagesConfig(AppConfig):
         page_copied.connect(copy_restrictions)
         page_published.connect(publish_section_of)
         post_migrate.connect(index_files_after_migrate, sender=self)
+        pre_save.connect(follow_menu_box)
         renditions.connect_signals()
         scheduled_changes.register(banners.get_next_change)
         scheduled_changes.register(agenda.next_change)

@@ -10,9 +10,12 @@ from wagtail.models import Page
 
 from cms.site.pages.blocks.chosen_objects import iter_chosen_ids
 from cms.site.pages.blocks.links import LinkBlock
-from cms.site.pages.blocks.menu_and_footer import MAX_ENTRIES, MAX_SUBENTRIES
+from cms.site.pages.blocks.menu_and_footer import MAX_SUBENTRIES
 from cms.site.wordpress.plan import Plan, Section
 from cms.site.wordpress.wxr import Post
+
+#: The entries that fit on one line of the header.
+MAX_IMPORTED_ENTRIES = 8
 
 
 def build_menu(plan: Plan, get_link: Callable[[Post], dict], lists: Collection[Page]) -> list[dict]:
@@ -41,14 +44,14 @@ def build_menu(plan: Plan, get_link: Callable[[Post], dict], lists: Collection[P
     entries = _drop_repeats(
         [{**entry, "links": _make_blocks(plan, "item", entry["links"], MAX_SUBENTRIES)} for entry in entries]
     )
-    room = MAX_ENTRIES - len(lists)
+    room = MAX_IMPORTED_ENTRIES - len(lists)
     linked = set(iter_chosen_ids(entries[:room], "page"))
     entries[room:room] = [
         {"label": page.title[:40], "page": page.pk, "links": []}
         for page in lists
         if entries and page.pk not in linked
     ]
-    return _make_blocks(plan, "entry", _drop_repeats(entries), MAX_ENTRIES)
+    return _make_blocks(plan, "entry", _drop_repeats(entries), MAX_IMPORTED_ENTRIES)
 
 
 def _drop_repeats(entries: list[dict]) -> list[dict]:

@@ -262,9 +262,9 @@ def test_first_published_event_brings_its_section_and_menu_entry(submit, client,
     assert not CataloguePage.objects.live().exists()
     submit()
     assert CataloguePage.objects.live().get().show_in_menus
-    assert [entry.value["label"] for entry in MenuAndFooterSettings.load().menu] == [
-        "Financements",
-        "Formations",
+    assert [entry.value["page"].specific_class for entry in MenuAndFooterSettings.load().menu] == [
+        type(site.register),
+        CataloguePage,
     ]
 
 

@@ -5,7 +5,7 @@ from wagtail import blocks
 from cms.site.pages.blocks.links import LinkBlock, make_block_error
 
 #: The most entries of the main menu, and links of a submenu. Whatever writes a menu must respect them.
-MAX_ENTRIES = 8
+MAX_ENTRIES = 20
 MAX_SUBENTRIES = 15
 #: (value, label) pairs. Each value is also the name of an icon in templates/icons/.
 SOCIAL_NETWORKS = [
@@ -18,15 +18,32 @@ SOCIAL_NETWORKS = [
     ("instagram", "Instagram"),
     ("x", "X"),
 ]
+LABEL_HELP = "Par défaut : le titre de la page."
+MISSING_LABEL_MESSAGE = "Sans page du site, indiquez le texte à afficher."
+
+
+class MenuLinkBlock(LinkBlock):
+    """A link of a submenu or of the footer. Without a label, it shows the current title of its page."""
+
+    label = blocks.CharBlock(label="intitulé", max_length=80, required=False, help_text=LABEL_HELP)
+
+    class Meta:
+        form_layout = ["page", "url", "label"]
+
+    def clean(self, value: blocks.StructValue) -> blocks.StructValue:
+        value = super().clean(value)
+        if not value["page"] and not value["label"]:
+            raise make_block_error(label=MISSING_LABEL_MESSAGE)
+        return value
 
 
 class MenuEntryBlock(blocks.StructBlock):
     """A menu entry: a link to a page, a heading with a submenu, or both."""
 
-    label = blocks.CharBlock(label="intitulé", max_length=40)
     page = blocks.PageChooserBlock(label="page du site", required=False)
+    label = blocks.CharBlock(label="intitulé", max_length=40, required=False, help_text=LABEL_HELP)
     links = blocks.ListBlock(
-        LinkBlock(), label="sous-entrées", min_num=0, max_num=MAX_SUBENTRIES, default=[], collapsed=True
+        MenuLinkBlock(), label="sous-entrées", min_num=0, max_num=MAX_SUBENTRIES, default=[], collapsed=True
     )
 
     class Meta:
@@ -38,12 +55,14 @@ class MenuEntryBlock(blocks.StructBlock):
         value = super().clean(value)
         if not value["page"] and not value["links"]:
             raise make_block_error(page="Choisissez une page, ou ajoutez des sous-entrées.")
+        if not value["page"] and not value["label"]:
+            raise make_block_error(label=MISSING_LABEL_MESSAGE)
         return value
 
 
 class FooterColumnBlock(blocks.StructBlock):
     title = blocks.CharBlock(label="titre", max_length=40)
-    links = blocks.ListBlock(LinkBlock(), label="liens", min_num=1, max_num=8, collapsed=True)
+    links = blocks.ListBlock(MenuLinkBlock(), label="liens", min_num=1, max_num=8, collapsed=True)
 
     class Meta:
         label = "Colonne"

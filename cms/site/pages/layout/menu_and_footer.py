@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Iterable
+from dataclasses import dataclass
 
-from django.db.models import Q
 from django.http import HttpRequest
 from wagtail.models import Page, Site
 
 from cms.core.shared_cache import cached
 from cms.site.pages.blocks.chosen_objects import iter_chosen_ids
 from cms.site.pages.blocks.menu_and_footer import SOCIAL_NETWORKS
-from cms.site.pages.layout.navigation import MenuItem, filter_public_pages, get_aria_current
+from cms.site.pages.layout.navigation import MenuItem, filter_public_pages, get_aria_current, get_default_menu
 from cms.site.pages.models import AlertBanner, NetworkSettings
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 
@@ -59,24 +58,19 @@ class SiteFrame:
 
     def __init__(self, request: HttpRequest, network: NetworkSettings) -> None:
         settings = MenuAndFooterSettings.for_network(network)
-        menu = [block["value"] for block in settings.menu.raw_data]
+        menu_blocks = settings.menu.raw_data or get_default_menu(_get_root_page(request))
+        menu = [block["value"] for block in menu_blocks]
         footer = [block["value"] for block in settings.footer.raw_data]
         social = [block["value"] for block in settings.social.raw_data]
-        root = None if menu else _get_root_page(request)
         page_ids = {
             *iter_chosen_ids([menu, footer], "page"),
             *network.get_footer_page_ids(),
             AlertBanner.for_network(network).link_page_id,
         }
-        self._pages = _fetch_public_pages(page_ids - {None}, root)
-        self._items = {
-            page_id: MenuItem(page.title, page.get_url(request) or "")
-            for page_id, page in self._pages.items()
-        }
+        pages = filter_public_pages(Page.objects.filter(pk__in=page_ids - {None}))
+        self._items = {page.pk: MenuItem(page.title, page.get_url(request) or "") for page in pages}
         entries = (self._build_entry(raw_entry) for raw_entry in menu)
         self.menu = [entry for entry in entries if entry]
-        if not self.menu:
-            self.menu = list(self._iter_default_menu(root))
         columns = ((column["title"], self._build_links(column["links"])) for column in footer)
         self.footer = [(title, links) for title, links in columns if links]
         self.legal = [
@@ -91,8 +85,8 @@ class SiteFrame:
             if account["kind"] in names
         ]
         self.shows_newsletter_form = settings.shows_newsletter_form
-        self._public_ids = set(self._pages)
-        del self._pages, self._items  # Each request copies the frame.
+        self._public_ids = set(self._items)
+        del self._items  # Each request copies the frame.
 
     def get_public_ids(self, pages: Iterable[Page]) -> set[int]:
         """Return the ids of the public pages among these, without a query.
@@ -101,20 +95,14 @@ class SiteFrame:
         """
         return {page.pk for page in pages} & self._public_ids
 
-    def _iter_default_menu(self, root: Page | None) -> Iterator[MenuItem]:
-        """Yield the home page's children that have `show_in_menus` set, each with its own such children."""
-        pages = [page for page in self._pages.values() if page.show_in_menus]
-        for page in pages:
-            if root and page.is_child_of(root):
-                children = tuple(self._items[child.pk] for child in pages if child.is_child_of(page))
-                yield replace(self._items[page.pk], children=children)
-
     def _build_entry(self, entry: dict) -> MenuItem | None:
         """Build a menu item from raw block data, or return None if it has neither a URL nor links."""
         page = self._items.get(entry.get("page"))
         links = tuple(self._build_links(entry.get("links") or []))
-        url = page.url if page else ""
-        return MenuItem(entry["label"], url, children=links) if url or links else None
+        if page:
+            return MenuItem(entry["label"] or page.title, page.url, children=links)
+        # The title of a page that is no longer public is not shown: its first link names the submenu.
+        return MenuItem(entry["label"] or links[0].title, "", children=links) if links else None
 
     def _build_links(self, links: list[dict]) -> list[MenuItem]:
         """Build menu items from raw link blocks, leaving out links to pages that are not public."""
@@ -131,14 +119,3 @@ class SiteFrame:
 def _get_root_page(request: HttpRequest) -> Page | None:
     site = Site.find_for_request(request)
     return site.root_page if site else None
-
-
-def _fetch_public_pages(page_ids: set[int], root: Page | None) -> dict[int, Page]:
-    """Return the public pages with these ids, by id.
-
-    If `root` is given, the pages down to two levels below it that have `show_in_menus` set are included.
-    """
-    condition = Q(pk__in=page_ids)
-    if root:
-        condition |= Q(show_in_menus=True, path__startswith=root.path, depth__lte=root.depth + 2)
-    return {page.pk: page for page in filter_public_pages(Page.objects.filter(condition)).order_by("path")}

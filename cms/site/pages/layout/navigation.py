@@ -65,3 +65,39 @@ def get_aria_current(url: str, request: HttpRequest) -> str:
     if not url or not request.path.startswith(url) or (url == "/" and request.path != url):
         return ""
     return "page" if request.path == url else "true"
+
+
+def get_default_menu(root: Page | None) -> list[dict]:
+    """Return the menu of a site that has composed none, as the stored blocks of a menu.
+
+    It has the public pages that have `show_in_menus` set, down to two levels below the home page.
+    """
+    if root is None:
+        return []
+    ticked = Page.objects.descendant_of(root).filter(show_in_menus=True, depth__lte=root.depth + 2)
+    pages = list(filter_public_pages(ticked).order_by("path"))
+    return [
+        make_menu_entry(page, [child for child in pages if child.is_child_of(page)])
+        for page in pages
+        if page.is_child_of(root)
+    ]
+
+
+def make_menu_entry(page: Page, children: Iterable[Page] = ()) -> dict:
+    """Return the stored block of a menu entry that follows the titles of its pages."""
+    links = [make_menu_link(child) for child in children]
+    return {
+        "type": "entry",
+        "id": _get_block_id(page),
+        "value": {"page": page.pk, "label": "", "links": links},
+    }
+
+
+def make_menu_link(page: Page) -> dict:
+    """Return the stored block of a link in a submenu."""
+    return {"type": "item", "id": _get_block_id(page), "value": {"page": page.pk, "label": "", "url": ""}}
+
+
+def _get_block_id(page: Page) -> str:
+    """Return an id that is the same at each request, so that a form can tell whether the menu changed."""
+    return str(page.translation_key)

@@ -3,9 +3,11 @@
 from typing import Any, Self
 
 from django.db import models
+from wagtail.admin.panels import FieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
 from cms.site.pages.blocks.menu_and_footer import FOOTER_BLOCKS, MAX_ENTRIES, MENU_BLOCKS, SOCIAL_BLOCKS
+from cms.site.pages.editing.menu_form import MenuForm
 from cms.site.pages.fields import BodyField
 from cms.site.pages.models.settings import NetworkSettings
 
@@ -50,7 +52,20 @@ class MenuAndFooterSettings(LayoutSettings):
         help_text="Le formulaire apparaît dès qu’une newsletter accepte les abonnements sur le site.",
     )
 
-    panels = ["menu", "footer", "shows_newsletter_form", "social"]
+    base_form_class = MenuForm
+    panels = [
+        FieldPanel(
+            "menu",
+            help_text="Une page publiée avec la case « Faire apparaître dans les menus » s’ajoute à la "
+            "fin. Si vous retirez toutes les entrées, le menu reprend les pages ainsi cochées.",
+        ),
+        FieldPanel(
+            "footer",
+            help_text="Elles s’ajoutent aux coordonnées et aux liens légaux, toujours affichés.",
+        ),
+        "shows_newsletter_form",
+        "social",
+    ]
 
     class Meta:
         verbose_name = "menu et pied de page"

@@ -10,10 +10,6 @@ from django.urls import reverse
 from wagtail.models import Page
 
 from cms.core.errors import BusinessRuleError
-from cms.site.pages.blocks.chosen_objects import iter_chosen_ids
-from cms.site.pages.blocks.menu_and_footer import MAX_ENTRIES
-from cms.site.pages.models import NetworkSettings
-from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.sections import site_sections
 
 if TYPE_CHECKING:
@@ -79,7 +75,8 @@ def publish_section_of(instance: Page, **kwargs: object) -> None:
 def get_add_page_url(model: type[Page], user: AbstractUser) -> str | None:
     """Return the URL that adds a page of this type to its section, or None if the user may not.
 
-    While the section is missing, it leads to the screen that creates it and then opens the editor.
+    While the section is missing, static/cms/site/pages/missing-section.js posts to this URL, which creates
+    the section as a draft and opens the editor.
     """
     section_model = model.allowed_parent_page_models()[0]
     section = section_model.objects.first()
@@ -105,13 +102,3 @@ def _create_draft(section: site_sections.SiteSection, home: Page, user: Abstract
     home.add_child(instance=page)
     page.save_revision(user=user)
     return page
-
-
-def add_to_menu(page: Page) -> None:
-    """Add a section to the menu that the network composed, if it has room. The default menu needs nothing."""
-    settings = MenuAndFooterSettings.for_network(NetworkSettings.current())
-    entries = list(settings.menu.raw_data)
-    if not 0 < len(entries) < MAX_ENTRIES or page.pk in iter_chosen_ids(entries, "page"):
-        return
-    settings.menu.append(("entry", {"label": page.title, "page": page, "links": []}))
-    settings.save()

@@ -4,12 +4,17 @@ from datetime import timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.test import RequestFactory
 from django.utils import timezone
 from wagtail.blocks.struct_block import StructBlockValidationError
+from wagtail.contrib.settings.views import get_setting_edit_handler
+from wagtail.test.utils.form_data import nested_form_data, streamfield
 
 from cms.site.pages.layout import banners
-from cms.site.pages.models import AlertBanner, NetworkSettings, StandardPage
+from cms.site.pages.layout.menu_and_footer import SiteFrame
+from cms.site.pages.models import AlertBanner, EventIndexPage, NetworkSettings, StandardPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
+from cms.site.pages.sections.site_section_creation import get_or_create_section, publish_new_section
 from demo.cms.site.pages.layout import FOOTER_LINKS, MENU
 from tests.public_site import add_page, create_image, restrict_to_signed_in
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
@@ -59,6 +64,44 @@ def test_custom_menu_replaces_default(client, site):
     assert '<a href="/actualites/" aria-current="page">Les actualités</a>' in menu
     assert 'href="https://a.invalid/"' in menu
     assert "Adhérents" not in menu
+
+
+def get_menu_titles():
+    menu = SiteFrame(RequestFactory().get("/"), NetworkSettings.load()).menu
+    return [entry.title for item in menu for entry in (item, *item.children)]
+
+
+def save_menu_form(*added_pages):
+    """Submit the form of the menu as it opens, with more entries that have no label."""
+    form_class = get_setting_edit_handler(MenuAndFooterSettings).get_form_class()
+    shown = form_class(instance=MenuAndFooterSettings.load()).initial["menu"]
+    pages = [*(block.value["page"] for block in shown), *added_pages]
+    entries = [("entry", {"page": page.pk, "label": "", "links": {"count": 0}}) for page in pages]
+    data = {"menu": streamfield(entries), "footer": streamfield([]), "social": streamfield([])}
+    form_class(nested_form_data(data), instance=MenuAndFooterSettings.load()).save()
+
+
+def test_adding_a_menu_entry_keeps_the_others(site):
+    before = get_menu_titles()
+    save_menu_form()
+    assert not MenuAndFooterSettings.load().menu, "an unchanged menu still follows the pages"
+    save_menu_form(site.missions)
+    assert get_menu_titles() == [*before, "Missions"] == ["Le réseau", "Actualités", "Adhérents", "Missions"]
+
+
+def test_composed_menu_follows_the_changes_of_the_menu_box(site):
+    frame(menu=[entry("Réseau", site.about)])
+    agenda = get_or_create_section(EventIndexPage, None)
+    assert get_menu_titles() == ["Réseau"]
+    publish_new_section(agenda)
+    for is_ticked, expected in ((True, ["Réseau", "Missions", "Agenda"]), (False, ["Réseau", "Agenda"])):
+        site.missions.refresh_from_db()
+        site.missions.show_in_menus = is_ticked
+        site.missions.save_revision().publish()
+        assert get_menu_titles() == expected
+    frame(menu=[entry("Réseau", site.about)])
+    EventIndexPage.objects.get().save_revision().publish()
+    assert get_menu_titles() == ["Réseau"], "a page that was taken out stays out"
 
 
 def test_menu_entry_without_target_is_rejected():
