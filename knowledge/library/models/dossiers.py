@@ -36,6 +36,7 @@ class DossierPage(ThemedPage):
     search_kind = search_kinds.DOSSIER_SEARCH_KIND
     searched_fields = ("introduction", "sections", "contacts_title", "contacts")
     template = "knowledge/library/dossier_page.html"
+    page_description = "Des pages et des documents déjà publiés, réunis autour d’un sujet."
     api_fields = ["introduction", "sections", "contacts_title", "contacts"]
     parent_page_types = ["pages.HomePage", "pages.StandardPage"]
     subpage_types = []

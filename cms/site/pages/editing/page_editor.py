@@ -126,6 +126,12 @@ def load_image_crops_script():
     return format_html('<script src="{}" defer></script>', static("cms/site/pages/image-crops.js"))
 
 
+@hooks.register("insert_global_admin_js")
+def load_missing_section_script() -> str:
+    """Load the script of the links that get_add_page_url() makes, which any screen may show."""
+    return format_html('<script src="{}" defer></script>', static("cms/site/pages/missing-section.js"))
+
+
 @hooks.register("insert_editor_js")
 def load_draft_marks_script() -> str:
     """Load the script that highlights draft marks, on the editing screens only."""

@@ -1,12 +1,21 @@
-"""The blocks with which a new page starts: a text area, or the template of a congress, campaign or press kit.
+"""The choice of a new page's type, and the blocks with which it starts.
 
+These are a text area, or the template of a congress, campaign or press kit.
 What is left to write is a required field or a « [à compléter] » placeholder, so it blocks publication.
 """
 
 from typing import Any, NamedTuple
 
+from django.contrib.auth.models import AbstractUser
 from django.http import HttpRequest, HttpResponse
+from django.urls import reverse
 from wagtail.admin.views.pages.create import AddSubpageView, CreateView
+from wagtail.models import Page
+
+from cms.site.pages.backoffice import can_create_sections
+from cms.site.pages.models import EventPage, FormPage, LandingPage, NewsPage, StandardPage
+from cms.site.pages.sections.site_section_creation import get_add_page_url
+from cms.site.pages.sections.site_sections import get_all_sections
 
 
 class PageTemplate(NamedTuple):
@@ -75,11 +84,53 @@ PAGE_TEMPLATES = {
 TEXT_PAGE_TYPES = ("newspage", "eventpage", "standardpage")
 
 
+class PageChoice(NamedTuple):
+    """A kind of page that « Ajouter une sous-page » offers."""
+
+    label: str
+    description: str
+    url: str
+    templates: dict[str, PageTemplate]
+
+
+#: The everyday page types, which come first. News and events go to their own section, wherever one starts.
+FIRST_PAGE_TYPES = (StandardPage, NewsPage, EventPage, FormPage, LandingPage)
+PAGE_TYPES_WITH_SECTION = (NewsPage, EventPage)
+
+
 class ChoosePageTypeView(AddSubpageView):
-    """The choice of a new page's type, which also offers the templates where a landing page may be added."""
+    """The choice of a new page's type. The types of the site sections are left to « Rubriques du site »."""
 
     template_name = "cms/site/pages/backoffice/choose_page_type.html"
-    extra_context = {"page_templates": PAGE_TEMPLATES}
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(**kwargs) | {
+            "choices": get_page_choices(self.parent_page, self.request.user),
+            "can_create_sections": can_create_sections(self.request.user),
+        }
+
+
+def get_page_choices(parent: Page, user: AbstractUser) -> list[PageChoice]:
+    """Return the kinds of page that the user is offered under a parent, the most used first."""
+    section_types = {section.page for section in get_all_sections()}
+    allowed_types = [
+        model
+        for model in parent.creatable_subpage_models()
+        if model not in section_types and model.can_create_at(parent)
+    ]
+    choices = []
+    for model in dict.fromkeys([*FIRST_PAGE_TYPES, *allowed_types]):
+        url = None
+        if model in allowed_types:
+            url = reverse(
+                "wagtailadmin_pages:add", args=[model._meta.app_label, model._meta.model_name, parent.pk]
+            )
+        elif model in PAGE_TYPES_WITH_SECTION:
+            url = get_add_page_url(model, user)
+        if url:
+            templates = PAGE_TEMPLATES if model is LandingPage else {}
+            choices.append(PageChoice(model.get_verbose_name(), model.get_page_description(), url, templates))
+    return choices
 
 
 class NewPageView(CreateView):

@@ -116,6 +116,7 @@ class EventPage(ThemedPage):
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "place", "address", "organiser", "cancelled_note")
 
     template = "cms/site/pages/event_page.html"
+    page_description = "Une date et un lieu, rangés dans l’agenda."
     api_fields = [
         "summary",
         "starts_at",

@@ -98,6 +98,7 @@ class FormPage(FormMixin, IntroducedPage):
     )
 
     template = "cms/site/pages/form_page.html"
+    page_description = "Des questions posées aux visiteurs. Vous lisez les réponses ici."
     landing_page_template = "cms/site/pages/form_page_landing.html"
     base_form_class = FormPageForm
     form_builder = AccessibleFormBuilder

@@ -113,6 +113,7 @@ class NewsPage(ThemedPage):
     search_kind = search_kinds.NEWS_SEARCH_KIND
 
     template = "cms/site/pages/news_page.html"
+    page_description = "Une nouvelle datée, rangée dans les actualités et reprise sur l’accueil."
     api_fields = [
         "published_on",
         "summary",

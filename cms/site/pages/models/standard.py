@@ -32,6 +32,9 @@ class StandardPage(IntroducedPage):
     )
 
     template = "cms/site/pages/standard_page.html"
+    page_description = (
+        "Du texte, avec des images, des tableaux ou des documents. Convient à la plupart des pages."
+    )
     api_fields = ["introduction", "body"]
     content_panels = [*IntroducedPage.content_panels, "body"]
     promote_panels = [

@@ -35,7 +35,7 @@ def test_news_list_shows_drafts_then_the_latest_news(officer_client, site):
 
 def test_add_button_creates_the_missing_agenda_and_opens_the_editor(officer_client, site):
     url = officer_client.get(reverse("events:index")).context["add_url"]
-    assert "Créer la rubrique et continuer" in officer_client.get(url).text
+    assert "missing-section.js" in officer_client.get(url).text
     assert not EventIndexPage.objects.exists()
     for _ in range(2):
         editor_url, _status = officer_client.post(url, follow=True).redirect_chain[-1]

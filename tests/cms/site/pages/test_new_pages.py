@@ -10,8 +10,9 @@ from wagtail.test.utils.form_data import inline_formset, nested_form_data, strea
 
 from cms.site.pages.blocks.text import QuoteBlock
 from cms.site.pages.editing import forms
-from cms.site.pages.editing.page_templates import PAGE_TEMPLATES
-from cms.site.pages.models import NewsIndexPage, StandardPage
+from cms.site.pages.editing.page_templates import PAGE_TEMPLATES, get_page_choices
+from cms.site.pages.models import NewsIndexPage, PersonalDataPage, StandardPage
+from tests.public_site import add_page
 
 pytestmark = pytest.mark.django_db
 
@@ -32,6 +33,26 @@ def publish(client, parent, title, slug):
 def test_news_starts_with_its_text_area(editor_client, site):
     form = editor_client.get(get_add_url(NewsIndexPage.objects.get(), "newspage")).context["form"]
     assert [block.block_type for block in form.initial["body"]] == ["paragraph"]
+
+
+def test_six_kinds_of_page_are_offered(site, admin_user):
+    add_page(site.home, PersonalDataPage(title="Données", slug="donnees"))
+    choices = get_page_choices(site.about, admin_user)
+    assert [choice.label for choice in choices] == [
+        "Page de texte", "Actualité", "Événement", "Formulaire", "Page vitrine", "Dossier thématique",
+    ]  # fmt: skip
+    assert all(choice.description for choice in choices)
+    assert [choice.url for choice in choices[:2]] == [
+        get_add_url(site.about, "standardpage"),
+        get_add_url(site.news, "newspage"),
+    ]
+
+
+def test_copy_with_the_same_title_gets_a_free_address(site, admin_user):
+    data = {"new_title": site.about.title, "new_parent_page": site.home.pk}
+    form = StandardPage.copy_form_class(data, page=site.about, user=admin_user)
+    assert form.is_valid(), form.errors
+    assert form.cleaned_data["new_slug"] == "le-reseau-2"
 
 
 def test_templates_are_offered_and_cannot_be_published_unwritten(editor_client, site):
