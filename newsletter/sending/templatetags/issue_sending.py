@@ -7,7 +7,7 @@ from django.utils.html import format_html
 
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.backoffice.views.inspection import TableSection, get_transition_buttons
-from cms.core.french import format_thousands
+from cms.core.french import agree, format_thousands
 from newsletter.audiences.services.recipients import get_mailing_lists
 from newsletter.issues.models import IssuePage
 from newsletter.issues.preflight import run_preflight_checks
@@ -20,12 +20,13 @@ from newsletter.sending.services.results import get_campaign_results
 from newsletter.sending.tracked_links import get_links_with_clicks
 
 register = template.Library()
+#: The singular and the plural that follow each total.
 RESULT_LABELS = {
-    "delivered": "Délivrés",
-    "clicks": "Clics",
-    "bounced": "Rebonds",
-    "opt_outs": "Désabonnements",
-    "complaints": "Plaintes",
+    "delivered": ("délivré", "délivrés"),
+    "clicks": ("clic", "clics"),
+    "bounced": ("rebond", "rebonds"),
+    "opt_outs": ("désabonnement", "désabonnements"),
+    "complaints": ("plainte", "plaintes"),
 }
 
 
@@ -49,6 +50,7 @@ def issue_status(issue: IssuePage, request: AuthenticatedRequest) -> dict:
     if not sent:
         return context
     results = get_campaign_results(sent).values()
+    totals = {name: sum(getattr(result, name) for result in results) for name in RESULT_LABELS}
     clicks: Counter[str] = Counter()
     labels = {}
     for link in get_links_with_clicks(sent):
@@ -60,9 +62,7 @@ def issue_status(issue: IssuePage, request: AuthenticatedRequest) -> dict:
     ]
     return context | {
         "sent": sent,
-        "totals": [
-            (label, sum(getattr(result, name) for result in results)) for name, label in RESULT_LABELS.items()
-        ],
+        "totals": [(agree(total, *RESULT_LABELS[name]), total) for name, total in totals.items()],
         "scanner_clicks": sum(result.scanner_clicks for result in results),
         "clicks": TableSection("Clics par lien", ["Lien", "Clics"], rows),
     }
