@@ -21,6 +21,7 @@ from association.meetings.schedule import format_long_date, format_meeting_time
 from care.sharing.links import get_directory_urls, get_news_with_urls
 from cms.core.absolute_urls import absolute_url
 from cms.core.french import format_list
+from cms.core.typed_links import link_addresses
 from cms.site.pages import agenda
 from cms.site.pages.agenda.event_entries import event_to_agenda_entry
 from cms.site.pages.layout.navigation import get_public_page_ids
@@ -91,12 +92,11 @@ class IssueSection:
 
 
 def _render_rich_text(value):
-    """Return rich text as HTML with absolute URLs."""
-    return (
-        ROOT_RELATIVE_URL_PATTERN.sub(rf'\1="{settings.SITE_URL}/', expand_db_html(value.source))
-        if value
-        else ""
-    )
+    """Return rich text as HTML with absolute URLs, and with a link on each typed address."""
+    if not value:
+        return ""
+    html = link_addresses(expand_db_html(value.source))
+    return ROOT_RELATIVE_URL_PATTERN.sub(rf'\1="{settings.SITE_URL}/', html)
 
 
 def _build_text_section(value, now):

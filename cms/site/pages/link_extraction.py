@@ -19,6 +19,7 @@ from wagtail.images.blocks import ImageChooserBlock
 from wagtail.images.models import Image
 from wagtail.models import Comment
 
+from cms.core.typed_links import link_addresses
 from cms.site.pages.blocks.figures import GridBlock
 from cms.site.pages.blocks.forms import FormChooserBlock
 
@@ -52,7 +53,8 @@ class _RichTextLinkParser(HTMLParser):
 
 def extract_rich_text_links(html: str | None) -> list[ExtractedLink]:
     parser = _RichTextLinkParser()
-    if html and "<a" in html:  # Each save of a page comes here, and most texts have no link.
+    html = link_addresses(html or "")
+    if "<a" in html:  # Each save of a page comes here, and most texts have no link.
         parser.feed(html)
     return parser.links
 

@@ -1,4 +1,4 @@
-"""Template filters and tags for French typography, initials and phone numbers."""
+"""Template filters and tags for French typography, initials, phone numbers and typed addresses."""
 
 import re
 
@@ -6,6 +6,8 @@ from django import template
 from django.template.defaultfilters import stringfilter
 from django.utils.html import conditional_escape
 from django.utils.safestring import SafeString, mark_safe
+
+from cms.core import typed_links
 
 register = template.Library()
 
@@ -80,6 +82,12 @@ def link_phones(html: SafeString) -> str:
         lambda match: f'<a href="tel:{tel(match[1])}">{match[1]}</a>' if match[1] else match[0],
         conditional_escape(html),
     )
+
+
+@register.filter
+def link_addresses(text: str) -> SafeString:
+    """Turn the web and e-mail addresses of a text into links. A text that is not safe HTML is escaped."""
+    return mark_safe(typed_links.link_addresses(conditional_escape(text)))  # noqa: S308
 
 
 def _digits(number: str) -> str:
