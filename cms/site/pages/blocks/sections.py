@@ -58,7 +58,7 @@ class HeroBlock(SectionBlock):
         label="titre",
         required=False,
         max_length=120,
-        help_text="Par défaut : le titre de la page, ou le nom du réseau sur l’accueil.",
+        help_text="Par défaut : le titre de la page, ou le nom ou l’appellation du réseau sur l’accueil.",
     )
     text = blocks.TextBlock(label="présentation", required=False, max_length=400, rows=3)
     image = SiteImageChooserBlock(

@@ -6,7 +6,7 @@ static/cms/site/pages/image-crops.js previews the same rule.
 
 from typing import Any
 
-from PIL import Image, ImageFilter, ImageOps
+from PIL import Image, ImageEnhance, ImageFilter, ImageOps
 from wagtail.images.image_operations import FillOperation, FilterOperation
 from wagtail.images.models import AbstractImage
 from wagtail.images.rect import Rect
@@ -16,6 +16,8 @@ from willow.plugins.pillow import PillowImage
 MIN_KEPT_HEIGHT = 0.65
 #: The backdrop is blurred at this size, in pixels, then enlarged.
 BACKDROP_SIZE = (48, 48)
+#: The backdrop is darkened, so that a pale picture does not seem to float on the page.
+BACKDROP_BRIGHTNESS = 0.8
 
 
 def get_crop(width: int, height: int, ratio: float, focal_area: Rect | None) -> Rect:
@@ -46,7 +48,8 @@ def fit_to_frame(picture: Image.Image, width: int, height: int) -> Image.Image:
     size = (max(1, round(width * scale)), max(1, round(height * scale)))
     if abs(picture.width * height / (picture.height * width) - 1) < 0.02:
         return picture.resize(size, Image.Resampling.LANCZOS)
-    backdrop = picture.resize(BACKDROP_SIZE).filter(ImageFilter.GaussianBlur(5)).resize(size)
+    backdrop = picture.resize(BACKDROP_SIZE).filter(ImageFilter.GaussianBlur(8))
+    backdrop = ImageEnhance.Brightness(backdrop).enhance(BACKDROP_BRIGHTNESS).resize(size)
     picture = ImageOps.contain(picture, size, Image.Resampling.LANCZOS)
     backdrop.paste(picture, ((size[0] - picture.width) // 2, (size[1] - picture.height) // 2))
     return backdrop

@@ -175,6 +175,11 @@ class NetworkSettings(BaseGenericSetting):
         return self.logo_id is not None and self.logo_has_name
 
     @property
+    def default_headline(self) -> str:
+        """The home page's headline until one is written. It does not repeat the name that the logo shows."""
+        return self.structure_label if self.logo_replaces_name else self.name
+
+    @property
     def has_contact(self) -> bool:
         return bool(self.address or self.phone or self.email)
 

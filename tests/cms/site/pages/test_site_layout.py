@@ -268,6 +268,7 @@ def test_header_shows_name_or_short_name_unless_the_logo_has_it(client, site):
     page = client.get("/").text
     assert 'alt="Réseau régional de Bretagne"' in page
     assert "brand__name" not in page
+    assert "Bretagne" not in page.partition("hero__headline")[2].partition("</")[0]
     NetworkSettings.objects.update(logo_has_name=False)
     assert short.format("OncoBretagne") in client.get("/").text
 
