@@ -7,7 +7,7 @@ register = template.Library()
 
 #: A narrower picture, in pixels, would be blurred across a column of text.
 MIN_COLUMN_WIDTH = 480
-#: This is the limit of .picture--narrow, in static/cms/site/blocks.css.
+#: The width, in pixels, beyond which an upright picture would fill several screens of an e-mail.
 MAX_NARROW_WIDTH = 384
 
 
