@@ -17,10 +17,14 @@ from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.search import registry
 from cms.site.search.view_source import SearchableView, register_views
 
-BOARD_SEARCH_KIND = SearchKind("rcp", "RCP", order=55, icon="calendar")
-FACILITY_SEARCH_KIND = SearchKind("etablissements", "Établissements autorisés", order=58, icon="building")
-SERVICE_SEARCH_KIND = SearchKind("aide", "Aide et soins", order=56, icon="pin")
-NEED_SEARCH_KIND = SearchKind("besoins", "Aide selon vos besoins", order=8, icon="pin")
+BOARD_SEARCH_KIND = SearchKind("rcp", "RCP", order=55, icon="calendar", weight=0.85, is_directory=True)
+FACILITY_SEARCH_KIND = SearchKind(
+    "etablissements", "Établissements autorisés", order=58, icon="building", weight=0.85, is_directory=True
+)
+SERVICE_SEARCH_KIND = SearchKind(
+    "aide", "Aide et soins", order=56, icon="pin", weight=0.85, is_directory=True
+)
+NEED_SEARCH_KIND = SearchKind("besoins", "Aide selon vos besoins", order=8, icon="pin", weight=1.3)
 BULK_WRITE_TRIGGERS = ((ImportBatch, get_ids_for_import), (Merge, get_ids_for_merge))
 
 

@@ -18,6 +18,7 @@ def indexing_disabled():
     with (
         mock.patch("modelsearch.signal_handlers.insert_or_update_object_task", ignored_task),
         mock.patch("cms.site.search.index_updates._refresh_waiting", dict.clear),
+        mock.patch("cms.site.search.spelling.read_postings", fail),
         mock.patch("modelsearch.backends.base.BaseSearchBackend._search", fail),
     ):
         yield

@@ -8,7 +8,9 @@ from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search import registry
 
-GROUP_SEARCH_KIND = SearchKind("groupes", "Groupes de travail", order=50, icon="user")
+GROUP_SEARCH_KIND = SearchKind(
+    "groupes", "Groupes de travail", order=50, icon="user", weight=0.85, is_directory=True
+)
 
 
 def get_search_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:

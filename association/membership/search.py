@@ -13,7 +13,9 @@ from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search import registry
 from cms.site.search.view_source import SearchableView, register_views
 
-MEMBER_SEARCH_KIND = SearchKind("adherents", "Adhérents", order=60, icon="building")
+MEMBER_SEARCH_KIND = SearchKind(
+    "adherents", "Adhérents", order=60, icon="building", weight=0.85, is_directory=True
+)
 
 
 def get_search_entries(ids: Collection[int]) -> Iterator[registry.Entry]:

@@ -13,7 +13,9 @@ from association.people.services.public_profiles import get_published_profiles
 from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.search import registry
 
-PEOPLE_SEARCH_KIND = SearchKind("personnes", "Personnes", order=70, icon="user", personal=True)
+PEOPLE_SEARCH_KIND = SearchKind(
+    "personnes", "Personnes", order=70, icon="user", personal=True, weight=0.85, is_directory=True
+)
 
 
 def get_profile_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:

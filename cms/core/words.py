@@ -1,4 +1,4 @@
-"""Pure functions on search words: normalization, inflected forms and edit distance."""
+"""Pure functions on search words: normalization and edit distance."""
 
 import re
 from collections.abc import Mapping
@@ -23,8 +23,6 @@ STOP_WORDS = frozenset(
         "dois doit faut peut peuvent peux puis vais veut veux voudrais",
     )
 )
-#: Common nouns that look like a feminine participle: « année » must not find « Anne ».
-NOUNS_ENDING_IN_EE = frozenset({"annee", "donnee", "duree", "entree"})
 
 
 #: Longer words are normalized without being stored in the LRU cache.
@@ -60,27 +58,6 @@ def get_search_terms(text: str) -> list[str]:
 def is_vocabulary_word(word: str) -> bool:
     """Return whether a word is worth suggesting: three characters or more, not a number or a stop word."""
     return len(word) > 2 and not word.isdigit() and word not in STOP_WORDS
-
-
-def get_inflected_forms(word: str) -> tuple[str, ...]:
-    """Return a normalized word and its likely singular, plural, gender and infinitive forms.
-
-    For example, mammographies gives mammographie, regional gives regionaux and regionale, aide gives
-    aider, and fatiguee gives fatigue. Some of the forms are not real words.
-    """
-    singular = word[:-1] if len(word) > 3 and word[-1] in "sx" else word
-    variants = [word, singular, f"{singular}s", f"{singular}x"]
-    if len(word) > 4 and word.endswith("aux"):
-        variants.append(f"{word[:-2]}l")
-    if len(word) > 4 and word.endswith("al"):
-        variants += [f"{word[:-1]}ux", f"{word}e"]
-    if len(singular) > 4 and singular.endswith("ale"):
-        variants.append(singular[:-1])
-    if len(singular) > 4 and singular.endswith("ee") and singular not in NOUNS_ENDING_IN_EE:
-        variants += [singular[:-1], f"{singular[:-1]}s", f"{singular[:-1]}r"]
-    elif len(singular) > 3 and singular.endswith("e"):
-        variants.append(f"{singular}r")
-    return tuple(dict.fromkeys(variants))
 
 
 def get_max_edit_distance(word: str) -> int:

@@ -13,7 +13,8 @@ from care.sharing import leaflets
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.sections.site_sections import get_all_sections
-from cms.site.search.synonyms import find_synonyms, get_default_table
+from cms.site.search.stemming import get_stem
+from cms.site.search.synonyms import SynonymTable, get_default_table, get_lay_terms
 from newsletter.issues.issue_content import SECTION_BUILDERS
 from tests import factories
 from tests.care import factories as care_factories
@@ -101,7 +102,8 @@ def test_empty_result_gives_the_number_of_the_network_and_of_cancer_info(client)
 
 
 def test_site_search_does_not_map_mourir_to_palliative_care():
-    assert not list(find_synonyms(["mourir"], get_default_table()))
+    for table in (SynonymTable(get_default_table()), get_lay_terms()):
+        assert not list(table.find([get_stem("mourir")]))
 
 
 @pytest.mark.search_index

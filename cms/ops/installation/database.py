@@ -53,7 +53,7 @@ def create_tables() -> None:
 def set_up_site_after_migrate(app_config: AppConfig, using: str, **kwargs: object) -> None:
     """Add the cache table, the roles, the reference data and the first pages at the end of `migrate`.
 
-    They follow the current code and settings, so no migration can create them.
+    They follow the current code and settings, so no migration can create them. Neither can it index the site.
     """
     # Django sends the signal for each app that has models, and the roles need the permissions of all.
     apps_with_models = [config for config in apps.get_app_configs() if config.models_module]
@@ -67,6 +67,7 @@ def set_up_site_after_migrate(app_config: AppConfig, using: str, **kwargs: objec
         for command in ("createcachetable", "sync_roles", "load_reference"):
             call_command(command, verbosity=0)
         call_command("init_site", if_new=True, verbosity=0)
+        call_command("rebuild_search", if_outdated=True, verbosity=0)
 
 
 @contextmanager

@@ -28,7 +28,7 @@ from cms.site.search.document_texts import delete_obsolete_texts
 from cms.site.search.index_updates import refresh_on_commit
 from cms.site.search.models import DocumentText
 
-DOCUMENT_SEARCH_KIND = SearchKind("documents", "Documents", order=40)
+DOCUMENT_SEARCH_KIND = SearchKind("documents", "Documents", order=40, weight=0.85)
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,6 @@
 """Extraction of the text of PDF and Word files. The files are untrusted: call it in the bounded reader."""
 
 import re
-from collections import Counter
 from io import BytesIO
 from typing import Any
 
@@ -13,9 +12,8 @@ from cms.site.search.french_words import is_french_word
 
 #: Separates the pages of a PDF. normalize_text() removes it from the text itself.
 PAGE_BREAK = "\f"
-#: Some 400 pages are searched, and fewer distinct words than a PostgreSQL tsvector holds.
+#: Some 400 pages are searched.
 MAX_TEXT_LENGTH = 1_000_000
-MAX_DISTINCT_WORDS = 20_000
 #: A page with fewer characters is a picture, with at most a page number or a scanner's stamp.
 MIN_PAGE_LENGTH = 30
 SCANNED_MESSAGE = (
@@ -44,7 +42,7 @@ WORD_NODE_TEXTS = {"t": "", "noBreakHyphen": "-", "rPr": "^"}
 
 
 def read_file(content: bytes, *, is_pdf: bool) -> dict[str, str]:
-    """Return the `text`, `words` and `problem` of a DocumentText, or raise BusinessRuleError."""
+    """Return the `text` and `problem` of a DocumentText, or raise BusinessRuleError."""
     from pypdfium2 import PdfDocument
 
     try:
@@ -55,15 +53,9 @@ def read_file(content: bytes, *, is_pdf: bool) -> dict[str, str]:
     except Exception:  # noqa: BLE001  (each parser has its own errors)
         raise BusinessRuleError("Ce fichier est illisible.") from None
     text = PAGE_BREAK.join(" ".join(normalize_text(page).split()) for page in pages)[:MAX_TEXT_LENGTH]
-    counts = Counter(tokenize_text(text)).most_common(MAX_DISTINCT_WORDS)
     blank_pages = [page for page in pages if len(page) < MIN_PAGE_LENGTH]
     is_scanned = len(blank_pages) > len(pages) / 2
-    return {
-        "text": text,
-        # A word is repeated once each time its count doubles: enough for ranking, in a third of the space.
-        "words": " ".join(word for word, count in counts for _ in range(count.bit_length())),
-        "problem": SCANNED_MESSAGE if is_scanned else "",
-    }
+    return {"text": text, "problem": SCANNED_MESSAGE if is_scanned else ""}
 
 
 def join_hyphenated_words(pages: list[str]) -> list[str]:

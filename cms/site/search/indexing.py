@@ -8,18 +8,18 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from hashlib import sha1
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from django.conf import settings
 from django.db import connection, transaction
-from wagtail.search.backends import get_search_backend
 
 from cms.core.cleaners import MAX_URL_LENGTH, normalize_text
 from cms.core.modules import is_available
 from cms.core.words import tokenize_text
 from cms.site.pages.models import Theme
-from cms.site.search import vocabulary
+from cms.site.search import postings, vocabulary
 from cms.site.search.models import SearchEntry
+from cms.site.search.stemming import STEMMER_VERSION
 
 if TYPE_CHECKING:
     from cms.site.search.registry import Entry, Source
@@ -28,7 +28,9 @@ if TYPE_CHECKING:
 logger = logging.getLogger(__name__)
 
 #: The number of objects read, compared and written in one transaction.
-BATCH_SIZE = 200
+BATCH_SIZE = 100
+#: Raise it after changing how texts are analyzed or weighted, so that every entry is indexed again.
+INDEX_VERSION = 1
 #: The number of characters of a text that are indexed: twice a guideline of a hundred pages.
 MAX_INDEXED_TEXT_LENGTH = 500_000
 #: The PostgreSQL advisory lock that prevents concurrent writers from counting an entry's words twice. SQLite
@@ -36,6 +38,14 @@ MAX_INDEXED_TEXT_LENGTH = 500_000
 ADVISORY_LOCK_ID = 7_310_442
 #: The disclaimer on the medical pages of the demo. It repeats the demo banner, so it is not indexed.
 DEMO_NOTICE_PATTERN = re.compile(r"Démonstration\s?: ne pas utiliser pour soigner\.")
+
+
+class FreshEntry(NamedTuple):
+    """An unsaved SearchEntry, with the words that find it but are not stored as a text."""
+
+    row: SearchEntry
+    keywords: str
+    labels: str
 
 
 def refresh_entries(source: Source, ids: Iterable[int]) -> Counter[str]:
@@ -91,11 +101,11 @@ def _refresh_batch(source: Source, ids: list[int]) -> Counter[str]:
             row.record_id: row for row in SearchEntry.objects.filter(source=source.name, record_id__in=ids)
         }
         removed = [row for record_id, row in stored.items() if record_id not in fresh]
-        added = [row for record_id, row in fresh.items() if record_id not in stored]
+        added = [new for record_id, new in fresh.items() if record_id not in stored]
         changed = [
-            (stored[record_id], row)
-            for record_id, row in fresh.items()
-            if record_id in stored and stored[record_id].fingerprint != row.fingerprint
+            (stored[record_id], new)
+            for record_id, new in fresh.items()
+            if record_id in stored and stored[record_id].fingerprint != new.row.fingerprint
         ]
         _write(added, removed, changed)
     return Counter(added=len(added), changed=len(changed), removed=len(removed))
@@ -112,44 +122,40 @@ def _locked_transaction() -> Iterator[None]:
 
 
 def _write(
-    added: list[SearchEntry], removed: list[SearchEntry], changed: list[tuple[SearchEntry, SearchEntry]]
+    added: list[FreshEntry], removed: list[SearchEntry], changed: list[tuple[SearchEntry, FreshEntry]]
 ) -> None:
-    """Apply changes to the entries, the vocabulary and Wagtail's index. `changed` has (old, new) pairs."""
+    """Apply changes to the entries, the vocabulary and the postings. `changed` has (old, new) pairs."""
     if not (added or removed or changed):
         return
     for old, new in changed:
-        new.pk = old.pk
+        new.row.pk = old.pk
     saved = [*added, *(new for _, new in changed)]
-    vocabulary.update_counts([*removed, *(old for old, _ in changed)], saved)
-    index = get_search_backend().get_index_for_model(SearchEntry)
-    for row in removed:
-        index.delete_item(row)
+    obsolete = [*removed, *(old for old, _ in changed)]
+    analyses = [postings.analyze_entry(new.row, keywords=new.keywords, labels=new.labels) for new in saved]
+    vocabulary.update_counts(obsolete, [new.row for new in saved])
     SearchEntry.objects.filter(pk__in=[row.pk for row in removed]).delete()
-    SearchEntry.objects.bulk_create(added)
+    SearchEntry.objects.bulk_create(new.row for new in added)
     columns = [field.name for field in SearchEntry._meta.concrete_fields if not field.primary_key]
-    SearchEntry.objects.bulk_update([new for _, new in changed], columns)
-    if saved:
-        index.add_items(SearchEntry, saved)
+    SearchEntry.objects.bulk_update([new.row for _, new in changed], columns)
+    postings.update_postings(obsolete, dict(zip((new.row.pk for new in saved), analyses, strict=True)))
 
 
-def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme]) -> SearchEntry:
+def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme]) -> FreshEntry:
     """Build the unsaved SearchEntry of an Entry, with a fingerprint to detect changes."""
     title = normalize_text(entry.title)[:300]
     text = normalize_text(entry.text)[:MAX_INDEXED_TEXT_LENGTH]
     if settings.DEMO:
         text = DEMO_NOTICE_PATTERN.sub("", text)
     theme_names = {themes[pk].slug: themes[pk].name for pk in entry.themes if pk in themes}
-    title_words = tokenize_text(title)
-    other_words = tokenize_text(" ".join([text, entry.keywords, *theme_names.values()]))
-    file_words = [entry.file_text.words] if entry.file_text else []
+    # « Référentiel rectum » names a kind. The name of theirs must not list people.
+    labels = " ".join([*theme_names.values(), "" if entry.kind.personal else entry.kind.label])
     row = SearchEntry(
         source=source.name,
         record_id=entry.record_id,
         kind=entry.kind.slug,
         title=title,
-        folded_title=" ".join(title_words)[:300],
+        folded_title=" ".join(tokenize_text(title))[:300],
         text=text,
-        words=" ".join([*title_words, *other_words, *file_words]),
         url=entry.url[:MAX_URL_LENGTH],
         audience=entry.audience,
         themes=theme_names,
@@ -159,5 +165,7 @@ def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme
         passages=entry.passages,
     )
     fingerprinted = [getattr(row, field.attname) for field in SearchEntry._meta.concrete_fields]
+    file_name = entry.file_text.file_name if entry.file_text else ""
+    fingerprinted += [entry.keywords, labels, file_name, INDEX_VERSION, STEMMER_VERSION]
     row.fingerprint = sha1(repr(fingerprinted).encode(), usedforsecurity=False).hexdigest()
-    return row
+    return FreshEntry(row, entry.keywords, labels)

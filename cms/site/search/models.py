@@ -7,7 +7,6 @@ from django.db import models
 from wagtail.admin.panels import FieldPanel, Panel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from wagtail.documents import get_document_model_string
-from wagtail.search import index
 
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.site.pages.audiences import Audience
@@ -25,7 +24,6 @@ class DocumentText(models.Model):
     #: The storage name of the file that was read. A replaced file has another name.
     file_name = models.CharField("fichier", max_length=255)
     problem = models.CharField("problème", max_length=250, blank=True)
-    words = models.TextField("mots", blank=True)
     #: This comes last because SQLite reads through a long column to reach the next ones.
     text = models.TextField("texte", blank=True)
 
@@ -38,21 +36,18 @@ class DocumentText(models.Model):
         return self.file_name
 
 
-class SearchEntry(index.Indexed, models.Model):
-    """One public item of the search index. Only cms.site.search.indexing writes it, from the sources.
-
-    `words` is normalized before Wagtail indexes it, so that SQLite and PostgreSQL tokenize and compare it the
-    same way.
-    """
+class SearchEntry(models.Model):
+    """One public item of the search index. Only cms.site.search.indexing writes it, from the sources."""
 
     source = models.CharField("source", max_length=30)
-    #: Naming this field `object_id` would break Wagtail's `update_index` command, which annotates that name.
     record_id = models.BigIntegerField("objet")
     kind = models.CharField("type", max_length=30)
     title = models.CharField("titre", max_length=300)
     folded_title = models.CharField("titre sans accents", max_length=300)
     text = models.TextField("texte", blank=True)
+    #: Its distinct words and stems: what to take out of SearchWord and SearchTerm when it changes.
     words = models.TextField("mots", blank=True)
+    stems = models.TextField("racines", blank=True)
     url = models.CharField("adresse", max_length=MAX_URL_LENGTH)
     audience = models.CharField("public", max_length=20, choices=Audience, default=Audience.EVERYONE)
     #: {slug: name}, denormalized so that a results page needs no theme query. It is updated when a theme
@@ -64,17 +59,6 @@ class SearchEntry(index.Indexed, models.Model):
     file_text = models.ForeignKey(DocumentText, models.SET_NULL, null=True, blank=True, related_name="+")
     #: A list of [url, label, text].
     passages = models.JSONField("sections", default=list, blank=True)
-
-    #: Entries are written in batches, and Wagtail's index is updated once per batch instead of on each save.
-    search_auto_update = False
-    search_fields = [
-        index.SearchField("title", boost=10),
-        index.SearchField("words"),
-        index.AutocompleteField("folded_title"),
-        index.FilterField("kind"),
-        index.FilterField("audience"),
-        index.FilterField("source"),
-    ]
 
     class Meta:
         verbose_name = "entrée de la recherche"
@@ -88,10 +72,27 @@ class SearchEntry(index.Indexed, models.Model):
         return self.title
 
 
+class SearchTerm(models.Model):
+    """A stem and the entries that have it. A search reads one row for each of its words."""
+
+    stem = models.CharField("racine", max_length=40, unique=True)
+    #: A line for each entry: its primary key, then its relevance.Posting.
+    postings = models.TextField("occurrences")
+
+    class Meta:
+        verbose_name = "racine de la recherche"
+        verbose_name_plural = "racines de la recherche"
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return self.stem
+
+
 class SearchWord(models.Model):
     """An indexed word and the number of entries that contain it, used to correct typos."""
 
     word = models.CharField("mot sans accents", max_length=40, unique=True)
+    sound = models.CharField("prononciation", max_length=40, default="", db_index=True)
     display = models.CharField("mot", max_length=60)
     entry_count = models.PositiveIntegerField("nombre d’entrées")
 

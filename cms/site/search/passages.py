@@ -1,52 +1,39 @@
-"""The choice of the page of a file, or of the section of a long text, that best answers a search."""
+"""The division of a long text into the passages that are scored separately, and that a result leads to."""
 
-import re
+from collections.abc import Iterator
 
-from cms.core.words import normalize_word, tokenize_text
 from cms.site.pages.indexing.search_text import Passage
 from cms.site.search.file_reading import PAGE_BREAK
 from cms.site.search.models import SearchEntry
-from cms.site.search.spelling import QueryInterpretation
 
-#: Turns a normalized word into a pattern, which is much faster than normalizing a hundred pages.
-ACCENTED_LETTERS = str.maketrans(
-    {"a": "[aàâä]", "c": "[cç]", "e": "[eéèêë]", "i": "[iîï]", "o": "[oôö]", "u": "[uùûü]"}
-)
+#: The number of characters of a full page. Words that are further apart are not about the same thing.
+MAX_PASSAGE_LENGTH = 4000
 
 
 def get_passages(entry: SearchEntry) -> list[Passage]:
-    """Return the sections of an entry, or the pages of its file. A Word file has no fixed pages."""
-    if entry.file_text is None:
-        return [Passage(*values) for values in entry.passages]
-    document = entry.file_text.document
-    text = entry.file_text.text
-    url = document.url
-    is_pdf = document.file_extension.lower() == "pdf"
-    return [
-        Passage(f"{url}#page={number}", f"Page {number} du PDF", page) if is_pdf else Passage(url, "", page)
-        for number, page in enumerate(text.split(PAGE_BREAK), 1)
-    ]
+    """Return the sections of an entry or the pages of its file, with the long ones cut into pieces."""
+    return [piece for passage in _get_whole_passages(entry) for piece in _cut(passage)]
 
 
-def find_passage(entry: SearchEntry, interpretation: QueryInterpretation) -> Passage | None:
-    """Return the passage with the most terms, then with the most in its heading, then the most occurrences.
+def _get_whole_passages(entry: SearchEntry) -> list[Passage]:
+    if entry.file_text:
+        document = entry.file_text.document
+        url = document.url
+        if document.file_extension.lower() != "pdf":  # A Word file has no fixed pages.
+            return [Passage(url, "", entry.file_text.text)]
+        pages = enumerate(entry.file_text.text.split(PAGE_BREAK), 1)
+        return [Passage(f"{url}#page={number}", f"Page {number} du PDF", page) for number, page in pages]
+    if not entry.passages and len(entry.text) > MAX_PASSAGE_LENGTH:
+        return [Passage(entry.url, "", entry.text)]
+    return [Passage(*values) for values in entry.passages]
 
-    There is none if the entry's title has every term: the reader then wants the whole text.
-    """
-    groups = interpretation.groups
-    if all(group.get_score(entry.folded_title.split()) for group in groups):
-        return None
-    pattern = re.compile(rf"\b(?:{'|'.join(interpretation.words).translate(ACCENTED_LETTERS)})\b")
 
-    def score(passage: Passage) -> tuple[int, int, int]:
-        matches = pattern.findall(passage.text.lower().replace("œ", "oe"))
-        in_text = set(map(normalize_word, matches))
-        in_heading = set(tokenize_text(passage.label))
-        return (
-            sum(group.get_score(in_text) for group in groups),
-            sum(group.get_score(in_heading & in_text) for group in groups),
-            len(matches),
-        )
-
-    best = max(get_passages(entry), key=score, default=None)
-    return best if best and score(best)[0] else None
+def _cut(passage: Passage) -> Iterator[Passage]:
+    """Yield the pieces of a passage, which end with a sentence or a line, or else with a word."""
+    text = passage.text
+    while len(text) > MAX_PASSAGE_LENGTH:
+        ends = (text.rfind(mark, MAX_PASSAGE_LENGTH // 2, MAX_PASSAGE_LENGTH) for mark in (". ", "\n", " "))
+        end = next((end + 1 for end in ends if end > 0), MAX_PASSAGE_LENGTH)
+        yield Passage(passage.url, passage.label, text[:end])
+        text = text[end:]
+    yield Passage(passage.url, passage.label, text)

@@ -31,4 +31,8 @@ declare_table(
     erasure=Erasure.DELETE,
     texts=("text",),
 )
-declare_no_personal_data("search", SearchSettings="synonyms and abbreviations of common words")
+declare_no_personal_data(
+    "search",
+    SearchSettings="synonyms and abbreviations of common words",
+    SearchTerm="numbers of entries and frequencies, which follow SearchEntry",
+)

@@ -1,49 +1,23 @@
-"""Execution of a search: matching entries, ranking them and counting the facets."""
+"""Execution of a search: reading the query, scoring the entries and counting the facets."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from datetime import date
-from itertools import pairwise, product
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
-from django.db.models.functions import Length
-from wagtail.search.query import Or, SearchQuery
-
-from cms.core.words import STOP_WORDS, WORD_PATTERN, normalize_word, tokenize_text
+from cms.core.words import WORD_PATTERN, normalize_word, tokenize_text
 from cms.site.pages.audiences import Audience
 from cms.site.search import registry, spelling
-from cms.site.search.document_source import DOCUMENT_SEARCH_KIND
-from cms.site.search.full_text import search_entries
-from cms.site.search.models import SearchEntry
-from cms.site.search.persons import exclude_persons
+from cms.site.search.scoring import EntrySummary, Match, find_matches, get_entry_summaries
 
 if TYPE_CHECKING:
     from cms.site.search.views import SearchParameters
 
 
-#: The number of entries loaded for ranking and counting. A query that matches more is too broad to finish.
-MAX_MATCHES = 2000
 MAX_THEME_CHOICES = 15
 MAX_MATCHES_FOR_SUGGESTION = 2
-RANKING_COLUMNS = ("pk", "kind", "audience", "themes", "folded_title", "date", "notice", Length("words"))
-#: A text of more characters than this (some five pages) holds most words, whatever its subject.
-LONG_TEXT_LENGTH = 10_000
-
-
-class RankingRow(NamedTuple):
-    """The RANKING_COLUMNS of an entry."""
-
-    pk: int
-    kind: str
-    audience: str
-    themes: dict[str, str]
-    folded_title: str
-    day: date | None
-    notice: str
-    length: int
 
 
 @dataclass(frozen=True)
@@ -64,15 +38,17 @@ class SearchResults:
         parameters: The text and filters of the search (views.SearchParameters).
         interpretation: How the search terms were matched with the vocabulary.
         ids: The primary keys of the matching entries, best first.
-        matches_all_terms: Whether every result contains all the terms.
+        sections: The number of the best passage of each of them, from 1, or 0 for the whole entry.
+        matches_all_terms: Whether some entry has all the terms, whatever the filters.
         corrected_text: The corrected query text, if it had typos.
         suggestion: A "did you mean" alternative, offered when there are few results.
-        unfiltered: The number of matches before the filters are applied, at most MAX_MATCHES.
+        unfiltered: The number of matches before the filters are applied.
     """
 
     parameters: SearchParameters
     interpretation: spelling.QueryInterpretation = field(default_factory=spelling.QueryInterpretation)
-    ids: tuple = ()
+    ids: tuple[int, ...] = ()
+    sections: Mapping[int, int] = field(default_factory=dict)
     kinds: tuple[FacetChoice, ...] = ()
     audiences: tuple[FacetChoice, ...] = ()
     themes: tuple[FacetChoice, ...] = ()
@@ -96,13 +72,9 @@ class SearchResults:
         """Whether no entry has all the terms, whatever the filters."""
         return bool(self.parameters.terms) and not (self.unfiltered and self.matches_all_terms)
 
-    @property
-    def is_capped(self) -> bool:
-        return self.unfiltered >= MAX_MATCHES
-
 
 def run_search(parameters: SearchParameters, *, persons: bool = True) -> SearchResults:
-    """Run a search. If no entry contains all the terms, entries with any of them are returned.
+    """Run a search. An entry need not have all the terms.
 
     A search with filters but no terms returns every entry that matches the filters, except people.
 
@@ -111,63 +83,38 @@ def run_search(parameters: SearchParameters, *, persons: bool = True) -> SearchR
     """
     if parameters.is_empty:
         return SearchResults(parameters)
+    entries = get_entry_summaries()
+    if not (persons and parameters.terms):
+        hidden = registry.get_person_kind_slugs()
+        entries = {pk: entry for pk, entry in entries.items() if entry.kind not in hidden}
     if not parameters.terms:
-        return _apply_facets(SearchResults(parameters), _fetch_rows(None, include_persons=False))
-    interpretation = spelling.interpret_terms(parameters.terms)
-    rows = _fetch_rows(interpretation.query(), include_persons=persons) if interpretation.groups else []
-    rows = _drop_loose_matches(rows, interpretation) or rows
-    matches_all_terms = not interpretation.unknown
-    if not rows and len(interpretation.groups) > 1:
-        rows = _fetch_rows(interpretation.query(Or), include_persons=persons)
-        matches_all_terms = False
+        listed = sorted(entries.values(), key=_get_listing_rank)
+        return _apply_facets(SearchResults(parameters), [Match(0, entry) for entry in listed])
+    interpretation = spelling.interpret_query(parameters.text)
+    corrections = interpretation.corrections
+    matches = find_matches(interpretation, entries)
+    complete = [match for match in matches if match.is_complete]
+    may_be_mistyped = 0 < len(complete) <= MAX_MATCHES_FOR_SUGGESTION and not corrections
+    typos = spelling.find_likely_typos(interpretation) if may_be_mistyped else {}
     results = SearchResults(
         parameters,
         interpretation,
-        matches_all_terms=matches_all_terms,
-        corrected_text=interpretation.correct_text(parameters.text) if interpretation.is_corrected else "",
-        suggestion=_get_spelling_suggestion(parameters, interpretation, rows),
+        matches_all_terms=bool(complete),
+        corrected_text=spelling.apply_corrections(parameters.text, corrections) if corrections else "",
+        suggestion=spelling.apply_corrections(parameters.text, typos) if typos else "",
     )
-    return _apply_facets(results, rows)
+    return _apply_facets(results, matches)
 
 
-def _drop_loose_matches(
-    rows: list[RankingRow], interpretation: spelling.QueryInterpretation
-) -> list[RankingRow]:
-    """Remove the rows that match through a one-way synonym which their title does not have.
-
-    « pancréas » leads to « Cancers digestifs », but not to every text that has the word « digestif ».
-    """
-    loose = [group for group in interpretation.groups if not all(group.synonyms.values())]
-    if not (rows and loose):
-        return rows
-    exact = set(search_entries(interpretation.query(exact=True)).order_by().values_list("pk", flat=True))
-    return [
-        row
-        for row in rows
-        if row.pk in exact or any(group.get_score(row.folded_title.split()) for group in loose)
-    ]
+def _get_listing_rank(entry: EntrySummary) -> tuple[int, bool]:
+    """Return the place of an entry when there are no words to score it by."""
+    return registry.get_kinds()[entry.kind].order, bool(entry.notice)
 
 
-def _get_spelling_suggestion(
-    parameters: SearchParameters, interpretation: spelling.QueryInterpretation, rows: list[RankingRow]
-) -> str:
-    if not 0 < len(rows) <= MAX_MATCHES_FOR_SUGGESTION or interpretation.is_corrected:
-        return ""
-    corrections = spelling.find_likely_typos(interpretation)
-    return spelling.apply_corrections(parameters.text, corrections) if corrections else ""
-
-
-def _fetch_rows(query: SearchQuery | None, *, include_persons: bool) -> list[RankingRow]:
-    """Return the RANKING_COLUMNS of the matching entries (all entries without a query)."""
-    entries = SearchEntry.objects.order_by("-pk") if query is None else search_entries(query)
-    if not include_persons:
-        entries = exclude_persons(entries)
-    return [RankingRow(*values) for values in entries.values_list(*RANKING_COLUMNS)[:MAX_MATCHES]]
-
-
-def _apply_facets(results: SearchResults, rows: list[RankingRow]) -> SearchResults:
-    """Rank the rows that pass all the filters, and count each facet over those that pass the other ones."""
+def _apply_facets(results: SearchResults, ranked: list[Match]) -> SearchResults:
+    """Keep the matches that pass all the filters, and count each facet over those that pass the others."""
     parameters = results.parameters
+    rows = [match.entry for match in ranked]
     theme_names = {slug: name for row in rows for slug, name in row.themes.items()}
     audiences = Audience(parameters.audience).includes if parameters.audience else None
     matches = []
@@ -182,67 +129,19 @@ def _apply_facets(results: SearchResults, rows: list[RankingRow]) -> SearchResul
             kind_counts[row.kind] += 1
         if matches_kind and matches_theme:
             audience_counts[row.audience] += 1
-        if matches_kind and matches_audience:
+        if matches_kind and matches_audience and row.themes:
             theme_counts.update(row.themes.keys())
         if matches_kind and matches_audience and matches_theme:
             matches.append(row)
-    matches.sort(key=_make_sort_key(results.interpretation))
     return replace(
         results,
         ids=tuple(row.pk for row in matches),
+        sections={match.entry.pk: match.section for match in ranked},
         kinds=_kind_choices(parameters, kind_counts),
         audiences=_audience_choices(parameters, audience_counts),
         themes=_theme_choices(parameters, theme_counts, theme_names),
         unfiltered=len(rows),
     )
-
-
-def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[RankingRow], tuple]:
-    """Return the sort key that ranks rows.
-
-    Featured types come first and archives last. The other criteria are, in order: terms in the title, a title
-    with no other words, optional terms in the title, terms that follow each other in the title, not a file or
-    a long text unless its title matches, the order of the result types, no notice (« Retiré »), not only for
-    professionals, then the latest date if the title matches, and a title that starts with a term. Ties keep
-    the order of relevance from the database.
-    """
-    kinds = registry.get_kinds()
-    groups = interpretation.groups
-    kind_order = {slug: rank for rank, slug in enumerate(kinds)}
-    featured = {slug for slug, kind in kinds.items() if kind.is_featured}
-    archives = {slug for slug, kind in kinds.items() if kind.is_archive}
-    expected_words = interpretation.words | spelling.OPTIONAL_WORDS
-    word_pairs = {pair for left, right in pairwise(groups) for pair in product(left.words, right.words)}
-
-    def rank(row: RankingRow) -> tuple:
-        words = [word for word in row.folded_title.split() if word not in STOP_WORDS]
-        title_words = set(words)
-        scores = [group.get_score(title_words) for group in groups]
-        title_matches = any(scores)
-        is_featured = row.kind in featured and all(scores)
-        has_exact_title = title_matches and title_words <= expected_words
-        has_optional_term = title_matches and not title_words.isdisjoint(interpretation.optional)
-        has_adjacent_terms = not word_pairs.isdisjoint(pairwise(words))
-        is_long = row.kind == DOCUMENT_SEARCH_KIND.slug or row.length > LONG_TEXT_LENGTH
-        recency = (row.day or date.min).toordinal() if title_matches else 0
-        starts_with_term = not interpretation.words.isdisjoint(words[:1])
-        # False sorts before True.
-        return (
-            not is_featured,
-            row.kind in archives,
-            -sum(scores),
-            not has_exact_title,
-            not has_optional_term,
-            not has_adjacent_terms,
-            is_long and not title_matches,
-            kind_order.get(row.kind, len(kind_order)),
-            bool(row.notice),
-            row.audience == Audience.PROFESSIONALS,
-            -recency,
-            not starts_with_term,
-        )
-
-    return rank
 
 
 def _kind_choices(parameters: SearchParameters, counts: Counter[str]) -> tuple[FacetChoice, ...]:

@@ -34,7 +34,7 @@ class Entry:
 
     Attributes:
         text: Searched, and shown in excerpts.
-        keywords: Searched, but never shown.
+        keywords: Other names of its subject, never shown. Each counts more than a word of the text.
         themes: Primary keys of Theme.
         notice: A short status such as « Retiré ». An entry that has one ranks lower.
         passages: The sections of `text`. A result leads to the one that matches.

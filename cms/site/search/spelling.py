@@ -1,209 +1,186 @@
-"""Matching of search terms with the site's vocabulary: inflections, synonyms, prefixes and typos."""
+"""The reading of a query: the stems to look for, after spelling correction, completion and synonyms."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-
-from wagtail.search.query import And, Or, PlainText, SearchQuery
+from typing import NamedTuple
 
 from cms.core import shared_cache
 from cms.core.words import (
+    WORD_PATTERN,
     find_closest_word,
-    get_inflected_forms,
     get_max_edit_distance,
+    is_vocabulary_word,
     normalize_word,
     tokenize_text,
 )
 from cms.site.search import vocabulary
-from cms.site.search.french_words import is_french_word
-from cms.site.search.models import SearchSettings, SearchWord
-from cms.site.search.synonyms import Synonym, find_synonyms
+from cms.site.search.french_words import find_headword, is_french_word
+from cms.site.search.models import SearchSettings
+from cms.site.search.postings import PostingList, read_postings
+from cms.site.search.stemming import MINOR_WORDS, STOP_WORDS, get_sound, get_stem
+from cms.site.search.synonyms import SynonymTable, get_lay_terms, parse_table
 
+#: Further words of a query are ignored.
+MAX_TERMS = 12
+MAX_SYNONYMS_PER_TERM = 20
+#: A shorter sound is one typo away from too many others.
+MIN_MISTYPED_SOUND_LENGTH = 6
 #: A word in at most this many entries may be a typo for a similar word that is this many times more frequent.
 MAX_RARE_WORD_ENTRIES = 2
 MIN_FREQUENCY_RATIO = 10
-#: These words do not narrow a search on a cancer site. Next to other terms, they only break ties.
-OPTIONAL_WORDS = frozenset(
-    tokenize_text("cancer cancers k tumeur tumeurs après chez près cherche trouver faire quoi quand combien")
+#: People who speak of themselves or of their family are rarely looking for a professionals' text.
+FIRST_PERSON_WORDS = frozenset({"je", "j", "me", "m", "moi", "mon", "ma", "mes"})
+PROFESSIONAL_WORDS = frozenset(
+    {"patient", "patiente", "patients", "patientes", "etablissement", "dpc", "rcp"}
 )
-MAX_SYNONYMS_PER_TERM = 20
 
-#: The indexed forms of each word of an expression. An entry matches if it has one form of every word.
-Expression = tuple[tuple[str, ...], ...]
+
+class Variant(NamedTuple):
+    """Stems that stand for a term when they are together, and whether they mean exactly the same."""
+
+    stems: tuple[str, ...]
+    is_equivalent: bool = True
 
 
 @dataclass(frozen=True)
-class TermExpansion:
-    """The indexed words that match one search term.
+class Term:
+    """A normalized word of a query.
 
     Attributes:
-        words: The term's inflected forms, completions or corrections.
-        synonyms: The expressions that may replace it, and whether each one means exactly the same.
-        corrected: The site's spelling of the term, if it was mistyped.
+        variants: Its stem, completions and synonyms that are in the index.
+        is_minor: Whether it counts less, and a result is complete without it.
     """
 
-    term: str
-    words: tuple[str, ...]
-    synonyms: Mapping[Expression, bool] = field(default_factory=dict)
-    corrected: str = ""
-
-    def get_score(self, words: Collection[str]) -> int:
-        """Return 2 if the words include the term or an equivalent, 1 for another synonym, and 0 otherwise."""
-        if any(form in words for form in self.words):
-            return 2
-        score = 0
-        for expression, is_equivalent in self.synonyms.items():
-            if all(any(form in words for form in forms) for forms in expression):
-                if is_equivalent:
-                    return 2
-                score = 1
-        return score
-
-    def query(self, *, exact: bool) -> SearchQuery:
-        """Return the query for the term or its synonyms, without the one-way ones if `exact` is true."""
-        alternatives: list[SearchQuery] = [PlainText(word) for word in self.words or [self.term]]
-        for expression, is_equivalent in self.synonyms.items():
-            if is_equivalent or not exact:
-                terms = [_combine(Or, [PlainText(word) for word in forms]) for forms in expression]
-                alternatives.append(_combine(And, terms))
-        return _combine(Or, alternatives)
-
-
-def _combine(operator: type[And] | type[Or], queries: list[SearchQuery]) -> SearchQuery:
-    return queries[0] if len(queries) == 1 else operator(queries)
+    word: str
+    variants: tuple[Variant, ...]
+    is_minor: bool
 
 
 @dataclass(frozen=True)
 class QueryInterpretation:
-    """The terms of a search, matched with the vocabulary.
+    """The terms of a search, matched with the index.
 
     Attributes:
-        groups: The expansion of each term that is searched for.
-        unknown: The terms that match no indexed word, even approximately.
-        optional: The terms that an entry need not contain (OPTIONAL_WORDS).
-        known_words: The SearchWord of each inflected form and synonym that is in the vocabulary, by word.
+        terms: The terms that some entry may have.
+        unknown: The words that no entry has, even approximately, except minor ones.
+        corrections: The right spelling of each mistyped word.
+        postings: The postings of the terms' stems.
+        is_personal: Whether the query reads like a patient's or a relative's sentence.
     """
 
-    groups: tuple[TermExpansion, ...] = ()
+    terms: tuple[Term, ...] = ()
     unknown: tuple[str, ...] = ()
-    optional: frozenset[str] = frozenset()
-    known_words: dict = field(default_factory=dict, compare=False)
-
-    @property
-    def is_corrected(self) -> bool:
-        return any(group.corrected for group in self.groups)
-
-    def query(self, operator: type[And] | type[Or] = And, *, exact: bool = False) -> SearchQuery:
-        return _combine(operator, [group.query(exact=exact) for group in self.groups])
+    corrections: Mapping[str, str] = field(default_factory=dict)
+    postings: Mapping[str, PostingList] = field(default_factory=dict)
+    is_personal: bool = False
 
     @cached_property
-    def words(self) -> frozenset[str]:
-        expressions = (expression for group in self.groups for expression in ([group.words], *group.synonyms))
-        return frozenset(word for expression in expressions for forms in expression for word in forms)
+    def stems(self) -> frozenset[str]:
+        return frozenset(stem for term in self.terms for variant in term.variants for stem in variant.stems)
 
     @cached_property
-    def rarest_words(self) -> frozenset[str]:
-        """The words of the term that occurs in the fewest entries: « rodez » in « aide rodez »."""
+    def equivalent_stems(self) -> frozenset[str]:
+        variants = (variant for term in self.terms for variant in term.variants if variant.is_equivalent)
+        return frozenset(stem for variant in variants for stem in variant.stems)
 
-        def entries(group):
-            return sum(self.known_words[word].entry_count for word in group.words if word in self.known_words)
-
-        return frozenset(min(self.groups, key=entries).words) if self.groups else frozenset()
-
-    def correct_text(self, text: str) -> str:
-        """Return the text with its mistyped words corrected."""
-        corrected = {group.term: group.corrected for group in self.groups if group.corrected}
-        return apply_corrections(text, corrected)
+    @cached_property
+    def rarest_stems(self) -> frozenset[str]:
+        """The stem that occurs in the fewest entries, if any: that of « rodez » in « aide rodez »."""
+        stems = [term.variants[0].stems[0] for term in self.terms if not term.is_minor]
+        return frozenset(sorted(stems, key=lambda stem: len(self.postings[stem]))[:1])
 
 
 def apply_corrections(text: str, corrections: Mapping[str, str]) -> str:
     """Replace each word of a text whose normalized form is a key of corrections."""
-    return vocabulary.WORD_PATTERN.sub(
-        lambda match: corrections.get(normalize_word(match[0]), match[0]), text
-    )
+    return WORD_PATTERN.sub(lambda match: corrections.get(normalize_word(match[0]), match[0]), text)
 
 
-def find_site_synonyms(terms: Sequence[str]) -> Iterator[Synonym]:
-    """Yield the synonyms that the site's table gives for normalized terms. It is only read when needed."""
-    if terms:
-        table = shared_cache.cached("search.synonyms", SearchSettings.get_synonym_table)
-        yield from find_synonyms(terms, table)
-
-
-def interpret_terms(terms: Sequence[str]) -> QueryInterpretation:
-    """Match normalized terms with the synonym table and the vocabulary."""
-    rules = tuple(find_site_synonyms(terms))
-    optional = frozenset() if OPTIONAL_WORDS.issuperset(terms) else OPTIONAL_WORDS.intersection(terms)
-    terms = [term for term in terms if term not in optional]
-    words = {*terms, *(word for rule in rules for word in rule.found)}
-    known = vocabulary.get_known_words({form for word in words for form in get_inflected_forms(word)})
-    present = {word: _get_indexed_forms(word, known) for word in words}
-    synonyms: dict[str, dict[Expression, bool]] = {term: {} for term in terms}
-    for rule in rules:
-        expression = tuple(present[word] for word in rule.found)
-        for term in rule.typed:
-            if all(expression) and term in synonyms and len(synonyms[term]) < MAX_SYNONYMS_PER_TERM:
-                synonyms[term][expression] = rule.is_equivalent or synonyms[term].get(expression, False)
-    missing = [term for term in terms if not present[term] and not synonyms[term]]
-    similar_words = vocabulary.find_similar_words(missing) if missing else {}
-    groups = []
+def interpret_query(text: str) -> QueryInterpretation:
+    """Match the words of a query with the synonyms and the index."""
+    all_words = list(dict.fromkeys(tokenize_text(text)))
+    words, minor_words = _select_words(all_words)
+    tables = [parse_table(shared_cache.cached("search.synonyms", SearchSettings.get_synonym_table))]
+    tables.append(get_lay_terms())
+    stems = {word: get_stem(word) for word in words}
+    postings = read_postings(stems.values())
+    variants: dict[str, list[Variant]] = {word: [] for word in words}
+    corrections = {}
+    for word in words:
+        is_known = stems[word] in postings or any(stems[word] in table.stems for table in tables)
+        if is_known or word in minor_words or not is_vocabulary_word(word):
+            continue
+        headword = find_headword(word)
+        completions = vocabulary.get_completions(word)
+        variants[word] += [Variant((get_stem(other),), not headword) for other in completions]
+        if headword:
+            stems[word] = get_stem(headword)
+        elif not completions and (correction := _find_correction(word, tables)):
+            corrections[word] = correction
+            stems[word] = get_stem(normalize_word(correction))
+    for table in tables:
+        for position, synonym in table.find(list(stems.values())):
+            variants[words[position]].append(Variant(synonym.found, synonym.is_equivalent))
+    wanted = {stem for found in variants.values() for variant in found for stem in variant.stems}
+    postings |= read_postings({*wanted, *stems.values()} - postings.keys())
+    terms = []
     unknown = []
-    for term in terms:
-        if term in missing:
-            group = _complete_or_correct(term, similar_words)
-        else:
-            group = TermExpansion(term, present[term], synonyms[term])
-        if group:
-            groups.append(group)
-        else:
-            unknown.append(term)
-    return QueryInterpretation(tuple(groups), tuple(unknown), optional, known)
+    for word in words:
+        candidates = dict.fromkeys([Variant((stems[word],)), *variants[word]])
+        indexed = [variant for variant in candidates if all(stem in postings for stem in variant.stems)]
+        is_minor = word in minor_words or _is_minor_typo(corrections.get(word, ""), words)
+        if indexed:
+            terms.append(Term(word, tuple(indexed[:MAX_SYNONYMS_PER_TERM]), is_minor))
+        elif not is_minor:
+            unknown.append(word)
+    is_personal = not FIRST_PERSON_WORDS.isdisjoint(all_words) and PROFESSIONAL_WORDS.isdisjoint(all_words)
+    return QueryInterpretation(tuple(terms), tuple(unknown), corrections, postings, is_personal)
 
 
-def _get_indexed_forms(word: str, known: Mapping[str, SearchWord]) -> tuple[str, ...]:
-    """Return the inflected forms of a word that the vocabulary has. It has no short words or numbers."""
-    forms = tuple(form for form in get_inflected_forms(word) if form in known)
-    return forms if forms or vocabulary.is_vocabulary_word(word) else (word,)
+def _select_words(words: list[str]) -> tuple[list[str], frozenset[str]]:
+    """Return the words to search for, and the minor ones. « Qui sommes-nous ? » keeps its stop words."""
+    significant = [word for word in words if word not in STOP_WORDS][:MAX_TERMS]
+    if not MINOR_WORDS.issuperset(significant):
+        return significant, MINOR_WORDS
+    return words[:MAX_TERMS], STOP_WORDS if significant else frozenset()
 
 
-def _complete_or_correct(term: str, candidates: Mapping[str, SearchWord]) -> TermExpansion | None:
-    """Expand an unknown term to its completions, or else correct it unless it is a real French word."""
-    completions = vocabulary.get_completions(term, candidates)
-    if completions:
-        return TermExpansion(term, tuple(row.word for row in completions))
-    if is_french_word(term):
-        return None
-    word = find_closest_word(term, {row.word: row.entry_count for row in candidates.values()})
-    if word is None:
-        return None
-    group = tuple(variant for variant in get_inflected_forms(word) if variant in candidates)
-    return TermExpansion(term, group or (word,), corrected=candidates[word].display)
+def _is_minor_typo(correction: str, words: Sequence[str]) -> bool:
+    """Return whether a word was corrected to a minor one, as in « canser du sein », and is not alone."""
+    others = [word for word in words if word not in MINOR_WORDS and word not in STOP_WORDS]
+    return normalize_word(correction) in MINOR_WORDS and len(others) > 1
+
+
+def _find_correction(word: str, tables: Sequence[SynonymTable]) -> str | None:
+    """Return the word of the site or of the synonyms that sounds the same, or else the closest one."""
+    sound = get_sound(word)
+    rows = vocabulary.find_similar_words(word)
+    spellings = {other: display for table in tables for other, display in table.spellings.items()}
+    counts = dict.fromkeys(spellings, 0) | {row.word: row.entry_count for row in rows}
+    spellings |= {row.word: row.display for row in rows}
+    sounds = {other: key for table in tables for other, key in table.sounds.items()}
+    sounds |= {row.word: row.sound for row in rows}
+    by_sound = {sounds[other]: other for other in sorted(counts, key=counts.__getitem__)}
+    closest = by_sound.get(sound) or find_closest_word(word, counts)
+    if not closest and len(sound) >= MIN_MISTYPED_SOUND_LENGTH:  # It is spelled by ear, and has a typo too.
+        close_sound = find_closest_word(sound, {key: counts[other] for key, other in by_sound.items()})
+        closest = by_sound.get(close_sound or "")
+    if closest and not get_max_edit_distance(word) and closest[0] + closest[-1] != word[0] + word[-1]:
+        return None  # Three letters are more often an abbreviation than a word spelled by ear.
+    return spellings[closest] if closest else None
 
 
 def find_likely_typos(interpretation: QueryInterpretation) -> dict[str, str]:
     """Map each rare term to a similar word that is much more frequent, if there is one."""
-    rare = {
-        group.term: interpretation.known_words[group.term].entry_count
-        for group in interpretation.groups
-        if group.term in interpretation.known_words
-        and interpretation.known_words[group.term].entry_count <= MAX_RARE_WORD_ENTRIES
-        and get_max_edit_distance(group.term)
-        and not is_french_word(group.term)
-    }
-    if not rare:
-        return {}
-    similar_words = vocabulary.find_similar_words(rare)
     corrections = {}
-    for term, entry_count in rare.items():
-        others = set(similar_words) - set(get_inflected_forms(term))
-        common = {
-            word: similar_words[word].entry_count
-            for word in others
-            if similar_words[word].entry_count >= MIN_FREQUENCY_RATIO * entry_count
-        }
-        word = find_closest_word(term, common)
-        if word:
-            corrections[term] = similar_words[word].display
+    for term in interpretation.terms:
+        entry_count = len(interpretation.postings.get(get_stem(term.word), ()))
+        is_rare = 0 < entry_count <= MAX_RARE_WORD_ENTRIES
+        if is_rare and get_max_edit_distance(term.word) and not is_french_word(term.word):
+            found = vocabulary.find_similar_words(term.word, min_entries=MIN_FREQUENCY_RATIO * entry_count)
+            rows = {row.word: row for row in found}
+            if word := find_closest_word(term.word, {row.word: row.entry_count for row in found}):
+                corrections[term.word] = rows[word].display
     return corrections

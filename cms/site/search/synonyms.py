@@ -1,4 +1,4 @@
-"""Pure functions on the synonym table that staff edit, which has one rule per line.
+"""Functions on the synonym table that staff edit and on the built-in one. Each line is a rule.
 
 HAD = hospitalisation à domicile        each expression finds the others
 cheveux, perruque > socio-esthétique    those on the left also find those on the right, ranked lower
@@ -6,21 +6,23 @@ cheveux, perruque > socio-esthétique    those on the left also find those on th
 
 import re
 from collections.abc import Iterator, Sequence
-from functools import cache, lru_cache
-from itertools import permutations, product
+from dataclasses import dataclass
+from functools import cache, cached_property, lru_cache
+from itertools import chain, permutations, product
 from pathlib import Path
 from typing import NamedTuple
 
 from django.core.exceptions import ValidationError
 
-from cms.core.words import get_inflected_forms, get_search_terms
+from cms.core.words import WORD_PATTERN, is_vocabulary_word, normalize_word, tokenize_text
+from cms.site.search.stemming import STOP_WORDS, get_sound, get_stem
 
-#: A longer line would make a query that the database may refuse.
+#: A longer line would slow the search down.
 MAX_EXPRESSIONS_PER_LINE = 20
 
 
 class Synonym(NamedTuple):
-    """A search for the `typed` terms also finds the entries that have all the `found` terms."""
+    """A search for the `typed` stems also finds the entries that have all the `found` stems."""
 
     typed: tuple[str, ...]
     found: tuple[str, ...]
@@ -34,8 +36,11 @@ def get_default_table() -> str:
 
 
 def _parse_expressions(text: str) -> list[tuple[str, ...]]:
-    expressions = (get_search_terms(part) for part in re.split("[,;=]", text))
-    return [tuple(terms) for terms in expressions if terms]
+    expressions = (
+        tuple(get_stem(word) for word in tokenize_text(part) if word not in STOP_WORDS)
+        for part in re.split("[,;=]", text)
+    )
+    return [stems for stems in expressions if stems]
 
 
 def parse_line(line: str) -> list[Synonym]:
@@ -62,24 +67,51 @@ def validate_table(table: str) -> None:
         raise ValidationError(errors)
 
 
-def find_synonyms(terms: Sequence[str], table: str) -> Iterator[Synonym]:
-    """Yield the synonyms of the words and expressions in a search, with `typed` spelled as in the search."""
-    forms = [get_inflected_forms(term) for term in terms]
-    synonyms_by_first_word = _parse_table(table)
-    for start, first_forms in enumerate(forms):
-        for form in first_forms:
-            for synonym in synonyms_by_first_word.get(form, ()):
-                end = start + len(synonym.typed)
-                if end <= len(terms) and all(
-                    word in forms[position] for position, word in enumerate(synonym.typed, start)
-                ):
-                    yield synonym._replace(typed=tuple(terms[start:end]))
+@dataclass(frozen=True)
+class SynonymTable:
+    """The rules of a table, parsed when they are first needed."""
+
+    text: str
+
+    @cached_property
+    def _synonyms_by_first_stem(self) -> dict[str, list[Synonym]]:
+        synonyms: dict[str, list[Synonym]] = {}
+        for line in self.text.splitlines():
+            for synonym in parse_line(line):
+                synonyms.setdefault(synonym.typed[0], []).append(synonym)
+        return synonyms
+
+    @cached_property
+    def stems(self) -> frozenset[str]:
+        """The stems that a rule expects in a search."""
+        synonyms = chain.from_iterable(self._synonyms_by_first_stem.values())
+        return frozenset(stem for synonym in synonyms for stem in synonym.typed)
+
+    @cached_property
+    def spellings(self) -> dict[str, str]:
+        """The spelling of each normalized word, to which a typo may be corrected."""
+        spellings = {normalize_word(word): word.lower() for word in WORD_PATTERN.findall(self.text)}
+        return {word: spelling for word, spelling in spellings.items() if is_vocabulary_word(word)}
+
+    @cached_property
+    def sounds(self) -> dict[str, str]:
+        return {word: get_sound(word) for word in self.spellings}
+
+    def find(self, stems: Sequence[str]) -> Iterator[tuple[int, Synonym]]:
+        """Yield each synonym whose typed stems are all in a search, with the position of each of them."""
+        for first in stems:
+            for synonym in self._synonyms_by_first_stem.get(first, ()):
+                if all(stem in stems for stem in synonym.typed):
+                    yield from ((stems.index(stem), synonym) for stem in synonym.typed)
 
 
 @lru_cache(maxsize=1)
-def _parse_table(table: str) -> dict[str, list[Synonym]]:
-    synonyms: dict[str, list[Synonym]] = {}
-    for line in table.splitlines():
-        for synonym in parse_line(line):
-            synonyms.setdefault(synonym.typed[0], []).append(synonym)
-    return synonyms
+def parse_table(text: str) -> SynonymTable:
+    return SynonymTable(text)
+
+
+@cache
+def get_lay_terms() -> SynonymTable:
+    """Return the everyday words for medical and social terms, which apply whatever the site's own table."""
+    lines = Path(__file__).with_name("lay_terms.txt").read_text("utf-8").splitlines()
+    return SynonymTable("\n".join(line for line in lines if not line.startswith("#")))

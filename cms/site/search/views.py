@@ -16,21 +16,21 @@ from django.views.decorators.http import require_safe
 
 from cms.core.cleaners import normalize_text
 from cms.core.query_filters import get_chosen
-from cms.core.words import WORD_PATTERN, get_search_terms, normalize_word
+from cms.core.words import MAX_WORD_LENGTH, WORD_PATTERN, get_search_terms, normalize_word
 from cms.site.pages.audiences import Audience
 from cms.site.pages.indexing.search_text import Passage
 from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.serving.cacheable import cacheable
 from cms.site.search import registry
-from cms.site.search.full_text import autocomplete_entries
 from cms.site.search.models import SearchEntry
-from cms.site.search.passages import find_passage
-from cms.site.search.persons import exclude_persons, is_person_search_limited
+from cms.site.search.passages import get_passages
+from cms.site.search.persons import is_person_search_limited
 from cms.site.search.ranking import SearchResults, run_search
+from cms.site.search.scoring import get_entry_summaries
+from cms.site.search.stemming import get_stem
 
 if TYPE_CHECKING:
     from cms.site.pages.indexing.search_kinds import SearchKind
-    from cms.site.search.spelling import QueryInterpretation
 
 
 PER_PAGE = 12
@@ -63,7 +63,7 @@ def search(request: HttpRequest) -> HttpResponse:
 
 def _get_results_context(request: HttpRequest, search_results: SearchResults) -> dict:
     page = paginate(search_results.ids, request.GET.get("page"), PER_PAGE)
-    items = build_result_items(page.object_list, search_results.interpretation)
+    items = build_result_items(list(page.object_list), search_results)
     return {"search_results": search_results, "page_obj": page, "results": items}
 
 
@@ -73,31 +73,38 @@ def suggestions(request: HttpRequest) -> JsonResponse:
     return JsonResponse({"suggestions": get_suggestions(request.GET.get("q", ""))})
 
 
-def build_result_items(ids: Sequence[int], interpretation: QueryInterpretation) -> list[dict]:
+def build_result_items(ids: Sequence[int], results: SearchResults) -> list[dict]:
     """Load entries in the given order, each with its result type and its highlighted title and excerpt.
 
     `passage` is the page of a file or the section that the excerpt comes from, or None.
     """
     rows = SearchEntry.objects.select_related("file_text__document")
-    entries = rows.defer("words", "fingerprint", "file_text__words").in_bulk(ids)
+    entries = rows.defer("words", "stems").in_bulk(ids)
+    interpretation = results.interpretation
     kinds = registry.get_kinds()
     items = []
     for pk in ids:
         entry = entries.get(pk)
         if entry is None or entry.kind not in kinds:
             continue
-        passage = find_passage(entry, interpretation)
+        passage = _get_passage(entry, results.sections[pk])
         text = passage.text if passage else entry.text
         item = {
             "entry": entry,
             "kind": kinds[entry.kind],
-            "title": highlight_words(entry.title, interpretation.words),
+            "title": highlight_words(entry.title, interpretation.stems),
             "url": _get_result_url(entry, passage),
             "passage": passage,
-            "excerpt": make_excerpt(text, interpretation.words, interpretation.rarest_words),
+            "excerpt": make_excerpt(text, interpretation.stems, interpretation.rarest_stems),
         }
         items.append(item)
     return items
+
+
+def _get_passage(entry: SearchEntry, number: int) -> Passage | None:
+    """Return a passage by its number, from 1. It may be gone if the entry has just changed."""
+    passages = get_passages(entry) if number else []
+    return passages[number - 1] if 0 < number <= len(passages) else None
 
 
 def _get_result_url(entry: SearchEntry, passage: Passage | None) -> str:
@@ -109,35 +116,39 @@ def _get_result_url(entry: SearchEntry, passage: Passage | None) -> str:
 
 # Autocomplete suggestions. People are never suggested (see cms.site.search.persons).
 
-MAX_SUGGESTION_CANDIDATES = 50
 MAX_SUGGESTIONS = 6
 MIN_AUTOCOMPLETE_LENGTH = 2
 
 
 def get_suggestions(typed: str) -> list[dict[str, str]]:
-    """Return up to MAX_SUGGESTIONS {title, kind, url} items, with titles that start with the text first.
+    """Return up to MAX_SUGGESTIONS {title, kind, url} items: pages first, then directory entries.
 
-    A single letter gives no suggestions.
+    Titles must have every word, of which the last may be incomplete. A single letter gives no suggestions.
     """
     text = " ".join(get_search_terms(clean_query_text(typed)[:MAX_QUERY_LENGTH]))
     if len(text) < MIN_AUTOCOMPLETE_LENGTH:
         return []
-    matches = exclude_persons(autocomplete_entries(text)).only(
-        "kind", "title", "folded_title", "url", "notice"
-    )
+    *whole_words, last_word = text.split()
+    parts = [f" {last_word}", *(f" {word} " for word in whole_words)]
     kinds = registry.get_kinds()
-    order = list(kinds)
-    ranked = sorted(
-        (entry for entry in matches[:MAX_SUGGESTION_CANDIDATES] if entry.kind in kinds),
+    matches = [
+        entry
+        for entry in get_entry_summaries().values()
+        if all(part in f" {entry.folded_title} " for part in parts) and not kinds[entry.kind].personal
+    ]
+    matches.sort(
         key=lambda entry: (
+            kinds[entry.kind].is_directory,
             not entry.folded_title.startswith(text),
-            order.index(entry.kind),
+            kinds[entry.kind].order,
             bool(entry.notice),
         ),
     )
+    ids = [entry.pk for entry in matches[:MAX_SUGGESTIONS]]
+    entries = SearchEntry.objects.only("kind", "title", "url", "notice").in_bulk(ids)
     return [
         {"title": entry.title, "kind": _format_kind_label(kinds[entry.kind], entry), "url": entry.url}
-        for entry in ranked[:MAX_SUGGESTIONS]
+        for entry in filter(None, map(entries.get, ids))
     ]
 
 
@@ -154,21 +165,21 @@ EXCERPT_LEAD_LENGTH = 90
 EXCERPT_LENGTH = 260
 
 
-def highlight_words(text: str, words: Collection[str]) -> str:
-    """Return the text as escaped HTML, with the given normalized words wrapped in <mark>."""
+def highlight_words(text: str, stems: Collection[str]) -> str:
+    """Return the text as escaped HTML, with the words that have these stems wrapped in <mark>."""
     parts = WORD_SPLITTER_PATTERN.split(text)
-    parts[1::2] = [f"\0{word}\1" if normalize_word(word) in words else word for word in parts[1::2]]
+    parts[1::2] = [f"\0{word}\1" if _get_word_stem(word) in stems else word for word in parts[1::2]]
     html = escape("".join(parts)).replace("\0", "<mark>").replace("\1", "</mark>")
     return mark_safe(html)  # noqa: S308 – escaped before the markers, which no text contains, become tags
 
 
-def make_excerpt(text: str, words: frozenset[str], rarest: frozenset[str] = frozenset()) -> str:
+def make_excerpt(text: str, stems: frozenset[str], rarest: frozenset[str] = frozenset()) -> str:
     """Return a highlighted HTML excerpt of about EXCERPT_LENGTH characters.
 
     It is taken around the first of the rarest words, or else the first of the other words, or else from the
     start of the text.
     """
-    first_match = _find_first_word(text, rarest) or _find_first_word(text, words - rarest)
+    first_match = _find_first_word(text, rarest) or _find_first_word(text, stems - rarest)
     start = _find_excerpt_start(text, first_match.start() - EXCERPT_LEAD_LENGTH) if first_match else 0
     end = len(text)
     if end - start > EXCERPT_LENGTH:
@@ -176,13 +187,17 @@ def make_excerpt(text: str, words: frozenset[str], rarest: frozenset[str] = froz
     if end <= (first_match.start() if first_match else start):  # There is no space to cut at.
         end = start + EXCERPT_LENGTH
     passage = " ".join(text[start:end].split())
-    return highlight_words(f"{'… ' if start else ''}{passage}{' …' if end < len(text) else ''}", words)
+    return highlight_words(f"{'… ' if start else ''}{passage}{' …' if end < len(text) else ''}", stems)
 
 
-def _find_first_word(text: str, words: Collection[str]) -> re.Match[str] | None:
-    if not words:
+def _find_first_word(text: str, stems: Collection[str]) -> re.Match[str] | None:
+    if not stems:
         return None
-    return next((match for match in WORD_PATTERN.finditer(text) if normalize_word(match[0]) in words), None)
+    return next((match for match in WORD_PATTERN.finditer(text) if _get_word_stem(match[0]) in stems), None)
+
+
+def _get_word_stem(word: str) -> str:
+    return get_stem(normalize_word(word)[:MAX_WORD_LENGTH])
 
 
 def _find_excerpt_start(text: str, position: int) -> int:

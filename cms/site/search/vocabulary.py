@@ -9,6 +9,7 @@ from django.db.models.functions import Length
 
 from cms.core.words import WORD_PATTERN, get_max_edit_distance, is_vocabulary_word, normalize_word
 from cms.site.search.models import SearchEntry, SearchWord
+from cms.site.search.stemming import get_sound
 
 BATCH_SIZE = 1000
 #: The number of completions of an incomplete word that are searched for, most frequent first.
@@ -23,7 +24,7 @@ def get_vocabulary_words(entry: SearchEntry) -> set[str]:
 
 def update_counts(before: Iterable[SearchEntry], after: Sequence[SearchEntry]) -> None:
     """Subtract the words of the old entries from the vocabulary, and add those of the new ones."""
-    counts = Counter()
+    counts: Counter[str] = Counter()
     for entry in after:
         counts.update(get_vocabulary_words(entry))
     for entry in before:
@@ -34,12 +35,14 @@ def update_counts(before: Iterable[SearchEntry], after: Sequence[SearchEntry]) -
 def _change_counts(deltas: Mapping[str, int], spellings: Mapping[str, str]) -> int:
     """Add a number of entries to each word, create the new words, and return how many words changed."""
     counts = {word: delta for word, delta in deltas.items() if delta}
-    existing = set()
+    existing: set[str] = set()
     for batch in _split_into_batches(sorted(counts)):
         existing.update(SearchWord.objects.filter(word__in=batch).values_list("word", flat=True))
     _apply_deltas(existing, counts)
     new = [
-        SearchWord(word=word, display=spellings.get(word, word)[:60], entry_count=delta)
+        SearchWord(
+            word=word, sound=get_sound(word), display=spellings.get(word, word)[:60], entry_count=delta
+        )
         for word, delta in sorted(counts.items())
         if delta > 0 and word not in existing
     ]
@@ -59,28 +62,20 @@ def _apply_deltas(existing: set[str], deltas: Mapping[str, int]) -> None:
 
 def recount_words() -> int:
     """Recompute the count of every word, and return how many were wrong or missing."""
-    counts = Counter()
+    counts: Counter[str] = Counter()
     for entry in SearchEntry.objects.only("words").iterator(BATCH_SIZE):
         counts.update(get_vocabulary_words(entry))
     counts.subtract(dict(SearchWord.objects.values_list("word", "entry_count")))
     return _change_counts(counts, {})
 
 
-def get_known_words(words: Iterable[str]) -> dict[str, SearchWord]:
-    """Return the SearchWord of each given word that is in the vocabulary, by word."""
-    return {word.word: word for word in SearchWord.objects.filter(word__in=words)}
-
-
-def find_similar_words(terms: Iterable[str]) -> dict[str, SearchWord]:
-    """Return the vocabulary words that start with or resemble one of the terms, most frequent first."""
-    condition = Q()
-    rows = SearchWord.objects.annotate(length=Length("word"))
-    for term in terms:
-        condition |= Q(word__startswith=term)
-        max_distance = get_max_edit_distance(term)
-        if max_distance:
-            condition |= _build_similarity_filter(term, max_distance)
-    return {row.word: row for row in rows.filter(condition).order_by("-entry_count", "word")[:MAX_CANDIDATES]}
+def find_similar_words(term: str, *, min_entries: int = 1) -> list[SearchWord]:
+    """Return the vocabulary words that sound like a term or resemble it."""
+    rows = SearchWord.objects.alias(length=Length("word")).filter(entry_count__gte=min_entries)
+    if homophones := list(rows.filter(sound=get_sound(term)).exclude(word=term).order_by("word")):
+        return homophones
+    similar = rows.filter(_build_similarity_filter(term, get_max_edit_distance(term)))
+    return list(similar.order_by("-entry_count", "word")[:MAX_CANDIDATES])
 
 
 def _build_similarity_filter(term: str, max_distance: int) -> Q:
@@ -96,10 +91,11 @@ def _build_similarity_filter(term: str, max_distance: int) -> Q:
     return length & (similar | Q(word__startswith=term[0]))
 
 
-def get_completions(term: str, words: Mapping[str, SearchWord]) -> list[SearchWord]:
-    """Return the most frequent words that start with a term, if it has at least three letters."""
-    matches = [row for word, row in words.items() if len(term) > 2 and word.startswith(term)]
-    return sorted(matches, key=lambda row: (-row.entry_count, row.word))[:MAX_COMPLETIONS]
+def get_completions(term: str) -> list[str]:
+    """Return the most frequent words that start with a term."""
+    # The range lets SQLite use its index.
+    rows = SearchWord.objects.filter(word__range=(term, f"{term}zzz"), word__startswith=term)
+    return list(rows.order_by("-entry_count", "word").values_list("word", flat=True)[:MAX_COMPLETIONS])
 
 
 def _get_display_spellings(entries: Iterable[SearchEntry]) -> dict[str, str]:

@@ -14,8 +14,8 @@ class SearchKind:
         icon: The name of an SVG file in templates/icons, without its extension.
         personal: Whether the results are people, who can be searched for but are never listed (see
             cms.site.search.persons).
-        is_featured: Whether a result ranks first when its title has every term, or a synonym of it.
-        is_archive: Whether the results rank after all the others, however well they match.
+        weight: Multiplies the scores: above 1 for the main pages of a subject, below for passing content.
+        is_directory: Whether the results are many similar records, of which only the best rank among pages.
     """
 
     slug: str
@@ -23,8 +23,8 @@ class SearchKind:
     order: int
     icon: str = "document"
     personal: bool = False
-    is_featured: bool = False
-    is_archive: bool = False
+    weight: float = 1.0
+    is_directory: bool = False
 
     @property
     def icon_template(self) -> str:
@@ -32,6 +32,6 @@ class SearchKind:
 
 
 PAGE_SEARCH_KIND = SearchKind("pages", "Pages", order=30)
-EVENT_SEARCH_KIND = SearchKind("rendez-vous", "Rendez-vous", order=75, icon="calendar")
-NEWS_SEARCH_KIND = SearchKind("actualites", "Actualités", order=80)
-NEWSLETTER_SEARCH_KIND = SearchKind("newsletters", "Newsletters", order=90, is_archive=True)
+EVENT_SEARCH_KIND = SearchKind("rendez-vous", "Rendez-vous", order=75, icon="calendar", weight=0.85)
+NEWS_SEARCH_KIND = SearchKind("actualites", "Actualités", order=80, weight=0.8)
+NEWSLETTER_SEARCH_KIND = SearchKind("newsletters", "Newsletters", order=90, weight=0.2)

@@ -21,9 +21,8 @@ from tests.cms.ops.backup.installation import Installation, add_person
 pytestmark = [pytest.mark.django_db, pytest.mark.postgresql]
 TRIAL_KEY = "the key of the trial"
 SEARCH_SCRIPT = """
-from wagtail.search.query import PlainText
-from cms.site.search.full_text import search_entries
-print([entry.title for entry in search_entries(PlainText("tabac"))])
+from cms.site.search.views import get_suggestions
+print([suggestion["title"] for suggestion in get_suggestions("sevr")])
 """
 
 
@@ -37,7 +36,10 @@ def test_trial_moves_to_postgresql(tmp_path):
         trial = Installation(trial_folder, url)
         trial.env["SECRET_KEY"] = TRIAL_KEY
         trial.populate()
-        SearchEntry(source="page", record_id=1, title="Sevrage", words="tabac").save(using=scratch.ALIAS)
+        entry = SearchEntry(
+            record_id=1, kind="pages", title="Sevrage", folded_title="sevrage", fingerprint="1"
+        )
+        entry.save(using=scratch.ALIAS)
         Message(address="eva@chu.invalid", message_id="<1@reseau>").save(using=scratch.ALIAS)
         secret = Message(address="eva@chu.invalid", message_id="<2@reseau>", is_secret=True)
         secret.save(using=scratch.ALIAS)

@@ -22,7 +22,7 @@ def get_entry(title):
 def search_items(**query):
     """Search with the parameters of a query string, and return the results, in order."""
     results = run_search(SearchParameters.from_query_string(QueryDict(urlencode(query, doseq=True))))
-    return build_result_items(results.ids, results.interpretation)
+    return build_result_items(results.ids, results)
 
 
 def search_titles(**query):

@@ -8,13 +8,12 @@ from django.db import transaction
 from hypothesis import given
 from hypothesis import strategies as st
 from wagtail.models import Page
-from wagtail.search.models import IndexEntry
 
 from cms.backoffice.roles import Role
 from cms.ops.jobs.registry import get_jobs
 from cms.site.pages.models import Theme
-from cms.site.search import indexing, vocabulary
-from cms.site.search.models import SearchEntry, SearchWord
+from cms.site.search import indexing, postings, vocabulary
+from cms.site.search.models import SearchEntry, SearchTerm, SearchWord
 from tests.cms.site.search.helpers import search_titles
 from tests.examples import few_examples
 from tests.public_site import add_news, create_public_document
@@ -59,6 +58,17 @@ def test_an_interrupted_run_is_finished_by_the_next(site, reindex, monkeypatch):
 def test_command_reports_its_changes(site, capsys):
     call_command("rebuild_search")
     assert "pages: 5 added, 0 changed, 0 removed" in capsys.readouterr().out
+
+
+def test_index_is_rebuilt_at_start_only_after_a_migration_emptied_it(site, reindex):
+    add_news(site, 1)
+    reindex()
+    SearchTerm.objects.all().delete()
+    call_command("rebuild_search", if_outdated=True, verbosity=0)
+    assert search_titles(q="résumé") == []
+    SearchEntry.objects.update(fingerprint="")
+    call_command("rebuild_search", if_outdated=True, verbosity=0)
+    assert search_titles(q="résumé") == ["Nouvelle 0"]
 
 
 def test_the_job_runs_once_a_night():
@@ -120,8 +130,10 @@ def test_word_counts_stay_correct_after_any_changes(search_source, steps):
             search_source.put("Titre", " ".join(text), key=key)
         search_source.store(key)
     assert SearchEntry.objects.count() == len(search_source.things)
-    indexed = IndexEntry.objects.filter(content_type__model="searchentry").values_list("object_id", flat=True)
-    assert set(indexed) == {str(pk) for pk in SearchEntry.objects.values_list("pk", flat=True)}
+    indexed = postings.read_postings(SearchTerm.objects.values_list("stem", flat=True))
+    expected = {(stem, entry.pk) for entry in SearchEntry.objects.all() for stem in entry.stems.split()}
+    assert {(stem, pk) for stem, ids in indexed.items() for pk in ids} == expected
+    assert all(indexed.values())
     assert vocabulary.recount_words() == 0
 
 

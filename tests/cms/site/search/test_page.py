@@ -12,8 +12,8 @@ from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.both_databases
 
-#: Eight queries, plus one for the banner, which is not cached in a test that never commits.
-MAX_QUERIES = 9
+#: A typo takes four more queries than a known word. Three more are cached outside tests.
+MAX_QUERIES = 13
 
 
 @shared_fixture

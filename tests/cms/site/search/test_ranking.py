@@ -4,14 +4,15 @@ from datetime import date
 
 import pytest
 
+from care.search import BOARD_SEARCH_KIND
 from cms.site.pages.audiences import Audience
 from cms.site.pages.indexing.search_kinds import NEWSLETTER_SEARCH_KIND
-from cms.site.search.document_source import DOCUMENT_SEARCH_KIND
+from cms.site.pages.indexing.search_text import Passage
 from cms.site.search.models import SearchEntry, SearchSettings
 from cms.site.search.ranking import run_search
 from cms.site.search.views import SearchParameters
 from knowledge.search_kinds import CANCER_SEARCH_KIND
-from tests.cms.site.search.helpers import GUIDELINES, NEWS_SEARCH_KIND, search_titles
+from tests.cms.site.search.helpers import GUIDELINES, NEWS_SEARCH_KIND, search_items, search_titles
 
 pytestmark = pytest.mark.both_databases
 
@@ -77,10 +78,10 @@ def test_patients_wording_finds_only_fitting_content(search_source):
         ("cancer du sien", {"Cancer du sein"}),
         ("chimio effets secondaires", {"Démotinib : fiche patients"}),
         ("opération pancréas", {"Clinique"}),
-        ("avoir un enfant après un cancer", {"Préserver sa fertilité"}),
         ("leucémie enfant", {"Cancers du sang", "RCP pédiatrique"}),
     ]:
         assert set(search_titles(q=asked)) == titles, asked
+    assert search_titles(q="avoir un enfant après un cancer")[0] == "Préserver sa fertilité"
 
 
 def test_valid_word_absent_from_site_is_not_corrected(search_source, client):
@@ -148,30 +149,82 @@ def test_synonyms_match_whole_expressions_in_their_direction(search_source):
         assert set(search_titles(q=asked)) == titles, asked
 
 
-def test_one_way_synonym_matches_titles_and_not_every_text(search_source):
-    search_source.put("Cancers digestifs", kind=CANCER_SEARCH_KIND)
-    search_source.put("Chirurgie du rectum", "Le groupe digestif.", kind=GUIDELINES)
-    search_source.put("Nutrition", "Après une opération du pancréas.")
+def test_word_itself_outranks_its_one_way_synonym(search_source):
+    search_source.put("Chirurgie digestive")
+    search_source.put("Chirurgie du pancréas")
     search_source.store()
-    assert search_titles(q="cancer du pancréas") == ["Cancers digestifs", "Nutrition"]
+    assert search_titles(q="pancréas") == ["Chirurgie du pancréas", "Chirurgie digestive"]
 
 
-def test_document_follows_the_news_unless_its_title_matches(search_source):
-    search_source.put("Annexe", "Le tabac.", kind=DOCUMENT_SEARCH_KIND)
-    search_source.put("Brève", "Le tabac.", kind=NEWS_SEARCH_KIND)
-    search_source.put("Tabac : le mois", kind=NEWS_SEARCH_KIND)
-    search_source.put("Tabac : le guide", kind=DOCUMENT_SEARCH_KIND)
+def test_lay_terms_apply_whatever_the_table_of_the_site(search_source):
+    SearchSettings.objects.create(synonyms="")
+    search_source.put("Le sommeil")
     search_source.store()
-    assert search_titles(q="tabac") == ["Tabac : le guide", "Tabac : le mois", "Brève", "Annexe"]
+    assert search_titles(q="je ne dors plus") == search_titles(q="insomni") == ["Le sommeil"]
 
 
-def test_long_text_follows_the_others_unless_its_title_matches(search_source):
-    search_source.put("Côlon", "Le tabac. " + "Un paragraphe. " * 1000, kind=GUIDELINES)
-    search_source.put("Poumon", "Le tabac.", kind=GUIDELINES)
-    search_source.put("Brève", "Le tabac et le côlon.", kind=NEWS_SEARCH_KIND)
+def test_conjugated_word_is_not_corrected_and_spelling_by_ear_is(search_source):
+    search_source.put("Ce que l’on voit", "Il vient.")
+    search_source.put("Nausées", "Des vomissements.")
+    search_source.put("Lymphome", "Pharmacie.")
     search_source.store()
-    assert search_titles(q="tabac") == ["Poumon", "Brève", "Côlon"]
-    assert search_titles(q="côlon") == ["Côlon", "Brève"]
+    assert search_titles(q="il vomit") == search_titles(q="je vomis depuis hier") == ["Nausées"]
+    for asked, corrected in [("je viens", ""), ("limfome", "lymphome"), ("farmassi", "pharmacie")]:
+        assert run_search(SearchParameters(asked)).corrected_text == corrected
+
+
+def test_long_text_is_scored_by_its_best_section(search_source):
+    texts = [
+        "Le tabac. " * 3,
+        "Une diarrhée.",
+        "Le diabète et le tabac.",
+        *["Un paragraphe. " * 99] * 70,
+        "Le zona.",
+    ]
+    passages = tuple(Passage(f"/essai-1/#s{number}", "", text) for number, text in enumerate(texts))
+    search_source.put("Côlon", " ".join(texts), kind=GUIDELINES, passages=passages)
+    search_source.put("Fiche", "Une diarrhée, un diabète.")
+    search_source.store()
+    assert search_titles(q="diarrhée diabète") == ["Fiche", "Côlon"]
+    assert run_search(SearchParameters("diarrhée tabac")).has_failed
+    for asked, anchor in [("tabac", "#s0"), ("tabac diabète", "#s2"), ("zona côlon", "#s73"), ("côlon", "")]:
+        assert search_items(q=asked)[0]["url"] == f"/essai-1/{anchor}", asked
+
+
+def test_keywords_rank_between_title_and_text_however_many_they_are(search_source):
+    search_source.put("Gliome")
+    search_source.put("Cerveau", keywords="gliome " + " ".join(f"nom{number}" for number in range(500)))
+    search_source.put("Brève", "Un gliome.")
+    search_source.store()
+    assert search_titles(q="gliome") == ["Gliome", "Cerveau", "Brève"]
+
+
+def test_directory_entries_do_not_crowd_out_a_page(search_source):
+    for number in range(30):
+        search_source.put(f"RCP {number}", kind=BOARD_SEARCH_KIND)
+    search_source.put("Présenter un dossier", "Une RCP, puis une autre RCP.")
+    search_source.store()
+    titles = search_titles(q="rcp")
+    assert "Présenter un dossier" in titles[:3]
+    assert len(titles) == 31
+
+
+def test_weak_partial_matches_are_left_out_and_the_search_still_fails(search_source):
+    for number in range(30):
+        search_source.put(f"Brève {number}", "Un atelier.")
+    search_source.put("Zona")
+    search_source.store()
+    assert search_titles(q="atelier zona") == ["Zona"]
+    assert run_search(SearchParameters("atelier zona")).has_failed
+    assert not run_search(SearchParameters("où trouver un atelier")).has_failed
+
+
+def test_sentence_in_the_first_person_prefers_texts_for_patients(search_source):
+    search_source.put("Zona", audience=Audience.PROFESSIONALS)
+    search_source.put("Conseils sur le zona")
+    search_source.store()
+    assert search_titles(q="zona") == ["Zona", "Conseils sur le zona"]
+    assert search_titles(q="j’ai un zona") == ["Conseils sur le zona", "Zona"]
 
 
 def test_cancer_page_comes_first_only_when_its_title_answers_the_search(search_source):

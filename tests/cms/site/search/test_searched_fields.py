@@ -154,5 +154,5 @@ def test_guideline_is_indexed_without_author_names(site, reindex):
     reindex()
     queries = ["récidive", "recours régional", "obstruction", "thésaurus inca", "délai", "relectures"]
     for query in queries:
-        assert search_titles(q=query) == ["Cancer du côlon"], query
+        assert search_titles(q=query)[0] == "Cancer du côlon", query
     assert not SearchWord.objects.filter(word="oncologue").exists()

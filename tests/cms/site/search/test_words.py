@@ -8,12 +8,13 @@ from hypothesis import strategies as st
 from cms.core.words import (
     find_closest_word,
     get_edit_distance,
-    get_inflected_forms,
     get_max_edit_distance,
     get_search_terms,
     tokenize_text,
 )
-from cms.site.search.synonyms import get_default_table, validate_table
+from cms.site.search.french_words import find_headword
+from cms.site.search.stemming import get_sound, get_stem
+from cms.site.search.synonyms import get_default_table, get_lay_terms, validate_table
 from cms.site.search.views import highlight_words, make_excerpt
 
 LETTERS = st.text("abcdé", max_size=9)
@@ -39,15 +40,40 @@ def test_stop_words_are_ignored():
     assert len(get_search_terms(" ".join(f"mot{number}" for number in range(50)))) == 8
 
 
-def test_singular_and_plural_match():
-    assert "mammographie" in get_inflected_forms("mammographies")
-    assert "mammographies" in get_inflected_forms("mammographie")
-    assert "regional" in get_inflected_forms("regionaux")
-    assert {"regionaux", "regionale"} <= set(get_inflected_forms("regional"))
-    assert "aider" in get_inflected_forms("aides")
-    assert "oral" in get_inflected_forms("orale")
-    assert "fatigue" in get_inflected_forms("fatiguees")
-    assert "anne" not in get_inflected_forms("annee")
+def test_forms_of_a_word_share_a_stem_and_unrelated_words_do_not():
+    families = [
+        "vomis vomit vomir vomissements",
+        "fatigue fatigué fatiguées",
+        "régional régionaux régionale",
+        "infirmier infirmières",
+        "essai essais",
+        "fertilité fertile",
+        "aide aider",
+        "aidant aidants",
+        "année",
+        "Anne",
+        "foie",
+        "fois",
+    ]
+    stems = [set(map(get_stem, tokenize_text(family))) for family in families]
+    assert [len(family) for family in stems] == [1] * len(families)
+    assert len(set.union(*stems)) == len(families)
+
+
+def test_words_spelled_by_ear_have_the_same_sound():
+    typed = tokenize_text("limfome farmassie quimio tiroïde emoragie opital leussémi")
+    meant = tokenize_text("lymphome pharmacie kimio thyroïde hémorragie hôpital leucémie")
+    assert list(map(get_sound, typed)) == list(map(get_sound, meant))
+    assert get_sound("sin") == get_sound("sein") != get_sound("soin")
+
+
+def test_lexicon_has_conjugated_forms():
+    words = ("a", "vomit", "viens", "dors", "limfome", "zzzzzz", "")
+    assert list(map(find_headword, words)) == ["a", "vomit", "venir", "dormir", None, None, None]
+
+
+def test_lay_terms_are_well_formed():
+    validate_table(get_lay_terms().text)
 
 
 @given(LETTERS, LETTERS)
@@ -93,7 +119,7 @@ def test_malformed_synonym_line_is_the_only_one_reported(line):
 
 def test_excerpt_is_escaped_and_highlighted():
     text = "<script>alert(1)</script> Une mammographie & une IRM"
-    assert make_excerpt(text, {"mammographie"}) == (
+    assert make_excerpt(text, {get_stem("mammographie")}) == (
         "&lt;script&gt;alert(1)&lt;/script&gt; Une <mark>mammographie</mark> &amp; une IRM"
     )
     assert highlight_words("Été, été", {"ete"}) == "<mark>Été</mark>, <mark>été</mark>"
@@ -101,7 +127,7 @@ def test_excerpt_is_escaped_and_highlighted():
 
 def test_excerpt_shows_matches_deep_in_text():
     text = "Début. " + "Remplissage sans intérêt. " * 200 + "Enfin la curiethérapie. " + "Suite. " * 200
-    excerpt = make_excerpt(text, {"curietherapie"})
+    excerpt = make_excerpt(text, {get_stem("curietherapie")})
     assert "<mark>curiethérapie</mark>" in excerpt
     assert excerpt.startswith("… ")
     assert excerpt.endswith(" …")
@@ -110,7 +136,9 @@ def test_excerpt_shows_matches_deep_in_text():
 
 def test_excerpt_starts_at_rarest_word():
     text = "Qui peut aider. " + "Remplissage sans intérêt. " * 20 + "Un lieu d’écoute à Rodez."
-    assert "<mark>Rodez</mark>" in make_excerpt(text, {"aider", "rodez"}, {"rodez"})
+    assert "<mark>Rodez</mark>" in make_excerpt(
+        text, {get_stem("aider"), get_stem("rodez")}, {get_stem("rodez")}
+    )
 
 
 @given(st.text(max_size=900), st.sampled_from(["mot", "x" * 500, ""]))
