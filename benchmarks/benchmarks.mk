@@ -54,6 +54,10 @@ bench-registration: $(VENV)/.dev ## 200 people for 20 places, then 400 over 50 s
 bench-rush: $(VENV)/.dev ## 30 public pages with one confirmed sign-up a second, beside the same pages alone
 	$(BIN)/python -m benchmarks.bench_rush
 
+.PHONY: bench-search
+bench-search: $(VENV)/.dev ## The share of queries that find their page; a search among 1,200 documents, beside an article
+	$(BENCH).bench_search
+
 .PHONY: bench-site
 bench-site: $(VENV)/.dev ## Public pages: bare Django, uncached, cached, through nginx, nginx alone
 	$(BIN)/python -m benchmarks.bench_site

@@ -30,6 +30,7 @@ EXPECTED = {
     "people": {},
     "registration": {"asked": 10, "confirmed": 4, "waiting": 6, "errors": 0, "oversold": 0},
     "rush": {"stale": 0, "errors": 0},
+    "search": {"documents": 5, "found_percent.tuning.queries": 100},
     "site": {"home.served_by_nginx": True, "search.served_by_nginx": False},
     "start": {},
     "vote": {"counted": 12, "lost": 0, "double": 0},
