@@ -26,6 +26,8 @@ from cms.site.search.synonyms import SynonymTable, get_lay_terms, parse_table
 #: Further words of a query are ignored.
 MAX_TERMS = 12
 MAX_SYNONYMS_PER_TERM = 20
+#: Fewer letters start some word by chance: « sin » is rather « sein » than « sinus ».
+MIN_TRUSTED_PREFIX_LENGTH = 4
 #: A shorter sound is one typo away from too many others.
 MIN_MISTYPED_SOUND_LENGTH = 6
 #: A word in at most this many entries may be a typo for a similar word that is this many times more frequent.
@@ -114,12 +116,13 @@ def interpret_query(text: str) -> QueryInterpretation:
             continue
         headword = find_headword(word)
         completions = vocabulary.get_completions(word)
-        variants[word] += [Variant((get_stem(other),), not headword) for other in completions]
-        if headword:
-            stems[word] = get_stem(headword)
-        elif not completions and (correction := _find_correction(word, tables)):
+        may_be_mistyped = not headword and (not completions or len(word) < MIN_TRUSTED_PREFIX_LENGTH)
+        correction = _find_correction(word, tables) if may_be_mistyped else None
+        if correction:
             corrections[word] = correction
-            stems[word] = get_stem(normalize_word(correction))
+        else:
+            variants[word] += [Variant((get_stem(other),), not headword) for other in completions]
+        stems[word] = get_stem(normalize_word(correction or headword or word))
     for table in tables:
         for position, synonym in table.find(list(stems.values())):
             variants[words[position]].append(Variant(synonym.found, synonym.is_equivalent))

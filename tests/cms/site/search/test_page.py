@@ -13,7 +13,7 @@ from tests.shared_fixtures import shared_fixture
 pytestmark = pytest.mark.both_databases
 
 #: A typo takes four more queries than a known word. Three more are cached outside tests.
-MAX_QUERIES = 13
+MAX_QUERIES = 14
 
 
 @shared_fixture

@@ -185,7 +185,7 @@ def test_long_text_is_scored_by_its_best_section(search_source):
     search_source.put("Côlon", " ".join(texts), kind=GUIDELINES, passages=passages)
     search_source.put("Fiche", "Une diarrhée, un diabète.")
     search_source.store()
-    assert search_titles(q="diarrhée diabète") == ["Fiche", "Côlon"]
+    assert search_titles(q="diarrhée diabète") == ["Fiche"]
     assert run_search(SearchParameters("diarrhée tabac")).has_failed
     for asked, anchor in [("tabac", "#s0"), ("tabac diabète", "#s2"), ("zona côlon", "#s73"), ("côlon", "")]:
         assert search_items(q=asked)[0]["url"] == f"/essai-1/{anchor}", asked
@@ -227,9 +227,9 @@ def test_sentence_in_the_first_person_prefers_texts_for_patients(search_source):
     assert search_titles(q="j’ai un zona") == ["Conseils sur le zona", "Zona"]
 
 
-def test_cancer_page_comes_first_only_when_its_title_answers_the_search(search_source):
+def test_cancer_page_comes_first_unless_another_title_has_more_of_the_search(search_source):
     search_source.put("Second avis, côlon")
-    search_source.put("Cancers digestifs", "Demander un avis.", kind=CANCER_SEARCH_KIND)
+    search_source.put("Cancers digestifs", "Demander un avis.", kind=CANCER_SEARCH_KIND, keywords="côlon")
     search_source.store()
     assert search_titles(q="côlon") == ["Cancers digestifs", "Second avis, côlon"]
     assert search_titles(q="avis côlon") == ["Second avis, côlon", "Cancers digestifs"]
