@@ -35,6 +35,7 @@ from newsletter.issues.models import Newsletter
 MIN_SUBSCRIBERS_TO_ASK = 50
 #: A contact has one field for its whole name, and the exports of e-mail providers have two.
 FIRST_NAME_HEADINGS = {"prenom", "firstname", "first name"}
+MAX_LISTED_TAGS = 20
 TAG_COLUMNS = ("tags", "other_tags", "file_tags")
 
 
@@ -172,6 +173,10 @@ class ContactsFormat(KeyedFormat):
             sentences.append(
                 f"{count_label} : aucune newsletter ne leur sera envoyée, même si l’import est annulé."
             )
+        if new_tags := _get_new_tags(rows):
+            examples = ", ".join(new_tags[:MAX_LISTED_TAGS])
+            end = "…" if len(new_tags) > MAX_LISTED_TAGS else "."
+            sentences.append(f"{format_count(len(new_tags), 'étiquette')} à créer : {examples}{end}")
         addresses = rows.exclude(values__address=None).values_list("values__address", flat=True)
         reliable_addresses = PersonEmail.objects.reliable().values_list("address", flat=True)
         known = set(addresses).intersection(reliable_addresses)
@@ -266,6 +271,14 @@ class ContactsFormat(KeyedFormat):
             contact.status = suppression_reasons.get(address_hash(contact.address), "")
         data = ContactResource().export(contacts)
         return data.headers, list(data)
+
+
+def _get_new_tags(rows: QuerySet[ImportRow]) -> list[str]:
+    """Return the labels of the tags that importing these rows would create."""
+    known = {fold_text(tag.label) for tag in CustomFieldSet(Contact).tags}
+    tag_lists = rows.filter(values__tags__isnull=False).values_list("values__tags", flat=True)
+    labels = remove_repeated_tags(label for tag_list in tag_lists for label in tag_list)
+    return [label for label in labels if fold_text(label) not in known]
 
 
 def _write_tags(written: list[tuple[Contact, dict]]) -> None:

@@ -21,6 +21,7 @@ from cms.imports.uploads import save_column_mapping
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.tags import get_or_create_tag_keys, parse_tags, remove_repeated_tags
+from tests.cms.forms.helpers import read_form
 from tests.cms.imports.helpers import count_states, run_import, stage_rows, upload
 from tests.factories import UserFactory
 from tests.newsletter.audiences.factories import create_contact, create_person, create_preference
@@ -70,6 +71,8 @@ def test_tags_come_from_two_columns_and_from_the_whole_file():
     filled = {"Source": "Mailchimp", "Étiquette pour tout le fichier": "Congrès"}
     batch = save_column_mapping(batch=batch, columns={}, filled=filled)
     assert not CustomField.objects.exists()
+    [warning] = get_format("contacts").get_preview_warnings(batch.rows.all())
+    assert warning.endswith("Gard, Hérault, Sage-femme, Congrès.")
     confirm(batch=batch, user=None)
     assert get_tags() == ["Congrès", "Gard", "Hérault", "Sage-femme"]
     headings, rows = get_format("contacts").export_rows()
@@ -145,6 +148,9 @@ def test_manager_types_tags_changes_them_in_bulk_filters_and_exports(manager_cli
     manager_client.post(reverse("contact:add"), data | {"new_tags": "herault, Sage-femme"})
     anne = Contact.objects.get(address="anne@chu.invalid")
     assert len(anne.custom_values) == 2 and key in anne.custom_values
+    edit_url = reverse("contact:edit", args=[anne.pk])
+    manager_client.post(edit_url, read_form(manager_client.get(edit_url)) | {"name": "Anne"})
+    assert Contact.objects.get(name="Anne").custom_values == anne.custom_values
     selection = {"selected": [anne.pk, other.pk], "removed": key, "new_label": "Gard"}
     manager_client.post(reverse("contact:etiqueter_bulk"), selection)
     assert not CustomField.objects.get(label="Hérault").get_records()
