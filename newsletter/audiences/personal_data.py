@@ -62,7 +62,7 @@ declare_table(
         "Nom": "name",
         "Organisation": "organisation",
         "Nature": Contact.get_kind_display,
-        "Étiquettes": Contact.format_tags,
+        "Champs personnalisés": Contact.format_custom_values,
         "Source": "source",
         "Date de collecte": "known_since",
     },

@@ -131,7 +131,7 @@ def test_mailing_results_are_displayed_and_exported(manager_client, sent, reader
         assert f'<td class="bo-number">{figure}</td>' in page
     response = manager_client.get(reverse("newsletter_results"), {"export": "csv", "lettre": newsletter.pk})
     line = b"".join(response.streaming_content).decode("utf-8-sig").splitlines()[1]
-    assert line.split(";")[4:] == ["0", "0", "1", "0", "0", "1", "42"]
+    assert line.split(";")[4:] == ["0", "0", "1", "0", "0", "1", "42", "0"]
     assert manager_client.get(reverse("newsletter_results"), {"export": "doc"}).status_code == 400
 
 
