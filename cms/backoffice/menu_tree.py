@@ -75,7 +75,9 @@ SITE = Section(
     ),
     Subject(
         Screen("Fréquentation", "traffic_report", "traffic.view_pagevisits", "statistiques visites audience"),
-        make_settings_screen("Recherche du site", "search.searchsettings", "synonymes abréviations sigles"),
+        make_settings_screen(
+            "Recherche du site", "search.searchsettings", "synonymes abréviations sigles épingler"
+        ),
         Screen("Chiffres antérieurs", "historical_figures:index", "traffic.view_historicalfigure"),
         make_import_screen("traffic"),
     ),

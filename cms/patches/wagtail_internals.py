@@ -6,8 +6,11 @@ Nothing is replaced here. Any release may change these names, so other modules g
 from __future__ import annotations
 
 from collections.abc import Iterator
+from inspect import getmodule
+from types import ModuleType
 from typing import TYPE_CHECKING
 
+from wagtail import hooks
 from wagtail.models import Page, ReferenceIndex, Site
 
 if TYPE_CHECKING:
@@ -81,3 +84,9 @@ def save_edit(action: EditAction, *, skip_permission_checks: bool) -> Model:
 def replace_query(request: Request, query: QueryDict) -> None:
     """Replace the query parameters of an API request, which Django REST framework exposes read-only."""
     request._request.GET = query
+
+
+def unregister_hooks(module: ModuleType) -> None:
+    """Withdraw the hooks that a module registered, to use an app's models without its screens and menus."""
+    for registered in hooks._hooks.values():
+        registered[:] = [(hook, order) for hook, order in registered if getmodule(hook) is not module]

@@ -114,6 +114,7 @@ VALUES = (
         ("/", "image_id"): lambda: get_first_pk(Image),
         ("/", "document_id"): lambda: get_first_pk(Document),
         ("/", "doc_id"): lambda: get_first_pk(Document),
+        ("/", "promotion_id"): lambda: get_first_pk("wagtailsearchpromotions.SearchPromotion"),
         ("/", "redirect_id"): lambda: get_first_pk("wagtailredirects.Redirect"),
         ("/", "collection_id"): lambda: Collection.objects.get(name="Réservé").pk,
         ("/", "workflow_pk"): lambda: get_first_pk(Workflow),

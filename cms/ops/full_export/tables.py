@@ -41,7 +41,7 @@ INTERNAL_APP_LABELS = {
 }
 #: The third-party models that hold content of the network.
 THIRD_PARTY_MODELS = ("wagtaildocs.Document", "wagtailimages.Image", "wagtailforms.FormSubmission",
-                "wagtailredirects.Redirect")  # fmt: skip
+                "wagtailredirects.Redirect", "wagtailsearchpromotions.SearchPromotion")  # fmt: skip
 #: The fields that are not exported, because they are computed from other fields or are third-party open data.
 DERIVED_FIELDS = {"search_text", "name_key", "outline"}
 #: Excel truncates a longer cell.

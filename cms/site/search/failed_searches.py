@@ -8,6 +8,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from cms.site.search.models import MAX_FAILED_SEARCHES_SHOWN, FailedSearch
+from cms.site.search.pins import get_pinned_id
 from cms.site.search.ranking import run_search
 from cms.site.search.views import MAX_QUERY_LENGTH, SearchParameters, clean_query_text
 
@@ -40,5 +41,5 @@ def delete_obsolete_searches() -> None:
     """Delete the searches that nobody has repeated for RETENTION, and the listed ones that now succeed."""
     FailedSearch.objects.filter(last_searched_on__lt=timezone.localdate() - RETENTION).delete()
     for search in FailedSearch.objects.all()[:MAX_FAILED_SEARCHES_SHOWN]:
-        if not run_search(SearchParameters(search.text)).has_failed:
+        if get_pinned_id(search.text) or not run_search(SearchParameters(search.text)).has_failed:
             search.delete()

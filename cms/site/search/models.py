@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 from django.db import models
-from wagtail.admin.panels import FieldPanel, Panel
+from wagtail.admin.panels import FieldPanel, HelpPanel, Panel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from wagtail.documents import get_document_model_string
 
@@ -147,6 +147,7 @@ class SearchSettings(BaseGenericSetting):
 
     panels = [
         FailedSearchesPanel(heading="Recherches sans résultat"),
+        HelpPanel(template="cms/site/search/backoffice/pins.html", heading="Pages épinglées"),
         FieldPanel("synonyms", widget=forms.Textarea({"rows": 20, "spellcheck": "false"})),
     ]
 

@@ -36,3 +36,9 @@ declare_no_personal_data(
     SearchSettings="synonyms and abbreviations of common words",
     SearchTerm="numbers of entries and frequencies, which follow SearchEntry",
 )
+declare_no_personal_data(
+    "wagtailsearchpromotions",
+    Query="the words for which staff pinned a result",
+    QueryDailyHits="always empty: searches are not counted there",
+    SearchPromotion="a public page that staff pinned",
+)

@@ -25,6 +25,7 @@ from cms.site.search import registry
 from cms.site.search.models import SearchEntry
 from cms.site.search.passages import get_passages
 from cms.site.search.persons import is_person_search_limited
+from cms.site.search.pins import get_pinned_id, put_first
 from cms.site.search.ranking import SearchResults, run_search
 from cms.site.search.scoring import get_entry_summaries
 from cms.site.search.stemming import get_stem
@@ -41,10 +42,12 @@ PER_PAGE = 12
 def search(request: HttpRequest) -> HttpResponse:
     """Show the search results, with filters by result type, audience and theme."""
     parameters = SearchParameters.from_query_string(request.GET)
-    results_context = _get_results_context(request, run_search(parameters))
+    pinned_id = None if parameters.is_filtered else get_pinned_id(parameters.text)
+    results_context = _get_results_context(request, put_first(run_search(parameters), pinned_id))
     persons_hidden = is_person_search_limited(request, results_context["results"])
     if persons_hidden:
-        results_context = _get_results_context(request, run_search(parameters, persons=False))
+        without_persons = put_first(run_search(parameters, persons=False), pinned_id)
+        results_context = _get_results_context(request, without_persons)
     persons_unnamed = False
     if not parameters.terms:
         persons_unnamed = not registry.get_person_kind_slugs().isdisjoint(parameters.kinds)
@@ -53,6 +56,7 @@ def search(request: HttpRequest) -> HttpResponse:
     is_first_page = results_context["page_obj"].number == 1
     context = {
         "parameters": parameters,
+        "pinned_id": pinned_id,
         "persons_hidden": persons_hidden,
         "persons_unnamed": persons_unnamed,
         "counts_as_failed": has_failed and is_first_page and not is_narrowed,

@@ -1,13 +1,28 @@
-"""Updates of the search that follow a change in the back office."""
+"""The screens of the pinned results, and the updates of the search after a change in the back office."""
 
 from django.db.models.signals import post_save
 from django.dispatch import receiver
+from django.urls import URLPattern, path
 from wagtail import hooks
+from wagtail.contrib.search_promotions import wagtail_hooks as promotion_hooks
 from wagtail.documents import get_document_model
 
+from cms.patches.wagtail_internals import unregister_hooks
 from cms.site.search import failed_searches, registry
+from cms.site.search.backoffice import PinView, UnpinView
 from cms.site.search.index_updates import refresh_on_commit
 from cms.site.search.models import SearchSettings
+
+# Wagtail's screens would save searches with their accents, and report on searches that we do not store.
+unregister_hooks(promotion_hooks)
+
+
+@hooks.register("register_admin_urls")
+def register_pin_urls() -> list[URLPattern]:
+    return [
+        path("recherche-du-site/epingler/", PinView.as_view(), name="search_pin"),
+        path("recherche-du-site/desepingler/<int:promotion_id>/", UnpinView.as_view(), name="search_unpin"),
+    ]
 
 
 @hooks.register("after_bulk_action")

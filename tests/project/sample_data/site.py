@@ -9,6 +9,7 @@ from django.core.files.images import ImageFile
 from wagtail.admin.models import EditingSession
 from wagtail.contrib.forms.models import FormSubmission
 from wagtail.contrib.redirects.models import Redirect
+from wagtail.contrib.search_promotions.models import Query, SearchPromotion
 from wagtail.documents.models import Document
 from wagtail.images.models import Image
 from wagtail.models import (
@@ -126,6 +127,7 @@ def create_site_pages():
     Site.objects.update(root_page=home)
     news_index = home.add_child(instance=NewsIndexPage(title="Actualités", slug="actualites"))
     news = news_index.add_child(instance=NewsPage(title="Une actualité", slug="une-actualite"))
+    SearchPromotion.objects.create(query=Query.get("nouvelle"), page=news, description="nouvelle")
     home.add_child(instance=members.MembersPage(title="Adhérents", slug="adherents"))
     page = home.add_child(instance=StandardPage(title="Nos missions", slug="missions"))
     author = factories.UserFactory(is_superuser=True)

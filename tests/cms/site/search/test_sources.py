@@ -10,7 +10,7 @@ from care.care_services.needs import NEEDS_BY_CODE
 from care.models import FacilitiesPage, HelpPage
 from cms.site.pages.models import EventIndexPage
 from cms.site.search.models import SearchEntry
-from knowledge.cancers.models import CancerPage
+from knowledge.cancers.models import CancerIndexPage, CancerPage
 from knowledge.cancers.tumour_names import get_tumour_names
 from tests.cms.site.search.helpers import search_items, search_titles
 from tests.public_site import add_event, add_page, publish
@@ -47,8 +47,9 @@ def test_event_is_found_by_its_local_month_and_year(site, reindex):
 
 
 def test_name_of_a_tumour_finds_the_page_of_its_site_or_theme(site, reindex):
-    CancerPage.objects.filter(tumour_site__code="neurologie").update(localisation=None)
-    CancerPage.objects.filter(tumour_site__code="hematologie").update(tumour_site=None)
+    publish(site.home, CancerIndexPage(title="Index", slug="index"))  # It creates the default pages.
+    CancerPage.objects.filter(localisation__slug="neurologie").update(localisation=None)
+    CancerPage.objects.filter(localisation__slug="hematologie").update(tumour_site=None)
     reindex()
     assert search_titles(q="méningiome") == search_titles(q="glioblastome") == ["Tumeurs du cerveau"]
     assert search_titles(q="lymphome") == search_titles(q="Waldenström") == ["Cancers du sang"]
