@@ -16,11 +16,12 @@ GUIDELINE_ACTION_LABELS = {
     "knowledge.validate": "Validation",
     "knowledge.publish": "Publication d’une version",
     "knowledge.publish_pdf": "Publication d’une version validée hors du site",
+    "knowledge.correct": "Coquille corrigée",
     "knowledge.revise": "Révision ouverte",
     "knowledge.withdraw": "Retrait",
     "knowledge.dispatch": "Diffusion",
     "knowledge.handle_feedback": "Avis d’un lecteur traité",
 }
-AUDIT_FIELD_LABELS = {"state": "statut", "reason": "motif"}
+AUDIT_FIELD_LABELS = {"state": "statut", "reason": "motif", "wording": "texte"}
 
 audit.register(GUIDELINE_ACTION_LABELS, fields=AUDIT_FIELD_LABELS)

@@ -1,6 +1,9 @@
 """Patches that keep the meaning of text: what people type in forms, and rich text turned into plain text."""
 
+from collections.abc import Callable
+
 from django import forms
+from django.db import models
 from django.forms.fields import BaseTemporalField
 from wagtail import fields
 from wagtail.admin import compare
@@ -12,6 +15,7 @@ from cms.core.date_input import normalize_date_input, normalize_datetime_input, 
 from cms.core.rich_text import flatten_scripts, html_to_text
 from cms.patches import patch
 
+BOOLEAN_LABELS = {"True": "Oui", "False": "Non"}
 TEMPORAL_PARSERS = {
     forms.DateField: normalize_date_input,
     forms.TimeField: normalize_time_input,
@@ -43,14 +47,32 @@ def accept_french_dates(original, field, value):
 
 @patch(fields, "get_text_for_indexing")
 @patch(field_block, "get_text_for_indexing")
-@patch(compare, "text_from_html")
 def extract_text(original, html):
-    """Keep superscripts and subscripts in the search index and in comparisons of revisions.
+    """Keep superscripts and subscripts in the search index.
 
     Wagtail strips the tags, which turns 10⁹ into 109 and changes a dose. It has no setting for this, and each
     of these modules imports the function by name.
     """
     return html_to_text(html)
+
+
+@patch(compare, "text_from_html")
+def extract_compared_text(original: Callable[[str], str], html: str) -> str:
+    """Keep superscripts in comparisons of revisions too, and write the checkbox of a block in French.
+
+    Wagtail renders a `BooleanBlock` as "True" or "False". A subclass would miss that of its `ImageBlock`.
+    """
+    return BOOLEAN_LABELS.get(html) or html_to_text(html)
+
+
+class BooleanFieldComparison(compare.FieldComparison):
+    def htmldiff(self) -> str:
+        before = BOOLEAN_LABELS[str(bool(self.val_a))]
+        after = BOOLEAN_LABELS[str(bool(self.val_b))]
+        return compare.diff_text(before, after).to_html()
+
+
+compare.register_comparison_class(models.BooleanField, comparison_class=BooleanFieldComparison)
 
 
 @patch(MarkdownConverter, "from_database_format")

@@ -29,6 +29,7 @@ from demo.knowledge.guideline_texts import (
 from demo.knowledge.word_guideline import build_docx
 from demo.size import is_full_size
 from demo.utils.dates import local_datetime
+from knowledge.guidelines.compared_text import build_version_note
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import get_latest_review_date
 from knowledge.guidelines.services import publication, reviews, word_import
@@ -39,6 +40,7 @@ ELSEWHERE = "https://exemple.invalid/recommandation"
 ANSWERS = {"internal": "remarks", "external": "favourable"}
 CASES = ("standard", "discussed", "recourse")
 WITHDRAWN_BECAUSE = "Remplacé par une recommandation nationale plus récente."
+NEW_VERSION_SENTENCE = "Une situation clinique s’ajoute à celles qui sont présentées en RCP."
 REVISED_BECAUSE = "Une recommandation nationale vient de paraître."
 IN_TOWN = "<p>Au moindre doute, appelez le service qui suit le patient.</p>"
 FAMILIES = {
@@ -200,12 +202,11 @@ def _publish_versions(page, status, text, author):
     days = [text.earlier, text.validated_on] if text.earlier else [text.validated_on]
     others = GroupRole.objects.active().exclude(group=page.group).select_related("person")
     readers = [role.person for role in others.order_by("pk")[:2]]
+    situations = list(page.situations.raw_data)
     for number, day in enumerate(days, start=1):
         page.review_due = get_latest_review_date(day)
-        if number < len(days):
-            page.introduction = apply_typography("Première version. " + text.introduction)
-        else:
-            page.introduction = apply_typography(text.introduction)
+        page.situations = situations[:-1] if number < len(days) else situations
+        note = build_version_note(status, page, number=number, sentence=NEW_VERSION_SENTENCE)
         revision = page.save_revision(user=author)
         version = GuidelineVersion.objects.create(
             page=page,
@@ -227,12 +228,16 @@ def _publish_versions(page, status, text, author):
         status.state_since = day
         status.save()
         PublishPageRevisionAction(revision, user=author).execute(skip_permission_checks=True)
+        if note:
+            note.page = page
+            note.published_on = day
+            note.save()
     first, last = (local_datetime(day, 9, 0) for day in (days[0], days[-1]))
     GuidelinePage.objects.filter(pk=page.pk).update(first_published_at=first, last_published_at=last)
     if text.state == "withdrawn":
         publication.withdraw(lifecycle=status, reason=WITHDRAWN_BECAUSE, user=author)
     elif text.state == "under_revision":
-        publication.revise(lifecycle=status, trigger="evidence", reason=REVISED_BECAUSE, user=author)
+        publication.revise(lifecycle=status, trigger="evidence", sentence=REVISED_BECAUSE, user=author)
 
 
 def _advance_draft(page, status, text, author):

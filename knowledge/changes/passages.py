@@ -7,6 +7,10 @@ from difflib import SequenceMatcher
 from itertools import groupby
 from typing import Any, Self
 
+from django.template.defaultfilters import linebreaksbr
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+
 #: A whole number (« 1 500 », « 0,25 », « 4.4.1 »), a word or a sign, with the space that follows it.
 TOKEN_PATTERN = re.compile(r"(?:\d{1,3}(?:[ \u00a0\u202f]\d{3})+(?!\w)|\w+(?:[.,]\d+)*|\S)\s*")
 #: How many unchanged words are shown on each side of a change.
@@ -49,6 +53,14 @@ class ChangedPassage:
         return cls(data["section_label"], data["section_url"], before, after, data["context"])
 
     @property
+    def before_html(self) -> SafeString:
+        return _format_segments(self.before, "del")
+
+    @property
+    def after_html(self) -> SafeString:
+        return _format_segments(self.after, "ins")
+
+    @property
     def shorthand(self) -> str:
         """The change as « 85 → 65 mg/m² » if one number replaces another and nothing else differs, or ""."""
         old = [segment.text for segment in self.before if segment.is_changed]
@@ -60,6 +72,14 @@ class ChangedPassage:
         last = self.after[-1]
         unit = None if last.is_changed or not new[0][-1].isdigit() else UNIT_PATTERN.match(last.text)
         return f"{old[0]} → {new[0]}{unit[0] if unit else ''}"
+
+
+def _format_segments(segments: Sequence[Segment], tag: str) -> SafeString:
+    html = SafeString()
+    for segment in segments:
+        text = linebreaksbr(segment.text, autoescape=True)
+        html += format_html("<{0}>{1}</{0}>", tag, text) if segment.is_changed else text
+    return html
 
 
 def normalize(text: str) -> str:

@@ -5,6 +5,7 @@ from datetime import date
 
 from wagtail.models import Page
 
+from cms.core.french import french_date
 from cms.site.pages.layout.navigation import filter_public_pages
 from knowledge.changes.models import ChangeNote
 from knowledge.changes.passages import ChangedPassage, shorten
@@ -30,6 +31,11 @@ class ChangeSummary:
     url: str
     passages: tuple[ChangedPassage, ...]
     is_minor: bool = False
+
+    @property
+    def heading(self) -> str:
+        label = "Correction d’une coquille" if self.is_minor else self.version_label
+        return f"{label}, le {french_date(self.date)}"
 
 
 def summarize(note: ChangeNote, page_url: str) -> ChangeSummary:

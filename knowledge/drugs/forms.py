@@ -1,6 +1,8 @@
 """The back-office form of a drug sheet, and its checks before publication."""
 
 from collections.abc import Mapping
+from copy import copy
+from typing import Any
 
 from django.forms.utils import ErrorList
 from django.utils import timezone
@@ -9,6 +11,7 @@ from wagtail.blocks.stream_block import StreamBlockValidationError
 
 from cms.site.pages.editing.forms import PageForm
 from knowledge.drugs import rules
+from knowledge.drugs.publication import COMPARED_FIELDS, get_change_errors
 
 #: The fields that get_publication_errors() reads.
 PUBLICATION_CHECK_FIELDS = ("drug", "pdf", "sections", "contacts", "validator", "validated_on", "review_due")
@@ -38,6 +41,12 @@ class DrugSheetForm(PageForm):
     If a sheet is live or scheduled for the same drug and audience, it rejects even a draft.
     """
 
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if not self.instance.first_published_at:
+            self.fields.pop("change_sentence", None)
+            self.fields.pop("is_minor_correction", None)
+
     def clean(self):
         cleaned = super().clean()
         drug = cleaned.get("drug")
@@ -52,8 +61,19 @@ class DrugSheetForm(PageForm):
                     f"Une fiche de « {drug} » est déjà publiée pour ce public : modifiez-la.",
                 )
         if not self.is_deferred_validation:
+            self._add_change_errors(cleaned)
             self._add_publication_errors(cleaned)
         return cleaned
+
+    def _add_change_errors(self, cleaned: dict[str, Any]) -> None:
+        """Compare the sheet as it was typed with the one that readers know, unless a field is invalid."""
+        if not all(name in cleaned for name in COMPARED_FIELDS):
+            return
+        sheet = copy(self.instance)
+        for name in COMPARED_FIELDS:
+            setattr(sheet, name, cleaned[name])
+        for name, message in get_change_errors(sheet).items():
+            self.add_error(name, message)
 
     def _add_publication_errors(self, cleaned):
         """Add each publication error to its field. Called when the sheet is published or submitted."""

@@ -1,15 +1,19 @@
-"""The parts of a guideline that two of its versions are compared by."""
+"""The parts of a guideline that two of its versions are compared by, and the note that results."""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from knowledge.changes.comparison import Comparison, compare
+from knowledge.changes.services import build_note
 from knowledge.changes.texts import TextSection, get_block_lines, get_body_sections, join_values, split_text
 from knowledge.guidelines.blocks import CaseClass
 
 if TYPE_CHECKING:
+    from knowledge.changes.models import ChangeNote
     from knowledge.guidelines.models.guidelines import GuidelinePage
+    from knowledge.guidelines.models.versions import GuidelineLifecycle
 
 
 def get_text_sections(page: GuidelinePage) -> list[TextSection]:
@@ -44,3 +48,26 @@ def get_text_sections(page: GuidelinePage) -> list[TextSection]:
 
 def compare_guidelines(before: GuidelinePage, after: GuidelinePage) -> Comparison:
     return compare(get_text_sections(before), get_text_sections(after))
+
+
+def build_version_note(
+    lifecycle: GuidelineLifecycle, text: GuidelinePage, *, number: int, sentence: str = ""
+) -> ChangeNote | None:
+    """Return what readers are told if a text goes online under this number, or None if they are told nothing.
+
+    A version that is a PDF, or that replaces one, has its sentence alone. The number of the version that is
+    online makes a minor correction.
+    """
+    published = lifecycle.get_published_text()
+    if published is None:
+        return None
+    comparison = compare_guidelines(published, text)
+    if number < lifecycle.next_number:
+        return (
+            build_note(comparison=comparison, version=str(number), is_minor=True)
+            if comparison.passages
+            else None
+        )
+    if not (published.body and text.body):
+        comparison = replace(comparison, passages=[])
+    return build_note(comparison=comparison, version=str(number), sentence=sentence)

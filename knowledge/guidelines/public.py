@@ -6,9 +6,7 @@ from django import forms
 from django.http import Http404
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
-from django.utils.safestring import SafeString
 from django.views.generic import TemplateView
-from wagtail.admin.compare import diff_text
 
 from cms.core.cleaners import normalize_line, normalize_multiline
 from cms.core.errors import BusinessRuleError
@@ -20,7 +18,7 @@ from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.public_forms.form_fields import HoneypotForm
 from cms.site.pages.public_forms.visitor_forms import VisitorFormView
 from knowledge.guidelines import public_page
-from knowledge.guidelines.sections import get_sections
+from knowledge.guidelines.compared_text import compare_guidelines
 from knowledge.guidelines.services import feedback
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.guidelines.services.review_requests import answer_by_link
@@ -119,22 +117,6 @@ class ReviewerForm(forms.Form):
         return data
 
 
-def _get_section_texts(page: GuidelinePage) -> dict[str, str]:
-    sections = get_sections(page.body.raw_data)
-    return {section.anchor: f"{section.title}\n{section.text}" for section in sections}
-
-
-def get_changes(before: GuidelinePage, after: GuidelinePage) -> list[SafeString]:
-    """Return each section of the recommendations that differs, with its added and deleted words marked."""
-    old = _get_section_texts(before)
-    new = _get_section_texts(after)
-    return [
-        diff_text(old.get(anchor, ""), new.get(anchor, "")).to_html()
-        for anchor in new | old
-        if old.get(anchor) != new.get(anchor)
-    ]
-
-
 class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
     """The page where a reviewer reads the submitted text and answers.
 
@@ -160,14 +142,15 @@ class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
     def get_context_data(self, **kwargs):
         guideline_context = public_page.page_context(self.draft, preview=True)
         form = None if self.review.answered_on else ReviewerForm()
-        published = self.review.page.lifecycle.current_version
+        lifecycle = self.review.page.lifecycle
+        published_text = lifecycle.get_published_text()
         return {
             **super().get_context_data(**kwargs),
             **guideline_context,
             "review": self.review,
             "form": form,
-            "published": published,
-            "changes": get_changes(published.as_page(), self.draft) if published else None,
+            "published": lifecycle.current_version,
+            "changes": compare_guidelines(published_text, self.draft).passages if published_text else None,
             **kwargs,
         }
 

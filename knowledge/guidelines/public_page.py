@@ -120,7 +120,8 @@ def page_context(page: GuidelinePage, *, preview: bool = False) -> dict[str, Dis
         }
     version = lifecycle.current_version
     credits = authors_and_reviewers.load_current_version_credits(page, version.number, page.group_id)
-    return {"displayed": _build_displayed_text(page, lifecycle, version, credits)}
+    moved_anchors = page.change_notes[0].moved_anchors if page.change_notes else {}
+    return {"displayed": _build_displayed_text(page, lifecycle, version, credits, moved_anchors)}
 
 
 def version_context(
@@ -133,7 +134,7 @@ def version_context(
     return {"displayed": _build_displayed_text(text, lifecycle, version, credits)}
 
 
-def _build_displayed_text(text, lifecycle, version, credits):
+def _build_displayed_text(text, lifecycle, version, credits, moved_anchors=None):
     return DisplayedText(
         text=text,
         public_status=lifecycle.public_status_on(timezone.localdate()),
@@ -144,14 +145,14 @@ def _build_displayed_text(text, lifecycle, version, credits):
         people=AuthorsAndReviewers(credits.authors, credits.reviews),
         groups_page=credits.groups_page,
         versions=[other for other in credits.versions if other.number != version.number],
-        **load_stream_fields(text),
+        **load_stream_fields(text, moved_anchors),
     )
 
 
-def load_stream_fields(text: GuidelinePage) -> dict[str, Any]:
+def load_stream_fields(text: GuidelinePage, moved_anchors: dict[str, str] | None = None) -> dict[str, Any]:
     """Load the text, clinical situations and attachments, as arguments for DisplayedText."""
     sections = get_headings(text.body.raw_data)
-    blocks = list(text.body.stream_block.to_python(add_anchors(text.body.raw_data, sections)))
+    blocks = list(text.body.stream_block.to_python(add_anchors(text.body.raw_data, sections, moved_anchors)))
     essentials = [block for block in blocks if is_summary({"type": block.block_type, "value": block.value})]
     # Several such boxes each sum up their own chapter, and would mislead away from it.
     essential = essentials[0] if len(essentials) == 1 else None

@@ -5,10 +5,11 @@ the text is shown, so the editor cannot lose them. The functions take the raw bl
 """
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from django.utils.html import escape
 from django.utils.text import slugify
 
 from cms.core.rich_text import html_to_text
@@ -88,20 +89,30 @@ def _set_anchors(sections: list[Section]) -> None:
         parents[section.level] = section.anchor
 
 
-def add_anchors(blocks: Iterable[dict], sections: list[Section]) -> list[dict]:
+def add_anchors(
+    blocks: Iterable[dict], sections: list[Section], moved_anchors: dict[str, str] | None = None
+) -> list[dict]:
     """Return a copy of the blocks in which each heading, reference and note has its `id`.
 
     Args:
         sections: The result of `get_sections` for these blocks.
+        moved_anchors: The anchors of earlier versions, each with the section where its links now land.
     """
     anchors = (section.anchor for section in sections[1:])
+    current_anchors = {section.anchor for section in sections}
+    former_targets: dict[str, str] = defaultdict(str)
+    for former, anchor in (moved_anchors or {}).items():
+        if former not in current_anchors:
+            former_targets[anchor] += f'<span id="{escape(former)}"></span>'
+
+    def format_heading(match: re.Match[str]) -> str:
+        anchor = next(anchors)
+        return f'<h{match[1]} id="{anchor}">{former_targets[anchor]}{match[2]}</h{match[1]}>'
+
     copies = [dict(block) for block in blocks]
     for block in copies:
         if block["type"] in TEXT_BLOCKS:
-            block["value"] = HEADING_PATTERN.sub(
-                lambda match: f'<h{match[1]} id="{next(anchors)}">{match[2]}</h{match[1]}>',
-                block["value"] or "",
-            )
+            block["value"] = HEADING_PATTERN.sub(format_heading, block["value"] or "")
         if prefix := ENTRY_PREFIXES.get(block["type"]):
             block["value"] = ENTRY_PATTERN.sub(rf'<p id="{prefix}-\1">', block["value"])
     return copies

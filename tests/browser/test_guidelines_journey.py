@@ -116,7 +116,7 @@ def test_editor_is_led_to_each_mark_and_sees_only_what_changed(site, open_page_a
     guideline = knowledge_factories.create_published_guideline(
         site, body=[("paragraph", text), ("paragraph", "<p>Intact.</p>")]
     )
-    publication.revise(lifecycle=guideline, trigger="evidence", reason="Nouvel essai")
+    publication.revise(lifecycle=guideline, trigger="evidence", sentence="Nouvel essai")
     draft = guideline.page.get_latest_revision_as_object()
     first, second = draft.body.raw_data
     marks = "<p>[à vérifier : dose]</p><h2>Suivi</h2><p>[à compléter : rythme]</p>"

@@ -102,7 +102,7 @@ def create_published_guideline(site, *, on=None, review_due=None, **fields):
 
 def publish_next_version(lifecycle):
     """Open, review, validate and publish the next version of a guideline."""
-    publication.revise(lifecycle=lifecycle, trigger="evidence", reason="Nouvelle recommandation")
+    publication.revise(lifecycle=lifecycle, trigger="evidence", sentence="Nouvelle recommandation")
     page = get_guideline_status(lifecycle.page).page
     page = page.get_latest_revision_as_object()
     page.introduction = "La version suivante."

@@ -100,7 +100,7 @@ def test_withdrawal_is_sent_once_and_the_next_version_alone_follows_it(guideline
     follow(guideline.page)
     publication.withdraw(lifecycle=guideline, reason="Toxicité")
     assert not services.get_followable_pages().exists()
-    publication.revise(lifecycle=guideline, trigger="evidence", reason="Reprise")
+    publication.revise(lifecycle=guideline, trigger="evidence", sentence="Reprise")
     publication.withdraw(lifecycle=guideline, reason="Toxicité")
     publish_text(guideline, TEXT.format(65))
     withdrawal, version = get_notices()

@@ -25,7 +25,7 @@ TABLE = (
 def test_both_pdfs_contain_published_text_not_draft(site, client):
     body = [("paragraph", "<h3>Bilan</h3><ol><li>Scanner<ul><li>injecté</li></ul></li></ol>"), CALLOUT, TABLE]
     status = knowledge_factories.create_published_guideline(site, body=[*body, knowledge_factories.TREE])
-    publication.revise(lifecycle=status, trigger="due", reason="Échéance")
+    publication.revise(lifecycle=status, trigger="due", sentence="Échéance")
     status.page.introduction = "Brouillon secret"
     status.page.save_revision()
     full_pdf, summary_pdf = (

@@ -170,7 +170,7 @@ def test_sending_back_to_authors_requires_reason_and_clears_validation(site):
 def test_published_version_stays_live_during_revision(site, client):
     status = knowledge_factories.create_published_guideline(site)
     publication.revise(
-        lifecycle=status, trigger="context", reason="Nouvel appareil", transmitted_to="INCa",
+        lifecycle=status, trigger="context", sentence="Nouvel appareil", transmitted_to="INCa",
         transmitted_on=factories.today(),
     )  # fmt: skip
     draft = GuidelinePage.objects.get(pk=status.page_id).get_latest_revision_as_object()
@@ -211,7 +211,7 @@ def test_withdrawn_guideline_is_flagged_and_unlisted(site, client):
     assert status.page.title not in client.get(index).text
     assert status.page.title in client.get(f"{index}?etat=retire").text
     assert not filter_drafts(type(status.page).objects.all())
-    publication.revise(lifecycle=status, trigger="other", reason="Le reprendre")
+    publication.revise(lifecycle=status, trigger="other", sentence="Le reprendre")
     assert "ne l’utilisez plus" in client.get(status.page.url).text
     publication.publish(
         lifecycle=knowledge_factories.validate_draft(knowledge_factories.get_guideline_status(status.page))

@@ -188,7 +188,7 @@ def test_corrected_text_takes_a_new_number_and_a_reviewed_version_is_never_rewri
     with pytest.raises(BusinessRuleError, match="au moins le numéro 2"):
         publish_pdf(number=1, **outside)
     publish_pdf(number=2, **outside)
-    publication.revise(lifecycle=lifecycle, trigger="evidence", reason="Coquille")
+    publication.revise(lifecycle=lifecycle, trigger="evidence", sentence="Coquille")
     page = GuidelinePage.objects.get()
     page.introduction = "Corrigé."
     page.save_revision()

@@ -82,7 +82,7 @@ def test_reminders_are_atomic_when_worker_crashes(lifecycle, monkeypatch):
 
 def test_no_reminder_for_guideline_under_revision(lifecycle):
     day = lifecycle.current_version.review_due - relativedelta(months=6)
-    publication.revise(lifecycle=lifecycle, trigger="due", reason="Échéance")
+    publication.revise(lifecycle=lifecycle, trigger="due", sentence="Échéance")
     assert reminders.send_revision_reminders(day) == 0
 
 

@@ -211,7 +211,7 @@ class TestLinkExpiry:
 
     def test_link_expires_when_guideline_is_withdrawn(self, site):
         status = knowledge_factories.create_published_guideline(site)
-        knowledge_factories.publication.revise(lifecycle=status, trigger="due", reason="Échéance")
+        knowledge_factories.publication.revise(lifecycle=status, trigger="due", sentence="Échéance")
         reviews.submit(lifecycle=knowledge_factories.get_guideline_status(status.page))
         asked(knowledge_factories.get_guideline_status(status.page))
         knowledge_factories.publication.withdraw(lifecycle=status, reason="Abandonné")
@@ -333,7 +333,7 @@ class TestTheStages:
 
     def test_review_link_of_revised_guideline_shows_unpublished_draft(self, site, client):
         status = knowledge_factories.create_published_guideline(site)
-        knowledge_factories.publication.revise(lifecycle=status, trigger="due", reason="Échéance")
+        knowledge_factories.publication.revise(lifecycle=status, trigger="due", sentence="Échéance")
         page = knowledge_factories.get_guideline_status(status.page).page.get_latest_revision_as_object()
         page.introduction = "La version suivante."
         page.save_revision()

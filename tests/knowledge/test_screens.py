@@ -132,7 +132,7 @@ def test_dispatch_page_reports_when_there_is_no_recipient(status, editor_client)
 def test_withdrawal_requires_reason_and_revision_shows_its_reason(status, editor_client):
     editor_client.post(action_url(status, "retirer"), {"reason": ""})
     assert knowledge_factories.get_guideline_status(status.page).state == "published"
-    editor_client.post(action_url(status, "reviser"), {"trigger": "due", "reason": "Échéance"})
+    editor_client.post(action_url(status, "reviser"), {"trigger": "due", "sentence": "Échéance"})
     assert knowledge_factories.get_guideline_status(status.page).state == "under_revision"
     assert "Échéance" in editor_client.get(detail_page(status)).text
 

@@ -97,7 +97,7 @@ def test_decision_tree_is_locked_during_review(site, editor_client, published_be
     tree = ("tree", {"title": "Bilan", "image": image, "text": "<p>Si A, alors B.</p>"})
     if published_before:
         status = knowledge_factories.create_published_guideline(site)
-        publication.revise(lifecycle=status, trigger="evidence", reason="Nouvelle recommandation")
+        publication.revise(lifecycle=status, trigger="evidence", sentence="Nouvelle recommandation")
         page = status.page.get_latest_revision_as_object()
         page.body = [tree]
         page.save_revision()

@@ -39,7 +39,7 @@ def test_each_page_of_its_pdf_says_so(site, client):
 
 
 def test_title_is_marked_once_and_until_the_next_version(withdrawn):
-    publication.revise(lifecycle=withdrawn, trigger="other", reason="Le reprendre")
+    publication.revise(lifecycle=withdrawn, trigger="other", sentence="Le reprendre")
     publication.withdraw(lifecycle=withdrawn, reason="Abandonné")
     assert Page.objects.get(pk=withdrawn.page_id).title == TITLE
     page = knowledge_factories.publish_next_version(withdrawn).page
@@ -47,7 +47,7 @@ def test_title_is_marked_once_and_until_the_next_version(withdrawn):
 
 
 def test_report_does_not_count_it_while_it_is_rewritten(withdrawn):
-    publication.revise(lifecycle=withdrawn, trigger="other", reason="Le reprendre")
+    publication.revise(lifecycle=withdrawn, trigger="other", sentence="Le reprendre")
     assert count_guidelines(ReportingYear(today().year)) == 0
     publication.publish(
         lifecycle=knowledge_factories.validate_draft(knowledge_factories.get_guideline_status(withdrawn.page))

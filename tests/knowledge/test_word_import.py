@@ -19,8 +19,8 @@ from wagtail.images import get_image_model
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import MEGABYTE, ResourceLimits
 from cms.imports.file_validation import OLE_SIGNATURE
-from knowledge.guidelines.public import get_changes
-from knowledge.guidelines.services import publication, validation_checks, word_import
+from knowledge.guidelines.compared_text import compare_guidelines
+from knowledge.guidelines.services import validation_checks, word_import
 from knowledge.guidelines.word.conversion import convert
 from knowledge.guidelines.word.formats import NAMESPACES, format_number
 from knowledge.models import GuidelineIndexPage, GuidelinePage
@@ -396,7 +396,7 @@ def test_reviewers_see_a_dose_that_changes_column(db):
         GuidelinePage(body=[{"type": "table", "value": {"cells": f"<table><tr>{cells}</tr></table>"}}])
         for cells in ("<td>85</td><td></td>", "<td></td><td>85</td>")
     )
-    assert get_changes(before, after)
+    assert compare_guidelines(before, after).passages
 
 
 def test_note_call_cannot_be_read_as_an_exponent():
@@ -474,9 +474,9 @@ def test_new_version_keeps_block_ids_pictures_and_what_word_cannot_give(user):
         3,
     ]
     assert get_image_model().objects.count() == 1
-    changes = get_changes(before, after)
+    changes = compare_guidelines(before, after).passages
     assert len(changes) == 3
-    assert '<span class="deletion">85</span><span class="addition">65</span>' in changes[2]
+    assert changes[2].shorthand == "85 → 65 mg"
 
 
 def test_text_under_review_or_locked_by_someone_else_is_not_replaced(site, user, create_staff_user):
@@ -512,12 +512,12 @@ def test_import_needs_the_permissions_on_pages(site, create_staff_user):
 
 def test_revision_is_uploaded_with_its_remarks_and_can_be_compared(client, site, user):
     lifecycle = knowledge_factories.create_published_guideline(site)
-    publication.revise(lifecycle=lifecycle, trigger="evidence", reason="Nouvel essai")
     client.force_login(user)
     file = make_upload(paragraph_xml(run_xml("100", "<w:vanish/>") + run_xml("85 mg")))
     url = reverse("guideline:importer-version", args=[lifecycle.pk])
-    html = client.post(url, {"file": file}, follow=True).text
+    html = client.post(url, {"file": file, "trigger": "evidence"}, follow=True).text
     assert "Le texte masqué" in html
+    assert lifecycle.page.opened_revisions.get().trigger == "evidence"
     assert "Voir les modifications" in html
     assert "85 mg" not in str(GuidelinePage.objects.get().body)
 

@@ -332,7 +332,7 @@ def test_overdue_guideline_counts_while_under_revision(site):
     status = knowledge_factories.create_published_guideline(
         site, on=date(2025, 1, 6), review_due=date(2027, 1, 6)
     )
-    publication.revise(lifecycle=status, trigger="due", reason="Échéance")
+    publication.revise(lifecycle=status, trigger="due", sentence="Échéance")
     assert (
         YearMeasurements(2027).for_indicator(Indicator.objects.get(code="referentiels.en_retard")).value[0]
         == 1

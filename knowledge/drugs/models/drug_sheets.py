@@ -15,7 +15,7 @@ from django.template.loader import render_to_string
 from django.utils import timezone
 from django.utils.functional import cached_property
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.contrib.routable_page.models import RoutablePageMixin, path
+from wagtail.contrib.routable_page.models import path
 from wagtail.models import Page, PageManager, Revision
 from wagtail.query import PageQuerySet
 from wagtail.search import index
@@ -30,10 +30,12 @@ from cms.site.pages.models import ThemedPage
 from cms.site.pages.restrictions.public_documents import get_unrestricted_documents, in_restricted_collection
 from knowledge import api_fields, search_kinds
 from knowledge.blocks import CONTACT_BLOCKS, DRUG_SHEET_BLOCK_COUNTS, DRUG_SHEET_BLOCKS, GUIDELINE_BLOCKS
-from knowledge.changes.models import MAX_SUMMARY_LENGTH
+from knowledge.changes.models import MAX_SUMMARY_LENGTH, ChangeNote
+from knowledge.changes.pages import ChangesPageMixin
 from knowledge.drugs.forms import PUBLICATION_CHECK_FIELDS, DrugSheetForm, get_publication_errors
 from knowledge.drugs.models.drugs import Drug
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION, notify_owner
+from knowledge.drugs.publication import build_sheet_note, get_change_errors, get_published_sheet
 from knowledge.following.recipients import FollowersPanel, describe_mailing
 from knowledge.guidelines.linked_pages import get_public_linked_pages
 from knowledge.guidelines.rules import is_overdue
@@ -72,7 +74,7 @@ class DrugSheetQuerySet(PageQuerySet):
         return sheet
 
 
-class DrugSheetPage(RoutablePageMixin, ThemedPage):
+class DrugSheetPage(ChangesPageMixin, ThemedPage):
     class Variant(models.TextChoices):
         PATIENTS = "patients", "Fiche patients"
         PROFESSIONALS = "professionals", "Fiche professionnels"
@@ -125,7 +127,7 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
     search_kind = search_kinds.DRUG_SHEETS
     searched_fields = ("summary", "sections", "contacts", "validator")
     base_form_class = DrugSheetForm
-    exclude_fields_in_copy = ["drug"]
+    exclude_fields_in_copy = ["drug", "change_sentence", "is_minor_correction"]
     template = "knowledge/drugs/drug_sheet_page.html"
     api_fields = [
         *api_fields.DRUG_SHEET_API_FIELDS,
@@ -148,6 +150,11 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
             [FieldPanel("drug", required_on_save=True), FieldPanel("variant", required_on_save=True)]
         ),
         "summary",
+        MultiFieldPanel(
+            ["change_sentence", "is_minor_correction"],
+            heading="Modification de la fiche publiée",
+            help_text="Pour voir ce que verront les lecteurs, choisissez « Ce qui a changé » dans l’aperçu.",
+        ),
         MultiFieldPanel(
             [
                 FieldRowPanel(["version", "validated_on"]),
@@ -262,7 +269,10 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
     def get_publication_blockers(self) -> list[str]:
         """Return what prevents publishing the sheet, such as a missing phone number or validation."""
         errors = get_publication_errors({name: getattr(self, name) for name in PUBLICATION_CHECK_FIELDS})
-        return [*super().get_publication_blockers(), *errors.values()]
+        return [*super().get_publication_blockers(), *errors.values(), *get_change_errors(self).values()]
+
+    def build_draft_note(self) -> ChangeNote | None:
+        return build_sheet_note(get_published_sheet(self), self)
 
     @property
     def removal_warnings(self) -> list[str]:

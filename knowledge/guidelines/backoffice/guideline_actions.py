@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.contrib import messages
 from django.db.models import QuerySet
-from django.forms import CheckboxSelectMultiple, MultipleChoiceField
+from django.forms import CheckboxSelectMultiple, Form, MultipleChoiceField
 from django.utils.functional import cached_property
 
 from association.people.services.declaration_requests import DECLARATION_LINK_MAX_AGE as DECLARED_WITHIN
@@ -18,10 +18,12 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
 from cms.core.errors import apply_to_each
 from cms.core.french import format_count, format_list, french_date
+from knowledge.changes.summaries import summarize
 from knowledge.following.recipients import describe_mailing
 from knowledge.guidelines.backoffice import guideline_forms as forms
 from knowledge.guidelines.rules import GuidelineAction, State
 from knowledge.guidelines.services import (
+    corrections,
     dispatch,
     publication,
     review_requests,
@@ -60,19 +62,46 @@ class GuidelineTransition(TransitionView):
         states.check_action_allowed(lifecycle, cls.transition)
 
 
+class PublicationTransition(GuidelineTransition):
+    """Base view for a publication. After the first, it shows what changed and asks for a sentence."""
+
+    template_name = "knowledge/guidelines/backoffice/publication.html"
+
+    def get_form(self, form_class: type[Form] | None = None) -> Form:
+        form = super().get_form(form_class)
+        if self.object.is_published:
+            form.fields = {"sentence": forms.make_sentence_field(), **form.fields}
+            form.initial["sentence"] = self.object.change_sentence
+        return form
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        note = self.object.page.get_latest_revision_as_object().build_draft_note()
+        summary = summarize(note, "") if note else None
+        return super().get_context_data(**kwargs) | {"summary": summary}
+
+
+def is_revised_outside(lifecycle: GuidelineLifecycle) -> bool:
+    """Return whether a guideline is being revised after a version that was validated outside the site."""
+    version = lifecycle.current_version
+    return lifecycle.state == State.UNDER_REVISION and version is not None and version.is_validated_outside
+
+
 class SubmitGuidelineView(GuidelineTransition):
     slug = "soumettre"
     label = "Soumettre à la relecture"
     icon = "comment"
     transition = GuidelineAction.SUBMIT
     permission_required = "submit"
-    is_primary = True
     service = staticmethod(reviews.submit)
     success_message = "le texte est en relecture interne."
     consequences = [
         "Le dernier brouillon enregistré passe en relecture interne, puis externe.",
         "Il ne pourra plus être modifié, sauf s’il est renvoyé aux auteurs.",
     ]
+
+    @classmethod
+    def is_next_step(cls, lifecycle: GuidelineLifecycle) -> bool:
+        return not is_revised_outside(lifecycle)
 
 
 class RequestReviewView(GuidelineTransition):
@@ -188,8 +217,12 @@ class ValidateGuidelineView(GuidelineTransition):
         "déclaration d’intérêts d’un auteur n’est pas à jour.",
     ]
 
+    def get_initial(self) -> dict[str, str]:
+        current = self.object.current_version
+        return {"body": current.validating_body} if current else {}
 
-class PublishGuidelineView(GuidelineTransition):
+
+class PublishGuidelineView(PublicationTransition):
     slug = "publier"
     label = "Publier"
     icon = "upload"
@@ -207,6 +240,23 @@ class PublishGuidelineView(GuidelineTransition):
             )
         sentences += describe_mailing(self.object.page, "ce qui a changé")
         return [*sentences, "Son auteur et son groupe recevront un rappel 6, 3 et 1 mois avant sa révision."]
+
+
+class CorrectGuidelineView(GuidelineTransition):
+    slug = "corriger"
+    label = "Corriger une coquille"
+    button_label = "Publier la correction"
+    icon = "edit"
+    form_class = forms.CorrectionForm
+    service = staticmethod(corrections.correct_typing_error)
+    guard = staticmethod(corrections.check_can_correct)
+    success_message = "la correction est en ligne."
+    consequences = [
+        "La correction est publiée tout de suite, sans nouvelle version et sans e-mail. Elle figure dans "
+        "« Ce qui a changé », avec sa date.",
+        "Changer un nombre, une unité, un signe, une comparaison ou une négation demande une nouvelle "
+        "version.",
+    ]
 
 
 class ReviseGuidelineView(GuidelineTransition):
@@ -390,6 +440,7 @@ GUIDELINE_ACTION_VIEWS = (
     ResendReviewRequestView,
     WithdrawRequestView,
     SendBackView,
+    CorrectGuidelineView,
     ReviseGuidelineView,
     DispatchGuidelineView,
     DispatchRecipientsView,

@@ -254,7 +254,7 @@ class GuidelineInspectView(RecordInspectView):
             ]
             for row in self.object.page.opened_revisions.all()
         ]
-        headings = ["Ouverte le", "Événement", "Motif", "Transmise à"]
+        headings = ["Ouverte le", "Cause", "Motif", "Transmise à"]
         return TableSection("Révisions ouvertes", headings, rows, "Aucune révision ouverte.", tab="Versions")
 
     def get_feedback_section(self) -> FieldsSection | CollapsedTableSection:

@@ -5,9 +5,40 @@ from django import forms
 from association.people.models import Person
 from cms.backoffice.fields import DatePickerField
 from cms.core.dated import today
+from knowledge.changes.models import MAX_SUMMARY_LENGTH
 from knowledge.guidelines.backoffice.choosers import author_chooser
 from knowledge.guidelines.models.reviews import Stage
 from knowledge.models import GuidelineReview, GuidelineRevision
+
+SENTENCE_REQUIRED = "Dites aux lecteurs, en une phrase, ce qui change."
+
+
+def make_sentence_field(
+    *,
+    required: bool = True,
+    help_text: str = "Une phrase pour les lecteurs, affichée sur le site et dans les e-mails.",
+) -> forms.CharField:
+    """Return the field of the public sentence that sums up a new version."""
+    return forms.CharField(
+        label="Ce qui change",
+        max_length=MAX_SUMMARY_LENGTH,
+        required=required,
+        help_text=help_text,
+        error_messages={"required": SENTENCE_REQUIRED},
+        widget=forms.Textarea(attrs={"rows": 2}),
+    )
+
+
+class CorrectionForm(forms.Form):
+    wrong = forms.CharField(
+        label="Texte à corriger",
+        max_length=300,
+        help_text="Le mot fautif, ou quelques mots copiés sur la page.",
+    )
+    right = forms.CharField(label="Texte corrigé", max_length=300)
+    everywhere = forms.BooleanField(
+        label="Corriger partout", required=False, help_text="Si la même faute revient plusieurs fois."
+    )
 
 
 class ReasonForm(forms.Form):
@@ -35,8 +66,12 @@ class ValidateGuidelineForm(forms.Form):
 
 
 class ReviseGuidelineForm(forms.Form):
-    trigger = forms.ChoiceField(label="Événement", choices=GuidelineRevision.Trigger.choices)
-    reason = forms.CharField(label="Motif", widget=forms.Textarea(attrs={"rows": 3}))
+    trigger = forms.ChoiceField(label="Cause de la révision", choices=GuidelineRevision.Trigger.choices)
+    sentence = make_sentence_field(
+        required=False,
+        help_text="Une phrase pour les lecteurs, affichée avec la prochaine version. Vous pourrez l’écrire "
+        "ou la modifier au moment de publier.",
+    )
     transmitted_to = forms.CharField(
         label="Transmis à", max_length=120, required=False, help_text="L’INCa, une société savante…"
     )

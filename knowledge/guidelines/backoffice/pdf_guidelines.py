@@ -14,7 +14,8 @@ from cms.core.french import format_count
 from cms.core.modules import is_available
 from cms.site.pages.models import Theme
 from knowledge.following.recipients import describe_mailing
-from knowledge.guidelines.backoffice.guideline_actions import GuidelineTransition
+from knowledge.guidelines.backoffice.guideline_actions import PublicationTransition, is_revised_outside
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import GuidelineAction
 from knowledge.guidelines.services.pdf_publication import check_pdf, create_pdf_guideline, publish_pdf
 
@@ -53,13 +54,12 @@ class NewVersionForm(ValidatingBodyForm, VersionForm):
         label="Motif",
         max_length=300,
         required=False,
-        help_text="Obligatoire sans PDF, et non affiché sur le site. Exemples : « Reprise de l’ancien "
-        "site », « Correction d’une coquille ».",
+        help_text="Obligatoire sans PDF, et non affiché sur le site. Exemple : « Reprise de l’ancien site ».",
     )
     field_order = ["document", "reason"]
 
 
-class PublishPdfView(GuidelineTransition):
+class PublishPdfView(PublicationTransition):
     slug = "publier-un-pdf"
     label = "Publier une version validée hors du site"
     icon = "doc-full"
@@ -80,8 +80,21 @@ class PublishPdfView(GuidelineTransition):
         mailing = describe_mailing(self.object.page, "ce qui a changé, si le numéro de version est nouveau")
         return [*self.consequences, *mailing]
 
-    def get_initial(self):
-        return {"number": self.object.next_number}
+    @classmethod
+    def is_next_step(cls, lifecycle: GuidelineLifecycle) -> bool:
+        return is_revised_outside(lifecycle)
+
+    def get_initial(self) -> dict[str, object]:
+        current = self.object.current_version
+        return {"number": self.object.next_number, "body": current.validating_body if current else ""}
+
+    def get_form(self, form_class: type[forms.Form] | None = None) -> forms.Form:
+        """Ask for the public sentence instead of a reason, unless the version online is only corrected."""
+        form = super().get_form(form_class)
+        if current := self.object.current_version:
+            del form.fields["reason"]
+            form.fields["sentence"].required = form.data.get("number") != str(current.number)
+        return form
 
 
 class PublishPdfsBulkAction(DocumentBulkAction):

@@ -4,6 +4,7 @@ from django import forms
 from django.contrib import messages
 
 from cms.backoffice.transitions import ActionView, TransitionView
+from knowledge.guidelines.backoffice.guideline_forms import ReviseGuidelineForm
 from knowledge.guidelines.services import word_import
 
 
@@ -17,6 +18,10 @@ class NewGuidelineForm(WordFileForm):
     title = forms.CharField(
         label="Titre", max_length=255, required=False, help_text="Par défaut, le nom du fichier."
     )
+
+
+class NewRevisionForm(WordFileForm):
+    trigger = ReviseGuidelineForm.base_fields["trigger"]
 
 
 class WordImportView(ActionView):
@@ -40,5 +45,11 @@ class WordImportView(ActionView):
 class WordVersionImportView(WordImportView, TransitionView):
     slug = "importer-version"
     label = "Importer une nouvelle version Word"
-    form_class = WordFileForm
     guard = staticmethod(word_import.check_can_import)
+
+    @property
+    def opens_revision(self) -> bool:
+        return not self.object.is_in_preparation
+
+    def get_form_class(self) -> type[WordFileForm]:
+        return NewRevisionForm if self.opens_revision else WordFileForm

@@ -21,7 +21,7 @@ from wagtail.admin.panels import (
     ObjectList,
     TabbedInterface,
 )
-from wagtail.contrib.routable_page.models import RoutablePageMixin, path
+from wagtail.contrib.routable_page.models import path
 from wagtail.fields import RichTextField
 from wagtail.locks import BaseLock
 from wagtail.models import PagePermissionTester, Revision
@@ -38,8 +38,11 @@ from cms.site.pages.models import Theme, ThemedPage
 from cms.site.pages.restrictions.public_documents import get_document_if_unrestricted
 from cms.site.search.document_texts import get_current_texts
 from knowledge import api_fields, search_kinds
+from knowledge.changes.models import ChangeNote
+from knowledge.changes.pages import ChangesPageMixin
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION
 from knowledge.guidelines import blocks, guideline_pdf, public_page
+from knowledge.guidelines.compared_text import build_version_note
 from knowledge.guidelines.directory_links import get_directory_links
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.page_permissions import GuidelinePagePermissions
@@ -61,7 +64,7 @@ CURRENT_VERSION_PREFETCH = models.Prefetch(
 )
 
 
-class GuidelinePage(RoutablePageMixin, ThemedPage):
+class GuidelinePage(ChangesPageMixin, ThemedPage):
     class Derivation(models.TextChoices):
         """How a guideline derives from national or international ones (circulaire 2007/357)."""
 
@@ -263,6 +266,14 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         if lifecycle is not None and lifecycle.state not in State.editable_states():
             return ReviewedTextLock(self)
         return super().get_lock()
+
+    def build_draft_note(self) -> ChangeNote | None:
+        lifecycle = GuidelineLifecycle.objects.filter(page_id=self.pk).first()
+        if lifecycle is None:
+            return None
+        return build_version_note(
+            lifecycle, self, number=lifecycle.next_number, sentence=lifecycle.change_sentence
+        )
 
     def answered_reviews(self, stage: str) -> QuerySet[GuidelineReview]:
         """Return the answered reviews of the version in preparation, for one review stage."""

@@ -11,8 +11,11 @@ from cms.core.errors import BusinessRuleError
 from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from cms.site.pages.sections.site_section_creation import get_or_create_section
 from cms.site.search.document_source import refresh_document_entries
+from knowledge.changes.minor_corrections import get_minor_refusal
+from knowledge.guidelines.compared_text import compare_guidelines
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import GuidelineAction, get_latest_review_date
+from knowledge.guidelines.services.corrections import check_is_minor
 from knowledge.guidelines.services.publication import publish_version
 from knowledge.guidelines.services.states import lock_guideline
 from knowledge.guidelines.services.validation_checks import get_draft_marks
@@ -54,11 +57,12 @@ def publish_pdf(
     Args:
         document: The PDF that replaces the draft's recommendations, if any.
         body: The name of the validating body.
-        reason: Why the site's review is skipped. It is required without a PDF.
+        reason: Why the site's review is skipped. Without a PDF, it or `sentence` is required.
+        sentence: What readers are told about the changes since the previous version.
 
     Raises:
         BusinessRuleError: A review is in progress, the document is refused by `check_pdf`, the number is
-            taken, the reason or the text is missing, or the draft has draft marks.
+            taken, the reason or the text is missing, the draft has draft marks, or a correction is not minor.
     """
     lifecycle = lock_guideline(lifecycle)
     current = lifecycle.current_version
@@ -69,6 +73,14 @@ def publish_pdf(
         and (current.number, current.pdf) == (number, document)
         and (document is not None or lifecycle.public_revision_id == lifecycle.page.latest_revision_id)
     )
+    reason = reason or sentence
+    kept_fields = {}
+    if current and is_correction:
+        check_is_minor(
+            get_minor_refusal(compare_guidelines(lifecycle.get_published_text() or page, page).passages)
+        )
+        reason = current.outside_reason
+        kept_fields = {"content": current.content}
     if document:
         check_pdf(document, current if is_correction else None)
         page.body = []
@@ -96,6 +108,7 @@ def publish_pdf(
         review_due=get_latest_review_date(validated_on),
         pdf=document,
         outside_reason=reason.strip(),
+        **kept_fields,
     )
 
 

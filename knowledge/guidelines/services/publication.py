@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any, cast
 
@@ -14,9 +13,9 @@ from wagtail.models import Revision
 
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
-from knowledge.changes.services import build_note, record_note
+from knowledge.changes.services import record_note
 from knowledge.following.services import notify_of_return, notify_of_withdrawal
-from knowledge.guidelines.compared_text import compare_guidelines
+from knowledge.guidelines.compared_text import build_version_note
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import (
     GuidelineAction,
@@ -32,7 +31,7 @@ from knowledge.guidelines.services.states import (
     reset_validation,
 )
 from knowledge.guidelines.services.validation_checks import get_validation_errors
-from knowledge.models import ChangeNote, GuidelinePage, GuidelineRevision
+from knowledge.models import GuidelinePage, GuidelineRevision
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -177,34 +176,12 @@ def publish_version(
     return version
 
 
-def build_version_note(
-    lifecycle: GuidelineLifecycle, text: GuidelinePage, *, number: int, sentence: str = ""
-) -> ChangeNote | None:
-    """Return what readers are told if a text goes online under this number, or None if they are told nothing.
-
-    A version that is a PDF, or that replaces one, has its sentence alone.
-    """
-    published = lifecycle.get_published_text()
-    if published is None:
-        return None
-    comparison = compare_guidelines(published, text)
-    if number < lifecycle.next_number:
-        return (
-            build_note(comparison=comparison, version=str(number), is_minor=True)
-            if comparison.passages
-            else None
-        )
-    if not (published.body and text.body):
-        comparison = replace(comparison, passages=[])
-    return build_note(comparison=comparison, version=str(number), sentence=sentence)
-
-
 @transaction.atomic
 def revise(
     *,
     lifecycle: GuidelineLifecycle,
     trigger: str,
-    reason: str,
+    sentence: str = "",
     transmitted_to: str = "",
     transmitted_on: date | None = None,
     on: date | None = None,
@@ -212,22 +189,22 @@ def revise(
 ) -> GuidelineRevision:
     """Open a revision of a published or withdrawn guideline. The published version stays online.
 
+    Args:
+        sentence: What will change, if it is known. The form that publishes the next version proposes it.
+
     Raises:
-        BusinessRuleError: The reason is blank, only one of `transmitted_to` and `transmitted_on` is given, or
-            the state does not allow it.
+        BusinessRuleError: Only one of `transmitted_to` and `transmitted_on` is given, or the state does not
+            allow it.
     """
-    if not reason.strip():
-        raise BusinessRuleError("Indiquez le motif de la révision.")
     if bool(transmitted_to.strip()) != bool(transmitted_on):
         raise BusinessRuleError("Indiquez à la fois le destinataire et la date de la transmission.")
     lifecycle = lock_guideline(lifecycle)
-    apply_guideline_action(
-        lifecycle, GuidelineAction.REVISE, on=on, user=user, changes={"reason": ["", reason.strip()]}
-    )
+    lifecycle.change_sentence = sentence
+    apply_guideline_action(lifecycle, GuidelineAction.REVISE, on=on, user=user)
     return GuidelineRevision.objects.create(
         page=lifecycle.page,
         trigger=trigger,
-        reason=reason.strip(),
+        reason=sentence,
         opened_on=on or today(),
         opened_by=user,
         transmitted_to=transmitted_to.strip(),

@@ -25,8 +25,9 @@ from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
 from cms.site.pages.sections.site_section_creation import get_or_create_section
 from knowledge.guidelines.rules import State
 from knowledge.guidelines.sections import get_sections, is_summary
+from knowledge.guidelines.services.publication import revise
 from knowledge.guidelines.services.states import lock_guideline
-from knowledge.models import GuidelineIndexPage
+from knowledge.models import GuidelineIndexPage, GuidelineRevision
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -82,19 +83,25 @@ def read_word_file(file: File) -> ConvertedDocument:
 
 
 def check_can_import(lifecycle: GuidelineLifecycle) -> None:
-    """Raise BusinessRuleError unless the guideline is being written or revised."""
-    if lifecycle.state not in State.editable_states():
+    """Raise BusinessRuleError unless the guideline is being written or revised, or is simply online."""
+    if lifecycle.state not in {*State.editable_states(), State.PUBLISHED}:
         raise BusinessRuleError("Ce texte est verrouillé : renvoyez-le aux auteurs, ou ouvrez une révision.")
 
 
 def import_word_file(
-    *, file: File, user: User, title: str = "", lifecycle: GuidelineLifecycle | None = None
+    *,
+    file: File,
+    user: User,
+    title: str = "",
+    lifecycle: GuidelineLifecycle | None = None,
+    trigger: str = GuidelineRevision.Trigger.OTHER,
 ) -> WordImportResult:
     """Save a .docx file as a draft.
 
     Args:
         title: The title of a new guideline. It defaults to the name of the file.
         lifecycle: The guideline whose text the file replaces. Without it, a guideline is created.
+        trigger: The cause of the revision that the import opens, if the guideline is simply online.
 
     Raises:
         BusinessRuleError: The file cannot be read, the title is taken, or the user may not write this text.
@@ -109,6 +116,9 @@ def import_word_file(
             lifecycle = _create_guideline(title or Path(file.name or "").stem, user)
         lifecycle = lock_guideline(lifecycle)
         check_can_import(lifecycle)
+        if lifecycle.state == State.PUBLISHED:
+            revise(lifecycle=lifecycle, trigger=trigger, user=user)
+            lifecycle = lock_guideline(lifecycle)
         page = lifecycle.page.get_latest_revision_as_object()
         lock = lifecycle.page.get_lock()
         if not page.permissions_for_user(user).can_edit() or (lock and lock.for_user(user)):

@@ -69,6 +69,6 @@ def revise_guideline(drill: Drill, guideline: GuidelineLifecycle) -> None:
     editor = _get_editor(drill)
     reviewer = create_person(drill)
     with watching(drill, "/referentiels/"):
-        editor.submit(url("guideline:reviser", guideline), {"reason": drill.values.sentence()})
+        editor.submit(url("guideline:reviser", guideline), {"sentence": drill.values.sentence()})
     editor.submit(url("guideline:demander-relecture", guideline), {"stage": "internal", "person": reviewer})
     hand_over(drill, url("guideline:inspect", guideline), url("guidelinefeedback:index"))

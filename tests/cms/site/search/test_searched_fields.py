@@ -37,6 +37,7 @@ UNSEARCHED = {
         ("care.HelpPage", name): "read on paper alone"
         for name in ("missions", "for_users", "for_professionals")
     },
+    ("knowledge.DrugSheetPage", "change_sentence"): "emptied once the sheet is published",
     ("knowledge.DrugSheetPage", "version"): "a number of version finds nothing",
     ("knowledge.DrugSheetPage", "guidelines"): "pages it leads to: each is found by its own words",
 }

@@ -1,0 +1,184 @@
+"""The comparison of two versions, the rule of minor corrections, and the replacement of a few words."""
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from wagtail.admin.compare import StructBlockComparison
+
+from cms.site.pages.blocks import BODY_BLOCKS
+from knowledge.changes.comparison import compare
+from knowledge.changes.minor_corrections import get_text_refusal
+from knowledge.changes.passages import mark_words, shorten
+from knowledge.changes.replacement import Replacement
+from knowledge.changes.texts import get_body_sections
+
+
+def compare_bodies(*bodies):
+    """Compare two bodies, each given as HTML or as (block type, value) pairs."""
+    pairs = ([("paragraph", body)] if isinstance(body, str) else body for body in bodies)
+    return compare(
+        *(get_body_sections({"type": kind, "value": value} for kind, value in body) for body in pairs)
+    )
+
+
+def describe(comparison):
+    return [(passage.before_html, passage.after_html) for passage in comparison.passages]
+
+
+def test_changed_dose_is_given_with_its_section_and_its_whole_number():
+    text = "<h2>4.4 Chimiothérapie</h2><p>Intact.</p><p>Oxaliplatine {} mg/m² à J1.</p>"
+    [passage] = compare_bodies(text.format("1,5"), text.format("1,25")).passages
+    assert (passage.section_label, passage.section_url) == ("§ 4.4 Chimiothérapie", "#s-chimiotherapie")
+    assert passage.shorthand == "1,5 → 1,25 mg/m²"
+    assert passage.after_html == "Oxaliplatine <ins>1,25</ins> mg/m² à J1."
+
+
+def test_renumbering_alone_is_no_change():
+    text = (
+        "{new}<h2>{0}. Bilan</h2><p>Scanner [{0}], voir § {1} et tableau {0} [note {0}].</p>"
+        "<p>{0}) Peser.</p><h2>{1} Suivi</h2><p>Tableau {0}. Rythme</p><p>Donner {dose} mg [{0}].</p>"
+    )
+
+    def build(first, **words):
+        return [
+            ("paragraph", text.format(first, first + 1, **words)),
+            ("references", f"<p>{first}. Dupont, 2020.</p>"),
+            ("notes", f"<p>{first}. Hors AMM.</p>"),
+        ]
+
+    assert describe(
+        compare_bodies(build(1, new="", dose=85), build(2, new="<h2>1. Objet</h2>", dose=65))
+    ) == [
+        ("", "<ins>Objet</ins>"),
+        ("Donner <del>85</del> mg [1].", "Donner <ins>65</ins> mg [2]."),
+    ]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "<h2>{} mois de FOLFOX</h2><p>Texte.</p>",
+        "<h2>{} Gy</h2><p>Texte.</p>",
+        "<p>Survie de 15 mois [{}-18].</p>",
+        "<h2>3 Bilan</h2><h2>6 Suivi</h2><p>Voir § {}.</p>",
+        "<p>{} cycles.</p>",
+        "<p>10<sup>{}</sup>/L</p>",
+    ],
+)
+def test_number_that_only_looks_like_numbering_is_a_change(text):
+    assert len(compare_bodies(text.format(6), text.format(3)).passages) == 1
+
+
+def test_row_and_branch_come_with_their_table_and_their_question():
+    def build(dose):
+        rows = f'<tr><td rowspan="2">FOLFOX</td><td>400</td></tr><tr><td>{dose}</td></tr>'
+        cells = f"<table><tr><th>Protocole</th><th>Dose</th></tr>{rows}</table>"
+        outline = f"Âgé ?\n- Oui -> Donner {dose} mg.\n- Non -> Opérer."
+        return [
+            ("table", {"caption": "Doses", "cells": cells}),
+            ("tree", {"title": "Choix", "outline": outline}),
+        ]
+
+    assert [
+        (passage.context, passage.after_html) for passage in compare_bodies(build(85), build(65)).passages
+    ] == [
+        ("Doses (Protocole | Dose)", "FOLFOX | <ins>65</ins>"),
+        ("Arbre « Choix » : Âgé ?", "• Oui → Donner <ins>65</ins> mg."),
+    ]
+
+
+def test_replaced_image_is_a_change():
+    assert compare_bodies(*([("picture", {"image": {"image": pk}})] for pk in (1, 2))).passages
+
+
+def test_texts_exchanged_between_two_chapters_are_changes():
+    text = "<h2>Stade I</h2><h3>Suivi</h3><p>{}</p><h2>Stade II</h2><h3>Suivi</h3><p>{}</p>"
+    passages = compare_bodies(text.format("Scanner", "Rien"), text.format("Rien", "Scanner")).passages
+    assert [passage.section_label for passage in passages] == ["Stade I › Suivi", "Stade II › Suivi"]
+
+
+def test_anchors_follow_sections_that_are_renamed_repeated_or_removed():
+    before = "<h2>Côlon</h2><h3>Bilan</h3><p>Un scanner.</p><h3>Suivi</h3><h3>Essais</h3><p>Aucun.</p>"
+    after = "<h2>Rectum</h2><h3>Suivi</h3><h2>Côlon</h2><h3>Examens</h3><p>Un scanner.</p><h3>Suivi</h3>"
+    comparison = compare_bodies(before, after)
+    assert comparison.moved_anchors == {
+        "s-bilan": "s-examens",
+        "s-suivi": "s-colon-suivi",
+        "s-essais": "s-colon",
+    }
+    assert describe(comparison)[-1] == ("<del>Essais<br>Aucun.</del>", "")
+
+
+def test_long_paragraph_is_cut_between_sentences():
+    text = "Une phrase sans rapport. " * 20 + "Donner {} mg. " + "Une autre phrase. " * 20
+    _, after = mark_words(text.format(85), text.format(65), "")
+    start, dose, end = shorten(after)
+    assert start.text.startswith("[…] Une phrase")
+    assert end.text.endswith("phrase. […]")
+    assert len(start.text + dose.text + end.text) < 250
+
+
+TEXTS = st.text("ab 12,.<-", max_size=25).map(str.strip)
+
+
+@given(TEXTS, TEXTS)
+def test_segments_spell_each_text(before, after):
+    spelled = ["".join(segment.text for segment in side) for side in mark_words(before, after, before)]
+    assert spelled == [before, after]
+
+
+@pytest.mark.parametrize(
+    ("wrong", "right"),
+    [
+        ("chimiotérapie de 85 mg", "chimiothérapie de 85 mg"),
+        ("la dose de de départ", "la dose de départ"),
+        ("un tumeur", "une tumeur"),
+        ("A discuter", "À discuter"),
+        ("dela tumeur ,", "de la tumeur,"),
+        ("post opératoire", "post-opératoire"),
+        ("le cas ou", "le cas où"),
+        ("les patient", "les patients"),
+        ("traitemnet", "traitement"),
+        ("le examen", "l’examen"),
+    ],
+)
+def test_typing_error_is_minor(wrong, right):
+    assert get_text_refusal(wrong, right) == ""
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        "1,5 mg>15 mg", "2 mg>2 g", "2 mg/h>2 mg/j", "1 G/L>1 g/L", "2 µg>2 mg", "10⁹>10⁶", "HER2->HER2+",
+        "RH- et>RH et", "≤ 3>≥ 3", "six cycles>dix cycles", "stade II>stade III", "grade A>grade B",
+        "il est indiqué>il n’est indiqué", "est utile>est inutile", "avec>sans", "et>ou", "plus de>moins de",
+        "hypertension>hypotension", "vincristine>vinblastine", "voie IV>voie IM", "recommandé>déconseillé",
+        "sixième>dixième", "symptomatique>asymptomatique", "préopératoire>peropératoire", "par jour>par mois",
+        "adjuvant>néoadjuvant", "le bilan>le bilan complet",
+    ],
+)  # fmt: skip
+def test_change_of_meaning_is_never_minor(change):
+    before, after = change.split(">")
+    assert get_text_refusal(before, after)
+    assert get_text_refusal(after, before)
+
+
+@given(st.integers(), st.integers())
+def test_only_the_same_number_is_minor(first, second):
+    assert bool(get_text_refusal(f"soit {first} mg", f"soit {second} mg")) == (first != second)
+
+
+def test_replacement_keeps_links_and_formatting_and_takes_whole_words():
+    replacement = Replacement("l'exam clinque : a", "l'examen clinique : à")
+    html = '<p>l’<b>exam</b> <a href="/clinque">clinque</a>: a &lt; 2, l&#x27;exam clinque: aussi</p>'
+    assert replacement.apply([{"type": "paragraph", "value": html}])[0]["value"] == (
+        '<p>l’<b>examen</b> <a href="/clinque">clinique </a>: à &lt; 2, l&#x27;exam clinque: aussi</p>'
+    )
+    assert replacement.count == 1
+
+
+def test_comparison_of_revisions_writes_a_box_in_french():
+    block = dict(BODY_BLOCKS)["table"]
+    before, after = (block.to_python({"cells": "", "row_titles": ticked}) for ticked in (False, True))
+    html = StructBlockComparison(block, True, True, before, after).htmldiff()
+    assert '<span class="deletion">Non</span><span class="addition">Oui</span>' in html
