@@ -6,7 +6,7 @@ from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.blocks import StreamValue
 from wagtail.models import Site
 
-from cms.site.pages.layout.navigation import get_default_menu
+from cms.site.pages.layout.navigation import build_default_menu, fetch_menu_pages
 
 
 class MenuForm(WagtailAdminModelForm):
@@ -17,8 +17,9 @@ class MenuForm(WagtailAdminModelForm):
         self.is_default_menu = not self.instance.menu
         if self.is_default_menu:
             site = Site.objects.filter(is_default_site=True).select_related("root_page").first()
-            entries = get_default_menu(site.root_page if site else None)
-            self.initial["menu"] = self.fields["menu"].block.to_python(entries)
+            root = site.root_page if site else None
+            entries = build_default_menu(root, fetch_menu_pages(root))
+            self.initial["menu"] = self.instance.menu.stream_block.to_python(entries)
 
     def clean_menu(self) -> StreamValue:
         """Do not store a default menu that was left as it was, so that it keeps following the pages."""

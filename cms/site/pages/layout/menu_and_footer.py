@@ -11,7 +11,7 @@ from wagtail.models import Page, Site
 from cms.core.shared_cache import cached
 from cms.site.pages.blocks.chosen_objects import iter_chosen_ids
 from cms.site.pages.blocks.menu_and_footer import SOCIAL_NETWORKS
-from cms.site.pages.layout.navigation import MenuItem, filter_public_pages, get_aria_current, get_default_menu
+from cms.site.pages.layout.navigation import MenuItem, build_default_menu, fetch_menu_pages, get_aria_current
 from cms.site.pages.models import AlertBanner, NetworkSettings
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 
@@ -58,8 +58,7 @@ class SiteFrame:
 
     def __init__(self, request: HttpRequest, network: NetworkSettings) -> None:
         settings = MenuAndFooterSettings.for_network(network)
-        menu_blocks = settings.menu.raw_data or get_default_menu(_get_root_page(request))
-        menu = [block["value"] for block in menu_blocks]
+        menu = [block["value"] for block in settings.menu.raw_data]
         footer = [block["value"] for block in settings.footer.raw_data]
         social = [block["value"] for block in settings.social.raw_data]
         page_ids = {
@@ -67,7 +66,9 @@ class SiteFrame:
             *network.get_footer_page_ids(),
             AlertBanner.for_network(network).link_page_id,
         }
-        pages = filter_public_pages(Page.objects.filter(pk__in=page_ids - {None}))
+        root = None if menu else _get_root_page(request)
+        pages = fetch_menu_pages(root, page_ids - {None})
+        menu = menu or [block["value"] for block in build_default_menu(root, pages)]
         self._items = {page.pk: MenuItem(page.title, page.get_url(request) or "") for page in pages}
         entries = (self._build_entry(raw_entry) for raw_entry in menu)
         self.menu = [entry for entry in entries if entry]

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeVar
 
-from django.db.models import F
+from django.db.models import F, Q
 from django.http import HttpRequest
 from wagtail.models import Page
 
@@ -67,15 +67,22 @@ def get_aria_current(url: str, request: HttpRequest) -> str:
     return "page" if request.path == url else "true"
 
 
-def get_default_menu(root: Page | None) -> list[dict]:
+def fetch_menu_pages(root: Page | None, page_ids: Iterable[int] = ()) -> list[Page]:
+    """Return the public pages with these ids and, if `root` is given, those of its default menu."""
+    condition = Q(pk__in=page_ids)
+    if root:
+        condition |= Q(show_in_menus=True, path__startswith=root.path, depth__lte=root.depth + 2)
+    return list(filter_public_pages(Page.objects.filter(condition)).order_by("path"))
+
+
+def build_default_menu(root: Page | None, public_pages: Iterable[Page]) -> list[dict]:
     """Return the menu of a site that has composed none, as the stored blocks of a menu.
 
-    It has the public pages that have `show_in_menus` set, down to two levels below the home page.
+    It has the pages that have `show_in_menus` set, down to two levels below the home page.
     """
     if root is None:
         return []
-    ticked = Page.objects.descendant_of(root).filter(show_in_menus=True, depth__lte=root.depth + 2)
-    pages = list(filter_public_pages(ticked).order_by("path"))
+    pages = [page for page in public_pages if page.show_in_menus]
     return [
         make_menu_entry(page, [child for child in pages if child.is_child_of(page)])
         for page in pages
