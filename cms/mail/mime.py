@@ -43,6 +43,8 @@ def encode_header(name: str, text: str) -> str:
     """Encode and fold the free text of a header (RFC 2047)."""
     text = clean_header_text(text)
     charset = "us-ascii" if text.isascii() and "=?" not in text else "utf-8"
+    if charset == "us-ascii" and text.startswith("<") and " " not in text:
+        return text  # Folding would leave the first line of List-Unsubscribe empty.
     return Header(text, charset, header_name=name).encode(linesep="\r\n")
 
 

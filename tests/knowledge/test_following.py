@@ -172,7 +172,7 @@ def test_reader_follows_from_the_page_and_leaves_from_her_mail_client(guideline)
 
     publish_text(guideline, TEXT.format(65))
     mail = message_from_bytes(compose_message(*get_notices()), policy=policy.default)
-    link = mail["List-Unsubscribe"].strip().strip("<>")
+    link = mail["List-Unsubscribe"].strip("<>")
     assert client.get(link).status_code == 200
     assert Follower.objects.exists()
     assert Client(enforce_csrf_checks=True).post(link, {"List-Unsubscribe": "One-Click"}).status_code == 200
