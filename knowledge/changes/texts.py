@@ -9,6 +9,7 @@ from typing import Any
 from cms.core.rich_text import html_to_text
 from cms.site.pages import tables
 from knowledge.guidelines.sections import HEADING_PATTERN, TECHNICAL_KEYS, TEXT_BLOCKS, get_headings
+from knowledge.guidelines.tree_outline import PART_TITLE_PATTERN
 
 LINE_END_PATTERN = re.compile(r"</(?:p|h\d)>|</?li\b[^<>]*>")
 #: « 4.4 », « IV. » or « b) » before a title, but not the quantity of « 6 mois de FOLFOX » or of « 50 Gy ».
@@ -135,14 +136,17 @@ def _get_table_lines(value: dict) -> list[Line]:
 
 
 def _get_tree_lines(value: dict) -> list[Line]:
-    """Return a line for each line of the outline, with the question that it answers as its context."""
+    """Return a line for each line of the outline, with its common part and its question as its context."""
     name = f"Arbre « {value['title']} »"
     lines = [Line(name)]
+    part = name
     questions: dict[int, str] = {}
     for line in filter(None, map(str.strip, (value.get("outline") or "").splitlines())):
+        if title := PART_TITLE_PATTERN.fullmatch(line):
+            part = f"{name}, partie commune « {title[1]} »"
         depth = len(line) - len(line.lstrip("-"))
         text = re.sub(r"\s*(?:\s-+>|->|→)\s*", " → ", line[depth:].strip())
         questions[depth] = text
-        context = f"{name} : {questions[depth - 1]}" if depth - 1 in questions else name
+        context = f"{part} : {questions[depth - 1]}" if depth - 1 in questions else part
         lines.append(Line(f"{'•' * depth} {text}".strip(), context))
     return [*lines, *_get_nested_lines(value.get("image"), "image"), *split_text(value.get("text"), name)]

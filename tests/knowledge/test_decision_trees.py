@@ -8,6 +8,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from lxml.html import fromstring
 
+from knowledge.changes.comparison import compare
+from knowledge.changes.texts import get_body_sections
 from knowledge.guidelines.blocks import OUTLINE_EXAMPLE, DecisionTreeBlock
 from knowledge.guidelines.tree_outline import MAX_TREE_DEPTH, hide_outline_syntax, parse_outline
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -79,6 +81,15 @@ def test_stored_tree_keeps_brackets_that_name_no_part():
 def test_excerpt_reads_without_the_syntax():
     text = hide_outline_syntax("Q ?\n- Oui -> A [3] -> [Suivi]\n- Non -> [Suivi]\n[Suivi]\nB")
     assert text == "Q ?\n• Oui → A [3] → Suivi\n• Non → Suivi\nSuivi :\nB"
+
+
+def test_change_in_a_common_part_is_listed_once_under_its_name():
+    before, after = (
+        get_body_sections([{"type": "tree", "value": {"title": "Arbre", "outline": outline}}])
+        for outline in (OUTLINE_EXAMPLE, OUTLINE_EXAMPLE.replace("trois mois", "six mois"))
+    )
+    (passage,) = compare(before, after).passages
+    assert passage.context.endswith("partie commune « Suivi »")
 
 
 def make_chain(length, answers):
