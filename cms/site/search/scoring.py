@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Mapping
 from datetime import date
-from functools import reduce
 from typing import NamedTuple
 
 from django.utils import timezone
@@ -96,9 +95,8 @@ def get_entry_summaries() -> dict[int, EntrySummary]:
 def _read_summaries() -> dict[int, EntrySummary]:
     columns = ("pk", "kind", "audience", "themes", "date", "notice", "folded_title")
     summaries = {}
-    for values in (
-        SearchEntry.objects.filter(kind__in=registry.get_kinds()).order_by("-pk").values_list(*columns)
-    ):
+    entries = SearchEntry.objects.filter(kind__in=registry.get_kinds()).order_by("-pk")
+    for values in entries.values_list(*columns):
         words = set(values[-1].split()) - STOP_WORDS
         summaries[values[0]] = EntrySummary(*values, frozenset(map(get_stem, words - MINOR_WORDS or words)))
     return summaries
@@ -125,7 +123,7 @@ def _weigh_term(term: Term, query: QueryInterpretation, total: int) -> WeightedT
         variant: set.intersection(*(set(query.postings[stem]) for stem in variant.stems))
         for variant in term.variants
     }
-    exact_ids = set().union(*(ids for variant, ids in ids_by_variant.items() if variant.is_equivalent))
+    exact_ids = set[int]().union(*(ids for variant, ids in ids_by_variant.items() if variant.is_equivalent))
     importance = MINOR_TERM_WEIGHT if term.is_minor else 1
     variants = []
     for variant, ids in ids_by_variant.items():
@@ -133,7 +131,7 @@ def _weigh_term(term: Term, query: QueryInterpretation, total: int) -> WeightedT
         if ids:
             variants.append((variant, weight if variant.is_equivalent else RELATED_WEIGHT * weight, ids))
     term_weight = max((weight for _, weight, _ in variants), default=0)
-    return WeightedTerm(term, term_weight, set().union(*ids_by_variant.values()), variants)
+    return WeightedTerm(term, term_weight, set[int]().union(*ids_by_variant.values()), variants)
 
 
 def _select_candidates(terms: list[WeightedTerm], entries: Mapping[int, EntrySummary]) -> set[int]:
@@ -155,11 +153,12 @@ def _select_candidates(terms: list[WeightedTerm], entries: Mapping[int, EntrySum
 
 
 def _find_hit(pk: int, term: WeightedTerm, query: QueryInterpretation) -> Hit | None:
-    best = None
+    best: Hit | None = None
     for variant, weight, ids in term.variants:
         if pk in ids:
-            postings = [decode_posting(query.postings[stem][pk]) for stem in variant.stems]
-            posting = reduce(relevance.intersect_postings, postings)
+            posting = decode_posting(query.postings[variant.stems[0]][pk])
+            for stem in variant.stems[1:]:
+                posting = relevance.intersect_postings(posting, decode_posting(query.postings[stem][pk]))
             value = weight * relevance.saturate(posting.overall + posting.peak)
             if best is None or value > best.value:
                 best = Hit(value, weight, posting, variant)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Self
 
 from django.http import HttpRequest, HttpResponse, JsonResponse, QueryDict
@@ -200,6 +200,7 @@ def _find_first_word(text: str, stems: Collection[str]) -> re.Match[str] | None:
     return next((match for match in WORD_PATTERN.finditer(text) if _get_word_stem(match[0]) in stems), None)
 
 
+@lru_cache(maxsize=20_000)
 def _get_word_stem(word: str) -> str:
     return get_stem(normalize_word(word)[:MAX_WORD_LENGTH])
 

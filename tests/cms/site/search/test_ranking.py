@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from care.search import BOARD_SEARCH_KIND
+from care.search import BOARD_SEARCH_KIND, SERVICE_SEARCH_KIND
 from cms.site.pages.audiences import Audience
 from cms.site.pages.indexing.search_kinds import NEWSLETTER_SEARCH_KIND
 from cms.site.pages.indexing.search_text import Passage
@@ -228,7 +228,7 @@ def test_sentence_in_the_first_person_prefers_texts_for_patients(search_source):
 
 
 def test_cancer_page_comes_first_unless_another_title_has_more_of_the_search(search_source):
-    search_source.put("Second avis, côlon")
+    search_source.put("Second avis, côlon", kind=SERVICE_SEARCH_KIND)
     search_source.put("Cancers digestifs", "Demander un avis.", kind=CANCER_SEARCH_KIND, keywords="côlon")
     search_source.store()
     assert search_titles(q="côlon") == ["Cancers digestifs", "Second avis, côlon"]
