@@ -36,7 +36,7 @@ RARE_WORDS = 30_000
 
 
 def benchmark() -> dict[str, object]:
-    with databases.scratch_database(serving=True):
+    with databases.scratch_database():
         from django.db import connection
 
         fill_site()

@@ -26,7 +26,7 @@ from cms.site.search.synonyms import SynonymTable, get_lay_terms, parse_table
 #: Further words of a query are ignored.
 MAX_TERMS = 12
 MAX_SYNONYMS_PER_TERM = 20
-#: Fewer letters start some word by chance: « sin » is rather « sein » than « sinus ».
+#: Fewer letters start some word by chance: « rin » is rather « rein » than « rinçage ».
 MIN_TRUSTED_PREFIX_LENGTH = 4
 #: A shorter sound is one typo away from too many others.
 MIN_MISTYPED_SOUND_LENGTH = 6
