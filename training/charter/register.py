@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -21,7 +21,7 @@ from django.utils import timezone
 from cms.core.cleaners import fold_text
 from cms.core.query_filters import get_chosen
 from cms.site.pages.templatetags.charts import ChartBar
-from training.charter.companies import get_unreviewed_companies
+from training.charter.companies import find_unreviewed_companies, get_named_companies
 from training.charter.models.charters import FundingCharter
 from training.charter.models.funders import Funder
 from training.charter.models.funding import FundingLine
@@ -89,6 +89,8 @@ class PublishedCharter:
     Attributes:
         charter: The id of the FundingCharter.
         is_network_course: Whether the network provides the course, or did earlier in the year.
+        content: What was signed.
+        is_in_force: Whether it is the version that the course shows now.
         declared_by: Who published it alone by declaring no industry funding. Empty if it was signed.
     """
 
@@ -101,6 +103,8 @@ class PublishedCharter:
     budget: Decimal
     declares_nothing: bool
     lines: tuple
+    content: dict = field(compare=False)
+    is_in_force: bool
     declared_by: str = ""
 
     @property
@@ -165,12 +169,13 @@ def get_dossiers(**filters: object) -> list[PublishedCharter]:
     rows = (
         FundingCharter.objects.in_public_register().filter(**filters).order_by("-year", "course", "version")
     )
-    columns = ("year", "course", "pk", "version", "published_at", "received", "content")
+    rows = rows.annotate(is_in_force=Q(pk__in=FundingCharter.objects.in_force().values("pk")))
+    columns = ("year", "course", "pk", "version", "published_at", "received", "content", "is_in_force")
     results: list[PublishedCharter] = []
     for _, versions in groupby(rows.values_list(*columns), key=lambda row: row[:2]):
         funding = PublishedFunding({}, {})
         of_year = []
-        for year, course, key, version, published_at, received, content in versions:
+        for year, course, key, version, published_at, received, content, is_in_force in versions:
             funding.add(content, received)
             day = timezone.localdate(published_at)
             lines = tuple(
@@ -191,6 +196,8 @@ def get_dossiers(**filters: object) -> list[PublishedCharter]:
                     budget,
                     nothing,
                     lines,
+                    content,
+                    is_in_force,
                     author,
                 )
             )
@@ -340,14 +347,19 @@ class RegisterSearch:
     @cached_property
     def under_review(self) -> list[tuple[PublishedCharter, list[str]]]:
         """The dossiers that lack a company that their course or its amendment names, with those names."""
-        named = get_unreviewed_companies(FundingCharter.objects.in_force())
+        in_force = [dossier for dossier in self.dossiers if dossier.is_in_force]
+        named = get_named_companies({dossier.course for dossier in in_force})
+        unreviewed = {
+            dossier.charter: find_unreviewed_companies(named[dossier.course], dossier.content)
+            for dossier in in_force
+        }
         pending = defaultdict(set)
         for line in get_pending_industry_lines():
             pending[line.charter.course_id, line.charter.year].add(line.funder.name)
         results = []
         for dossier in self.dossiers:
             new_payers = pending[dossier.course, dossier.year] - {line.payer for line in dossier.lines}
-            if names := sorted({*named.get(dossier.charter, ()), *new_payers}):
+            if names := sorted({*unreviewed.get(dossier.charter, ()), *new_payers}):
                 results.append((dossier, names))
         return results
 

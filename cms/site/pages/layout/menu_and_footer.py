@@ -14,6 +14,7 @@ from cms.site.pages.blocks.menu_and_footer import SOCIAL_NETWORKS
 from cms.site.pages.layout.navigation import MenuItem, build_default_menu, fetch_menu_pages, get_aria_current
 from cms.site.pages.models import AlertBanner, NetworkSettings
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
+from cms.site.pages.sections import site_sections
 
 
 @dataclass(frozen=True)
@@ -67,7 +68,8 @@ class SiteFrame:
             AlertBanner.for_network(network).link_page_id,
         }
         root = None if menu else _get_root_page(request)
-        pages = fetch_menu_pages(root, page_ids - {None})
+        pages = fetch_menu_pages(root, page_ids - {None}, site_sections.get_section_models())
+        site_sections.record_section_pages(request, pages)
         menu = menu or [block["value"] for block in build_default_menu(root, pages)]
         self._items = {page.pk: MenuItem(page.title, page.get_url(request) or "") for page in pages}
         entries = (self._build_entry(raw_entry) for raw_entry in menu)

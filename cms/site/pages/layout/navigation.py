@@ -67,9 +67,11 @@ def get_aria_current(url: str, request: HttpRequest) -> str:
     return "page" if request.path == url else "true"
 
 
-def fetch_menu_pages(root: Page | None, page_ids: Iterable[int] = ()) -> list[Page]:
-    """Return the public pages with these ids and, if `root` is given, those of its default menu."""
-    condition = Q(pk__in=page_ids)
+def fetch_menu_pages(
+    root: Page | None, page_ids: Iterable[int] = (), page_types: Iterable[type[Page]] = ()
+) -> list[Page]:
+    """Return the public pages with these ids or types and, if `root` is given, those of its default menu."""
+    condition = Q(pk__in=page_ids) | Page.objects.all().type_q(*page_types)
     if root:
         condition |= Q(show_in_menus=True, path__startswith=root.path, depth__lte=root.depth + 2)
     return list(filter_public_pages(Page.objects.filter(condition)).order_by("path"))

@@ -9,6 +9,7 @@ The back-office screen « Rubriques du site » shows which ones exist and create
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from django.core.exceptions import ImproperlyConfigured
@@ -69,11 +70,14 @@ def get_all_sections() -> list[SiteSection]:
     return sorted(sections, key=lambda section: (section.order, section.title))
 
 
+def get_section_models() -> list[type[Page]]:
+    return [section.page for section in get_all_sections()]
+
+
 def get_sections_with_pages() -> list[tuple[SiteSection, Page | None]]:
     """Return each section with its page, or None if it has none, in one query."""
-    models = [section.page for section in get_all_sections()]
     pages_by_model = {}
-    for page in Page.objects.type(*models).select_related("content_type").order_by("-path"):
+    for page in Page.objects.type(*get_section_models()).select_related("content_type").order_by("-path"):
         pages_by_model[page.content_type.model_class()] = page
     return [(section, pages_by_model.get(section.page)) for section in get_all_sections()]
 
@@ -85,9 +89,20 @@ def get_section_page(request: HttpRequest, model: type[Page]) -> Page | None:
     return request.section_pages.get(model)
 
 
+def record_section_pages(request: HttpRequest, public_pages: Sequence[Page]) -> None:
+    """Spare get_section_page() its query, given pages in tree order that include every public section."""
+    request.section_pages = _index_sections(public_pages)
+
+
 def _load_section_pages() -> dict[type[Page], Page]:
-    pages = filter_public_pages(Page.objects.type(*(section.page for section in get_all_sections())))
-    return {page.specific_class: page for page in pages.order_by("-path")}
+    pages = filter_public_pages(Page.objects.type(*get_section_models()))
+    return _index_sections(list(pages.order_by("path")))
+
+
+def _index_sections(pages: Sequence[Page]) -> dict[type[Page], Page]:
+    """Return the first page of each type of section."""
+    models = get_section_models()
+    return {page.specific_class: page for page in reversed(pages) if page.specific_class in models}
 
 
 def require_section_access(request: HttpRequest, *models: type[Page]) -> None:
