@@ -18,10 +18,12 @@ from django.template.base import Node
 WRITE = re.compile(r"\s*(INSERT|UPDATE|DELETE|REPLACE|MERGE|TRUNCATE)\b", re.IGNORECASE)
 
 # Tables a GET may write to: the session, sign-in rate limits, the security log (which records exports), and
-# what Wagtail and allauth maintain themselves (editing sessions, e-mail addresses, image renditions).
+# what Wagtail and allauth maintain themselves (editing sessions, e-mail addresses, image renditions, and the
+# row of a setting, which Wagtail creates when its form first opens).
 TABLES_WRITABLE_ON_GET = re.compile(
     r'"(django_session|django_cache|wagtailadmin_editingsession|wagtailusers_userprofile'
     r"|wagtailimages_rendition|wagtailcore_pagesubscription|account_emailaddress|mfa_authenticator"
+    r"|pages_menuandfootersettings|search_searchsettings"
     r"|wagtailcore_referenceindex|auth_user|security_securityevent|usersessions_usersession)\"",
 )
 
