@@ -5,8 +5,10 @@ from django.views.decorators.cache import never_cache
 from wagtail.admin.auth import require_admin_access
 
 from cms.site.pages.backoffice import WorkflowTasksView
+from cms.site.pages.editing.page_chooser import PageChooserView
 
 urlpatterns = [
+    path("choose-page/", never_cache(require_admin_access(PageChooserView.as_view()))),
     path("reports/workflow_tasks/", never_cache(require_admin_access(WorkflowTasksView.as_view()))),
     path(
         "reports/workflow_tasks/results/",

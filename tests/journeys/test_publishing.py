@@ -19,7 +19,7 @@ from tests.browser.conftest import NARROW, fill_page_title
 from tests.clock import advance_clock
 from tests.journeys.test_members import write_workbook
 
-pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.browser, pytest.mark.search_index, pytest.mark.django_db(transaction=True)]
 
 NEWS = "Une maison des patients ouvre à Revel"
 CALL_FOR_POSTERS = "Appel à posters"
@@ -38,7 +38,7 @@ def test_month_of_publishing_from_the_empty_site(
     officer = administrator
     president = make_actor("Paul", "Vidal", NARROW)
     oncologist = make_actor("Hélène", "Castan", NARROW)
-    midwife = make_actor("Anne", "Martin")
+    midwife = make_actor("Anne", "Martin", NARROW)
     journalist = make_actor("Noé", "Faure")
 
     choose_logo(officer, tmp_path)
@@ -55,7 +55,7 @@ def test_month_of_publishing_from_the_empty_site(
     subscribe_from_home_page(oncologist)
     import_contacts(officer, midwife, journalist, tmp_path)
     write_to_midwives(officer, assert_accessible)
-    assert NEWS in midwife.mailbox.read_one("Ce qui change en mars").text
+    read_newsletter_then_unsubscribe(midwife)
     assert not journalist.mailbox.read()
     assert not oncologist.mailbox.read()
 
@@ -105,7 +105,7 @@ def write_news(officer, folder: Path) -> None:
 
 
 def show_draft_then_publish(officer, president) -> None:
-    officer.page.get_by_role("button", name="Actions", exact=True).click()
+    officer.page.get_by_role("button", name="Actions", exact=True).first.click()
     officer.click("Partager le brouillon")
     link = officer.get_field("Lien privé").input_value()
     president.open(link)
@@ -140,7 +140,7 @@ def add_to_menu(officer) -> None:
     open_menu(officer, "Site", "Menu et apparence")
     menu = officer.page.get_by_role("region", name="Menu principal")
     menu.get_by_role("button", name="Insérer un bloc").last.click()
-    menu.get_by_role("button", name="Choisir une page").filter(visible=True).click()
+    menu.get_by_role("button", name="Choisissez une page").filter(visible=True).click()
     officer.page.get_by_role("dialog").get_by_role("link", name=CALL_FOR_POSTERS).click()
     expect(officer.page.get_by_role("dialog")).to_have_count(0)
     officer.submit("Enregistrer")
@@ -175,15 +175,19 @@ def create_newsletter(officer) -> None:
     officer.click("Créer une newsletter")
     expect(officer.page.get_by_label("Identifiant d’URL")).to_have_count(0)
     officer.get_field("Destinataires").select_option(index=0)
-    values = {"Nom": "La lettre du réseau", "Description": "Chaque mois, ce qui change."}
-    officer.submit("Créer", values)
+    values = {
+        "Nom": "La lettre du réseau",
+        "Description": "Chaque mois, ce qui change.",
+        "Répondre à": officer.email,
+    }
+    officer.submit("Enregistrer", values)
 
 
 def subscribe_from_home_page(reader) -> None:
     reader.open("/")
     reader.submit("M’abonner", {"Votre adresse e-mail": reader.email})
     reader.open(reader.mailbox.read_one("abonnement").get_link("Confirmer"))
-    reader.submit("Confirmer")
+    reader.submit("Oui, m’abonner")
 
 
 def import_contacts(officer, midwife, journalist, folder: Path) -> None:
@@ -201,8 +205,9 @@ def import_contacts(officer, midwife, journalist, folder: Path) -> None:
 
 def write_to_midwives(officer, assert_accessible) -> None:
     open_menu(officer, "Newsletters", "Segments")
-    officer.click("segment")
-    officer.page.get_by_role("checkbox", name="Sage-femme").check()
+    officer.click("Créer un segment")
+    officer.page.get_by_role("checkbox", name="Sage-femme", exact=True).check()
+    officer.page.get_by_role("checkbox", name="Étiquette « Sage-femme »").check()
     expect(officer.page.locator("#compte")).to_contain_text("1 destinataire")
     assert_accessible(officer.page, fits=True)
     officer.submit("Enregistrer", {"Nom": "Sages-femmes"})
@@ -220,6 +225,16 @@ def write_to_midwives(officer, assert_accessible) -> None:
     officer.sees("1 personne recevra")
     officer.submit("Envoyer maintenant")
     assert drain(newsletter_queue) == 1
+
+
+def read_newsletter_then_unsubscribe(reader) -> None:
+    message = reader.mailbox.read_one("Ce qui change en mars").message
+    reader.page.set_content(message.get_body(("html",)).get_content())
+    expect(reader.page.get_by_role("link", name=NEWS).last).to_be_visible()
+    assert not reader.page.evaluate("document.documentElement.scrollWidth > window.innerWidth")
+    reader.open(message["List-Unsubscribe"].strip("<>"))
+    reader.sees("Ne plus recevoir cette newsletter")
+    assert reader.page.request.post(reader.page.url, form={"List-Unsubscribe": "One-Click"}).ok
 
 
 def write_guideline(path: Path, dose: int, new_sections: dict[str, str]) -> Path:
@@ -263,7 +278,7 @@ def publish_guideline(officer, folder: Path) -> str:
 
 def search(visitor, text: str) -> None:
     visitor.open("/recherche/")
-    field = visitor.page.locator("main").get_by_role("searchbox")
+    field = visitor.page.locator("main").get_by_role("combobox")
     field.fill(text)
     with visitor.page.expect_navigation():
         field.press("Enter")
@@ -327,13 +342,12 @@ def correct_typing_error(officer, detail_url: str, follower) -> None:
 
 def pin_failed_search(officer, visitor) -> None:
     search(visitor, "abstract")
-    expect(visitor.page.locator("main").get_by_role("link", name=CALL_FOR_POSTERS)).to_have_count(0)
+    visitor.sees("Aucun")
     load_traffic_counts()
     open_menu(officer, "Site", "Fréquentation")
     officer.click("Recherche du site")
     officer.click("Épingler une page")
-    officer.submit("Chercher", {"Page": "posters"})
+    officer.submit("Chercher", {"Page à montrer en premier": "posters"})
     officer.submit("Épingler")
     visitor.page.reload()
-    visitor.sees("Recommandé")
-    expect(visitor.page.locator("main").get_by_role("link", name=CALL_FOR_POSTERS)).to_be_visible()
+    expect(visitor.page.locator("main li").filter(has_text="Recommandé")).to_contain_text(CALL_FOR_POSTERS)
