@@ -5,7 +5,6 @@ from collections.abc import Callable
 from django import forms
 from django.db import models
 from django.forms.fields import BaseTemporalField
-from wagtail import fields
 from wagtail.admin import compare
 from wagtail.admin.rich_text.converters.markdown_db import MarkdownConverter
 from wagtail.blocks import field_block
@@ -45,13 +44,11 @@ def accept_french_dates(original, field, value):
     return original(field, value)
 
 
-@patch(fields, "get_text_for_indexing")
 @patch(field_block, "get_text_for_indexing")
 def extract_text(original, html):
-    """Keep superscripts and subscripts in the search index.
+    """Keep superscripts and subscripts in the text of blocks, which the excerpts of the site search show.
 
-    Wagtail strips the tags, which turns 10⁹ into 109 and changes a dose. It has no setting for this, and each
-    of these modules imports the function by name.
+    Wagtail strips the tags, which turns 10⁹ into 109 and changes a dose. It has no setting for this.
     """
     return html_to_text(html)
 

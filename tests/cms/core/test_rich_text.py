@@ -47,11 +47,10 @@ def test_html_to_text_does_not_merge_adjacent_numbers(html, text):
     [
         html_to_plain_text,
         as_text,
-        lambda html: RichTextField().get_searchable_content(html)[0],
         lambda html: RichTextBlock().get_searchable_content(RichText(html))[0],
         lambda html: get_searchable_text(SimpleNamespace(search_description="", intro=html)),
     ],
-    ids=["email", "course programme", "indexed field", "indexed block", "site search"],
+    ids=["email", "course programme", "indexed block", "site search"],
 )
 def test_plain_text_output_keeps_superscript_and_subscript(convert):
     assert convert(DOSE).strip() == PLAIN_DOSE
