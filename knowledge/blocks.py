@@ -26,7 +26,7 @@ class DrugSheetSectionBlock(blocks.RichTextBlock):
         template = "knowledge/blocks/drug_sheet_section.html"
 
 
-DRUG_SHEET_BLOCKS = [
+DRUG_SHEET_BLOCKS: list[tuple[str, blocks.Block]] = [
     (
         "purpose",
         DrugSheetSectionBlock(

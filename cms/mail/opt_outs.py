@@ -1,13 +1,17 @@
 """A registry through which the apps below the newsletter learn who has opted out of mailings."""
 
 from collections.abc import Callable, Iterable, Mapping
+from typing import Any
 
 from django.db.models import Model
 
-_finders: list[Callable[[Mapping[str, Model | None]], Iterable[str]]] = []
+#: Its values are persons or None. Their model cannot be named here, because its app is above this one.
+OptOutFinder = Callable[[Mapping[str, Any]], Iterable[str]]
+
+_finders: list[OptOutFinder] = []
 
 
-def register_opt_out_finder(find: Callable[[Mapping[str, Model | None]], Iterable[str]]) -> Callable:
+def register_opt_out_finder(find: OptOutFinder) -> OptOutFinder:
     """Register a function that takes {e-mail address: Person} and returns the addresses to exclude."""
     _finders.append(find)
     return find

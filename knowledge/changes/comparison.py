@@ -31,7 +31,7 @@ def compare(old: Sequence[TextSection], new: Sequence[TextSection]) -> Compariso
     matches = match_sections(old, new)
     former = {after: before for before, after in matches.items()}
     numbers = get_new_numbers(old, new, matches)
-    passages = []
+    passages: list[ChangedPassage] = []
     for section in new:
         label = _get_label(section, new)
         url = f"#{section.anchor}" if section.anchor else ""

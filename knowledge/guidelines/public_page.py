@@ -134,7 +134,13 @@ def version_context(
     return {"displayed": _build_displayed_text(text, lifecycle, version, credits)}
 
 
-def _build_displayed_text(text, lifecycle, version, credits, moved_anchors=None):
+def _build_displayed_text(
+    text: GuidelinePage,
+    lifecycle: GuidelineLifecycle,
+    version: GuidelineVersion,
+    credits: authors_and_reviewers.VersionCredits,
+    moved_anchors: dict[str, str] | None = None,
+) -> DisplayedText:
     return DisplayedText(
         text=text,
         public_status=lifecycle.public_status_on(timezone.localdate()),

@@ -43,7 +43,7 @@ def get_course_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
 
 def get_session_keywords(course_ids: Collection[int]) -> dict[int, str]:
     """Return the months, years and towns of the dated sessions of each course, except the cancelled ones."""
-    words = defaultdict(set)
+    words: defaultdict[int, set[str]] = defaultdict(set)
     sessions = CourseSession.objects.filter(course__in=course_ids).dated().not_cancelled()
     for course_id, starts_at, city in sessions.values_list("course", "starts_at", "city"):
         words[course_id].update((*date_format(localdate(starts_at), "F Y").split(), city))

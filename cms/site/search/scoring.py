@@ -96,9 +96,10 @@ def _read_summaries() -> dict[int, EntrySummary]:
     columns = ("pk", "kind", "audience", "themes", "date", "notice", "folded_title")
     summaries = {}
     entries = SearchEntry.objects.filter(kind__in=registry.get_kinds()).order_by("-pk")
-    for values in entries.values_list(*columns):
-        words = set(values[-1].split()) - STOP_WORDS
-        summaries[values[0]] = EntrySummary(*values, frozenset(map(get_stem, words - MINOR_WORDS or words)))
+    for pk, kind, audience, themes, day, notice, title in entries.values_list(*columns):
+        words = set(title.split()) - STOP_WORDS
+        title_stems = frozenset(map(get_stem, words - MINOR_WORDS or words))
+        summaries[pk] = EntrySummary(pk, kind, audience, themes, day, notice, title, title_stems)
     return summaries
 
 

@@ -71,10 +71,12 @@ def recount_words() -> int:
 
 def find_similar_words(term: str, *, min_entries: int = 1) -> list[SearchWord]:
     """Return the vocabulary words that sound like a term or resemble it."""
-    rows = SearchWord.objects.alias(length=Length("word")).filter(entry_count__gte=min_entries)
+    rows = SearchWord.objects.filter(entry_count__gte=min_entries)
     if homophones := list(rows.filter(sound=get_sound(term)).exclude(word=term).order_by("word")):
         return homophones
-    similar = rows.filter(_build_similarity_filter(term, get_max_edit_distance(term)))
+    similar = rows.alias(length=Length("word")).filter(
+        _build_similarity_filter(term, get_max_edit_distance(term))
+    )
     return list(similar.order_by("-entry_count", "word")[:MAX_CANDIDATES])
 
 

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 import django_filters
 from django import forms
@@ -55,7 +54,7 @@ class ContactForm(WagtailAdminModelForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         choices = CustomFieldSet(Contact).tag_choices
-        self.fields["tags"].choices = choices
+        cast(forms.ChoiceField, self.fields["tags"]).choices = choices
         self.initial["tags"] = [key for key, _ in choices if key in self.instance.custom_values]
         if not choices:
             del self.fields["tags"]
@@ -79,18 +78,18 @@ class ContactTagView(TagView):
 
 
 class ContactIndexView(RecordIndexView):
-    @cached_property
-    def columns(self) -> list[Column]:
-        """The columns of the list, with the tags after the name if the network has any."""
-        columns = list(super().columns)
+    def setup(self, *args: Any, **kwargs: Any) -> None:
+        """Show the tags after the name, if the network has any."""
+        super().setup(*args, **kwargs)
         definitions = CustomFieldSet(Contact)
         if definitions.tags:
             tags = Column(
                 "tags", label=TAGS_LABEL, accessor=lambda row: definitions.format_tags(row.custom_values)
             )
+            columns = list(self.columns)
             position = [column.name for column in columns].index("__str__")
             columns.insert(position + 1, tags)
-        return columns
+            self.columns = columns
 
 
 class ContactInspectView(RecordInspectView):

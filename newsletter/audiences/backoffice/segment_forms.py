@@ -1,7 +1,7 @@
 """Forms that edit a segment as an ordered list of conditions."""
 
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.forms import BaseFormSet, formset_factory
@@ -61,7 +61,7 @@ class SegmentForm(forms.ModelForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["contacts"].choices = get_contact_choices()
+        cast(forms.ChoiceField, self.fields["contacts"]).choices = get_contact_choices()
 
 
 #: Each criterion has its own values, so htmx renders the form again when the criterion changes.

@@ -15,7 +15,7 @@ from newsletter.audiences.services.preferences import record_preference
 from newsletter.issues.models import Newsletter
 
 ALL_NEWSLETTERS = "toutes"
-SUBSCRIBER_MODELS = {"personne": Person, "contact": Contact}
+SUBSCRIBER_MODELS: dict[str, type[Person] | type[Contact]] = {"personne": Person, "contact": Contact}
 
 
 class SubscriptionRequestForm(forms.Form):

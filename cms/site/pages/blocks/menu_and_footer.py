@@ -1,6 +1,7 @@
 """Blocks of the site settings: menu entries, footer columns, social networks."""
 
 from wagtail import blocks
+from wagtail.blocks.field_block import CharBlock
 
 from cms.site.pages.blocks.links import LinkBlock, make_block_error
 
@@ -25,7 +26,7 @@ MISSING_LABEL_MESSAGE = "Sans page du site, indiquez le texte à afficher."
 class MenuLinkBlock(LinkBlock):
     """A link of a submenu or of the footer. Without a label, it shows the current title of its page."""
 
-    label = blocks.CharBlock(label="intitulé", max_length=80, required=False, help_text=LABEL_HELP)
+    label = CharBlock(label="intitulé", max_length=80, required=False, help_text=LABEL_HELP)
 
     class Meta:
         form_layout = ["page", "url", "label"]
@@ -41,7 +42,7 @@ class MenuEntryBlock(blocks.StructBlock):
     """A menu entry: a link to a page, a heading with a submenu, or both."""
 
     page = blocks.PageChooserBlock(label="page du site", required=False)
-    label = blocks.CharBlock(label="intitulé", max_length=40, required=False, help_text=LABEL_HELP)
+    label = CharBlock(label="intitulé", max_length=40, required=False, help_text=LABEL_HELP)
     links = blocks.ListBlock(
         MenuLinkBlock(), label="sous-entrées", min_num=0, max_num=MAX_SUBENTRIES, default=[], collapsed=True
     )
@@ -61,7 +62,7 @@ class MenuEntryBlock(blocks.StructBlock):
 
 
 class FooterColumnBlock(blocks.StructBlock):
-    title = blocks.CharBlock(label="titre", max_length=40)
+    title = CharBlock(label="titre", max_length=40)
     links = blocks.ListBlock(MenuLinkBlock(), label="liens", min_num=1, max_num=8, collapsed=True)
 
     class Meta:

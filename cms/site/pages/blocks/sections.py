@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from django.apps import apps
 from django.utils import timezone
 from wagtail import blocks
+from wagtail.blocks.field_block import ChoiceBlock
 from wagtail.images import get_image_model
 from wagtail.models import Page
 
@@ -64,7 +65,7 @@ class HeroBlock(SectionBlock):
     image = SiteImageChooserBlock(
         label="photo", required=False, help_text="En largeur, de 1 600 pixels ou plus."
     )
-    layout = blocks.ChoiceBlock(
+    layout = ChoiceBlock(
         label="place de la photo",
         choices=[("side", "À côté du texte"), ("cover", "Sur toute la largeur")],
         default="side",
@@ -98,7 +99,7 @@ class HeroBlock(SectionBlock):
 
 class AudienceBlock(blocks.StructBlock):
     title = make_title_block()
-    kind = blocks.ChoiceBlock(
+    kind = ChoiceBlock(
         label="couleur",
         choices=[("professionals", "Couleur du réseau"), ("patients", "Couleur des pages pour les patients")],
         default="professionals",
@@ -175,7 +176,7 @@ class BannerBlock(SectionBlock):
     title = make_title_block()
     text = blocks.TextBlock(label="texte", required=False, max_length=300, rows=2)
     image = SiteImageChooserBlock(label="image", required=False)
-    colour = blocks.ChoiceBlock(
+    colour = ChoiceBlock(
         label="couleur",
         choices=[("network", "Couleur du réseau"), ("pink", "Octobre rose"), ("blue", "Mars bleu")],
         default="network",
@@ -330,7 +331,7 @@ def get_newsletter_choices() -> list[tuple[int, str]]:
 
 class NewsletterBlock(SectionBlock):
     title = make_title_block("Recevez notre newsletter")
-    newsletter = blocks.ChoiceBlock(
+    newsletter = ChoiceBlock(
         label="newsletter",
         choices=get_newsletter_choices,
         required=False,
@@ -401,7 +402,7 @@ def get_course_choices() -> list[tuple[int, str]]:
 
 class SignUpBlock(SectionBlock):
     title = make_title_block("Inscription")
-    course = blocks.ChoiceBlock(
+    course = ChoiceBlock(
         label="événement ou formation",
         choices=get_course_choices,
         required=False,

@@ -12,6 +12,7 @@ from django.urls import reverse
 from wagtail.admin.views.pages.create import AddSubpageView, CreateView
 from wagtail.models import Page
 
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.site.pages.backoffice import can_create_sections
 from cms.site.pages.models import EventPage, FormPage, LandingPage, NewsPage, StandardPage
 from cms.site.pages.sections.site_section_creation import get_add_page_url
@@ -102,6 +103,7 @@ class ChoosePageTypeView(AddSubpageView):
     """The choice of a new page's type. The types of the site sections are left to « Rubriques du site »."""
 
     template_name = "cms/site/pages/backoffice/choose_page_type.html"
+    request: AuthenticatedRequest
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(**kwargs) | {

@@ -66,7 +66,8 @@ class FrameOperation(FilterOperation):
 
     def run(self, willow: PillowImage, image: AbstractImage, env: dict[str, Any]) -> PillowImage:
         if not self.is_whole:
-            crop = get_crop(*willow.get_size(), self.width / self.height, image.get_focal_point())
+            width, height = willow.get_size()
+            crop = get_crop(width, height, self.width / self.height, image.get_focal_point())
             willow = willow.crop(crop.round())
         picture = willow.set_background_color_rgb((255, 255, 255)).get_pillow_image().convert("RGB")
         return PillowImage(fit_to_frame(picture, self.width, self.height))

@@ -68,7 +68,7 @@ class SiteFrame:
             AlertBanner.for_network(network).link_page_id,
         }
         root = None if menu else _get_root_page(request)
-        pages = fetch_menu_pages(root, page_ids - {None}, site_sections.get_section_models())
+        pages = fetch_menu_pages(root, set(filter(None, page_ids)), site_sections.get_section_models())
         site_sections.record_section_pages(request, pages)
         menu = menu or [block["value"] for block in build_default_menu(root, pages)]
         self._items = {page.pk: MenuItem(page.title, page.get_url(request) or "") for page in pages}

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from copy import deepcopy
 
-from django.db.models import Model
+from django.db.models import Model, Q
 from wagtail.models import Page
 
 from cms.core.page_addresses import HOME_DEPTH
@@ -19,11 +19,13 @@ def follow_menu_box(instance: Model, update_fields: Collection[str] | None, **kw
     Only a change of the box counts, so a page that was taken out of the menu does not come back when it is
     corrected. This receives pre_save, because page_published no longer knows the former state.
     """
-    is_published_page = isinstance(instance, Page) and instance.live and instance.first_published_at
-    if not is_published_page or not instance.pk or update_fields is not None:
+    if not isinstance(instance, Page) or not instance.pk or update_fields is not None:
         return
-    page: Page = instance
-    was_ticked = Page.objects.filter(pk=page.pk, show_in_menus=True).exclude(first_published_at=None).exists()
+    page = instance
+    if not (page.live and page.first_published_at):
+        return
+    stored = Page.objects.filter(pk=page.pk).exclude(first_published_at=None)
+    was_ticked = stored.filter(Q(show_in_menus=True)).exists()
     if page.show_in_menus == was_ticked:
         return
     settings = MenuAndFooterSettings.objects.first()

@@ -190,7 +190,7 @@ class SpamGuardForm(HoneypotForm):
         submitted = sorted(
             (name, self.data.getlist(name)) for name in self.data if name != "csrfmiddlewaretoken"
         )
-        file_sizes = sorted((name, upload.size) for name, upload in self.files.items())
+        file_sizes = sorted((name, upload.size) for name in self.files for upload in self.files.getlist(name))
         return "form:" + signing.Signer(salt="cms.pages.copy").signature(repr([submitted, file_sizes]))
 
     def mark_processed(self) -> bool:
