@@ -41,7 +41,7 @@ def publish_text(guideline, text, number=2):
     draft = guideline.page.get_latest_revision_as_object()
     draft.body = [("paragraph", text)]
     draft.save_revision()
-    validation = {"validated_on": factories.today(), "body": "Conseil", "reason": "Urgence"}
+    validation = {"validated_on": factories.today(), "body": "Conseil"}
     publish_pdf(lifecycle=guideline, number=number, sentence="La dose baisse.", **validation)
 
 

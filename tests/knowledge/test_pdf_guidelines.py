@@ -163,14 +163,13 @@ def test_draft_validated_outside_is_published_in_one_form_and_says_so(client, si
     lifecycle = create_draft(site, authors=[], sources=[], method="")
     url = reverse("guideline:publier-un-pdf", args=[lifecycle.pk])
     data = {"number": 3, "validated_on": "04/03/2021", "body": "Bureau"}
-    assert "indiquez le motif" in editor_client.post(url, data).text
     for _ in range(2):
-        assert editor_client.post(url, data | {"reason": "Reprise de l’ancien site"}).status_code == 302
+        assert editor_client.post(url, data).status_code == 302
     assert GuidelineVersion.objects.get().number == 3
     html = client.get(lifecycle.page.url).text
     assert "Faire le bilan." in html
     assert "Faites hors du site" in html
-    assert "Reprise de l’ancien site" in editor_client.get(lifecycle.get_backoffice_url()).text
+    assert "sans relecture sur le site" in editor_client.get(lifecycle.get_backoffice_url()).text
 
 
 @pytest.mark.parametrize(
@@ -178,13 +177,13 @@ def test_draft_validated_outside_is_published_in_one_form_and_says_so(client, si
 )
 def test_unfinished_draft_is_not_published_as_validated_outside(site, body, message):
     with pytest.raises(BusinessRuleError, match=message):
-        publish_pdf(lifecycle=create_draft(site, body=body), number=1, reason="Reprise", **VALIDATION)
+        publish_pdf(lifecycle=create_draft(site, body=body), number=1, **VALIDATION)
 
 
 def test_corrected_text_takes_a_new_number_and_a_reviewed_version_is_never_rewritten(client, site):
     lifecycle = create_published_guideline(site)
     assert "hors du site" not in client.get(lifecycle.page.url).text
-    outside = {"lifecycle": lifecycle, "reason": "Coquille", **VALIDATION}
+    outside = {"lifecycle": lifecycle, **VALIDATION}
     with pytest.raises(BusinessRuleError, match="au moins le numéro 2"):
         publish_pdf(number=1, **outside)
     publish_pdf(number=2, **outside)

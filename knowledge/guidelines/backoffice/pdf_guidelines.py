@@ -50,13 +50,7 @@ class NewVersionForm(ValidatingBodyForm, VersionForm):
         required=False,
         help_text="Sans PDF, le dernier brouillon est publié tel quel.",
     )
-    reason = forms.CharField(
-        label="Motif",
-        max_length=300,
-        required=False,
-        help_text="Obligatoire sans PDF, et non affiché sur le site. Exemple : « Reprise de l’ancien site ».",
-    )
-    field_order = ["document", "reason"]
+    field_order = ["document"]
 
 
 class PublishPdfView(PublicationTransition):
@@ -89,10 +83,9 @@ class PublishPdfView(PublicationTransition):
         return {"number": self.object.next_number, "body": current.validating_body if current else ""}
 
     def get_form(self, form_class: type[forms.Form] | None = None) -> forms.Form:
-        """Ask for the public sentence instead of a reason, unless the version online is only corrected."""
+        """Ask for the public sentence, unless the version online is only corrected."""
         form = super().get_form(form_class)
         if current := self.object.current_version:
-            del form.fields["reason"]
             form.fields["sentence"].required = form.data.get("number") != str(current.number)
         return form
 

@@ -27,6 +27,9 @@ if TYPE_CHECKING:
     from association.people.models import User
     from cms.site.pages.models import Theme
 
+#: What marks a version without a PDF as validated outside the site.
+OUTSIDE_TEXT_REASON = "Texte publié sans relecture sur le site"
+
 
 def check_pdf(document: Document, corrected: GuidelineVersion | None = None) -> None:
     """Raise BusinessRuleError unless the document is a public PDF that no version but `corrected` has."""
@@ -45,7 +48,6 @@ def publish_pdf(
     number: int,
     validated_on: date,
     body: str,
-    reason: str = "",
     sentence: str = "",
     user: User | None = None,
 ) -> GuidelineVersion:
@@ -57,12 +59,11 @@ def publish_pdf(
     Args:
         document: The PDF that replaces the draft's recommendations, if any.
         body: The name of the validating body.
-        reason: Why the site's review is skipped. Without a PDF, it or `sentence` is required.
         sentence: What readers are told about the changes since the previous version.
 
     Raises:
         BusinessRuleError: A review is in progress, the document is refused by `check_pdf`, the number is
-            taken, the reason or the text is missing, the draft has draft marks, or a correction is not minor.
+            taken, the text is missing, the draft has draft marks, or a correction is not minor.
     """
     lifecycle = lock_guideline(lifecycle)
     current = lifecycle.current_version
@@ -73,7 +74,7 @@ def publish_pdf(
         and (current.number, current.pdf) == (number, document)
         and (document is not None or lifecycle.public_revision_id == lifecycle.page.latest_revision_id)
     )
-    reason = reason or sentence
+    reason = "" if document else OUTSIDE_TEXT_REASON
     kept_fields = {}
     if current and is_correction:
         check_is_minor(
@@ -85,12 +86,8 @@ def publish_pdf(
         check_pdf(document, current if is_correction else None)
         page.body = []
         refresh_document_entries([document.pk])
-    elif not (page.body and reason.strip()):
-        raise BusinessRuleError(
-            "Pour publier le brouillon sans sa relecture sur le site, indiquez le motif."
-            if page.body
-            else "Les recommandations du brouillon sont vides : choisissez un PDF."
-        )
+    elif not page.body:
+        raise BusinessRuleError("Les recommandations du brouillon sont vides : choisissez un PDF.")
     if number < lifecycle.next_number and not is_correction:
         raise BusinessRuleError(f"Un nouveau texte porte au moins le numéro {lifecycle.next_number}.")
     revision = page.save_revision(user=user)
@@ -107,7 +104,7 @@ def publish_pdf(
         validating_body=body,
         review_due=get_latest_review_date(validated_on),
         pdf=document,
-        outside_reason=reason.strip(),
+        outside_reason=reason,
         **kept_fields,
     )
 

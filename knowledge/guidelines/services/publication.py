@@ -166,8 +166,7 @@ def publish_version(
     lifecycle.change_sentence = ""
     _mark_pdfs(lifecycle)
     reset_validation(lifecycle)
-    changes = {"reason": ["", version.outside_reason]} if version.outside_reason else None
-    apply_guideline_action(lifecycle, action, user=user, data={"version": version.pk}, changes=changes)
+    apply_guideline_action(lifecycle, action, user=user, data={"version": version.pk})
     PublishPageRevisionAction(revision, user=user).execute(skip_permission_checks=True)
     page = GuidelinePage.objects.get(pk=lifecycle.page_id)
     if note:
