@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 
-from knowledge.changes.passages import ChangedPassage, Segment, mark_words, normalize
+from knowledge.changes.passages import ChangedPassage, mark_words, normalize
 from knowledge.changes.renumbering import NewNumbers, get_new_numbers, renumber, strip_item_number
 from knowledge.changes.texts import Line, TextSection
 
@@ -32,6 +32,7 @@ def compare(old: Sequence[TextSection], new: Sequence[TextSection]) -> Compariso
     former = {after: before for before, after in matches.items()}
     numbers = get_new_numbers(old, new, matches)
     passages: list[ChangedPassage] = []
+    reordered = _get_reordered_sections(old, new, matches)
     for section in new:
         label = _get_label(section, new)
         url = f"#{section.anchor}" if section.anchor else ""
@@ -41,6 +42,9 @@ def compare(old: Sequence[TextSection], new: Sequence[TextSection]) -> Compariso
         if before and matches.get(before.parent or before) is not (section.parent or section):
             old_lines.insert(0, _describe_place(before))
             new_lines.insert(0, _describe_place(section))
+        elif section in reordered:
+            old_lines.insert(0, reordered[section][0])
+            new_lines.insert(0, reordered[section][1])
         passages += _compare_lines(old_lines, new_lines, numbers, ChangedPassage(label, url, (), ()))
     moved_anchors = {}
     for section in old:
@@ -127,6 +131,41 @@ def _describe_place(section: TextSection) -> Line:
     return Line(f"Dans « {section.parent.title} »" if section.parent else "Hors chapitre", "Section déplacée")
 
 
+def _get_reordered_sections(
+    old: Sequence[TextSection], new: Sequence[TextSection], matches: dict[TextSection, TextSection]
+) -> dict[TextSection, tuple[Line, Line]]:
+    """Return the former and the new place of each section that overtook one of its siblings."""
+    former_orders: dict[TextSection | None, list[TextSection]] = {}
+    for before in old:
+        after = matches.get(before)
+        if after and after.is_heading and matches.get(before.parent or before) is (after.parent or after):
+            former_orders.setdefault(after.parent, []).append(after)
+    places = {}
+    for former_order in former_orders.values():
+        order = sorted(former_order, key=new.index)
+        matcher = SequenceMatcher(None, former_order, order, autojunk=False)
+        for operation, _, _, start, end in matcher.get_opcodes():
+            if operation != "equal":
+                for section in order[start:end]:
+                    places[section] = (_describe_rank(section, former_order), _describe_rank(section, order))
+    return places
+
+
+def _describe_rank(section: TextSection, siblings: list[TextSection]) -> Line:
+    rank = siblings.index(section)
+    place = f"Après « {siblings[rank - 1].title} »" if rank else f"Avant « {siblings[1].title} »"
+    return Line(place, "Section déplacée")
+
+
+def _has_new_target(old: list[Line], new: list[Line]) -> bool:
+    """Return whether a link leads elsewhere. Only adding or removing links is formatting."""
+    before = [link for line in old for link in line.links]
+    after = [link for line in new for link in line.links]
+    if len(before) == len(after):
+        return before != after
+    return not (set(before) <= set(after) or set(after) <= set(before))
+
+
 def _get_key(line: Line) -> str:
     return normalize(strip_item_number(line.text, line.context)) + line.fingerprint
 
@@ -143,22 +182,23 @@ def _compare_lines(
         old_keys.append(renumbered_key if available[renumbered_key] else _get_key(line))
     matcher = SequenceMatcher(None, old_keys, new_keys, autojunk=False)
     for operation, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+        old_lines = old[old_start:old_end]
+        new_lines = new[new_start:new_end]
         if operation == "equal":
-            continue
-        for removed, added in _pair_lines(old[old_start:old_end], new[new_start:new_end]):
+            twins = (([first], [second]) for first, second in zip(old_lines, new_lines, strict=True))
+            pairs = [pair for pair in twins if _has_new_target(*pair)]
+        else:
+            pairs = _pair_lines(old_lines, new_lines)
+        for removed, added in pairs:
             before = "\n".join(line.text for line in removed)
             after = "\n".join(line.text for line in added)
             context = (added or removed)[0].context
-            if before == after:  # Only the fingerprint differs.
-                yield replace(
-                    place,
-                    before=(Segment(before, False),),
-                    after=(Segment(f"{after} (nouvelle version)", True),),
-                    context=context,
-                )
-            else:
-                old_segments, new_segments = mark_words(before, after, renumber(before, numbers))
-                yield replace(place, before=old_segments, after=new_segments, context=context)
+            if _has_new_target(removed, added):
+                after += " (lien modifié)"
+            elif before == after:  # Only the fingerprint differs.
+                after += " (nouvelle version)"
+            old_segments, new_segments = mark_words(before, after, renumber(before, numbers))
+            yield replace(place, before=old_segments, after=new_segments, context=context)
 
 
 def _pair_lines(old: list[Line], new: list[Line]) -> list[tuple[list[Line], list[Line]]]:

@@ -11,12 +11,28 @@ from django.template.defaultfilters import linebreaksbr
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
+from cms.core.words import STOP_WORDS, normalize_word
+
 #: A whole number (« 1 500 », « 0,25 », « 4.4.1 »), a word or a sign, with the space that follows it.
 TOKEN_PATTERN = re.compile(r"(?:\d{1,3}(?:[ \u00a0\u202f]\d{3})+(?!\w)|\w+(?:[.,]\d+)*|\S)\s*")
 #: How many unchanged words are shown on each side of a change.
 CONTEXT_WORDS = 14
-MAX_SHORTHAND_LENGTH = 30
-UNIT_PATTERN = re.compile(r"\s?(?:%|[^\W\d_][\w/]*)")
+NUMBER_PATTERN = re.compile(r"\d+(?:\s\d{3})*(?:[.,]\d+)?")
+#: « % », « mg/m²/j » or « fois par jour ».
+UNIT = r"\s?(?:%|°?[^\W\d_]+)(?:(?:\s?/\s?|\spar\s)\w+(?:\sh\b)?)*"
+UNIT_PATTERN = re.compile(UNIT)
+#: What joins two numbers into one quantity, as in « 50 à 100 » or « 2 comprimés de 500 mg ».
+CONNECTOR = r"(?:[àax]|et|ou|de|sur|fois)"
+#: The end of a text after which a number is only a part of a quantity.
+QUANTITY_START_PATTERN = re.compile(
+    rf"(?:[^\w\s.,;:(|•→]|(?<!\w)[.,]|\b\d+(?:{UNIT})?(?:\s{CONNECTOR})?|\bx"
+    r"|\b(?:plus|moins)(?: de)?|\b(?:jusqu|(?:inf|sup)érieure?s?|égale?s?).à)\s*$",
+    re.IGNORECASE,
+)
+#: The start of a text that continues the quantity before it.
+QUANTITY_END_PATTERN = re.compile(
+    rf"\s*(?:[^\w\s.,;:()\[|]|\.\w|x\b|(?:{CONNECTOR}\s)?(?:\d|demi))", re.IGNORECASE
+)
 
 
 @dataclass(frozen=True)
@@ -62,16 +78,28 @@ class ChangedPassage:
 
     @property
     def shorthand(self) -> str:
-        """The change as « 85 → 65 mg/m² » if one number replaces another and nothing else differs, or ""."""
-        old = [segment.text for segment in self.before if segment.is_changed]
-        new = [segment.text for segment in self.after if segment.is_changed]
-        if len(old) != 1 or len(new) != 1 or len(old[0] + new[0]) > MAX_SHORTHAND_LENGTH:
+        """The change as « 85 → 65 mg/m² » if that is a whole quantity and nothing else differs, or ""."""
+        old = _split_at_number(self.before)
+        new = _split_at_number(self.after)
+        if not (old and new) or len(old[0].split()) != len(new[0].split()):
             return ""
-        if not (old[0][0].isdigit() and new[0][0].isdigit()):
+        start, number, end = new
+        unit = match[0] if (match := UNIT_PATTERN.match(end)) else ""
+        if normalize_word(unit.strip()) in {"x", *STOP_WORDS}:
+            unit = ""
+        if QUANTITY_START_PATTERN.search(start) or QUANTITY_END_PATTERN.match(end[len(unit) :]):
             return ""
-        last = self.after[-1]
-        unit = None if last.is_changed or not new[0][-1].isdigit() else UNIT_PATTERN.match(last.text)
-        return f"{old[0]} → {new[0]}{unit[0] if unit else ''}"
+        return f"{old[1]} → {number}{unit}"
+
+
+def _split_at_number(segments: Sequence[Segment]) -> tuple[str, str, str] | None:
+    """Return the text before the change, the change and the text after it, if only one number changed."""
+    ranks = [rank for rank, segment in enumerate(segments) if segment.is_changed]
+    texts = [segment.text for segment in segments]
+    if len(ranks) != 1 or not NUMBER_PATTERN.fullmatch(texts[ranks[0]]):
+        return None
+    [rank] = ranks
+    return "".join(texts[:rank]), texts[rank], "".join(texts[rank + 1 :])
 
 
 def _format_segments(segments: Sequence[Segment], tag: str) -> SafeString:

@@ -23,7 +23,7 @@ REFERENCE_PATTERNS = {
     "figure": re.compile(rf"\b(?i:figures?|fig\.)\s({NUMBERS})"),
     "annexe": re.compile(rf"\b(?i:annexes?)\s({NUMBERS})"),
     "note": re.compile(rf"\b(?i:notes?)\s({NUMBERS})"),
-    "reference": re.compile(rf"[\[(⁽]({CITED_NUMBERS})[\])⁾]"),
+    "reference": re.compile(rf"\[({CITED_NUMBERS})\]"),
 }
 CAPTION_PATTERN = re.compile(rf"((?i:tableau|figure|annexe))\s({NUMBER})(.*)")
 #: The number of an item of a list, which a Word document leaves in the text.

@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from html import unescape
 from typing import Any
 
 from cms.core.rich_text import html_to_text
@@ -11,7 +12,10 @@ from cms.site.pages import tables
 from knowledge.guidelines.sections import HEADING_PATTERN, TECHNICAL_KEYS, TEXT_BLOCKS, get_headings
 from knowledge.guidelines.tree_outline import PART_TITLE_PATTERN
 
-LINE_END_PATTERN = re.compile(r"</(?:p|h\d)>|</?li\b[^<>]*>")
+LINE_END_PATTERN = re.compile(r"(</(?:p|h\d)>|</?(?:li|ul|ol)\b[^<>]*>)")
+LINK_PATTERN = re.compile(r"<a\s[^<>]*>")
+#: Numbers in round brackets, with the tags that open just before them.
+BRACKETED_PATTERN = re.compile(r"((?:<sup>|<a\s[^<>]*>){0,2})\(((?:[\d\s,;–-]|</?(?:a|sup)\b[^<>]*>)+)\)")
 #: « 4.4 », « IV. » or « b) » before a title, but not the quantity of « 6 mois de FOLFOX » or of « 50 Gy ».
 SECTION_NUMBER_PATTERN = re.compile(
     r"((?:\d+|[IVX]+|[A-Za-z](?=[.)]))(?:\.\w{1,3})*)(?:[.)]\s+|\s+(?![a-zà-ÿµ%\d]|(?:Gy|M?UI|G/L|FU)\b))"
@@ -27,11 +31,13 @@ class Line:
     Attributes:
         context: The table or the tree that it is in. It is shown, but not compared.
         fingerprint: What identifies an image or a document. It is compared, but not shown.
+        links: The targets of its links, except those within the page.
     """
 
     text: str
     context: str = ""
     fingerprint: str = ""
+    links: tuple[str, ...] = ()
 
 
 @dataclass(eq=False)
@@ -48,11 +54,48 @@ class TextSection:
 
 
 def split_text(text: str | None, context: str = "") -> list[Line]:
-    """Return the lines of a rich or plain text."""
+    """Return the lines of a rich or plain text. A nested item has bullets, and its parent as its context."""
     text = text or ""
-    is_html = re.search(r"</\w+>", text)
-    parts = map(html_to_text, LINE_END_PATTERN.split(text)) if is_html else text.splitlines()
-    return [Line(part.strip(), context) for part in parts if part.strip()]
+    if not re.search(r"</\w+>", text):
+        return [Line(part.strip(), context) for part in text.splitlines() if part.strip()]
+    lines = []
+    depth = 0
+    items: dict[int, str] = {}
+    for part in LINE_END_PATTERN.split(text):
+        if part.startswith(("<ul", "<ol")):
+            depth += 1
+        elif part in ("</ul>", "</ol>"):
+            depth -= 1
+        elif words := _read_html(part):
+            items[depth] = words
+            parent = items.get(depth - 1, "") if depth > 1 else ""
+            bullets = "•" * (depth - 1)
+            lines.append(Line(f"{bullets} {words}".strip(), context or parent, links=_get_links(part)))
+    return lines
+
+
+def _read_html(html: str) -> str:
+    """Return the words of some HTML. A raised or linked « (2) » is a citation, and is written « [2] »."""
+
+    def write_citation(match: re.Match[str]) -> str:
+        if "<sup>" not in match[0] and 'href="#' not in match[0]:
+            return match[0]
+        numbers = re.sub(r"<[^<>]*>", "", match[2])
+        return f"{match[1].replace('<sup>', '')}[{numbers}]"
+
+    return html_to_text(BRACKETED_PATTERN.sub(write_citation, html))
+
+
+def _get_links(html: str) -> tuple[str, ...]:
+    """Return the address, page or document that each link leads to, whatever the section."""
+    targets = []
+    for tag in LINK_PATTERN.findall(html):
+        attributes = dict(re.findall(r'([\w-]+)="([^"]*)"', tag))
+        if "linktype" in attributes:
+            targets.append(f"{attributes['linktype']} {attributes.get('id')}")
+        elif address := unescape(attributes.get("href", "")).partition("#")[0]:
+            targets.append(address)
+    return tuple(targets)
 
 
 def join_values(*values: object) -> Line:
@@ -66,6 +109,7 @@ def get_body_sections(blocks: Iterable[dict]) -> list[TextSection]:
     headings = iter(get_headings(blocks)[1:])
     sections = [TextSection("recommandations", "Recommandations")]
     parents: dict[int, TextSection] = {}
+    bare_titles: dict[TextSection, str] = {}
     for block in blocks:
         if block["type"] not in TEXT_BLOCKS:
             sections[-1].lines += get_block_lines(block)
@@ -87,7 +131,25 @@ def get_body_sections(blocks: Iterable[dict]) -> list[TextSection]:
             )
             parents[heading.level] = section
             sections.append(section)
+            if number and number[0].strip().isdigit():
+                bare_titles[section] = heading.title
+    for section in [section for section in bare_titles if not _is_in_sequence(section, sections)]:
+        section.title = bare_titles[section]
+        section.number = ""
     return sections
+
+
+def _is_in_sequence(section: TextSection, sections: list[TextSection]) -> bool:
+    """Return whether the headings around a bare integer continue it, unlike the quantity of « 4 EC »."""
+    siblings = [other for other in sections if other.parent is section.parent and other.number]
+    numbers = ["", *(sibling.number for sibling in siblings), ""]
+    rank = siblings.index(section) + 1
+    number = int(section.number)
+    return (
+        numbers[rank - 1] == str(number - 1)
+        or numbers[rank + 1] == str(number + 1)
+        or any(other.parent is section and other.number.startswith(f"{number}.") for other in sections)
+    )
 
 
 def get_block_lines(block: dict) -> list[Line]:
@@ -116,22 +178,30 @@ def _get_nested_lines(value: Any, key: str = "") -> Iterator[Line]:
         yield from split_text(value)
     elif key == "image" and value:
         yield Line("Image", fingerprint=str(value))
+    elif key in ("page", "document") and value:
+        yield Line("Page liée" if key == "page" else "Document joint", links=(f"{key} {value}",))
 
 
 def _get_table_lines(value: dict) -> list[Line]:
-    """Return a line for each row. A cell that spans several rows is repeated in each."""
+    """Return a line for each row. A cell that spans several rows is repeated in each.
+
+    A cell that spans several columns reads « idem » after the first.
+    """
     table = tables.read_table(value.get("cells") or "")
     texts: list[dict[int, str]] = [{} for _ in table.rows]
     for rank, row in enumerate(table.rows):
         for cell in row:
+            text = _read_html(cell.html)
+            columns = range(cell.column, cell.column + cell.colspan)
             for spanned in texts[rank : rank + cell.rowspan]:
-                spanned.update(dict.fromkeys(range(cell.column, cell.column + cell.colspan), ""))
-                spanned[cell.column] = html_to_text(cell.html)
+                spanned.update(dict.fromkeys(columns, "idem" if text else ""))
+                spanned[cell.column] = text
+    links = [_get_links("".join(cell.html for cell in row)) for row in table.rows]
     rows = [" | ".join(text for _, text in sorted(row.items())) for row in texts]
     name = value.get("caption") or "Tableau"
     lines = split_text(value.get("caption"))
-    lines += [Line(row, name) for row in rows[:1]]
-    lines += [Line(row, f"{name} ({rows[0]})") for row in rows[1:]]
+    for rank, text in enumerate(rows):
+        lines.append(Line(text, f"{name} ({rows[0]})" if rank else name, links=links[rank]))
     return lines + split_text(value.get("source"), name)
 
 

@@ -45,8 +45,12 @@ def get_published_sheet(sheet: DrugSheetPage) -> DrugSheetPage | None:
     return revision.as_object() if revision else None
 
 
-def get_text_sections(sheet: DrugSheetPage) -> list[TextSection]:
-    """Return all that a reader reads of a sheet. A box belongs to the section that it follows."""
+def get_text_sections(sheet: DrugSheetPage, *, has_text: bool = True) -> list[TextSection]:
+    """Return all that a reader reads of a sheet. A box belongs to the section that it follows.
+
+    Args:
+        has_text: Whether to include the sections that a PDF can stand for.
+    """
     contacts = [
         join_values(*(block.value[name] for name in ("label", "place", "phone", "email", "hours")))
         for block in sheet.contacts
@@ -59,7 +63,7 @@ def get_text_sections(sheet: DrugSheetPage) -> list[TextSection]:
     for block in sheet.sections.get_prep_value():
         if block["type"] == "callout":
             sections[-1].lines += get_block_lines(block)
-        else:
+        elif has_text:
             title = dict(DRUG_SHEET_BLOCKS)[block["type"]].label
             sections.append(TextSection(block["type"], title, split_text(block["value"])))
     return sections
@@ -73,9 +77,8 @@ def _has_new_file(before: DrugSheetPage, after: DrugSheetPage) -> bool:
 
 
 def _compare_sheets(before: DrugSheetPage, after: DrugSheetPage) -> Comparison:
-    if _has_new_file(before, after):
-        return Comparison([], {})
-    return compare(get_text_sections(before), get_text_sections(after))
+    has_text = not _has_new_file(before, after)
+    return compare(get_text_sections(before, has_text=has_text), get_text_sections(after, has_text=has_text))
 
 
 def _get_minor_refusal(before: DrugSheetPage, after: DrugSheetPage, comparison: Comparison) -> str:
@@ -108,6 +111,14 @@ def get_change_errors(sheet: DrugSheetPage) -> dict[str, str]:
     return errors
 
 
+def _has_new_sentence(published: DrugSheetPage, sheet: DrugSheetPage) -> bool:
+    """Return whether a sentence was typed. A revision that is published again still has its former one."""
+    sentence = " ".join(sheet.change_sentence.split())
+    if not sentence or sheet.change_sentence == published.change_sentence:
+        return False
+    return sentence != ChangeNote.objects.filter(page=sheet.pk).values_list("sentence", flat=True).first()
+
+
 def build_sheet_note(published: DrugSheetPage | None, sheet: DrugSheetPage) -> ChangeNote | None:
     """Return what readers are told if `sheet` replaces `published`, or None if they are told nothing."""
     if published is None:
@@ -115,7 +126,7 @@ def build_sheet_note(published: DrugSheetPage | None, sheet: DrugSheetPage) -> C
     comparison = _compare_sheets(published, sheet)
     has_new_text = bool(comparison.passages) or _has_new_file(published, sheet)
     has_new_number = bool(published.version) and sheet.version != published.version
-    if not (has_new_text or has_new_number):
+    if not (has_new_text or has_new_number or _has_new_sentence(published, sheet)):
         return None
     is_minor = sheet.is_minor_correction and not _get_minor_refusal(published, sheet, comparison)
     return build_note(

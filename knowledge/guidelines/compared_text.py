@@ -28,7 +28,10 @@ def get_text_sections(page: GuidelinePage) -> list[TextSection]:
         for row in (block["value"] for block in page.criteria.raw_data)
     ]
     sources = [
-        join_values(row.get("publisher"), row["title"], row.get("year"))
+        replace(
+            join_values(row.get("publisher"), row["title"], row.get("year")),
+            links=tuple(filter(None, [row.get("url")])),
+        )
         for row in (block["value"] for block in page.sources.raw_data)
     ]
     attachments = [line for block in page.attachments.raw_data for line in get_block_lines(block)]

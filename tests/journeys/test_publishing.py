@@ -268,7 +268,6 @@ def publish_guideline(officer, folder: Path) -> str:
     detail_url = officer.page.url
     choose_action(officer, "Publier une version validée hors du site")
     validation = {
-        "Motif": "Reprise de l’ancien site",
         "Validée le": timezone.localdate(),
         "Instance de validation": "Conseil scientifique",
     }

@@ -8,7 +8,7 @@ from wagtail.admin.compare import StructBlockComparison
 from cms.site.pages.blocks import BODY_BLOCKS
 from knowledge.changes.comparison import compare
 from knowledge.changes.minor_corrections import get_text_refusal
-from knowledge.changes.passages import mark_words, shorten
+from knowledge.changes.passages import ChangedPassage, mark_words, shorten
 from knowledge.changes.replacement import Replacement
 from knowledge.changes.texts import get_body_sections
 
@@ -31,6 +31,26 @@ def test_changed_dose_is_given_with_its_section_and_its_whole_number():
     assert (passage.section_label, passage.section_url) == ("§ 4.4 Chimiothérapie", "#s-chimiotherapie")
     assert passage.shorthand == "1,5 → 1,25 mg/m²"
     assert passage.after_html == "Oxaliplatine <ins>1,25</ins> mg/m² à J1."
+
+
+@pytest.mark.parametrize(
+    ("text", "shorthand"),
+    [
+        ("5-FU {} 000 mg/m²/j, à J1", "2 000 → 4 000 mg/m²/j"),
+        ("Dose : {} mg par jour [1].", "2 → 4 mg par jour"),
+        ("FOLFOX | {} | 5", "2 → 4"),
+        *(
+            (text, "")
+            for text in (
+                "1/{} comprimé", "{}/5", "1-{} mg", "{}-5 mg", "{} x 500 mg", "2 x {} mg", "< {} ans", "J{}",
+                "10^{}/L", "{} × 10⁹/L", "1 à {} mg", "{} à 5 mg", "{} mg à 5 mg", "1 mg à {} mg", "{} h 30",
+                "moins de {} ans", "{} mg x 2",
+            )
+        ),
+    ],
+)  # fmt: skip
+def test_shorthand_is_a_whole_quantity_or_nothing(text, shorthand):
+    assert ChangedPassage("", "", *mark_words(text.format(2), text.format(4), "")).shorthand == shorthand
 
 
 def test_renumbering_alone_is_no_change():
@@ -58,6 +78,7 @@ def test_renumbering_alone_is_no_change():
     "text",
     [
         "<h2>{} mois de FOLFOX</h2><p>Texte.</p>",
+        "<h2>{} EC puis paclitaxel</h2><p>Texte.</p>",
         "<h2>{} Gy</h2><p>Texte.</p>",
         "<p>Survie de 15 mois [{}-18].</p>",
         "<h2>3 Bilan</h2><h2>6 Suivi</h2><p>Voir § {}.</p>",
@@ -85,6 +106,47 @@ def test_row_and_branch_come_with_their_table_and_their_question():
         ("Doses (Protocole | Dose)", "FOLFOX | <ins>65</ins>"),
         ("Arbre « Choix » : Âgé ?", "• Oui → Donner <ins>65</ins> mg."),
     ]
+
+
+def test_cell_that_no_longer_spans_two_columns_is_a_change():
+    table = "<table><tr><th>J1</th><th>J8</th></tr><tr>{}</tr></table>"
+    rows = ('<td colspan="2">85</td>', "<td>85</td><td></td>")
+    assert compare_bodies(*([("table", {"cells": table.format(row)})] for row in rows)).passages
+
+
+def test_item_moved_under_another_is_a_change():
+    before = "<ul><li>Si N+</li><li>Irradier</li></ul>"
+    [passage] = compare_bodies(before, "<ul><li>Si N+<ul><li>Irradier</li></ul></li></ul>").passages
+    assert (passage.context, passage.after_html) == ("Si N+", "<ins>•</ins> Irradier")
+
+
+@pytest.mark.parametrize(
+    ("link", "is_change"),
+    [('href="https://a.fr/{}"', True), ('linktype="document" id="{}"', True), ('href="#s-{}"', False)],
+)
+def test_link_to_another_target_is_a_change(link, is_change):
+    comparison = compare_bodies(*(f"<p><a {link.format(rank)}>Fiche</a></p>" for rank in (1, 2)))
+    assert describe(comparison) == [("Fiche", "Fiche <ins>(lien modifié)</ins>")] * is_change
+
+
+def test_exchanged_sections_are_a_move():
+    text = "<h2>1 {}</h2><h2>2 {}</h2>"
+    [passage] = compare_bodies(
+        text.format("Chirurgie", "Chimio"), text.format("Chimio", "Chirurgie")
+    ).passages
+    assert (passage.context, passage.after_html) == ("Section déplacée", "<ins>Avant</ins> « Chirurgie »")
+
+
+@pytest.mark.parametrize(
+    ("text", "is_change"),
+    [("({})", True), ("<sup>({})</sup>", False), ('(<a href="#ref-{0}">{0}</a>)', False)],
+)
+def test_round_brackets_are_a_citation_only_when_raised_or_linked(text, is_change):
+    bodies = (
+        [("paragraph", f"<p>Grade {text.format(rank)}</p>"), ("references", f"<p>{rank}. Dupont.</p>")]
+        for rank in (2, 3)
+    )
+    assert bool(compare_bodies(*bodies).passages) == is_change
 
 
 def test_replaced_image_is_a_change():
@@ -140,6 +202,10 @@ def test_segments_spell_each_text(before, after):
         ("les patient", "les patients"),
         ("traitemnet", "traitement"),
         ("le examen", "l’examen"),
+        ("recomandé", "recommandé"),
+        ("a jeun", "à jeun"),
+        ("oxaliplatien", "oxaliplatine"),
+        ("il est recommander", "il est recommandé"),
     ],
 )
 def test_typing_error_is_minor(wrong, right):
@@ -154,7 +220,12 @@ def test_typing_error_is_minor(wrong, right):
         "il est indiqué>il n’est indiqué", "est utile>est inutile", "avec>sans", "et>ou", "plus de>moins de",
         "hypertension>hypotension", "vincristine>vinblastine", "voie IV>voie IM", "recommandé>déconseillé",
         "sixième>dixième", "symptomatique>asymptomatique", "préopératoire>peropératoire", "par jour>par mois",
-        "adjuvant>néoadjuvant", "le bilan>le bilan complet",
+        "adjuvant>néoadjuvant", "le bilan>le bilan complet", "réduire de 50 mg>réduire à 50 mg",
+        "maximale>minimale", "majorer>minorer", "inclus>exclus", "stade IIIa>stade IIIb", "iiia>iia",
+        "grade a>grade b", "voie iv>voie im", "sc>iv", "imatinib>afatinib", "folique>folinique", "sein>rein",
+        "prednisone>prednisolone", "colectomie>colostomie", "unilatérale>bilatérale", "fébrile>afébrile",
+        "ne prendre que le matin>ne prendre le matin", "de moitié>à moitié", "dos>dose", ",5 mg>5 mg",
+        "néphrotomie>néphrostomie", "des 50 ans>dès 50 ans",
     ],
 )  # fmt: skip
 def test_change_of_meaning_is_never_minor(change):

@@ -7,7 +7,7 @@ from wagtail.test.utils.form_data import nested_form_data, rich_text, streamfiel
 
 from cms.core.errors import BusinessRuleError
 from knowledge.changes import get_latest_changes, version_published
-from knowledge.drugs.publication import get_change_errors
+from knowledge.drugs.publication import build_sheet_note, get_change_errors
 from knowledge.guidelines.public_page import page_context
 from knowledge.guidelines.services import publication
 from knowledge.guidelines.services.corrections import correct_typing_error
@@ -38,7 +38,7 @@ def announced():
 @shared_fixture
 def guideline(site):
     lifecycle = create_draft(site, body=[("paragraph", TEXT.format(title="1. Doses", dose=85))])
-    publish_pdf(lifecycle=lifecycle, number=1, validated_on=today(), body="Conseil", reason="Motif privé")
+    publish_pdf(lifecycle=lifecycle, number=1, validated_on=today(), body="Conseil")
     return get_guideline_status(lifecycle.page)
 
 
@@ -130,7 +130,6 @@ def test_editor_sees_the_changes_before_readers_do(client, create_staff_user, gu
     assert "Dose réduite." in client.get(page.url).text
     html = client.get(f"{page.url}ce-qui-a-change/").text
     assert "<del>85</del>" in html
-    assert "Motif privé" not in html
     PageViewRestriction.objects.create(page=page, restriction_type="login")
     client.cookies["sessionid"] = "skips-the-page-cache"
     assert client.get(f"{page.url}ce-qui-a-change/").status_code == 302
@@ -173,6 +172,22 @@ def test_sheet_announces_a_version_even_after_being_offline_but_never_a_correcti
     summary = get_latest_changes(sheet)
     assert (summary.version_label, summary.sentence, announced) == ("Version 2", "Un de plus.", [sheet.pk])
     assert summary.passages[0].before_html == "<del>Deux</del> comprimés le matin."
+
+
+def test_sentence_alone_is_announced_once(sheet, announced):
+    revision = edit_sheet("Deux comprimés le mattin.", change_sentence="Texte relu.").save_revision()
+    for _ in range(2):
+        revision.publish()
+    assert (ChangeNote.objects.get().sentence, announced) == ("Texte relu.", [sheet.pk])
+
+
+def test_new_pdf_does_not_hide_the_other_changes_of_a_sheet(sheet):
+    before, after = (
+        edit_sheet("", sections=[], pdf=create_document(), summary=f"Appelez le {number}.")
+        for number in (15, 112)
+    )
+    [passage] = build_sheet_note(before, after).passages
+    assert passage["section_label"] == "Résumé"
 
 
 def test_sheet_form_refuses_a_number_as_a_minor_correction(sheet, create_staff_user):
