@@ -9,6 +9,7 @@ from wagtail.models import Page
 
 from cms.site.pages.models import HomePage, Theme
 from knowledge import models as knowledge
+from knowledge.changes.models import ChangeNote
 from tests import factories
 
 #: Marks what editors prepare or receive, which the public must not read.
@@ -41,6 +42,7 @@ def create_guidelines():
         state="published", current_version=version, public_revision=revision
     )
     PublishPageRevisionAction(revision).execute(skip_permission_checks=True)
+    create_change_note(page)
     drafted = index.add_child(
         instance=knowledge.GuidelinePage(title=f"{DRAFT} brouillon", slug="brouillon", method=DRAFT)
     )
@@ -54,6 +56,10 @@ def create_guidelines():
         version=1, reader_type="other", usefulness="no", message=f"{DRAFT} avis", name=f"{DRAFT} lectrice",
         email="canari.lectrice@exemple.invalid",
     )  # fmt: skip
+
+
+def create_change_note(page):
+    ChangeNote.objects.create(page=page, published_on=date(2026, 1, 5), sentence="Une dose est précisée.")
 
 
 def create_requested_review():
@@ -76,9 +82,10 @@ def create_knowledge_pages():
     home = Page.objects.get(slug="accueil-essai")
     drug = knowledge.Drug.objects.create(name="Démotinib")
     index = home.add_child(instance=knowledge.DrugIndexPage(title="Fiches", slug="fiches"))
-    index.add_child(
+    sheet = index.add_child(
         instance=knowledge.DrugSheetPage(title="Démotinib", slug="demotinib", drug=drug, variant="patients")
     )
+    create_change_note(sheet)
     cancers = home.add_child(instance=knowledge.CancerIndexPage(title="Par cancer", slug="cancers"))
     cancers.add_child(
         instance=knowledge.CancerPage(
