@@ -47,10 +47,11 @@ def test_old_signatures_are_valid_while_key_is_a_fallback(settings, tmp_path):
         signature.verify_archive_signature(file)
 
 
-#: These use only the current key, for data that expires within a day: rate limits and page state.
+#: These use only the current key, for data that expires within a day: rate limits, page state and clicks.
 SHORT_LIVED = {
     "association/governance/votes/voting_pages.py",
     "cms/security/rate_limits.py",
+    "cms/site/traffic/link_clicks.py",
 }
 
 
