@@ -85,13 +85,13 @@ def get_sections_with_pages() -> list[tuple[SiteSection, Page | None]]:
 def get_section_page(request: HttpRequest, model: type[Page]) -> Page | None:
     """Return the public section page of this type (as a base Page), or None, in one query at most."""
     if not hasattr(request, "section_pages"):
-        request.section_pages = cached("section pages", _load_section_pages)
-    return request.section_pages.get(model)
+        vars(request)["section_pages"] = cached("section pages", _load_section_pages)
+    return vars(request)["section_pages"].get(model)
 
 
 def record_section_pages(request: HttpRequest, public_pages: Sequence[Page]) -> None:
     """Spare get_section_page() its query, given pages in tree order that include every public section."""
-    request.section_pages = _index_sections(public_pages)
+    vars(request)["section_pages"] = _index_sections(public_pages)
 
 
 def _load_section_pages() -> dict[type[Page], Page]:
