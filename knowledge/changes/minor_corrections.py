@@ -97,7 +97,7 @@ def _split(text: str) -> list[str]:
     text = re.sub(r"(?<=[^\W\d])-(?=[^\W\d])", " ", text.replace("’", "'"))
     text = re.sub(r"\b([Nn]|[Qq]u)'", r"\1e ", text)
     text = re.sub(r"\b([CDJLMSTcdjlmst])'", lambda match: f"{match[1].lower()}e ", text)
-    tokens = []
+    tokens: list[str] = []
     for token, repeats in groupby(" ".join(token.split()) for token in TOKEN_PATTERN.findall(text)):
         tokens += [token] if token.isalpha() else repeats
     return tokens
