@@ -17,7 +17,7 @@ from cms.core.words import (
     tokenize_text,
 )
 from cms.site.search import vocabulary
-from cms.site.search.french_words import find_headword, is_french_word
+from cms.site.search.french_words import find_base, find_headword, is_french_word, split_elision
 from cms.site.search.models import SearchSettings
 from cms.site.search.postings import PostingList, read_postings
 from cms.site.search.stemming import MINOR_WORDS, STOP_WORDS, get_sound, get_stem
@@ -102,12 +102,16 @@ def apply_corrections(text: str, corrections: Mapping[str, str]) -> str:
 
 def interpret_query(text: str) -> QueryInterpretation:
     """Match the words of a query with the synonyms and the index."""
-    all_words = list(dict.fromkeys(tokenize_text(text)))
+    all_words = list(dict.fromkeys(part for word in tokenize_text(text) for part in split_elision(word)))
     words, minor_words = _select_words(all_words)
+    is_personal = not FIRST_PERSON_WORDS.isdisjoint(all_words) and PROFESSIONAL_WORDS.isdisjoint(all_words)
     tables = [parse_table(shared_cache.cached("search.synonyms", SearchSettings.get_synonym_table))]
     tables.append(get_lay_terms())
     stems = {word: get_stem(word) for word in words}
-    postings = read_postings(stems.values())
+    typed_stems = list(stems.values())
+    synonyms = [synonym for table in tables for _, synonym in table.find(typed_stems)]
+    read_stems = {*typed_stems, *(stem for synonym in synonyms for stem in synonym.found)}
+    postings = read_postings(read_stems)
     variants: dict[str, list[Variant]] = {word: [] for word in words}
     corrections = {}
     for word in words:
@@ -115,19 +119,23 @@ def interpret_query(text: str) -> QueryInterpretation:
         if is_known or word in minor_words or not is_vocabulary_word(word):
             continue
         headword = find_headword(word)
-        completions = vocabulary.get_completions(word)
+        # In a sentence, a French word is whole: « à plat » is not the start of « plateforme ».
+        completions = [] if headword and is_personal else vocabulary.get_completions(word)
         may_be_mistyped = not headword and (not completions or len(word) < MIN_TRUSTED_PREFIX_LENGTH)
         correction = _find_correction(word, tables) if may_be_mistyped else None
         if correction:
             corrections[word] = correction
         else:
             variants[word] += [Variant((get_stem(other),), not headword) for other in completions]
+            if base := find_base(word):
+                variants[word].append(Variant((get_stem(base),), is_equivalent=False))
         stems[word] = get_stem(normalize_word(correction or headword or word))
     for table in tables:
         for position, synonym in table.find(list(stems.values())):
             variants[words[position]].append(Variant(synonym.found, synonym.is_equivalent))
     wanted = {stem for found in variants.values() for variant in found for stem in variant.stems}
-    postings |= read_postings({*wanted, *stems.values()} - postings.keys())
+    # This second read is empty, and makes no query, unless the site lacks a word.
+    postings |= read_postings({*wanted, *stems.values()} - read_stems)
     terms = []
     unknown = []
     for word in words:
@@ -138,7 +146,6 @@ def interpret_query(text: str) -> QueryInterpretation:
             terms.append(Term(word, tuple(indexed[:MAX_SYNONYMS_PER_TERM]), is_minor))
         elif not is_minor:
             unknown.append(word)
-    is_personal = not FIRST_PERSON_WORDS.isdisjoint(all_words) and PROFESSIONAL_WORDS.isdisjoint(all_words)
     return QueryInterpretation(tuple(terms), tuple(unknown), corrections, postings, is_personal)
 
 

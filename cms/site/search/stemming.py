@@ -17,7 +17,9 @@ STOP_WORDS = words.STOP_WORDS | frozenset(
         "car ceci cela celle celui ceux chaque comme déjà depuis devoir devrais doivent donc dès encore "
         "entre été être eux ici jamais juste laquelle lequel lors lorsque même merci ni non oui parce plus "
         "pourrais pouvez pouvoir puisque quelqu quelque quelques rien serai serait seront soit souvent svp "
-        "tellement toujours tous tout toute toutes trop va vers vont vraiment"
+        "tellement toujours tous tout toute toutes trop va vers vont vraiment "
+        # The same, as people type them on a telephone.
+        "bcp bjr chui dc ds esk eske esque kel kelle koi mm pk pkoi pq pr qd qq qqch qqn stp tjr tjrs tjs ya"
     )
 )
 #: Words that say little about the subject of a search on a cancer site. They count less, and may be missing.

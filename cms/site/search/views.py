@@ -42,7 +42,7 @@ PER_PAGE = 12
 def search(request: HttpRequest) -> HttpResponse:
     """Show the search results, with filters by result type, audience and theme."""
     parameters = SearchParameters.from_query_string(request.GET)
-    pinned_id = None if parameters.is_filtered else get_pinned_id(parameters.text)
+    pinned_id = None if parameters.is_filtered or parameters.is_empty else get_pinned_id(parameters.text)
     results_context = _get_results_context(request, put_first(run_search(parameters), pinned_id))
     persons_hidden = is_person_search_limited(request, results_context["results"])
     if persons_hidden:

@@ -12,8 +12,8 @@ from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.both_databases
 
-#: A typo takes four more queries than a known word. Three more are cached outside tests.
-MAX_QUERIES = 14
+#: It counts the pins, the synonyms and the list of entries, which are cached unless a test never commits.
+MAX_QUERIES = 9
 
 
 @shared_fixture
@@ -153,25 +153,27 @@ def test_long_query_is_truncated_with_notice(client, library):
     assert "seul le début a été pris en compte" in page
 
 
-ADDRESSES = [
-    "/recherche/",
-    "/recherche/?q=traitement",
-    "/recherche/?q=traitment",
-    "/recherche/?q=traitement+xylophone",
-    "/recherche/?q=xylophone",
-    "/recherche/?type=pages",
-    "/recherche/?q=traitment+missions&public=patients",  # A typo, and words that no entry contains together.
-]
+#: The queries that each address takes beyond the budget. A word that the site lacks is looked up as a prefix.
+#: A typo is also looked up by its sound and by its letters, and the postings of its correction are then read.
+SPELLING_QUERIES = {
+    "/recherche/": 0,
+    "/recherche/?q=traitement": 0,
+    "/recherche/?q=traitment": 4,
+    "/recherche/?q=traitement+xylophone": 1,
+    "/recherche/?q=xylophone": 0,
+    "/recherche/?type=pages": 0,
+    "/recherche/?q=traitment+missions&public=patients": 4,
+}
 
 
-@pytest.mark.parametrize("address", ADDRESSES)
+@pytest.mark.parametrize("address", SPELLING_QUERIES)
 def test_search_meets_query_budget_for_any_result_count(client, library, themes, address):
-    """A search with few results also looks up a spelling suggestion."""
+    budget = MAX_QUERIES + SPELLING_QUERIES[address]
     initial_count = count_page_queries(client, address)
     for number in range(20):
         library.put(f"Traitement {number}", "Un texte.", themes=(themes[0].pk,))
     library.store()
-    assert max(initial_count, count_page_queries(client, address)) <= MAX_QUERIES
+    assert max(initial_count, count_page_queries(client, address)) <= budget
 
 
 def test_suggestions_match_title_prefix(client, site, reindex):

@@ -39,6 +39,7 @@ def test_accents_plurals_prefixes_and_apostrophes_are_ignored(library):
         ("traitement", "Oncogériatrie"),
         ("oncogér", "Oncogériatrie"),
         ("mammo", "Dépistage organisé"),
+        ("téléconsultation", "Préparer une consultation"),
         ("l'hôpital", "Préparer une consultation"),
         ("l’hopital d’evry", "Préparer une consultation"),
         ("hopital EVRY !", "Préparer une consultation"),
@@ -93,6 +94,7 @@ def test_valid_word_absent_from_site_is_not_corrected(search_source, client):
     assert "Aucun contenu ne mentionne «&nbsp;préservation&nbsp;»" in page
     assert search_titles(q="présentasion") == ["Présentation du réseau"]
     assert search_titles(q="préservations") == []
+    assert search_titles(q="mon fer") == []
 
 
 def test_typo_is_corrected_and_correction_is_shown(library, client):
@@ -224,7 +226,9 @@ def test_sentence_in_the_first_person_prefers_texts_for_patients(search_source):
     search_source.put("Conseils sur le zona")
     search_source.store()
     assert search_titles(q="zona") == ["Zona", "Conseils sur le zona"]
-    assert search_titles(q="j’ai un zona") == ["Conseils sur le zona", "Zona"]
+    assert (
+        search_titles(q="j’ai un zona") == search_titles(q="jai un zona") == ["Conseils sur le zona", "Zona"]
+    )
 
 
 def test_cancer_page_comes_first_unless_another_title_has_more_of_the_search(search_source):

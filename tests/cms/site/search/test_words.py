@@ -12,7 +12,7 @@ from cms.core.words import (
     get_search_terms,
     tokenize_text,
 )
-from cms.site.search.french_words import find_headword
+from cms.site.search.french_words import find_base, find_headword, split_elision
 from cms.site.search.stemming import get_sound, get_stem
 from cms.site.search.synonyms import get_default_table, get_lay_terms, validate_table
 from cms.site.search.views import highlight_words, make_excerpt
@@ -70,6 +70,19 @@ def test_words_spelled_by_ear_have_the_same_sound():
 def test_lexicon_has_conjugated_forms():
     words = ("a", "vomit", "viens", "dors", "limfome", "zzzzzz", "")
     assert list(map(find_headword, words)) == ["a", "vomit", "venir", "dormir", None, None, None]
+
+
+def test_missing_apostrophe_is_restored_except_in_words_and_names():
+    typed = ("jai", "jsuis", "jhabite", "quil", "davoir", "mai", "jour", "jane", "langlais")
+    assert [" ".join(split_elision(word)) for word in typed] == [
+        *("j ai", "j suis", "j habite", "qu il", "d avoir"),
+        *("mai", "jour", "jane", "langlais"),
+    ]
+
+
+def test_compound_has_a_base_and_a_word_that_only_starts_like_one_has_none():
+    words = ("telesurveillance", "intercure", "interprete", "posture")
+    assert list(map(find_base, words)) == ["surveillance", "cure", None, None]
 
 
 def test_lay_terms_are_well_formed():
