@@ -1,16 +1,20 @@
-"""The site search source for current members, as the public directory shows them."""
+"""The site search source for current members, and the status of the founding texts."""
 
 from collections.abc import Collection, Iterable, Iterator
 
+from django.db.models.signals import post_delete, post_save
+from django.dispatch import receiver
+from django.utils.timezone import localdate
+
 from association.membership.directory import members
 from association.membership.directory.models import MembersPage
-from association.membership.models import CollegePeriod, Membership, MembershipEvent, Signature
+from association.membership.models import CollegePeriod, FoundingText, Membership, MembershipEvent, Signature
 from association.merging.models import Merge
 from association.organisations.models import Organisation
 from cms.imports.models import ImportBatch
 from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.pages.layout.navigation import filter_public_pages
-from cms.site.search import registry
+from cms.site.search import document_source, registry
 from cms.site.search.view_source import SearchableView, register_views
 
 MEMBER_SEARCH_KIND = SearchKind(
@@ -66,6 +70,29 @@ def get_ids_for_merge(merge: Merge) -> None:
     return
 
 
+def get_founding_text_metadata(documents: list[int]) -> dict[int, document_source.DocumentMetadata]:
+    """Return the date of those of these documents that are founding texts, and mark the replaced versions."""
+    adopted = list(FoundingText.objects.filter(adopted_on__lte=localdate()).order_by("adopted_on", "pk"))
+    in_force = {text.kind: text.document_id for text in adopted}
+    return {
+        text.document_id: document_source.DocumentMetadata(
+            date=text.adopted_on,
+            notice="" if text.document_id in in_force.values() else "Version remplacée",
+        )
+        for text in adopted
+        if text.document_id and text.document_id in documents
+    }
+
+
+@receiver([post_save, post_delete], sender=FoundingText)
+def _founding_text_changed(instance: FoundingText, raw: bool = False, **kwargs: object) -> None:
+    """Reindex every version of the texts, since this one may replace another."""
+    if not raw:
+        documents = {instance.document_id, *FoundingText.objects.values_list("document", flat=True)}
+        document_source.refresh_document_entries([pk for pk in documents if pk])
+
+
+document_source.register_notice_provider(get_founding_text_metadata)
 registry.register(
     registry.Source(
         "members",

@@ -26,6 +26,7 @@ def get_course_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
     signed = Course.objects.filter(pk__in=ids).page_programmes()
     themes = dict(Theme.objects.values_list("slug", "pk"))
     sessions = get_session_keywords(signed)
+    finished = set(Course.objects.filter(pk__in=signed).finished().values_list("pk", flat=True))
     for course in Course.objects.filter(pk__in=signed).select_related("provider"):
         programme = signed[course.pk]
         dates_and_towns = sessions.get(course.pk, "")
@@ -38,6 +39,7 @@ def get_course_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             keywords=f"formation {course.get_kind_display()} {course.provider.name} {dates_and_towns}",
             audience=Audience(course.audience),
             themes=tuple(themes[slug] for slug in programme.themes if slug in themes),
+            notice="Aucune date à venir" if course.pk in finished else "",
         )
 
 

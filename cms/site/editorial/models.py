@@ -93,6 +93,10 @@ class CrisisPage(BasePage):
         return started.order_by("-begun_at").values_list("ended_at", flat=True).first()
 
     @property
+    def is_over(self) -> bool:
+        return self.closed_on() is not None
+
+    @property
     def updated_at(self) -> datetime | None:
         """Return when the page was last republished, or None if it was published at most once."""
         first = self.first_published_at

@@ -9,9 +9,9 @@ the metadata that apps provide through a function registered when Django starts:
 from __future__ import annotations
 
 import datetime
-from collections import ChainMap, abc
+from collections import abc
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import PurePath
 
 from django.dispatch import receiver
@@ -40,6 +40,7 @@ class DocumentMetadata:
     audience: str = Audience.EVERYONE
     themes: tuple[int, ...] = ()
     date: datetime.date | None = None
+    notice: str = ""
     #: Whether a page stands for the document in the results, so that it has no entry of its own.
     has_page: bool = False
 
@@ -65,6 +66,17 @@ def _refresh_used_documents(document_ids: Iterable[int], **kwargs: object) -> No
     refresh_document_entries(document_ids)
 
 
+def _collect_metadata(ids: list[int]) -> dict[int, DocumentMetadata]:
+    """Merge what each app knows about these documents: a founding text may also be in the library."""
+    blank = DocumentMetadata()
+    merged: dict[int, DocumentMetadata] = {}
+    for provider in _metadata_providers:
+        for pk, metadata in provider(ids).items():
+            known = {name: value for name, value in vars(metadata).items() if value != getattr(blank, name)}
+            merged[pk] = replace(merged.get(pk, blank), **known)
+    return merged
+
+
 def get_document_entries(ids: abc.Collection[int]) -> Iterator[registry.Entry]:
     """Yield an entry for each of these documents that the site shows, and delete their obsolete texts."""
     delete_obsolete_texts(ids)
@@ -74,7 +86,7 @@ def get_document_entries(ids: abc.Collection[int]) -> Iterator[registry.Entry]:
         .select_related("file_text")
         .defer("file_text__text")
     )
-    metadata_by_id = ChainMap(*(provider(list(ids)) for provider in _metadata_providers))
+    metadata_by_id = _collect_metadata(list(ids))
     for document in documents.prefetch_related("tags"):
         name = PurePath(document.filename).stem.replace("-", " ").replace("_", " ")
         tags = " ".join(tag.name for tag in document.tags.all())
@@ -91,6 +103,7 @@ def get_document_entries(ids: abc.Collection[int]) -> Iterator[registry.Entry]:
             audience=metadata.audience,
             themes=metadata.themes,
             date=metadata.date,
+            notice=metadata.notice,
             file_text=getattr(document, "file_text", None),
         )
 

@@ -54,7 +54,7 @@ def get_page_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             audience=page.search_audience,
             themes=page.search_themes(),
             date=page.search_date,
-            notice=page.search_notice,
+            notice=page.search_notice or ("Terminé" if page.is_over else ""),
             **page.search_details(),
         )
 

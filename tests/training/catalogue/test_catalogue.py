@@ -8,6 +8,7 @@ from django.utils import timezone
 from association.people.models import Profession
 from cms.site.pages.models import EventIndexPage
 from cms.site.search import index_rebuild
+from cms.site.search.models import SearchEntry
 from tests.public_site import add_page
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
@@ -113,6 +114,11 @@ def test_sessions_appear_in_agenda_and_search(offer, client):
     assert "Pas encore signé" not in text
     assert "/formations/annoncer-une-maladie-grave/" in client.get("/recherche/?q=annoncer").text
     assert "Secrète" not in client.get("/recherche/?q=secrete").text
+    notices = SearchEntry.objects.filter(title="Annoncer une maladie grave").values_list("notice", flat=True)
+    assert notices.get() == ""
+    course.sessions.update(starts_at=timezone.now() - timedelta(days=9), ends_at=timezone.now())
+    index_rebuild.rebuild()
+    assert notices.get() == "Aucune date à venir"
 
 
 def test_course_list_is_loaded_in_bulk(offer, client):

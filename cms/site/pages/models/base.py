@@ -223,6 +223,11 @@ class BasePage(EditableWhenScheduledMixin, Page):
         return self.audience
 
     @property
+    def is_over(self) -> bool:
+        """Whether the page is about something that has ended. The search marks it and ranks it lower."""
+        return False
+
+    @property
     def search_notice(self) -> str:
         """A short status shown in search results, such as « Annulé ».
 

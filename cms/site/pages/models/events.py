@@ -162,8 +162,12 @@ class EventPage(ThemedPage):
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {
             "entry": event_to_agenda_entry(self, request),
-            "is_over": self.ends_at < timezone.now(),
+            "is_over": self.is_over,
         }
+
+    @property
+    def is_over(self) -> bool:
+        return self.ends_at < timezone.now()
 
     @property
     def is_remote(self) -> bool:

@@ -1,19 +1,22 @@
-"""Tests that withdrawn, overdue or cancelled content is labelled and ranked last."""
+"""Tests that withdrawn, replaced, overdue or past content is labelled and ranked last."""
 
 from datetime import timedelta
 
 import pytest
+from django.utils import timezone
 
+from cms.site.pages.models import EventIndexPage
 from cms.site.search.models import SearchEntry
 from knowledge.guidelines.models.versions import GuidelineVersion
 from knowledge.guidelines.services.publication import withdraw
-from knowledge.models import DossierPage, DrugSheetPage
+from knowledge.models import DossierPage, DrugSheetPage, Resource
 from tests import factories
-from tests.cms.site.search.helpers import get_entry
+from tests.cms.site.editorial.factories import create_crisis_page, create_prepared_crisis
+from tests.cms.site.search.helpers import get_entry, search_titles
 from tests.knowledge.drug_factories import create_drug, create_drug_index, create_drug_sheet
 from tests.knowledge.factories import create_author, create_published_guideline
 from tests.knowledge.test_dossiers import build_section
-from tests.public_site import publish
+from tests.public_site import add_event, add_page, create_public_document, publish
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.both_databases
@@ -71,6 +74,35 @@ def test_sheet_due_for_review_is_labelled(site, reindex):
     )
     reindex()
     assert get_entry("Démotinib, pour vous").notice == "À réviser"
+
+
+def test_founding_text_is_replaced_once_the_next_version_is_adopted(site, run_on_commit):
+    for version, adopted_on in [(1, days(-900)), (2, days(-9)), (3, days(9))]:
+        with run_on_commit():
+            document = create_public_document(f"Charte {version}", f"charte-{version}.pdf")
+            Resource.objects.create(document=document, description="Nos engagements.")
+            factories.FoundingTextFactory(version=version, adopted_on=adopted_on, document=document)
+    assert search_titles(q="charte")[-1] == "Charte 1"
+    replaced, current = get_entry("Charte 1"), get_entry("Charte 2")
+    assert (replaced.notice, replaced.text) == ("Version remplacée", "Nos engagements.")
+    assert (current.notice, current.date) == ("", days(-9))
+
+
+def test_event_and_crisis_are_labelled_once_they_are_over(site, reindex, run_on_commit):
+    now = timezone.now()
+    start = now - timedelta(days=2)
+    agenda = add_page(site.home, EventIndexPage(title="Agenda", slug="agenda"))
+    add_event(agenda, title="Colloque", starts_at=start, ends_at=start)
+    add_event(agenda, title="Exposition", starts_at=start, ends_at=now + timedelta(days=2))
+    crisis = create_prepared_crisis(create_crisis_page(site), state="on", begun_at=start)
+    reindex()
+    assert get_entry("Colloque").notice == "Terminé"
+    assert get_entry("Exposition").notice == get_entry("Épidémie").notice == ""
+    crisis.state = "over"
+    crisis.ended_at = now
+    with run_on_commit():
+        crisis.save()
+    assert get_entry("Épidémie").notice == "Terminé"
 
 
 @shared_fixture
