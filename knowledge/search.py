@@ -5,8 +5,10 @@ its status. A document is classified by its library record (`Resource`). Signal 
 when that data changes.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable
 
+from django.db.models import F
 from django.db.models.signals import m2m_changed, post_delete, post_save
 from django.dispatch import receiver
 from wagtail.signals import page_unpublished
@@ -20,23 +22,29 @@ from knowledge.models import Drug, DrugSheetPage, LibraryPage, Resource
 
 def get_document_metadata(documents: Iterable[int]) -> dict[int, document_source.DocumentMetadata]:
     """Return the search metadata, by document id, of those of these documents that this app knows."""
-    resources = Resource.objects.filter(document__in=documents).prefetch_related("themes")
+    resources = Resource.objects.filter(document__in=documents).annotate(theme_id=F("themes"))
+    themes = defaultdict(list)
+    for resource in resources:  # There is a row for each theme of a resource.
+        if resource.theme_id:
+            themes[resource.pk].append(resource.theme_id)
     # The PDF of a replaced or withdrawn version must not come back as a plain document, without its warning.
     pdfs = GuidelineVersion.objects.filter(pdf__in=documents).values_list("pdf", flat=True)
-    metadata = {resource.document_id: _build_metadata(resource) for resource in resources}
+    metadata = {
+        resource.document_id: _build_metadata(resource, themes[resource.pk]) for resource in resources
+    }
     # Nor must the file of a drug sheet whose text is written in its page: it may be older.
     sheets = DrugSheetPage.objects.live().filter(pdf__in=documents)
     copies = [sheet.pdf_id for sheet in sheets if sheet.has_generated_pdf]
     return metadata | dict.fromkeys([*pdfs, *copies], document_source.DocumentMetadata(has_page=True))
 
 
-def _build_metadata(resource: Resource) -> document_source.DocumentMetadata:
+def _build_metadata(resource: Resource, theme_ids: list[int]) -> document_source.DocumentMetadata:
     publishers = ", ".join(part for part in (resource.publisher, resource.co_publishers) if part)
     return document_source.DocumentMetadata(
         text="\n".join(part for part in (resource.description, publishers) if part),
         keywords=resource.get_kind_display(),
         audience=resource.audience,
-        themes=tuple(theme.pk for theme in resource.themes.all()),
+        themes=tuple(sorted(theme_ids)),
         date=resource.published_on,
     )
 
