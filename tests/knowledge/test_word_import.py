@@ -527,3 +527,13 @@ def test_first_import_creates_the_section_as_a_draft(site, create_staff_user):
         file=make_upload(paragraph_xml("Texte")), user=create_staff_user("communication_officer")
     )
     assert not GuidelineIndexPage.objects.get().live
+
+
+@pytest.mark.parametrize(
+    ("typed", "title", "start"), [("", "Côlon opéré", ""), ("Côlon", "Côlon", "<p>Côlon opéré</p>")]
+)
+def test_title_line_names_the_guideline_and_is_not_repeated(user, typed, title, start):
+    file = make_upload(paragraph_xml("Côlon opéré", "Title"), paragraph_xml("Stade III", "Title"))
+    word_import.import_word_file(file=file, user=user, title=typed)
+    page = GuidelinePage.objects.get().get_latest_revision_as_object()
+    assert (page.title, page.body[0].value.source) == (title, f"{start}<p>Stade III</p>")

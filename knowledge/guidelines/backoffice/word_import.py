@@ -16,7 +16,10 @@ class WordFileForm(forms.Form):
 
 class NewGuidelineForm(WordFileForm):
     title = forms.CharField(
-        label="Titre", max_length=255, required=False, help_text="Par défaut, le nom du fichier."
+        label="Titre",
+        max_length=255,
+        required=False,
+        help_text="Par défaut, la ligne du document qui a le style « Titre », ou le nom du fichier.",
     )
 
 

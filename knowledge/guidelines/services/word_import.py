@@ -23,6 +23,7 @@ from cms.imports.bounded_reading import MEGABYTE, ResourceLimits, read_with_limi
 from cms.imports.file_validation import OLE_SIGNATURE
 from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
 from cms.site.pages.sections.site_section_creation import get_or_create_section
+from knowledge.changes.passages import normalize
 from knowledge.guidelines.rules import State
 from knowledge.guidelines.sections import get_sections, is_summary
 from knowledge.guidelines.services.publication import revise
@@ -99,7 +100,7 @@ def import_word_file(
     """Save a .docx file as a draft.
 
     Args:
-        title: The title of a new guideline. It defaults to the name of the file.
+        title: The title of a new guideline. It defaults to that of the document, or to the file's name.
         lifecycle: The guideline whose text the file replaces. Without it, a guideline is created.
         trigger: The cause of the revision that the import opens, if the guideline is simply online.
 
@@ -113,7 +114,7 @@ def import_word_file(
         raise BusinessRuleError("Ce document est vide.")
     with transaction.atomic():
         if lifecycle is None:
-            lifecycle = _create_guideline(title or Path(file.name or "").stem, user)
+            lifecycle = _create_guideline(title or document.title or Path(file.name or "").stem, user)
         lifecycle = lock_guideline(lifecycle)
         check_can_import(lifecycle)
         if lifecycle.state == State.PUBLISHED:
@@ -123,6 +124,8 @@ def import_word_file(
         lock = lifecycle.page.get_lock()
         if not page.permissions_for_user(user).can_edit() or (lock and lock.for_user(user)):
             raise BusinessRuleError("Cette page est verrouillée, ou vous n’avez pas le droit de la modifier.")
+        if normalize(document.title).casefold() == normalize(page.title).casefold():
+            document.remove_title()
         for picture in _get_pictures(blocks):
             content = document.pictures[picture["image"]["image"]]
             picture["image"]["image"] = _store_image(content, picture["caption"] or page.title, user)

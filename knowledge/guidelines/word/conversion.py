@@ -24,6 +24,7 @@ STYLE_MAP = "\n".join(
         *(f"p.level{level} => h{min(level + 2, 5)}:fresh" for level in range(9)),
         *(f"p.bullet{depth} => {'ul > li > ' * depth}ul > li:fresh" for depth in range(9)),
         "p.reference => p.references:fresh",
+        "p.documentTitle => p.title:fresh",
         "r.citation => cite",
         "r[style-name='Strong'] => b",
         "b => b",
@@ -97,6 +98,7 @@ TABLE_NOTE_XPATH = (
 )
 #: « L’essentiel » becomes a box, unless the box would lack part of it: a heading, a table or a picture.
 SUMMARY_PATTERN = re.compile(r"<h2>[\W\d]*l.essentiel\W*</h2>((?!.*<h\d).+)", re.IGNORECASE)
+MAX_TITLE_LENGTH = 255
 CONTINUATION_XPATH = "following-sibling::*[self::h2 or self::table or self::img][1][not(self::h2)]"
 
 
@@ -108,11 +110,26 @@ class ConvertedDocument:
         blocks: Raw blocks without IDs. The image of a picture block is an index in `pictures`.
         pictures: The content of the picture files.
         remarks: French sentences on what was left out.
+        title_html: The first paragraph in the style « Titre », as the blocks have it, or "".
     """
 
     blocks: list[dict]
     pictures: list[bytes]
     remarks: list[str]
+    title_html: str = ""
+
+    @property
+    def title(self) -> str:
+        return html_to_text(self.title_html)
+
+    def remove_title(self) -> None:
+        """Remove the paragraph of the title from the blocks, and its block if nothing else is in it."""
+        for block in self.blocks:
+            if block["type"] == "paragraph" and self.title_html in block["value"]:
+                block["value"] = block["value"].replace(self.title_html, "", 1)
+                if not block["value"]:
+                    self.blocks.remove(block)
+                return
 
 
 def convert(content: bytes) -> ConvertedDocument:
@@ -138,8 +155,19 @@ def convert(content: bytes) -> ConvertedDocument:
             link.drop_tag()
     _arrange_lists(root)
     _arrange_pictures(root)
+    title_html = _read_title(root)
     blocks = list(_make_blocks(root))
-    return ConvertedDocument(blocks, pictures, document.remarks.format())
+    return ConvertedDocument(blocks, pictures, document.remarks.format(), title_html)
+
+
+def _read_title(root: HtmlElement) -> str:
+    """Make the titles ordinary paragraphs, and return the first, unless a page's title cannot hold it."""
+    titles = root.find_class("title")
+    for paragraph in titles:
+        del paragraph.attrib["class"]
+    html = _to_html(titles[0]) if titles else ""
+    has_link_or_mark = "<a " in html or "[" in html
+    return "" if has_link_or_mark or len(html_to_text(html)) > MAX_TITLE_LENGTH else html
 
 
 def _add_picture(image: Image, pictures: list[bytes]) -> str:

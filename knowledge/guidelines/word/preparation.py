@@ -209,6 +209,8 @@ class Preparation:
             # A title of references in body text becomes a heading of level 0.
             paragraph.style = f"level{outline % BODY_TEXT_LEVEL}"
             self.is_in_references = is_references_title
+        elif text and properties.get("name", "").lower() == "title" and not _is_in_cell(paragraph):
+            paragraph.style = "documentTitle"
         elif REFERENCE_NUMBER_PATTERN.match(f"{marker} {text}".strip()):
             has_reference_style = "bibliograph" in properties.get("name", "").lower()
             if self.is_in_references or has_reference_style:
