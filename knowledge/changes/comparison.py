@@ -34,11 +34,13 @@ def compare(old: Sequence[TextSection], new: Sequence[TextSection]) -> Compariso
     passages: list[ChangedPassage] = []
     reordered = _get_reordered_sections(old, new, matches)
     for section in new:
-        label = _get_label(section, new)
+        label = get_section_label(section, new)
         url = f"#{section.anchor}" if section.anchor else ""
         before = former.get(section)
-        old_lines = _get_lines(before) if before else []
-        new_lines = _get_lines(section)
+        old_lines = before.lines_with_title if before else []
+        new_lines = section.lines_with_title if before else _get_whole_lines(section)
+        if section.is_heading and not before:
+            label += " (nouvelle section)"
         if before and matches.get(before.parent or before) is not (section.parent or section):
             old_lines.insert(0, _describe_place(before))
             new_lines.insert(0, _describe_place(section))
@@ -53,7 +55,7 @@ def compare(old: Sequence[TextSection], new: Sequence[TextSection]) -> Compariso
             moved_anchors[section.anchor] = anchor
         if section not in matches:
             place = ChangedPassage(f"{section.title} (section retirée)", f"#{anchor}", (), ())
-            passages += _compare_lines(_get_lines(section), [], numbers, place)
+            passages += _compare_lines(_get_whole_lines(section), [], numbers, place)
     return Comparison(passages, moved_anchors)
 
 
@@ -116,15 +118,17 @@ def _get_new_anchor(section: TextSection, matches: dict[TextSection, TextSection
     return next((survivor.anchor for survivor in survivors), "sommaire")
 
 
-def _get_label(section: TextSection, sections: Sequence[TextSection]) -> str:
+def get_section_label(section: TextSection, sections: Sequence[TextSection]) -> str:
+    """Return the number and the title of a section, after its chapter if that title recurs."""
     title = section.title
     if section.parent and sum(other.title == title for other in sections) > 1:
         title = f"{section.parent.title} › {title}"
     return f"§ {section.number} {title}" if section.number else title
 
 
-def _get_lines(section: TextSection) -> list[Line]:
-    return [Line(section.title), *section.lines] if section.is_heading else list(section.lines)
+def _get_whole_lines(section: TextSection) -> list[Line]:
+    """Return the lines of a section that is added or removed. Its label already gives its title."""
+    return list(section.lines) or section.lines_with_title
 
 
 def _describe_place(section: TextSection) -> Line:
@@ -190,8 +194,8 @@ def _compare_lines(
         else:
             pairs = _pair_lines(old_lines, new_lines)
         for removed, added in pairs:
-            before = "\n".join(line.text for line in removed)
-            after = "\n".join(line.text for line in added)
+            before = "\n".join(line.displayed_text for line in removed)
+            after = "\n".join(line.displayed_text for line in added)
             context = (added or removed)[0].context
             if _has_new_target(removed, added):
                 after += " (lien modifié)"

@@ -1,13 +1,17 @@
 """The public list « Ce qui a changé » of a page, and its preview in the editor."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.utils.functional import cached_property
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 
+from knowledge.changes.leftovers import Leftover, find_leftovers
 from knowledge.changes.models import ChangeNote
+from knowledge.changes.passages import ChangedPassage
 from knowledge.changes.summaries import CHANGES_PATH, summarize
+from knowledge.changes.texts import TextSection
 
 CHANGES_TITLE = "Ce qui a changé"
 CHANGES_PREVIEW_MODE = "changes"
@@ -25,6 +29,16 @@ class ChangesPageMixin(RoutablePageMixin):
     def build_draft_note(self) -> ChangeNote | None:
         """Return what readers would be told if this draft were published."""
         raise NotImplementedError
+
+    def get_text_sections(self) -> list[TextSection]:
+        """Return all that a reader reads of the page."""
+        raise NotImplementedError
+
+    def get_leftovers(self, note: ChangeNote | None) -> list[Leftover]:
+        """Return the quantities that the note of this draft replaces, and that the draft has elsewhere."""
+        if note is None:
+            return []
+        return find_leftovers(map(ChangedPassage.from_json, note.passages), self.get_text_sections())
 
     @cached_property
     def change_notes(self: Any) -> list[ChangeNote]:
@@ -53,9 +67,11 @@ class ChangesPageMixin(RoutablePageMixin):
         if mode_name != CHANGES_PREVIEW_MODE:
             return super().serve_preview(request, mode_name)
         note = self.build_draft_note()
-        return self._render_changes(request, [note] if note else [])
+        return self._render_changes(request, [note] if note else [], self.get_leftovers(note))
 
-    def _render_changes(self: Any, request: HttpRequest, notes: list[ChangeNote]) -> HttpResponse:
+    def _render_changes(
+        self: Any, request: HttpRequest, notes: list[ChangeNote], leftovers: Sequence[Leftover] = ()
+    ) -> HttpResponse:
         """Render the latest version, then its corrections. What precedes that version is folded."""
         url = self.get_url(request) or ""
         summaries = [summarize(note, url) for note in notes]
@@ -63,6 +79,7 @@ class ChangesPageMixin(RoutablePageMixin):
         context = {
             "summaries": summaries[:open_count][::-1],
             "earlier_summaries": summaries[open_count:],
+            "leftovers": leftovers,
             "breadcrumbs": [*self.breadcrumbs(request), (CHANGES_TITLE, f"{url}{CHANGES_PATH}")],
         }
         return self.render(request, template="knowledge/changes/changes.html", context_overrides=context)

@@ -20,8 +20,8 @@ BRACKETED_PATTERN = re.compile(r"((?:<sup>|<a\s[^<>]*>){0,2})\(((?:[\d\s,;–-]|
 SECTION_NUMBER_PATTERN = re.compile(
     r"((?:\d+|[IVX]+|[A-Za-z](?=[.)]))(?:\.\w{1,3})*)(?:[.)]\s+|\s+(?![a-zà-ÿµ%\d]|(?:Gy|M?UI|G/L|FU)\b))"
 )
-#: The blocks whose every text is public. Of the others, readers are only told that they changed.
-READABLE_BLOCKS = ("callout", "quote", "accordion", "picture", "figures", "chart", "timeline", "button")
+#: The other blocks whose every text is public. Of the rest, readers are only told that they changed.
+READABLE_BLOCKS = ("quote", "accordion", "picture", "figures", "chart", "timeline", "button")
 
 
 @dataclass(frozen=True)
@@ -32,12 +32,18 @@ class Line:
         context: The table or the tree that it is in. It is shown, but not compared.
         fingerprint: What identifies an image or a document. It is compared, but not shown.
         links: The targets of its links, except those within the page.
+        wording: How a row of a table is shown, with the headings of its columns, which are not compared.
     """
 
     text: str
     context: str = ""
     fingerprint: str = ""
     links: tuple[str, ...] = ()
+    wording: str = ""
+
+    @property
+    def displayed_text(self) -> str:
+        return self.wording or self.text
 
 
 @dataclass(eq=False)
@@ -51,6 +57,11 @@ class TextSection:
     parent: "TextSection | None" = None
     #: Whether an author wrote the heading. Any other section is the same as long as it keeps its title.
     is_heading: bool = False
+
+    @property
+    def lines_with_title(self) -> list[Line]:
+        """A copy of its lines, after its title if an author wrote it."""
+        return [Line(self.title), *self.lines] if self.is_heading else list(self.lines)
 
 
 def split_text(text: str | None, context: str = "") -> list[Line]:
@@ -159,6 +170,9 @@ def get_block_lines(block: dict) -> list[Line]:
         return _get_table_lines(value)
     if block["type"] == "tree":
         return _get_tree_lines(value)
+    if block["type"] == "callout":
+        title = value.get("title")
+        return split_text(title) + split_text(value.get("text"), f"Encadré « {title} »" if title else "")
     if block["type"] in READABLE_BLOCKS:
         return list(_get_nested_lines(value))
     label = "Document joint" if block["type"] == "document" else "Contenu inséré"
@@ -197,12 +211,34 @@ def _get_table_lines(value: dict) -> list[Line]:
                 spanned.update(dict.fromkeys(columns, "idem" if text else ""))
                 spanned[cell.column] = text
     links = [_get_links("".join(cell.html for cell in row)) for row in table.rows]
-    rows = [" | ".join(text for _, text in sorted(row.items())) for row in texts]
+    headings = _get_column_headings(table)
     name = value.get("caption") or "Tableau"
     lines = split_text(value.get("caption"))
-    for rank, text in enumerate(rows):
-        lines.append(Line(text, f"{name} ({rows[0]})" if rank else name, links=links[rank]))
+    for rank, cells in enumerate(texts):
+        text = " | ".join(text for _, text in sorted(cells.items()))
+        wording = _describe_row(cells, headings if rank >= table.header_row_count else {})
+        # Authors often leave unmarked a first row that is a header.
+        context = f"{name} ({_describe_row(texts[0], {})})" if rank and not headings else name
+        lines.append(Line(text, context, links=links[rank], wording=wording))
     return lines + split_text(value.get("source"), name)
+
+
+def _get_column_headings(table: tables.Table) -> dict[int, list[str]]:
+    """Return the header cells above each column, from the top."""
+    headings: dict[int, list[str]] = {}
+    for cell in (cell for row in table.head for cell in row if cell.html):
+        for column in range(cell.column, cell.column + cell.colspan):
+            headings.setdefault(column, []).append(_read_html(cell.html))
+    return headings
+
+
+def _describe_row(cells: dict[int, str], headings: dict[int, list[str]]) -> str:
+    """Return a row as « Molécule : oxaliplatine ; Dose : 85 mg/m² »."""
+    parts = []
+    for column, text in sorted(cells.items()):
+        heading = f"{', '.join(headings[column])} : " if column in headings else ""
+        parts.append(heading + (text or "(vide)"))
+    return " ; ".join(parts)
 
 
 def _get_tree_lines(value: dict) -> list[Line]:

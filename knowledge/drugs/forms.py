@@ -6,6 +6,7 @@ from typing import Any
 
 from django.forms.utils import ErrorList
 from django.utils import timezone
+from wagtail.admin.panels import FieldPanel
 from wagtail.blocks import StreamValue
 from wagtail.blocks.stream_block import StreamBlockValidationError
 
@@ -33,6 +34,14 @@ def get_publication_errors(values: Mapping[str, object]) -> dict[str, str]:
 
 def _has_text(block: StreamValue.StreamChild) -> bool:
     return any(str(text).strip() for text in block.block.get_searchable_content(block.value))
+
+
+class RequiredToPublishPanel(FieldPanel):
+    """The panel of a field that a draft may leave empty, with the asterisk of a required field."""
+
+    class BoundPanel(FieldPanel.BoundPanel):
+        def is_required(self) -> bool:
+            return True
 
 
 class DrugSheetForm(PageForm):

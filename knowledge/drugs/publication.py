@@ -13,6 +13,7 @@ from knowledge.changes.models import ChangeNote
 from knowledge.changes.services import build_note, record_note
 from knowledge.changes.texts import TextSection, get_block_lines, join_values, split_text
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION
+from knowledge.empty_blocks import get_filled_blocks
 
 if TYPE_CHECKING:
     from knowledge.drugs.models.drug_sheets import DrugSheetPage
@@ -53,14 +54,14 @@ def get_text_sections(sheet: DrugSheetPage, *, has_text: bool = True) -> list[Te
     """
     contacts = [
         join_values(*(block.value[name] for name in ("label", "place", "phone", "email", "hours")))
-        for block in sheet.contacts
+        for block in sheet.filled_contacts
     ]
     sections = [
         TextSection("", "Titre", split_text(sheet.title)),
         TextSection("contacts", "En cas d’effet gênant", contacts),
         TextSection("", "Résumé", split_text(sheet.summary)),
     ]
-    for block in sheet.sections.get_prep_value():
+    for block in get_filled_blocks(sheet.sections):
         if block["type"] == "callout":
             sections[-1].lines += get_block_lines(block)
         elif has_text:

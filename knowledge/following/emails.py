@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from django.template.defaultfilters import linebreaksbr
 from django.template.loader import render_to_string
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
@@ -44,9 +45,9 @@ def _get_first_passages(passages: Sequence[ChangedPassage]) -> Sequence[ChangedP
 
 def _mark_segments(segments: Sequence[Segment], style: str) -> SafeString:
     parts = (
-        format_html('<strong style="{}">{}</strong>', style, segment.text)
+        format_html('<strong style="{}">{}</strong>', style, linebreaksbr(segment.text))
         if segment.is_changed
-        else segment.text
+        else linebreaksbr(segment.text)
         for segment in segments
     )
     return format_html_join("", "{}", ((part,) for part in parts))

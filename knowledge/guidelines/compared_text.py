@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from knowledge.changes.comparison import Comparison, compare
 from knowledge.changes.services import build_note
 from knowledge.changes.texts import TextSection, get_block_lines, get_body_sections, join_values, split_text
+from knowledge.empty_blocks import get_filled_blocks
 from knowledge.guidelines.blocks import CaseClass
 
 if TYPE_CHECKING:
@@ -21,26 +22,26 @@ def get_text_sections(page: GuidelinePage) -> list[TextSection]:
     case_labels = dict(CaseClass.choices)
     situations = [
         join_values(row["situation"], case_labels.get(row["case_class"]), row.get("note"))
-        for row in (block["value"] for block in page.situations.raw_data)
+        for row in (block["value"] for block in get_filled_blocks(page.situations))
     ]
     criteria = [
         join_values(row["criterion"], row.get("target"), row.get("source"))
-        for row in (block["value"] for block in page.criteria.raw_data)
+        for row in (block["value"] for block in get_filled_blocks(page.criteria))
     ]
     sources = [
         replace(
             join_values(row.get("publisher"), row["title"], row.get("year")),
             links=tuple(filter(None, [row.get("url")])),
         )
-        for row in (block["value"] for block in page.sources.raw_data)
+        for row in (block["value"] for block in get_filled_blocks(page.sources))
     ]
-    attachments = [line for block in page.attachments.raw_data for line in get_block_lines(block)]
+    attachments = [line for block in get_filled_blocks(page.attachments) for line in get_block_lines(block)]
     return [
         TextSection("", "Titre", split_text(page.title)),
         TextSection("", "Introduction", split_text(page.introduction)),
         TextSection("patients", "En bref, pour les patients", split_text(page.patient_summary)),
         TextSection("situations", "Situations et réunion de concertation", situations),
-        *get_body_sections(page.body.raw_data),
+        *get_body_sections(get_filled_blocks(page.body)),
         TextSection("documents", "Documents", attachments),
         TextSection("criteres", "Indicateurs de suivi", criteria),
         TextSection("methode", "Méthode", split_text(page.method)),

@@ -17,6 +17,7 @@ from cms.documents.html_parts import html_to_parts
 from cms.documents.stored_pdfs import read_file
 from cms.mail.identity import SenderIdentity, get_current_identity
 from cms.site.pages.images.image_serving import is_unrestricted_image
+from knowledge.empty_blocks import drop_empty_blocks, get_filled_blocks
 
 if TYPE_CHECKING:
     from wagtail.images.models import Rendition
@@ -29,13 +30,13 @@ PDF_IMAGE_SPEC = "max-1800x1800|format-png"
 
 
 def get_callouts(text: GuidelinePage) -> list:
-    return [block for block in text.body if block.block_type == "callout"]
+    return [block for block in drop_empty_blocks(text.body) if block.block_type == "callout"]
 
 
 def has_brief(text: GuidelinePage) -> bool:
     """Return whether a guideline has content for the one-page summary, other than its introduction."""
-    has_callout = any(block["type"] == "callout" for block in text.body.raw_data)
-    return bool(has_callout or text.situations.raw_data or text.patient_summary)
+    has_callout = any(block["type"] == "callout" for block in get_filled_blocks(text.body))
+    return bool(has_callout or get_filled_blocks(text.situations) or text.patient_summary)
 
 
 def _get_warning(displayed: DisplayedText) -> str:

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from association.groups import public_pages
 from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
+from knowledge.empty_blocks import drop_empty_blocks, get_filled_blocks
 from knowledge.guidelines import authors_and_reviewers
 from knowledge.guidelines.blocks import CaseClass
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
@@ -72,6 +73,8 @@ class DisplayedText:
     blocks: list = field(default_factory=list)
     cases: list = field(default_factory=list)
     attachments: list = field(default_factory=list)
+    criteria: list = field(default_factory=list)
+    sources: list = field(default_factory=list)
     #: The public page of the working groups, if it lists the group that wrote this guideline.
     groups_page: object = None
     versions: list = field(default_factory=list)
@@ -156,9 +159,10 @@ def _build_displayed_text(
 
 
 def load_stream_fields(text: GuidelinePage, moved_anchors: dict[str, str] | None = None) -> dict[str, Any]:
-    """Load the text, clinical situations and attachments, as arguments for DisplayedText."""
-    sections = get_headings(text.body.raw_data)
-    blocks = list(text.body.stream_block.to_python(add_anchors(text.body.raw_data, sections, moved_anchors)))
+    """Load the text and its lists, without their empty blocks, as arguments for DisplayedText."""
+    body = get_filled_blocks(text.body)
+    sections = get_headings(body)
+    blocks = list(text.body.stream_block.to_python(add_anchors(body, sections, moved_anchors)))
     essentials = [block for block in blocks if is_summary({"type": block.block_type, "value": block.value})]
     # Several such boxes each sum up their own chapter, and would mislead away from it.
     essential = essentials[0] if len(essentials) == 1 else None
@@ -168,12 +172,14 @@ def load_stream_fields(text: GuidelinePage, moved_anchors: dict[str, str] | None
         "blocks": [block for block in blocks if block is not essential],
         "cases": group_situations(text),
         "attachments": get_public_attachments(text),
+        "criteria": list(drop_empty_blocks(text.criteria)),
+        "sources": list(drop_empty_blocks(text.sources)),
     }
 
 
 def group_situations(text: GuidelinePage) -> list[tuple[CaseClass, list[StructValue]]]:
     """Group the clinical situations by case class, simplest class first, leaving out empty classes."""
-    rows = [block.value for block in text.situations]
+    rows = [block.value for block in drop_empty_blocks(text.situations)]
     grouped = [
         (case_class, [row for row in rows if row["case_class"] == case_class]) for case_class in CaseClass
     ]

@@ -7,6 +7,7 @@ from wagtail.admin.compare import StructBlockComparison
 
 from cms.site.pages.blocks import BODY_BLOCKS
 from knowledge.changes.comparison import compare
+from knowledge.changes.leftovers import find_leftovers
 from knowledge.changes.minor_corrections import get_text_refusal
 from knowledge.changes.passages import ChangedPassage, mark_words, shorten
 from knowledge.changes.replacement import Replacement
@@ -103,7 +104,7 @@ def test_row_and_branch_come_with_their_table_and_their_question():
     assert [
         (passage.context, passage.after_html) for passage in compare_bodies(build(85), build(65)).passages
     ] == [
-        ("Doses (Protocole | Dose)", "FOLFOX | <ins>65</ins>"),
+        ("Doses", "Protocole : FOLFOX ; Dose : <ins>65</ins>"),
         ("Arbre « Choix » : Âgé ?", "• Oui → Donner <ins>65</ins> mg."),
     ]
 
@@ -168,7 +169,7 @@ def test_anchors_follow_sections_that_are_renamed_repeated_or_removed():
         "s-suivi": "s-colon-suivi",
         "s-essais": "s-colon",
     }
-    assert describe(comparison)[-1] == ("<del>Essais<br>Aucun.</del>", "")
+    assert describe(comparison)[-1] == ("<del>Aucun.</del>", "")
 
 
 def test_long_paragraph_is_cut_between_sentences():
@@ -253,3 +254,35 @@ def test_comparison_of_revisions_writes_a_box_in_french():
     before, after = (block.to_python({"cells": "", "row_titles": ticked}) for ticked in (False, True))
     html = StructBlockComparison(block, True, True, before, after).htmldiff()
     assert '<span class="deletion">Non</span><span class="addition">Oui</span>' in html
+
+
+def test_new_section_is_named_once():
+    [passage] = compare_bodies("", "<h2>Sujet âgé</h2><p>Évaluer.</p>").passages
+    assert (passage.section_label, passage.after_html) == (
+        "Sujet âgé (nouvelle section)",
+        "<ins>Évaluer.</ins>",
+    )
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "elsewhere", "is_left"),
+    [
+        ("1250 mg/m²", "1000 mg/m²", "1 250 mg/m²/j", True),
+        ("1250 mg/m²", "1000 mg/m²", "1250 en deux prises", True),
+        ("1,5 G/L", "1 G/L", "1.5 G/L", True),
+        ("J1 à J14", "J1 à J21", "jusqu’à J14", True),
+        ("3 mois", "6 mois", "3 mois", True),
+        ("3 mois", "6 mois", "3 cycles, stade 3", False),
+        ("25 %", "50 %", "25 mg", False),
+        ("25 mg", "50 mg", "125 mg ou 0,25 mg [25]", False),
+        ("25 mg à J1", "25 mg à J2", "25 mg", False),
+    ],
+)
+def test_changed_quantity_that_stands_elsewhere_is_found(old, new, elsewhere, is_left):
+    box = {"type": "callout", "value": {"title": "L’essentiel", "text": f"<p>{elsewhere}</p>"}}
+    before, after = (
+        get_body_sections([{"type": "paragraph", "value": f"<h2>Doses</h2><p>Donner {dose}.</p>"}, box])
+        for dose in (old, new)
+    )
+    lines = [leftover.lines for leftover in find_leftovers(compare(before, after).passages, after)]
+    assert lines == ([[("Doses › Encadré « L’essentiel »", elsewhere)]] if is_left else [])

@@ -115,13 +115,15 @@ def test_correction_is_refused_with_its_reason(guideline):
 
 
 def test_editor_sees_the_changes_before_readers_do(client, create_staff_user, guideline):
-    revise(guideline, sentence="Dose abaissée.")
+    revise(guideline, title="1. Doses de 85 mg", sentence="Dose abaissée.")
     client.force_login(create_staff_user("editor_in_chief"))
     url = reverse("guideline:publier-un-pdf", args=[guideline.pk])
     html = client.get(url).text
     assert all(words in html for words in ("Dose abaissée.", "85 → 65 mg/m²", 'value="Conseil"'))
     draft = GuidelinePage.objects.get().get_latest_revision_as_object()
-    assert b"<del>85</del>" in draft.make_preview_request(preview_mode="changes").content
+    preview = draft.make_preview_request(preview_mode="changes").text
+    assert "<del>85</del>" in preview
+    assert all("figure encore ici" in screen for screen in (html, preview))
     data = {"number": 2, "validated_on": today(), "body": "Conseil"}
     assert "Dites aux lecteurs" in client.post(url, data).text
     client.post(url, data | {"sentence": "Dose réduite."})
@@ -130,6 +132,7 @@ def test_editor_sees_the_changes_before_readers_do(client, create_staff_user, gu
     assert "Dose réduite." in client.get(page.url).text
     html = client.get(f"{page.url}ce-qui-a-change/").text
     assert "<del>85</del>" in html
+    assert "figure encore ici" not in html
     PageViewRestriction.objects.create(page=page, restriction_type="login")
     client.cookies["sessionid"] = "skips-the-page-cache"
     assert client.get(f"{page.url}ce-qui-a-change/").status_code == 302

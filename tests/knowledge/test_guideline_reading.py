@@ -11,10 +11,12 @@ from wagtail.images import get_image_model
 
 from cms.core.errors import BusinessRuleError
 from cms.documents.html_parts import html_to_parts
+from cms.site.pages.blocks import BODY_BLOCKS
 from cms.site.pages.editing.rich_text_editor import RichTextEditor
 from cms.site.pages.images.renditions import ENLARGED_SPEC
 from knowledge.guidelines import public_page
 from knowledge.guidelines.blocks import GUIDELINE_BLOCKS
+from knowledge.guidelines.compared_text import compare_guidelines
 from knowledge.guidelines.services.validation_checks import get_draft_marks
 from knowledge.models import GuidelinePage
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -143,3 +145,24 @@ def test_pdf_does_not_print_the_indentation_of_a_template():
     dose = {"tag": "strong", "children": ["2 mg"]}
     line_break = {"tag": "break", "children": []}
     assert bullets["children"] == [["Dose ", dose, " ", "le soir", line_break, "à jeun"]]
+
+
+def test_empty_blocks_are_neither_shown_nor_announced(db):
+    page = GuidelinePage()
+    for name in ("body", "situations", "criteria", "sources", "attachments"):
+        stream_block = getattr(page, name).stream_block
+        blocks = stream_block.child_blocks.items()
+        setattr(
+            page,
+            name,
+            [(kind, block.get_default()) for kind, block in blocks],
+        )
+    assert {name: value for name, value in public_page.load_stream_fields(page).items() if value} == {}
+    assert (page.has_brief, compare_guidelines(GuidelinePage(), page).passages) == (False, [])
+
+
+def test_dose_in_a_table_stays_on_one_line():
+    block = dict(BODY_BLOCKS)["table"]
+    assert "2\u00a0400\u00a0mg/m² en 2 gélules" in block.render(
+        block.to_python({"cells": "Dose\n2 400 mg/m² en 2 gélules"})
+    )

@@ -4,7 +4,6 @@ from django.urls import reverse
 from django.utils.html import format_html
 from wagtail.admin.panels import FieldPanel, FieldRowPanel
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.widgets.button import HeaderButton
 
 from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.fields import SearchableCheckboxSelect
@@ -15,12 +14,6 @@ from knowledge.models import Drug, DrugSheetPage
 
 
 class DrugInspectView(RecordInspectView):
-    @property
-    def header_buttons(self):
-        url = get_add_page_url(DrugSheetPage, self.request.user)
-        adding = [HeaderButton("Ajouter une fiche", url=url, icon_name="plus")] if url else []
-        return [*super().header_buttons, *adding]
-
     def get_sections(self):
         return [*super().get_sections(), self.sheets()]
 
@@ -38,8 +31,13 @@ class DrugInspectView(RecordInspectView):
             ]
             for sheet in self.object.sheets.order_by("variant", "pk").defer_streamfields()
         ]
+        url = get_add_page_url(DrugSheetPage, self.request.user)
         return TableSection(
-            "Fiches", ["Page", "Public", "Version", "Statut"], rows, "Aucune fiche pour l’instant."
+            "Fiches",
+            ["Page", "Public", "Version", "Statut"],
+            rows,
+            "Aucune fiche pour l’instant.",
+            add_link=("Ajouter une fiche", url) if url else None,
         )
 
 

@@ -15,6 +15,7 @@ from django.template.loader import render_to_string
 from django.utils import timezone
 from django.utils.functional import cached_property
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
+from wagtail.blocks import StreamValue
 from wagtail.contrib.routable_page.models import path
 from wagtail.models import Page, PageManager, Revision
 from wagtail.query import PageQuerySet
@@ -32,10 +33,22 @@ from knowledge import api_fields, search_kinds
 from knowledge.blocks import CONTACT_BLOCKS, DRUG_SHEET_BLOCK_COUNTS, DRUG_SHEET_BLOCKS, GUIDELINE_BLOCKS
 from knowledge.changes.models import MAX_SUMMARY_LENGTH, ChangeNote
 from knowledge.changes.pages import ChangesPageMixin
-from knowledge.drugs.forms import PUBLICATION_CHECK_FIELDS, DrugSheetForm, get_publication_errors
+from knowledge.changes.texts import TextSection
+from knowledge.drugs.forms import (
+    PUBLICATION_CHECK_FIELDS,
+    DrugSheetForm,
+    RequiredToPublishPanel,
+    get_publication_errors,
+)
 from knowledge.drugs.models.drugs import Drug
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION, notify_owner
-from knowledge.drugs.publication import build_sheet_note, get_change_errors, get_published_sheet
+from knowledge.drugs.publication import (
+    build_sheet_note,
+    get_change_errors,
+    get_published_sheet,
+    get_text_sections,
+)
+from knowledge.empty_blocks import drop_empty_blocks, get_filled_blocks
 from knowledge.following.recipients import FollowersPanel, describe_mailing
 from knowledge.guidelines.linked_pages import get_public_linked_pages
 from knowledge.guidelines.rules import is_overdue
@@ -147,7 +160,7 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
     content_panels = [
         *ThemedPage.content_panels,
         FieldRowPanel(
-            [FieldPanel("drug", required_on_save=True), FieldPanel("variant", required_on_save=True)]
+            [RequiredToPublishPanel("drug", required_on_save=True), FieldPanel("variant", required_on_save=True)]
         ),
         "summary",
         MultiFieldPanel(
@@ -157,14 +170,16 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
         ),
         MultiFieldPanel(
             [
-                FieldRowPanel(["version", "validated_on"]),
-                FieldRowPanel(["validator", "issued_on"]),
-                FieldPanel("review_due", heading="À réviser avant le"),
+                FieldRowPanel(["version", RequiredToPublishPanel("validated_on")]),
+                FieldRowPanel([RequiredToPublishPanel("validator"), "issued_on"]),
+                RequiredToPublishPanel("review_due", heading="À réviser avant le"),
             ],
             heading="Validation",
         ),
-        "sections",
-        "contacts",
+        FieldPanel("sections", help_text="Pour publier, écrivez au moins une rubrique, ou joignez un PDF."),
+        RequiredToPublishPanel(
+            "contacts", help_text="Pour publier, indiquez au moins un service, avec son numéro de téléphone."
+        ),
         "guidelines",
         FieldPanel(
             "pdf",
@@ -271,6 +286,9 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
         errors = get_publication_errors({name: getattr(self, name) for name in PUBLICATION_CHECK_FIELDS})
         return [*super().get_publication_blockers(), *errors.values(), *get_change_errors(self).values()]
 
+    def get_text_sections(self) -> list[TextSection]:
+        return get_text_sections(self)
+
     def build_draft_note(self) -> ChangeNote | None:
         return build_sheet_note(get_published_sheet(self), self)
 
@@ -286,6 +304,14 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
 
     def drug_names(self) -> str:
         return f"{self.drug.name} {self.drug.brand_names} {self.drug.drug_class}" if self.drug else ""
+
+    @property
+    def filled_sections(self) -> StreamValue:
+        return drop_empty_blocks(self.sections)
+
+    @property
+    def filled_contacts(self) -> StreamValue:
+        return drop_empty_blocks(self.contacts)
 
     @property
     def is_for_patients(self) -> bool:
@@ -318,7 +344,9 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
     @property
     def has_generated_pdf(self) -> bool:
         """Whether readers download a PDF made from the page. If not, the uploaded file is the whole sheet."""
-        return not self.pdf_id or any(block["type"] != "callout" for block in self.sections.raw_data)
+        return not self.pdf_id or any(
+            block["type"] != "callout" for block in get_filled_blocks(self.sections)
+        )
 
     @path("a-imprimer/", name="pdf")
     def serve_pdf(self, request: HttpRequest) -> HttpResponse:

@@ -75,9 +75,13 @@ class PublicationTransition(GuidelineTransition):
         return form
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        note = self.object.page.get_latest_revision_as_object().build_draft_note()
-        summary = summarize(note, "") if note else None
-        return super().get_context_data(**kwargs) | {"summary": summary}
+        draft = self.object.page.get_latest_revision_as_object()
+        note = draft.build_draft_note()
+        return super().get_context_data(**kwargs) | {
+            "summary": summarize(note, "") if note else None,
+            "leftovers": draft.get_leftovers(note),
+            "is_locked": self.object.state not in State.editable_states(),
+        }
 
 
 def is_revised_outside(lifecycle: GuidelineLifecycle) -> bool:

@@ -40,9 +40,10 @@ from cms.site.search.document_texts import get_current_texts
 from knowledge import api_fields, search_kinds
 from knowledge.changes.models import ChangeNote
 from knowledge.changes.pages import ChangesPageMixin
+from knowledge.changes.texts import TextSection
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION
 from knowledge.guidelines import blocks, guideline_pdf, public_page
-from knowledge.guidelines.compared_text import build_version_note
+from knowledge.guidelines.compared_text import build_version_note, get_text_sections
 from knowledge.guidelines.directory_links import get_directory_links
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.page_permissions import GuidelinePagePermissions
@@ -266,6 +267,9 @@ class GuidelinePage(ChangesPageMixin, ThemedPage):
         if lifecycle is not None and lifecycle.state not in State.editable_states():
             return ReviewedTextLock(self)
         return super().get_lock()
+
+    def get_text_sections(self) -> list[TextSection]:
+        return get_text_sections(self)
 
     def build_draft_note(self) -> ChangeNote | None:
         lifecycle = GuidelineLifecycle.objects.filter(page_id=self.pk).first()

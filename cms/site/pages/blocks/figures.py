@@ -1,5 +1,7 @@
 """Blocks for key figures and for tables."""
 
+import re
+
 from django import forms
 from django.utils.safestring import mark_safe
 from wagtail import blocks
@@ -100,6 +102,16 @@ class GridBlock(blocks.FieldBlock):
         return GridComparison
 
 
+#: The space between a number and its unit, or its thousands, where a narrow column would cut a dose.
+QUANTITY_SPACE_PATTERN = re.compile(
+    r"(?<=\d) (?=(?:\d{3}|[mµμnk]?g|[mdc]?[lL]|[mµμ]?mol|c?Gy|M?UI|G|[cm]m)\b)"
+)
+
+
+def _format_cell_text(text: str) -> str:
+    return QUANTITY_SPACE_PATTERN.sub("\u00a0", typographic(text, autoescape=False))
+
+
 class TableBlock(blocks.StructBlock):
     caption = blocks.CharBlock(label="titre du tableau", required=False, max_length=500)
     cells = GridBlock(label="données")
@@ -140,7 +152,7 @@ class TableBlock(blocks.StructBlock):
         }
 
     def get_context(self, value, parent_context=None):
-        table = tables.read_table(value["cells"] or "", lambda text: typographic(text, autoescape=False))
+        table = tables.read_table(value["cells"] or "", _format_cell_text)
         cells = [cell for row in table.body for cell in row if cell.html and cell.colspan == 1]
         text_columns = {cell.column for cell in cells if rules.parse_number(cell.html) is None}
         head_length = 0
