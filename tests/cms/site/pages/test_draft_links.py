@@ -9,7 +9,7 @@ from django.urls import reverse
 from cms.site.pages.editing.draft_links import LINK_LIFETIME, DraftLink
 from cms.site.pages.models import StandardPage
 from tests.clock import advance_clock
-from tests.public_site import add_page, build_file_block, create_image
+from tests.public_site import add_news, add_page, build_file_block, create_image
 
 
 @pytest.fixture
@@ -47,6 +47,16 @@ def test_link_never_shows_the_draft_that_follows_a_publication(client, draft):
 
     draft.unpublish()
     assert client.get(path).status_code == 404
+
+
+def test_draft_has_no_sharing_buttons(client, site):
+    news = add_news(site, 1)
+    assert "Sur LinkedIn" in client.get(news.url).text
+    advance_clock(timedelta(minutes=1))
+    news.save_revision()
+    draft = client.get(DraftLink(news).path).text
+    assert "ce texte n’est pas publié" in draft
+    assert "Sur LinkedIn" not in draft
 
 
 def test_link_expires(draft):
