@@ -20,10 +20,7 @@ from cms.site.pages.editing.forms import PageForm
 
 MAX_MULTILINE_LENGTH = 4000
 MAX_FILE_NAME_LENGTH = 200
-FILE_HELP_TEXT = (
-    "PDF, image, Word, PowerPoint ou Excel, 20 Mo au plus. Le fichier ne doit contenir aucune donnée de "
-    "patient : ni compte rendu, ni ordonnance, ni nom, ni image qui permette de reconnaître un patient."
-)
+FILE_HELP_TEXT = "PDF, image, Word, PowerPoint ou Excel, 20 Mo au plus, sans aucune donnée de patient."
 #: Maps a field name to the value of its HTML autocomplete attribute.
 AUTOCOMPLETE_BY_FIELD_NAME = {"email": "email", "nom": "name", "prenom": "given-name", "telephone": "tel"}
 

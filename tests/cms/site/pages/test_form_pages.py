@@ -336,11 +336,19 @@ def send_poster(client, page, content=POSTER, name="Mon poster.pdf", **changes):
     return client.post(page.upload_url, data)
 
 
+def test_list_of_forms_leads_to_a_new_one(officer_client, site):
+    listing = BeautifulSoup(officer_client.get(reverse("wagtailforms:index")).text, "html.parser")
+    [button] = [link for link in listing("a") if "Créer un formulaire" in link.text]
+    assert isinstance(officer_client.get(button["href"]).context["page"], FormPage)
+
+
 def test_file_is_stored_privately_and_deleted_with_its_submission(
     client, officer_client, call_for_posters, django_capture_on_commit_callbacks
 ):
     assert "aucune donnée de patient" in client.get(call_for_posters.url).text
-    assert send_poster(client, call_for_posters).status_code == 302
+    confirmation = client.get(send_poster(client, call_for_posters).url).text
+    assert "Formulaire envoyé" in confirmation
+    assert "Écrire de nouveau" not in confirmation
     attachment = FormAttachment.objects.get()
     assert attachment.submission.form_data["Poster"] == "Mon poster.pdf"
     assert "poster" not in attachment.file.name
