@@ -72,6 +72,7 @@ class ColumnMappingForm(forms.Form):
         choices = [("", "Ne pas importer"), *((name, name) for name in columns)]
         if label := import_format.get_new_column_label(user):
             choices.insert(1, (NEW_COLUMN_MARKER, label))
+        self.columns = columns
         self.headings: dict[str, str] = {}
         self.missing_columns: dict[str, str] = {}
         self.needed_columns: set[str] = set()
@@ -96,6 +97,18 @@ class ColumnMappingForm(forms.Form):
     def _add(self, name: str, heading: str, field: forms.Field, names: dict[str, str]) -> None:
         self.fields[name] = field
         names[name] = heading
+
+    def clean(self) -> None:
+        """Ask for the constants that another one calls for, since every row would be refused without them."""
+        if self.errors:
+            return
+        mapping = self.get_mapping()
+        for name, column_name in self.missing_columns.items():
+            other = self.columns[column_name].required_with
+            is_given = self.cleaned_data[name] or column_name in mapping.columns.values()
+            if mapping.filled.get(other) and not is_given:
+                self.add_error(name, f"Ce champ est obligatoire avec « {other} ».")
+                self.add_error(None, f"Remplissez aussi « {column_name} », plus bas.")
 
     @property
     def mapping_fields(self) -> list[forms.BoundField]:

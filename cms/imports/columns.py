@@ -70,6 +70,7 @@ class Column(Field):
             widget by default: dates, choices, yes or no and references are essential.
         ask_if_missing: Whether the user is asked for one value for the whole file, if the column is missing
             and lines are rejected because of that.
+        required_with: The name of another column. A value for the whole file in that one calls for this one.
         suggest_value: A function that suggests that value from the FileLabels of the file.
         exact_heading_only: Whether the column is suggested only for an identical heading, not for a similar
             one.
@@ -89,6 +90,7 @@ class Column(Field):
         required: bool = False,
         essential: bool | None = None,
         ask_if_missing: bool = False,
+        required_with: str = "",
         suggest_value: Callable[[FileLabels], str] = lambda labels: "",
         exact_heading_only: bool = False,
         is_listed: bool = True,
@@ -100,6 +102,7 @@ class Column(Field):
         self.required = required
         self.essential = getattr(widget, "is_essential", False) if essential is None else essential
         self.ask_if_missing = ask_if_missing
+        self.required_with = required_with
         self.suggest_value = suggest_value
         self.exact_heading_only = exact_heading_only
         self.is_listed = is_listed

@@ -152,7 +152,8 @@ class ContactResource(resources.ModelResource):
         "known_since",
         widget=StartDateCellWidget(),
         ask_if_missing=True,
-        help="Date complète ou année seule. Sert aussi de date d’abonnement.",
+        required_with="Abonné à",
+        help="Obligatoire avec « Abonné à » : elle sert de date d’abonnement. Date complète ou année seule.",
         example="12/03/2026",
         aliases=(
             "connue depuis le",

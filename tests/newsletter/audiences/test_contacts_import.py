@@ -129,6 +129,8 @@ def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager_client
         "Date de collecte": "2019",
     }
     fields = {field.html_name: field.initial or answers.get(field.label, "") for field in form}
+    undated = {name: value for name, value in fields.items() if value != "2019"}
+    assert "Ce champ est obligatoire avec" in manager_client.post(url, undated).text
     preview = get_html(manager_client.post(url, fields, follow=True))
     assert "1 contact abonné à une newsletter" in preview
     assert preview.count("Cette adresse s’est désinscrite de cette newsletter") == 2
