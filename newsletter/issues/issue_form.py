@@ -4,7 +4,7 @@ from cms.site.pages.editing.forms import PageForm
 
 
 class IssueForm(PageForm):
-    """Page form that requires a preheader on publication, since the issue could not be sent without one."""
+    """Page form that also keeps the choices of the « Test et envoi » panel."""
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
@@ -14,11 +14,6 @@ class IssueForm(PageForm):
 
     def clean(self):
         cleaned = super().clean()
-        if not self.is_deferred_validation and not cleaned.get("preheader"):
-            self.add_error(
-                "preheader",
-                "Il manque le texte d’aperçu, affiché à côté de l’objet dans la boîte de réception.",
-            )
         if "scheduled_at" in self.data:  # Only those who may send have this panel.
             self.instance.sending_choices = {
                 "recipients": self.data.getlist("recipients"),

@@ -105,6 +105,7 @@ def _check_header(issue: IssuePage) -> Iterator[PreflightProblem]:
     if not issue.preheader:
         yield PreflightProblem(
             "Il manque le texte d’aperçu, affiché à côté de l’objet dans la boîte de réception.",
+            is_blocking=False,
             field="preheader",
         )
     if len(subject) > MAX_SUBJECT_LENGTH:

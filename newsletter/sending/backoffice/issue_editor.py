@@ -51,7 +51,8 @@ class SendingForm(forms.Form):
     recipients = forms.MultipleChoiceField(
         label="Destinataires",
         widget=forms.CheckboxSelectMultiple,
-        help_text="Une personne concernée par plusieurs cases ne reçoit qu’un e-mail.",
+        help_text="Les cases s’additionnent : pour n’écrire qu’à un segment, décochez les autres. "
+        "Personne ne reçoit deux e-mails.",
         error_messages={
             "required": "Cochez au moins une case dans « Destinataires ».",
             "invalid_choice": "Les destinataires proposés ont changé : vérifiez les cases cochées.",

@@ -160,17 +160,6 @@ def test_autosave_does_not_increment_issue_number(newsletter, issue):
     assert (issue.number, april.number) == (1, 2)
 
 
-def test_preheader_is_required_to_publish_but_not_to_save_draft(manager_client, issue):
-    IssuePage.objects.filter(pk=issue.pk).update(preheader="")
-    form = manager_client.get(reverse("wagtailadmin_pages:edit", args=[issue.pk])).context["form"]
-    data = {"title": "Mars", "preheader": "", "body-count": "0"}
-    bound = type(form)(data, instance=issue, for_user=form.for_user)
-    assert "Il manque le texte d’aperçu" in str(bound.errors["preheader"])
-    bound = type(form)(data, instance=issue, for_user=form.for_user)
-    bound.defer_required_fields()
-    assert "preheader" not in bound.errors
-
-
 def test_issue_uses_pattern_colour_and_image_of_its_newsletter(newsletter, issue):
     newsletter.picture = create_image("Le port au matin")
     newsletter.save()
