@@ -25,6 +25,11 @@ MAX_NUMBER = 10**12 - 1
 DECIMAL_PLACES = 4
 
 
+def fold_label(label: str) -> str:
+    """Return what identifies the name of a field or a tag: case, accents, hyphens and spaces do not count."""
+    return "".join(fold_text(label).replace("-", " ").split())
+
+
 class CustomField(models.Model):
     """A field that the network added. A tag is a field whose only value is "oui"."""
 
@@ -65,7 +70,7 @@ class CustomField(models.Model):
 
     def clean(self) -> None:
         others = CustomField.objects.filter(target=self.target).exclude(pk=self.pk)
-        if fold_text(self.label) in map(fold_text, [TAGS_LABEL, *map(str, others)]):
+        if fold_label(self.label) in map(fold_label, [TAGS_LABEL, *map(str, others)]):
             raise ValidationError({"label": "Ce nom est déjà utilisé."})
         if self.is_tag and {";", "|"} & set(self.label):
             raise ValidationError({"label": "Retirez « ; » et « | » : ils séparent les étiquettes."})

@@ -14,11 +14,11 @@ from association.custom_fields.models import (
     CustomField,
     CustomFieldSet,
     CustomValuesModel,
+    fold_label,
 )
 from association.custom_fields.rules import YES, update_values
 from association.custom_fields.uses import check_not_needed, get_uses
 from cms.core import audit
-from cms.core.cleaners import fold_text
 from cms.core.errors import BusinessRuleError
 from cms.imports.widgets import DecimalCellWidget
 
@@ -27,13 +27,13 @@ if TYPE_CHECKING:
 
 
 def get_or_create_field(*, model: type[CustomValuesModel], label: str, kind: str) -> CustomField:
-    """Return the model's field of this name and kind, ignoring case and accents, or else create it.
+    """Return the model's field of this name and kind, as `fold_label` compares names, or else create it.
 
     Raises:
         BusinessRuleError: The name is invalid, or is that of a field of another kind.
     """
     for field in CustomFieldSet(model).all:
-        if (fold_text(field.label), field.kind) == (fold_text(label), kind):
+        if (fold_label(field.label), field.kind) == (fold_label(label), kind):
             return field
     values: dict[str, Any] = {"target": model._meta.label_lower, "label": label, "kind": kind}
     try:

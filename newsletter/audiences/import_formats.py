@@ -8,10 +8,10 @@ from functools import cached_property
 
 from django.db.models import QuerySet
 
-from association.custom_fields.models import CustomFieldSet
+from association.custom_fields.models import CustomFieldSet, fold_label
 from association.custom_fields.rules import YES
 from association.people.models import PersonEmail
-from cms.core.cleaners import fold_text, normalize_line
+from cms.core.cleaners import normalize_line
 from cms.core.french import format_count
 from cms.imports.columns import normalise_label
 from cms.imports.confirmation import get_rows_to_import
@@ -275,10 +275,10 @@ class ContactsFormat(KeyedFormat):
 
 def _get_new_tags(rows: QuerySet[ImportRow]) -> list[str]:
     """Return the labels of the tags that importing these rows would create."""
-    known = {fold_text(tag.label) for tag in CustomFieldSet(Contact).tags}
+    known = {fold_label(tag.label) for tag in CustomFieldSet(Contact).tags}
     tag_lists = rows.filter(values__tags__isnull=False).values_list("values__tags", flat=True)
     labels = remove_repeated_tags(label for tag_list in tag_lists for label in tag_list)
-    return [label for label in labels if fold_text(label) not in known]
+    return [label for label in labels if fold_label(label) not in known]
 
 
 def _write_tags(written: list[tuple[Contact, dict]]) -> None:
@@ -318,7 +318,7 @@ class ContactReader(KeyedReader):
         for name in TAG_COLUMNS:
             labels += values.pop(name, None) or []
         labels = remove_repeated_tags(labels)
-        if set(map(fold_text, labels)) != set(map(fold_text, current)):
+        if set(map(fold_label, labels)) != set(map(fold_label, current)):
             values["tags"] = labels
 
     def _changes(self, values, record):

@@ -10,19 +10,19 @@ They are the network's ordinary tags (association/custom_fields), except that na
 import re
 from collections.abc import Iterable
 
-from association.custom_fields.models import MAX_LABEL_LENGTH, CustomField, CustomFieldSet
+from association.custom_fields.models import MAX_LABEL_LENGTH, CustomField, CustomFieldSet, fold_label
 from association.custom_fields.services import get_or_create_field
-from cms.core.cleaners import fold_text, normalize_line
+from cms.core.cleaners import normalize_line
 from newsletter.audiences.models import Contact
 
 SEPARATOR_PATTERN = re.compile(r"[,;|\n]")
 
 
 def remove_repeated_tags(labels: Iterable[str]) -> list[str]:
-    """Return the first spelling of each tag, in order. Case and accents do not make two tags."""
+    """Return the first spelling of each tag, in order, as `fold_label` tells them apart."""
     first_spellings: dict[str, str] = {}
     for label in labels:
-        first_spellings.setdefault(fold_text(label), label)
+        first_spellings.setdefault(fold_label(label), label)
     return list(first_spellings.values())
 
 
@@ -45,10 +45,10 @@ def parse_tags(text: str) -> list[str]:
 
 def get_or_create_tag_keys(labels: Iterable[str]) -> dict[str, str]:
     """Return the key of the tag that each label names, and create the tags that are missing."""
-    keys = {fold_text(tag.label): tag.key for tag in CustomFieldSet(Contact).tags}
+    keys = {fold_label(tag.label): tag.key for tag in CustomFieldSet(Contact).tags}
     keys_by_label = {}
     for label in labels:
-        folded = fold_text(label)
+        folded = fold_label(label)
         if folded not in keys:
             keys[folded] = get_or_create_field(model=Contact, label=label, kind=CustomField.Kind.TAG).key
         keys_by_label[label] = keys[folded]

@@ -7,7 +7,7 @@ from django import forms
 from django.forms import BaseFormSet, formset_factory
 from django.http import QueryDict
 
-from association.custom_fields.models import CustomFieldSet
+from association.custom_fields.models import CustomFieldSet, fold_label
 from cms.core.modules import get_disabled_modules
 from cms.core.primary_keys import parse_pk
 from newsletter.audiences.criteria import (
@@ -39,13 +39,28 @@ def describe_contacts(segment: Segment) -> list[str]:
     return [label for value, label in get_contact_choices() if value in segment.contacts]
 
 
+def find_unticked_tags(lines: list[dict], contacts: list[str]) -> list[str]:
+    """Return the labels of the contacts' tags that are named like a wanted value, but are not ticked."""
+    unticked = [label for key, label in CustomFieldSet(Contact).tag_choices if key not in contacts]
+    if not unticked:
+        return []
+    value_labels = get_criteria_labels(lines)
+    wanted = {
+        fold_label(value_labels[line["is"]].get(value, ""))
+        for line in lines
+        if line["join"] != EXCEPT
+        for value in line["of"]
+    }
+    return [label for label in unticked if fold_label(label) in wanted]
+
+
 class SegmentForm(forms.ModelForm):
     contacts = forms.MultipleChoiceField(
         label="Contacts hors réseau à inclure",
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        help_text="Ils s’ajoutent aux personnes des conditions. Pour n’écrire qu’à eux, ne cochez aucune "
-        "valeur plus haut.",
+        help_text="Les conditions ci-dessous ne portent que sur les personnes du réseau. Pour n’écrire "
+        "qu’à des contacts, n’y cochez rien.",
     )
     newsletter = forms.ModelChoiceField(
         label="Newsletter utilisée pour le décompte",

@@ -18,6 +18,7 @@ from newsletter.audiences.backoffice.segment_forms import (
     ConditionFormSet,
     SegmentForm,
     describe_conditions,
+    find_unticked_tags,
     get_contact_choices,
     get_initial_lines,
     get_submitted_lines,
@@ -42,6 +43,7 @@ def preview_segment(lines: list[dict], contacts: list[str], newsletter: Newslett
         "included_count": len(included),
         "excluded_count": len(candidates) - len(included),
         "sample": add_recipient_details(included[:SAMPLE_SIZE], segment),
+        "unticked_tags": find_unticked_tags(lines, contacts),
     }
 
 

@@ -18,6 +18,7 @@ from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.undo import undo
 from cms.imports.uploads import save_column_mapping
+from newsletter.audiences.backoffice.segment_forms import find_unticked_tags
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.tags import get_or_create_tag_keys, parse_tags, remove_repeated_tags
@@ -53,7 +54,7 @@ def get_addresses(newsletter, *segments, **options):
         "[\"Cadre d'unité\", 'Presse']",
         "['Cadre d'unité'|'Presse']",
         "Cadre d'unité ; Presse ;",
-        "Cadre  d'unité\nPresse, PRESSE, cadre d'unite",
+        "Cadre  d'unité\nPresse, PRESSE, cadre-d'unite",
     ],
 )
 def test_tags_are_read_as_each_tool_writes_them(cell):
@@ -104,7 +105,8 @@ def test_segment_of_a_tag_reaches_nobody_else(newsletter, reader):
     for contact in [*contacts, tag(create_contact("other"), "Gard"), create_contact("untagged")]:
         create_preference(contact, newsletter, True)
     create_preference(contacts[1], newsletter, False, at=1)
-    keys = get_or_create_tag_keys(["Sage-femme", "Unused"])
+    keys = get_or_create_tag_keys(["Sage-femme", "Sage femme", "Unused"])
+    assert keys["Sage femme"] == keys["Sage-femme"]
     segment = Segment.objects.create(name="Sages-femmes", contacts=[keys["Sage-femme"]])
     assert get_addresses(newsletter, segment) == {"tagged"}
     assert not get_addresses(newsletter, Segment(contacts=[keys["Unused"]]))
@@ -116,6 +118,14 @@ def test_segment_of_a_tag_reaches_nobody_else(newsletter, reader):
     }
     with pytest.raises(BusinessRuleError, match="Sages-femmes"):
         delete_field(field=CustomField.objects.get(label="Sage-femme"), user=UserFactory())
+
+
+def test_tag_named_like_a_wanted_value_is_pointed_out_until_it_is_ticked():
+    keys = get_or_create_tag_keys(["sage femme", "Gard"])
+    line = {"join": "and", "is": "profession", "of": [str(Profession.objects.get(label="Sage-femme").pk)]}
+    assert find_unticked_tags([line], []) == ["sage femme"]
+    assert find_unticked_tags([line], [keys["sage femme"]]) == []
+    assert find_unticked_tags([line | {"join": "except"}], []) == []
 
 
 def test_exclusion_applies_to_a_person_who_is_also_a_contact(newsletter):
@@ -156,6 +166,10 @@ def test_manager_types_tags_changes_them_in_bulk_filters_and_exports(manager_cli
     assert not CustomField.objects.get(label="Hérault").get_records()
     assert CustomField.objects.get(label="Gard").get_records().count() == 2
     query = {"tags": CustomField.objects.get(label="Sage-femme").key}
+    blank_segment = read_form(manager_client.get(reverse("segment:add")))
+    tag_alone = {"name": "Sages-femmes", "contacts": query["tags"], "save": "1"}
+    manager_client.post(reverse("segment:add"), blank_segment | tag_alone)
+    assert Segment.objects.values_list("lines", "contacts").get() == ([], [query["tags"]])
     listed = manager_client.get(reverse("contact:index"), query)
     assert list(listed.context["object_list"]) == [anne]
     exported = manager_client.get(reverse("contact:index"), query | {"export": "csv"})
