@@ -156,7 +156,8 @@ def test_only_expected_url_patterns_are_duplicated():
         "/_util/authenticate_with_password/<int:page_view_restriction_id>/<int:page_id>/",
         "/documents/authenticate_with_password/<int:restriction_id>/",
     ]
-    admin = ["/admin/reports/workflow_tasks/", "/admin/reports/workflow_tasks/results/"]
+    admin = ["/admin/choose-page/", "/admin/forms/"]
+    admin += ["/admin/reports/workflow_tasks/", "/admin/reports/workflow_tasks/results/"]
     admin += ["/admin/collections/<int:pk>/", "/admin/documents/edit/<int:document_id>/"]
     admin += ["/admin/images/<int:image_id>/", "/admin/redirects/import/"]
     admin += ["/admin/reports/site-history/", "/admin/reports/site-history/results/"]
