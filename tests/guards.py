@@ -73,6 +73,7 @@ PASSED_THROUGH = (
     "/cms/forms/renderer",
     "/cms/forms/uploads",
     "/cms/site/page_cache/database_writes",
+    "/cms/site/pages/editing/page_chooser",
     "/cms/site/pages/scheduled_publishing",
     "/cms/patches/",
     "/templates/wagtailadmin/",
