@@ -160,13 +160,17 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
     content_panels = [
         *ThemedPage.content_panels,
         FieldRowPanel(
-            [RequiredToPublishPanel("drug", required_on_save=True), FieldPanel("variant", required_on_save=True)]
+            [
+                RequiredToPublishPanel("drug", required_on_save=True),
+                FieldPanel("variant", required_on_save=True),
+            ]
         ),
         "summary",
         MultiFieldPanel(
             ["change_sentence", "is_minor_correction"],
             heading="Modification de la fiche publiée",
-            help_text="Pour voir ce que verront les lecteurs, choisissez « Ce qui a changé » dans l’aperçu.",
+            help_text="Avant de publier, choisissez « Ce qui a changé » dans l’aperçu : il montre ce que "
+            "verront les lecteurs, et signale une dose modifiée qui figure encore ailleurs dans la fiche.",
         ),
         MultiFieldPanel(
             [
