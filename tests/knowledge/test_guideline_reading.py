@@ -163,6 +163,6 @@ def test_empty_blocks_are_neither_shown_nor_announced(db):
 
 def test_dose_in_a_table_stays_on_one_line():
     block = dict(BODY_BLOCKS)["table"]
-    assert "2\u00a0400\u00a0mg/m² en 2 gélules" in block.render(
+    assert "2\u202f400\u00a0mg/m² en 2 gélules" in block.render(
         block.to_python({"cells": "Dose\n2 400 mg/m² en 2 gélules"})
     )

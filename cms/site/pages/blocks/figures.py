@@ -102,14 +102,14 @@ class GridBlock(blocks.FieldBlock):
         return GridComparison
 
 
-#: The space between a number and its unit, or its thousands, where a narrow column would cut a dose.
-QUANTITY_SPACE_PATTERN = re.compile(
-    r"(?<=\d) (?=(?:\d{3}|[mµμnk]?g|[mdc]?[lL]|[mµμ]?mol|c?Gy|M?UI|G|[cm]m)\b)"
-)
+THOUSANDS_SPACE_PATTERN = re.compile(r"(?<=\d) (?=\d{3}\b)")
+UNIT_SPACE_PATTERN = re.compile(r"(?<=\d) (?=(?:[mµμnk]?g|[mdc]?[lL]|[mµμ]?mol|c?Gy|M?UI|G|[cm]m)\b)")
 
 
 def _format_cell_text(text: str) -> str:
-    return QUANTITY_SPACE_PATTERN.sub("\u00a0", typographic(text, autoescape=False))
+    """Apply French typography, and keep a dose on one line even in a narrow column."""
+    text = THOUSANDS_SPACE_PATTERN.sub("\u202f", typographic(text, autoescape=False))
+    return UNIT_SPACE_PATTERN.sub("\u00a0", text)
 
 
 class TableBlock(blocks.StructBlock):
