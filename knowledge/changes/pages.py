@@ -23,7 +23,7 @@ class ChangesPageMixin(RoutablePageMixin):
     preview_modes = [("", "Page"), (CHANGES_PREVIEW_MODE, CHANGES_TITLE)]
 
     def allows_newsletter_in_footer(self) -> bool:
-        """Leave the page a single e-mail field: the one that follows its changes."""
+        """Offer one kind of e-mail on the page: that of its changes."""
         return False
 
     def build_draft_note(self) -> ChangeNote | None:

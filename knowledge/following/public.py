@@ -14,13 +14,8 @@ from knowledge.following.links import ConfirmFollowingLink, UnfollowLink
 from knowledge.following.models import Follower
 
 
-@method_decorator(csrf_exempt, name="dispatch")
 class FollowView(VisitorFormView):
-    """The view that receives the form of a followed page.
-
-    That page is cached, so it has no CSRF token. The view needs none: it never acts for the signed-in user,
-    and only sends a link to the address typed.
-    """
+    """The form in which a reader gives an e-mail address, and receives a link to confirm it."""
 
     template_name = "knowledge/following/request.html"
     form_class = EmailAddressForm

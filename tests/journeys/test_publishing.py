@@ -291,8 +291,7 @@ def follow_guideline(reader) -> str:
     section_url = reader.page.url
     assert "#" in section_url
     reader.click("Suivre ce référentiel")
-    reader.page.locator("#follow-email").fill(reader.email)
-    reader.submit("Suivre")
+    reader.submit("Suivre", {"Votre adresse e-mail": reader.email})
     reader.open(reader.mailbox.read_one("confirmez votre suivi").get_link("Confirmer mon suivi"))
     reader.submit("Confirmer")
     return section_url

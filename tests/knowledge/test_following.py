@@ -160,15 +160,17 @@ def test_reader_follows_from_the_page_and_leaves_from_her_mail_client(guideline)
     client = Client(enforce_csrf_checks=True)
     url = reverse("follow_page", args=[guideline.page_id])
     response = client.get(guideline.page.url)
-    assert f'action="{url}"' in response.content.decode()
+    assert f'href="{url}"' in response.content.decode()
     assert not response.cookies
-    client.post(url, {"email": "robot@chu.invalid", "site_web": "x"})
-    first_answer = client.post(url, {"email": "Eva@CHU.invalid"})
+    client.get(url)
+    csrf = {"csrfmiddlewaretoken": client.cookies[settings.CSRF_COOKIE_NAME].value}
+    client.post(url, csrf | {"email": "robot@chu.invalid", "site_web": "x"})
+    first_answer = client.post(url, csrf | {"email": "Eva@CHU.invalid"})
     link = re.search(r"/suivre/confirmer/\S+", Message.objects.get(address=READER).text)[0]
     client.get(link)
     assert Follower.objects.get().confirmed_at is None
-    client.post(link, {"csrfmiddlewaretoken": client.cookies[settings.CSRF_COOKIE_NAME].value})
-    assert client.post(url, {"email": READER}).url == first_answer.url
+    client.post(link, csrf)
+    assert client.post(url, csrf | {"email": READER}).url == first_answer.url
 
     publish_text(guideline, TEXT.format(65))
     mail = message_from_bytes(compose_message(*get_notices()), policy=policy.default)
