@@ -134,10 +134,12 @@ def _build_page_item(pick, pages, public_ids, now):
         warning = "La date est passée."
     else:
         warning = ""
-    alt = getattr(image, "description", "") if image else ""
+    title = pick["title"] or page.title
+    # The picture is a link to the page, so the title can stand for a missing description.
+    alt = (image.description or title) if image else ""
     error = "" if page.pk in public_ids else "Cette page n’est pas publique."
     return SectionItem(
-        title=pick["title"] or page.title,
+        title=title,
         url=absolute_url(page.get_url() or ""),
         text=pick["summary"] or getattr(page, "metadata_description", ""),
         overline=" · ".join(filter(None, (notice, *map(capfirst, overline)))),

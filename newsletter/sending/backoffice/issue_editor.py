@@ -147,8 +147,8 @@ def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | N
         state = "a été préparé pour" if is_sending_disabled() else "est en cours d’envoi à"
         messages.success(request, f"Un test {state} {', '.join(addresses)}.")
         warn_if_emails_not_sent(request, since=started_at)
-    elif any(problem.is_blocking for problem in run_preflight_checks(page)):
-        messages.error(request, "Ce numéro ne peut pas encore partir : voyez la partie « Test et envoi ».")
+    elif blockers := [problem.text for problem in run_preflight_checks(page) if problem.is_blocking]:
+        messages.error(request, " ".join(["Ce numéro ne peut pas encore partir.", *blockers]))
     else:
         return redirect(f"{reverse('issue_send', args=[page.pk])}?{query}")
     return redirect(f"{get_issue_edit_url(page)}?{query}")
