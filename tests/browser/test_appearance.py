@@ -73,6 +73,7 @@ def test_camera_file_name_is_refused_before_the_photo_is_sent(open_page_as_role,
     page.locator(".modal [type=file]").set_input_files(
         {"name": "IMG_2041.png", "mimeType": "image/png", "buffer": make_png(400, 600)}
     )
+    expect(page.locator("[data-file-name-pattern]")).to_have_value("IMG_2041")  # Wagtail takes a moment.
     page.get_by_role("button", name="Importer").click()
     expect(title := page.locator("[data-file-name-pattern]:invalid")).to_be_focused()
     title.fill("La présidente")

@@ -58,6 +58,7 @@ def make_actor(open_page, mail_server):  # noqa: F811
 def administrator(settings, live_server, disable_modules, make_actor):
     """The only member of staff, who has just opened her account. The modules are those of a new site."""
     settings.SITE_URL = live_server.url
+    settings.WAGTAILADMIN_BASE_URL = live_server.url
     output = StringIO()
     call_command("init_site", stdout=output)
     call_command("create_first_administrator", stdout=output)

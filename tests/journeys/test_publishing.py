@@ -82,6 +82,7 @@ def upload_picture(officer, folder: Path, title: str, size: tuple[int, int]) -> 
     dialog = officer.page.get_by_role("dialog")
     dialog.get_by_role("tab", name="Importer").click()
     dialog.locator("input[type=file]").set_input_files(path)
+    expect(dialog.get_by_label("Titre")).to_have_value(title)  # Wagtail fills it in after a moment.
     dialog.get_by_role("button", name="Importer").click()
     expect(dialog).to_have_count(0)
 
@@ -340,11 +341,11 @@ def correct_typing_error(officer, detail_url: str, follower) -> None:
 
 def pin_failed_search(officer, visitor) -> None:
     search(visitor, "abstract")
-    visitor.sees("Aucun")
+    visitor.sees("Aucun résultat")
     load_traffic_counts()
     open_menu(officer, "Site", "Fréquentation")
     officer.click("Recherche du site")
-    officer.click("Épingler une page")
+    officer.click("Épingler une page", "tr:has-text('abstract')")
     officer.submit("Chercher", {"Page à montrer en premier": "posters"})
     officer.submit("Épingler")
     visitor.page.reload()

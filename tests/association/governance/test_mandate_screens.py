@@ -303,11 +303,11 @@ def test_manually_created_body_gets_slug_and_keeps_its_kind(secretary_client):
     body = Body.objects.get()
     assert body.slug == "conseil-scientifique"
     create_seat(body)
-    secretary_client.post(reverse("body:edit", args=[body.pk]), data | {"kind": "assembly"})
+    secretary_client.post(reverse("body:edit", args=[body.pk]), data | {"kind": "assembly", "name": "CS"})
     body.refresh_from_db()
-    assert (body.kind, body.slug) == ("scientific", "cs")
-    non_latin_data = data | {"name": "Συμβούλιο", "short_name": "Σ"}
-    assert "saisissez une adresse" in get_html(secretary_client.post(reverse("body:add"), non_latin_data))
+    assert (body.name, body.kind, body.slug) == ("CS", "scientific", "conseil-scientifique")
+    secretary_client.post(reverse("body:add"), data | {"name": "Συμβούλιο", "short_name": "Σ"})
+    assert Body.objects.get(short_name="Σ").slug == "instance"
 
 
 def test_only_its_holder_is_notified_when_a_seat_becomes_a_presidency(board):

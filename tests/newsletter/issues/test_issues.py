@@ -239,6 +239,15 @@ def test_picked_item_can_override_text(site, newsletter, news):
     assert "Le service déménage" not in html
 
 
+def test_picture_without_description_takes_the_title_of_its_item(issue, news):
+    image = create_image()
+    image.description = ""
+    image.save()
+    issue.body = [("picks", {"title": "À lire", "picks": [build_page_item(news, image=image)]})]
+    assert f'alt="{news.title}"' in render_issue_email(issue).html
+    assert not any(problem.is_blocking for problem in run_preflight_checks(issue))
+
+
 def test_picked_training_accepts_custom_text_and_is_not_suggested_twice(site, newsletter, issue):
     publish(site.home, CataloguePage(title="Formations", slug="formations"))
     course = training_factories.create_course("Annoncer une maladie grave")

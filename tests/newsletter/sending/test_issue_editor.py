@@ -192,7 +192,7 @@ def test_test_email_shows_unsaved_changes_and_keeps_the_audience(manager_client,
 def test_sending_is_confirmed_once_after_the_checks(manager_client, draft, press):
     create_preference(create_contact("subscriber", kind="reader"), draft.newsletter, True)
     unfinished = press_button(manager_client, draft, "send", preheader="[à compléter]", recipients=press.pk)
-    assert "ne peut pas encore partir" in unfinished.text
+    assert re.search(r"ne peut pas encore partir\. [^<]*à compléter", unfinished.text)
     assert "à venir" in press_button(manager_client, draft, "send", scheduled_at="2020-01-01T09:00").text
     assert "Cochez au moins une case" in get_html(manager_client.post(reverse("issue_send", args=[draft.pk])))
     confirmation = press_button(manager_client, draft, "send", preheader="", recipients=press.pk)
