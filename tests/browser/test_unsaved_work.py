@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from wagtail.documents.models import Document
 
 from cms.backoffice.roles import Role
+from cms.site.pages.models import NewsPage
 from tests.association.groups.helpers import create_held_meeting
 from tests.browser.conftest import PASSWORD
 
@@ -115,3 +116,21 @@ def test_wagtail_autosave_and_upload_offer_to_sign_in_again(
     Session.objects.all().delete()
     editor.locator("#id_title").fill("Notre réseau")
     expect(editor.get_by_role("dialog", name="Votre session a expiré")).to_be_visible()
+
+
+def test_page_published_during_its_autosave_is_created_once(open_page_as_role, site, settings):
+    settings.WAGTAIL_AUTOSAVE_INTERVAL = 500
+    editor = open_page_as_role(Role.EDITOR_IN_CHIEF)
+    editor.add_init_script('addEventListener("w-unsaved:watch-edits", () => { window.isWatching = true; })')
+    url = reverse("wagtailadmin_pages:add", args=["pages", "newspage", site.news.pk])
+    editor.goto(url)
+    editor.wait_for_function("() => window.isWatching")
+    held = []
+    editor.route(f"**{url}", lambda route: held.append(route), times=1)
+    with editor.expect_request(f"**{url}"):
+        editor.locator("#id_title").press_sequentially("Revel")
+    editor.get_by_role("button", name="Publier", exact=True).click(no_wait_after=True)
+    editor.wait_for_timeout(500)  # A form that does not wait would leave now.
+    held[0].continue_()
+    expect(editor.locator(".messages")).to_contain_text("publiée")
+    assert list(NewsPage.objects.values_list("slug", "live")) == [("revel", True)]

@@ -30,11 +30,7 @@ SIDEBAR = "#wagtail-sidebar"
 ACTIONS = "[aria-label='Actions possibles']"
 
 
-def test_month_of_publishing_from_the_empty_site(
-    administrator, make_actor, assert_accessible, settings, tmp_path
-):
-    # Whether a draft is saved before its form is sent depends on the speed of the machine.
-    settings.WAGTAIL_AUTOSAVE_INTERVAL = 0
+def test_month_of_publishing_from_the_empty_site(administrator, make_actor, assert_accessible, tmp_path):
     officer = administrator
     president = make_actor("Paul", "Vidal", NARROW)
     oncologist = make_actor("Hélène", "Castan", NARROW)

@@ -182,9 +182,49 @@
     dialog.showModal();
   }
 
+  /* Wagtail lets a form leave while its autosave is under way: a new page is then created twice, and an existing one
+     conflicts with itself. So the form waits for that autosave, and no other starts until somebody types again. */
+  let autosavingForm = null;
+  let waitingSubmission = null;
+  let submittedForm = null;
+
+  function skipLateAutosave(event) {
+    if (event.target !== submittedForm) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  }
+
+  function resumeSubmission() {
+    autosavingForm = null;
+    if (!waitingSubmission) return;
+    const { target: form, submitter } = waitingSubmission;
+    waitingSubmission = null;
+    if (submitter) submitter.disabled = false;
+    form.requestSubmit(submitter);
+  }
+
+  addEventListener("w-autosave:save", skipLateAutosave, true);
+  addEventListener("w-autosave:save", (event) => {
+    if (!event.defaultPrevented) autosavingForm = event.target;
+  });
+  addEventListener("w-autosave:success", resumeSubmission);
+  addEventListener("w-autosave:error", resumeSubmission);
+  for (const type of ["beforeinput", "pageshow"]) {
+    addEventListener(type, () => {
+      submittedForm = null;
+    });
+  }
+
   function holdForm(event) {
     const { target: form, submitter } = event;
     if (!isKept(form) || form.hasAttribute("hx-post") || isBeingSent(form)) return;
+    submittedForm = form;
+    if (form === autosavingForm) {
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      waitingSubmission = event;
+      return;
+    }
     const obstacle = checkSession();
     // A confirmation page holds what was typed in hidden fields.
     const holdsWork = form.querySelector(EDITABLE) || "shownAgain" in page;
