@@ -246,6 +246,8 @@ class NewContentForm(forms.Form):
 
     pages = NewContentField(label="Pages du site", queryset=Page.objects.none(), required=False)
     courses = NewContentField(label="Formations", queryset=Course.objects.none(), required=False)
+    #: The ticks are suggestions, which change whenever a page is published. Only what was ticked is added.
+    merged_fields = ()
 
     def __init__(self, *args, new_content, **kwargs):
         super().__init__(*args, **kwargs)

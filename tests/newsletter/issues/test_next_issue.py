@@ -16,6 +16,7 @@ from newsletter.sending.services.past_campaigns import (
     get_latest_campaign_per_audience,
 )
 from newsletter.sending.services.preparing import prepare_campaign
+from tests.cms.forms.helpers import read_form
 from tests.factories import UserFactory
 from tests.newsletter.conftest import (
     add_news,
@@ -86,6 +87,22 @@ def test_news_stays_suggested_until_sent_to_the_chosen_audience(
     since_2020 = manager_client.get(url, {"depuis": "2020-01-01"}).text
     assert "Un nouveau scanner" in since_2020
     assert "Le service déménage" not in since_2020, "these readers had it"
+
+
+def test_page_published_while_the_list_is_open_is_no_conflict(site, newsletter, manager_client):
+    april = services.create_issue(newsletter=newsletter, title="Avril")
+    ticked = add_news(site, "Un nouveau scanner")
+    url = reverse("issue_new_content", args=[april.pk])
+    data = read_form(manager_client.get(url), having="pages")
+    unseen = add_news(site, "Un appel à projets")
+    assert manager_client.post(url, data).status_code == 302
+    april.refresh_from_db()
+    body = april.get_latest_revision_as_object().body
+    added = {
+        pick["page"].pk for block in body if block.block_type == "picks" for pick in block.value["picks"]
+    }
+    assert ticked.pk in added
+    assert unseen.pk not in added
 
 
 def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partners, sink, manager_client):
