@@ -8,16 +8,18 @@ from __future__ import annotations
 import secrets
 from typing import TYPE_CHECKING, Any
 
+from django.core.exceptions import ValidationError
 from django.db import models, transaction
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.template.response import TemplateResponse
 from django.utils.cache import add_never_cache_headers
 from django.utils.datastructures import MultiValueDict
 from modelcluster.fields import ParentalKey
-from wagtail.admin.panels import InlinePanel
+from wagtail.admin.panels import FieldPanel, InlinePanel
 from wagtail.contrib.forms.models import FORM_FIELD_CHOICES, AbstractFormField, FormMixin, FormSubmission
 from wagtail.url_routing import RouteResult
 
+from cms.backoffice.uploaded_documents import CONTENT_TYPES
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.fields import BodyField
 from cms.site.pages.models.base import IntroducedPage
@@ -30,6 +32,7 @@ from cms.site.pages.public_forms.form_fields import (
     SentFile,
     SpamGuardForm,
     SpamVerdict,
+    parse_formats,
 )
 from cms.site.pages.public_forms.form_notification import notify_network, send_confirmation
 
@@ -57,8 +60,29 @@ class FormField(AbstractFormField):
     page = ParentalKey("pages.FormPage", on_delete=models.CASCADE, related_name="form_fields")
     field_type = models.CharField("nature", max_length=16, choices=FIELD_TYPE_CHOICES)
 
+    panels = [
+        "label",
+        "help_text",
+        "required",
+        # The preview cannot build a field that has no type.
+        FieldPanel("field_type", required_on_save=True),
+        FieldPanel(
+            "choices",
+            heading="Choix ou formats acceptés",
+            help_text="Un par ligne. Pour des cases à cocher, des boutons radio ou une liste : les réponses "
+            "proposées. Pour un fichier : ses formats, par exemple « PDF », ou rien pour les accepter tous.",
+        ),
+        "default_value",
+    ]
+
     class Meta(AbstractFormField.Meta):
         verbose_name = "champ"
+
+    def clean(self) -> None:
+        super().clean()
+        if self.field_type == "file" and set(parse_formats(self.choices)).difference(CONTENT_TYPES):
+            known = ", ".join(CONTENT_TYPES).upper()
+            raise ValidationError({"choices": f"Choisissez parmi ces formats : {known}."})
 
     def get_field_clean_name(self) -> str:
         """Return the field's name, with a suffix if it would clash with an anti-spam field."""

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 import secrets
+from collections.abc import Sequence
 from enum import Enum
 from pathlib import PurePath
 from typing import Any, NamedTuple, Self
@@ -13,6 +15,7 @@ from django.core.cache import cache
 from django.core.files.uploadedfile import UploadedFile
 from django.utils.html import format_html
 from wagtail.contrib.forms.forms import FormBuilder, WagtailAdminFormPageForm
+from wagtail.contrib.forms.models import AbstractFormField
 
 from cms.backoffice.fields import DateTimeField
 from cms.backoffice.uploaded_documents import CONTENT_TYPES, MAX_DOCUMENT_BYTES, clean_uploaded_document
@@ -20,7 +23,8 @@ from cms.site.pages.editing.forms import PageForm
 
 MAX_MULTILINE_LENGTH = 4000
 MAX_FILE_NAME_LENGTH = 200
-FILE_HELP_TEXT = "PDF, image, Word, PowerPoint ou Excel, 20 Mo au plus, sans aucune donnée de patient."
+ALL_FORMATS_TEXT = "PDF, image, Word, PowerPoint ou Excel"
+FILE_HELP_TEXT = "20 Mo au plus, sans aucune donnée de patient."
 #: Maps a field name to the value of its HTML autocomplete attribute.
 AUTOCOMPLETE_BY_FIELD_NAME = {"email": "email", "nom": "name", "prenom": "given-name", "telephone": "tel"}
 
@@ -42,11 +46,28 @@ class SentFile(NamedTuple):
     upload: UploadedFile
 
 
+def parse_formats(text: str) -> list[str]:
+    """Return the extensions that staff listed: « PDF, .docx » gives "pdf" and "docx"."""
+    return re.findall(r"\w+", text.lower())
+
+
 class AttachmentField(forms.FileField):
-    """A visitor's document or picture. It cleans to a SentFile, or to None."""
+    """A visitor's document or picture. It cleans to a SentFile, or to None.
+
+    Attributes:
+        formats: The accepted extensions, among CONTENT_TYPES. If it is empty, they all are.
+    """
+
+    def __init__(self, *, formats: Sequence[str], help_text: str, **options: Any) -> None:
+        self.formats = formats
+        self.formats_text = " ou ".join(formats).upper() or ALL_FORMATS_TEXT
+        help_text = format_html("{} {}, {}", help_text, self.formats_text, FILE_HELP_TEXT)
+        super().__init__(help_text=help_text, **options)
 
     def widget_attrs(self, widget: forms.Widget) -> dict[str, Any]:
-        extensions = [*CONTENT_TYPES, "jpeg", "heic"]
+        extensions = list(self.formats or CONTENT_TYPES)
+        if "jpg" in extensions:
+            extensions += ["jpeg", "heic"]
         return {
             "accept": ",".join(f".{extension}" for extension in extensions),
             "data-max-bytes": MAX_DOCUMENT_BYTES,
@@ -59,6 +80,8 @@ class AttachmentField(forms.FileField):
         stem = PurePath(upload.name).stem[:MAX_FILE_NAME_LENGTH]
         upload = clean_uploaded_document(upload)
         real_extension = PurePath(upload.name or "").suffix
+        if self.formats and real_extension.removeprefix(".") not in self.formats:
+            raise forms.ValidationError(f"Envoyez un fichier au format {self.formats_text}.")
         return SentFile(stem + real_extension, upload)
 
 
@@ -84,10 +107,10 @@ class AccessibleFormBuilder(FormBuilder):
     def create_number_field(self, field, options):
         return forms.DecimalField(localize=True, widget=forms.TextInput({"inputmode": "decimal"}), **options)
 
-    def create_file_field(self, field: object, options: dict[str, Any]) -> AttachmentField:
+    def create_file_field(self, field: AbstractFormField, options: dict[str, Any]) -> AttachmentField:
         options["initial"] = None
-        options["help_text"] = format_html("{} {}", options["help_text"], FILE_HELP_TEXT)
-        return AttachmentField(**options)
+        formats = [name for name in parse_formats(field.choices) if name in CONTENT_TYPES]
+        return AttachmentField(formats=formats, **options)
 
     def create_scale_field(self, field, options):
         return ScaleField(**options)

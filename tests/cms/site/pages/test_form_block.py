@@ -57,7 +57,7 @@ def test_form_fragment_has_all_fields_and_is_not_cached(client, site, form):
     assert 'action="/nous-ecrire/"' in response.text
     for name in ("csrfmiddlewaretoken", "passage", "site_web", "nom", "email", "vous_etes", "message"):
         assert f'name="{name}"' in response.text
-    assert "N’écrivez pas d’information de santé" in response.text
+    assert "N’écrivez rien sur la santé d’une personne" in response.text
     assert "<h1" not in response.text
 
 

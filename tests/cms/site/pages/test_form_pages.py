@@ -8,6 +8,7 @@ import pytest
 from bs4 import BeautifulSoup
 from django.core import signing
 from django.core.cache import cache
+from django.core.exceptions import ValidationError
 from django.core.files.storage import default_storage
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
@@ -15,6 +16,7 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 from wagtail.contrib.forms.models import FormSubmission
+from wagtail.images.tests.utils import get_test_image_file
 
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
@@ -68,7 +70,7 @@ def send(client, page, *, age=60, **changes):
 
 
 def test_submission_shows_confirmation(client, form):
-    assert "N’écrivez pas d’information de santé" in client.get(form.url).text
+    assert "N’écrivez rien sur la santé d’une personne" in client.get(form.url).text
     response = send(client, form)
     assert response.status_code == 302
     confirmation = client.get(response["Location"]).text
@@ -368,6 +370,26 @@ def test_file_is_stored_privately_and_deleted_with_its_submission(
 def test_disguised_file_is_refused(client, call_for_posters):
     assert "ni un PDF" in send_poster(client, call_for_posters, b"<script>alert(1)</script>").text
     assert not FormSubmission.objects.exists()
+
+
+def test_file_field_can_ask_for_a_pdf_only(client, officer_client, call_for_posters):
+    editor = officer_client.get(reverse("wagtailadmin_pages:edit", args=[call_for_posters.pk]))
+    assert "Choix ou formats acceptés" in editor.text
+    field = call_for_posters.form_fields.get(field_type="file")
+    field.choices = "PDF, Word"
+    with pytest.raises(ValidationError, match="parmi ces formats"):
+        field.clean()
+    field.choices = "PDF"
+    field.clean()
+    field.save()
+    text = client.get(call_for_posters.url).text
+    assert 'accept=".pdf"' in text
+    assert "PDF, 20" in text
+    picture = get_test_image_file().file.getvalue()
+    assert "au format PDF." in send_poster(client, call_for_posters, picture).text
+    assert not FormSubmission.objects.exists()
+    send_poster(client, call_for_posters)
+    assert FormAttachment.objects.exists()
 
 
 def test_file_survives_an_error_in_another_field(client, call_for_posters):
