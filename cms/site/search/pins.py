@@ -21,6 +21,7 @@ from cms.core.words import tokenize_text
 from cms.site.search.models import FailedSearch, SearchEntry, SearchSettings
 from cms.site.search.page_source import PAGE_SEARCH_SOURCE
 from cms.site.search.persons import exclude_persons
+from cms.site.search.stemming import get_stem
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -46,6 +47,10 @@ class Pin:
 def get_pin_key(text: str) -> str:
     """Return a search without its case, its accents and its punctuation."""
     return " ".join(tokenize_text(text))[:MAX_QUERY_STRING_LENGTH].strip()
+
+
+def _get_stems(key: str) -> list[str]:
+    return [get_stem(word) for word in key.split()]
 
 
 def get_pinnable_entries() -> QuerySet[SearchEntry]:
@@ -74,8 +79,16 @@ def _get_target(entry: SearchEntry) -> tuple[int | None, str]:
 
 
 def get_pinned_id(text: str) -> int | None:
-    """Return the primary key of the public entry that is pinned for a search, if there is one."""
-    return shared_cache.cached("search.pins", _read_pinned_ids).get(get_pin_key(text))
+    """Return the primary key of the public entry that is pinned for a search, if there is one.
+
+    The pin of the same words comes before a pin of the same stems, so that neither hides the other.
+    """
+    pinned_ids = shared_cache.cached("search.pins", _read_pinned_ids)
+    key = get_pin_key(text)
+    if key in pinned_ids:
+        return pinned_ids[key]
+    stems = _get_stems(key)
+    return next((pk for pinned_key, pk in pinned_ids.items() if _get_stems(pinned_key) == stems), None)
 
 
 def _read_pinned_ids() -> dict[str, int]:
@@ -113,7 +126,9 @@ def pin_result(*, text: str, entry: SearchEntry, user: AbstractUser) -> None:
     query.editors_picks.all().delete()
     page_id, url = _get_target(entry)
     SearchPromotion.objects.create(query=query, page_id=page_id, external_link_url=url, description=text)
-    answered = [search.pk for search in FailedSearch.objects.all() if get_pin_key(search.text) == key]
+    stems = _get_stems(key)
+    searches = FailedSearch.objects.all()
+    answered = [search.pk for search in searches if _get_stems(get_pin_key(search.text)) == stems]
     FailedSearch.objects.filter(pk__in=answered).delete()
     changes = {"pinned_search": ["", text], "pinned_result": ["", entry.title]}
     audit.record(SearchSettings.load(), "search.pin", changes=changes, user=user)

@@ -40,6 +40,19 @@ def test_pin_ignores_case_accents_and_punctuation_and_replaces_the_previous_one(
         pin("?", "Vanadium")
 
 
+def test_pin_covers_the_other_forms_of_its_words_unless_they_have_their_own(page, search_source):
+    search_source.put("Dépliant")
+    search_source.store()
+    failed_searches.add_failed_searches({"abstracts": 1})
+    pin("abstract", "Vanadium")
+    assert not FailedSearch.objects.exists()
+    assert pins.get_pinned_id("Abstracts") == get_entry("Vanadium").pk
+    assert pins.get_pinned_id("abstracts 2027") is None
+    pin("abstracts", "Dépliant")
+    assert pins.get_pinned_id("abstracts") == get_entry("Dépliant").pk
+    assert pins.get_pinned_id("abstract") == get_entry("Vanadium").pk
+
+
 @pytest.mark.parametrize(
     "hide",
     [
