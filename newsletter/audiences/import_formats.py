@@ -8,7 +8,7 @@ from functools import cached_property
 
 from django.db.models import QuerySet
 
-from association.custom_fields.models import CustomFieldSet, fold_label
+from association.custom_fields.models import CustomFieldSet
 from association.custom_fields.rules import YES
 from association.people.models import PersonEmail
 from cms.core.cleaners import normalize_line
@@ -28,7 +28,7 @@ from newsletter.audiences.services.imported_subscriptions import (
     import_subscriptions,
 )
 from newsletter.audiences.services.suppression_list import suppress_all
-from newsletter.audiences.tags import get_or_create_tag_keys, remove_repeated_tags
+from newsletter.audiences.tags import fold_tag, get_or_create_tag_keys, remove_repeated_tags
 from newsletter.issues.models import Newsletter
 
 #: A list of this many subscribers from which nobody ever opted out has probably lost its opt-outs.
@@ -275,10 +275,10 @@ class ContactsFormat(KeyedFormat):
 
 def _get_new_tags(rows: QuerySet[ImportRow]) -> list[str]:
     """Return the labels of the tags that importing these rows would create."""
-    known = {fold_label(tag.label) for tag in CustomFieldSet(Contact).tags}
+    known = {fold_tag(tag.label) for tag in CustomFieldSet(Contact).tags}
     tag_lists = rows.filter(values__tags__isnull=False).values_list("values__tags", flat=True)
     labels = remove_repeated_tags(label for tag_list in tag_lists for label in tag_list)
-    return [label for label in labels if fold_label(label) not in known]
+    return [label for label in labels if fold_tag(label) not in known]
 
 
 def _write_tags(written: list[tuple[Contact, dict]]) -> None:
@@ -314,11 +314,14 @@ class ContactReader(KeyedReader):
         """
         current = self.definitions.get_tag_labels(record.custom_values) if record else []
         is_cleared = "tags" in values and values["tags"] is None
-        labels = [] if is_cleared else list(current)
+        kept = [] if is_cleared else current
+        listed = []
         for name in TAG_COLUMNS:
-            labels += values.pop(name, None) or []
-        labels = remove_repeated_tags(labels)
-        if set(map(fold_label, labels)) != set(map(fold_label, current)):
+            listed += values.pop(name, None) or []
+        known = set(map(fold_tag, kept))
+        added = [label for label in remove_repeated_tags(listed) if fold_tag(label) not in known]
+        labels = kept + added
+        if set(map(fold_tag, labels)) != set(map(fold_tag, current)):
             values["tags"] = labels
 
     def _changes(self, values, record):

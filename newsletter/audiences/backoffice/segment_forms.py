@@ -7,7 +7,7 @@ from django import forms
 from django.forms import BaseFormSet, formset_factory
 from django.http import QueryDict
 
-from association.custom_fields.models import CustomFieldSet, fold_label
+from association.custom_fields.models import CustomFieldSet
 from cms.core.modules import get_disabled_modules
 from cms.core.primary_keys import parse_pk
 from newsletter.audiences.criteria import (
@@ -18,6 +18,7 @@ from newsletter.audiences.criteria import (
 )
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules import AND, EXCEPT, OR
+from newsletter.audiences.tags import fold_tag
 from newsletter.issues.models import Newsletter
 
 JOIN_LABELS = {OR: "ou bien", EXCEPT: "sauf"}
@@ -46,12 +47,12 @@ def find_unticked_tags(lines: list[dict], contacts: list[str]) -> list[str]:
         return []
     value_labels = get_criteria_labels(lines)
     wanted = {
-        fold_label(value_labels[line["is"]].get(value, ""))
+        fold_tag(value_labels[line["is"]].get(value, ""))
         for line in lines
         if line["join"] != EXCEPT
         for value in line["of"]
     }
-    return [label for label in unticked if fold_label(label) in wanted]
+    return [label for label in unticked if fold_tag(label) in wanted]
 
 
 class SegmentForm(forms.ModelForm):

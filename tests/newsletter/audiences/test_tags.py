@@ -66,6 +66,44 @@ def test_exported_tags_are_read_back(labels):
     assert parse_tags(", ".join(labels)) == remove_repeated_tags(labels)
 
 
+@pytest.mark.parametrize(
+    ("cell", "count"),
+    [
+        ("Sage-femme, sage femme, Sages-femmes, SAGES FEMMES", 1),
+        ("Médecin libéral, Médecins libéraux", 1),
+        ("Réseau, Réseaux", 1),
+        ("IDE, IDES", 1),
+        ("Élu, Élus", 1),
+        ("AR, ARS", 2),
+        ("CCA, CCAS", 2),
+        ("Cour, Cours", 2),
+        ("Pharmacie, Pharmacien", 2),
+    ],
+)
+def test_plural_is_the_same_tag_but_another_word_is_not(cell, count):
+    assert len(parse_tags(cell)) == count
+
+
+def test_imported_plural_joins_the_singular_of_the_file_or_of_the_network():
+    get_or_create_tag_keys(["Pharmacien"])
+    other = {"Adresse e-mail": "lea@chu.invalid", "Source": "Congrès", "Tags": "Sages-femmes, Pharmaciens"}
+    run_import("contacts", ANNE | {"Tags": "Sage-femme"}, other)
+    counts = {field.label: field.get_records().count() for field in CustomField.objects.all()}
+    assert counts == {"Pharmacien": 1, "Sage-femme": 2}
+    assert count_states(stage_rows("contacts", other)) == {"unchanged": 1}
+
+
+def test_singular_and_plural_that_both_exist_are_kept_and_pointed_out():
+    labels = ["Sage-femme", "Sages-femmes"]
+    for label in labels:
+        CustomField.objects.create(target=CustomField.Target.CONTACT, kind=CustomField.Kind.TAG, label=label)
+    tag(create_contact("anne"), *labels)
+    run_import("contacts", ANNE | {"Tags": "Gard"})
+    assert get_tags() == ["Gard", *labels]
+    line = {"join": "and", "is": "profession", "of": [str(Profession.objects.get(label="Sage-femme").pk)]}
+    assert find_unticked_tags([line], []) == labels
+
+
 def test_tags_come_from_two_columns_and_from_the_whole_file():
     content = 'Email Address,PROFESSION,TAGS\nanne@chu.invalid,Sage-femme,"""Gard"",""Hérault"""\n'
     batch = upload("contacts", content.encode())
