@@ -81,9 +81,9 @@ def test_enter_opens_the_chosen_suggestion_or_else_submits_the_search(page, site
     field.press("Enter")
     page.wait_for_url("**/adherents/centre-de-depistage-des-essais/")
 
-    field.fill("mamographie")
+    field.fill("xylophone")
     field.press("Enter")
-    expect(page.get_by_role("heading", name="Aucun résultat pour « mamographie »")).to_be_visible()
+    expect(page.get_by_role("heading", name="Aucun résultat pour « xylophone »")).to_be_visible()
     expect(page.get_by_role("link", name="05 36 49 00 00").first).to_be_visible()
 
 

@@ -73,7 +73,7 @@ def test_failed_search_is_listed_then_solved_by_a_synonym(
     officer = open_page_as_role(Role.COMMUNICATION_OFFICER)
     officer.goto("/admin/reports/frequentation/")
     officer.get_by_role("link", name="Recherche du site").click()
-    expect(officer.get_by_role("link", name="vocation")).to_be_visible()
+    expect(officer.get_by_role("link", name="vocation", exact=True)).to_be_visible()
     assert_accessible(officer)
     officer.get_by_role("textbox", name="Synonymes et abréviations").fill("vocation > missions")
     officer.get_by_role("button", name="Enregistrer").click()
