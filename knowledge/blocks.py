@@ -9,6 +9,8 @@ from wagtail.documents.blocks import DocumentChooserBlock
 from cms.site.pages.blocks import CalloutBlock
 
 SECTION_RICH_TEXT_FEATURES = ["h3", "bold", "italic", "link", "ol", "ul", "document-link"]
+#: The headings that replace the labels written for patients, in a sheet for professionals.
+PROFESSIONAL_HEADINGS = {"purpose": "Indications", "taking": "Posologie et administration"}
 
 
 class DrugSheetSectionBlock(blocks.RichTextBlock):
@@ -16,10 +18,11 @@ class DrugSheetSectionBlock(blocks.RichTextBlock):
 
     def __init__(self, label, **kwargs):
         super().__init__(label=label, features=SECTION_RICH_TEXT_FEATURES, **kwargs)
-        self.heading = label
 
     def get_context(self, value, parent_context=None):
-        return super().get_context(value, parent_context) | {"heading": self.heading, "anchor": self.name}
+        context = super().get_context(value, parent_context)
+        variant = getattr(context.get("page"), "variant", "")
+        return context | {"heading": get_section_heading(self.name, variant), "anchor": self.name}
 
     class Meta:
         icon = "pilcrow"
@@ -78,6 +81,13 @@ DRUG_SHEET_BLOCKS: list[tuple[str, blocks.Block]] = [
 DRUG_SHEET_BLOCK_COUNTS = {
     name: {"max_num": 1} for name, block in DRUG_SHEET_BLOCKS if isinstance(block, DrugSheetSectionBlock)
 }
+
+
+def get_section_heading(name: str, variant: str) -> str:
+    """Return the heading of a section of a drug sheet, in the words of the sheet's audience."""
+    if variant == "professionals" and name in PROFESSIONAL_HEADINGS:
+        return PROFESSIONAL_HEADINGS[name]
+    return dict(DRUG_SHEET_BLOCKS)[name].label
 
 
 class DossierSectionBlock(blocks.StructBlock):

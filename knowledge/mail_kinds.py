@@ -9,7 +9,7 @@ kinds.register("knowledge.drug_sheet_not_published", "Fiche médicament planifi�
 kinds.register(
     "knowledge.review_request",
     "Demande de relecture d’un référentiel",
-    resend_advice="Relancez le relecteur depuis le suivi du référentiel.",
+    resend_advice="Relancez le relecteur depuis la fiche du référentiel.",
 )
 kinds.register("knowledge.follow_request", "Confirmation du suivi d’une page", is_secret=True)
 kinds.register(

@@ -28,6 +28,7 @@ for section in (
         slug="medicaments",
         description="Pour chaque médicament, une fiche pour les patients et une pour les professionnels.",
         order=50,
+        in_menus=True,
     ),
     site_sections.SiteSection(
         LibraryPage,

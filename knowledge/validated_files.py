@@ -40,8 +40,8 @@ def get_file_lock_reason(file: Model, user: User) -> str:
     if is_document and (version := GuidelineVersion.objects.filter(pdf=file.pk).first()):
         return (
             f"Ce PDF est la version {version.number} de « {version.page} » et ne peut pas être modifié. Pour "
-            "une nouvelle version, cliquez sur « Publier une version validée hors du site » dans "
-            "le suivi du référentiel."
+            "une nouvelle version, cliquez sur « Publier une version validée hors du site » sur "
+            "la fiche du référentiel."
         )
     page_ids = [
         int(key) for key in ReferenceIndex.get_references_to(file).values_list("object_id", flat=True)

@@ -10,7 +10,7 @@ from typing import Any
 from cms.core.rich_text import html_to_text
 from cms.site.pages import tables
 from knowledge.guidelines.sections import HEADING_PATTERN, TECHNICAL_KEYS, TEXT_BLOCKS, get_headings
-from knowledge.guidelines.tree_outline import PART_TITLE_PATTERN
+from knowledge.guidelines.tree_outline import CONTINUATION_PATTERN, PART_TITLE_PATTERN
 
 LINE_END_PATTERN = re.compile(r"(</(?:p|h\d)>|</?(?:li|ul|ol)\b[^<>]*>)")
 LINK_PATTERN = re.compile(r"<a\s[^<>]*>")
@@ -241,17 +241,32 @@ def _describe_row(cells: dict[int, str], headings: dict[int, list[str]]) -> str:
     return " ; ".join(parts)
 
 
+def _spell_out_common_parts(line: str) -> str:
+    """Return a line of an outline with the words of the page in place of its brackets."""
+    if title := PART_TITLE_PATTERN.fullmatch(line):
+        heading = f"Partie commune « {title[1].strip()} »"
+        line = f"{heading} : {title[2]}" if title[2] else heading
+    if continuation := CONTINUATION_PATTERN.search(line):
+        start = line[: continuation.start()].strip()
+        return f"{start} (continuer à « {continuation[1].strip()} »)".strip()
+    return line
+
+
 def _get_tree_lines(value: dict) -> list[Line]:
     """Return a line for each line of the outline, with its common part and its question as its context."""
     name = f"Arbre « {value['title']} »"
     lines = [Line(name)]
     part = name
     questions: dict[int, str] = {}
-    for line in filter(None, map(str.strip, (value.get("outline") or "").splitlines())):
+    outline = [line.strip() for line in (value.get("outline") or "").splitlines() if line.strip()]
+    has_common_parts = any(PART_TITLE_PATTERN.fullmatch(line) for line in outline[1:])
+    for line in outline:
         if title := PART_TITLE_PATTERN.fullmatch(line):
             part = f"{name}, partie commune « {title[1]} »"
         depth = len(line) - len(line.lstrip("-"))
         text = re.sub(r"\s*(?:\s-+>|->|→)\s*", " → ", line[depth:].strip())
+        if has_common_parts:
+            text = _spell_out_common_parts(text)
         questions[depth] = text
         context = f"{part} : {questions[depth - 1]}" if depth - 1 in questions else part
         lines.append(Line(f"{'•' * depth} {text}".strip(), context))

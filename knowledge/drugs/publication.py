@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from copy import copy
 from typing import TYPE_CHECKING, Any
 
+from django.utils import timezone
 from wagtail.models import PageLogEntry, Revision
 
-from knowledge.blocks import DRUG_SHEET_BLOCKS
+from cms.core.french import french_date
+from knowledge.blocks import get_section_heading
 from knowledge.changes.comparison import Comparison, compare
 from knowledge.changes.minor_corrections import get_minor_refusal
 from knowledge.changes.models import ChangeNote
@@ -26,6 +29,7 @@ COMPARED_FIELDS = (
     "contacts",
     "pdf",
     "version",
+    "validated_on",
     "change_sentence",
     "is_minor_correction",
 )
@@ -58,14 +62,14 @@ def get_text_sections(sheet: DrugSheetPage, *, has_text: bool = True) -> list[Te
     ]
     sections = [
         TextSection("", "Titre", split_text(sheet.title)),
-        TextSection("contacts", "En cas d’effet gênant", contacts),
+        TextSection("contacts", sheet.contacts_heading, contacts),
         TextSection("", "Résumé", split_text(sheet.summary)),
     ]
     for block in get_filled_blocks(sheet.sections):
         if block["type"] == "callout":
             sections[-1].lines += get_block_lines(block)
         elif has_text:
-            title = dict(DRUG_SHEET_BLOCKS)[block["type"]].label
+            title = get_section_heading(block["type"], sheet.variant)
             sections.append(TextSection(block["type"], title, split_text(block["value"])))
     return sections
 
@@ -79,6 +83,8 @@ def _has_new_file(before: DrugSheetPage, after: DrugSheetPage) -> bool:
 
 def _compare_sheets(before: DrugSheetPage, after: DrugSheetPage) -> Comparison:
     has_text = not _has_new_file(before, after)
+    before = copy(before)
+    before.variant = after.variant  # Sections are paired by their headings, which depend on the audience.
     return compare(get_text_sections(before, has_text=has_text), get_text_sections(after, has_text=has_text))
 
 
@@ -90,6 +96,21 @@ def _get_minor_refusal(before: DrugSheetPage, after: DrugSheetPage, comparison: 
     return get_minor_refusal(comparison.passages)
 
 
+def _has_new_number(published: DrugSheetPage, sheet: DrugSheetPage) -> bool:
+    return bool(published.version) and sheet.version != published.version
+
+
+def _get_date_errors(published: DrugSheetPage, sheet: DrugSheetPage) -> dict[str, str]:
+    """Refuse a new version that keeps the validation date of the previous one, unless that date is today."""
+    former_date = published.validated_on
+    if former_date is None or former_date == timezone.localdate() or sheet.validated_on != former_date:
+        return {}
+    return {
+        "validated_on": f"Le {french_date(former_date)} est la date de validation de la version précédente : "
+        "indiquez celle de la nouvelle version."
+    }
+
+
 def get_change_errors(sheet: DrugSheetPage) -> dict[str, str]:
     """Return what prevents publishing a changed text, as {field name: French message}."""
     published = get_published_sheet(sheet)
@@ -97,11 +118,11 @@ def get_change_errors(sheet: DrugSheetPage) -> dict[str, str]:
         return {}
     comparison = _compare_sheets(published, sheet)
     if not (comparison.passages or _has_new_file(published, sheet)):
-        return {}
+        return _get_date_errors(published, sheet) if _has_new_number(published, sheet) else {}
     if sheet.is_minor_correction:
         refusal = _get_minor_refusal(published, sheet, comparison)
         return {"is_minor_correction": f"{refusal} {WAY_OUT}"} if refusal else {}
-    errors = {}
+    errors = _get_date_errors(published, sheet)
     if not sheet.change_sentence.strip():
         errors["change_sentence"] = (
             "Le texte a changé : dites en une phrase ce qui change, ou cochez "
@@ -126,8 +147,7 @@ def build_sheet_note(published: DrugSheetPage | None, sheet: DrugSheetPage) -> C
         return None
     comparison = _compare_sheets(published, sheet)
     has_new_text = bool(comparison.passages) or _has_new_file(published, sheet)
-    has_new_number = bool(published.version) and sheet.version != published.version
-    if not (has_new_text or has_new_number or _has_new_sentence(published, sheet)):
+    if not (has_new_text or _has_new_number(published, sheet) or _has_new_sentence(published, sheet)):
         return None
     is_minor = sheet.is_minor_correction and not _get_minor_refusal(published, sheet, comparison)
     return build_note(

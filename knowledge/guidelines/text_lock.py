@@ -12,10 +12,14 @@ class ReviewedTextLock(BaseLock):
 
     def get_message(self, user):
         lifecycle = self.object.lifecycle
+        advice = "renvoyez-le aux auteurs"
+        if not lifecycle.is_in_preparation:
+            advice = "ouvrez une révision"
         return format_html(
-            "Ce référentiel est « {} » : son texte est verrouillé. Pour le modifier, renvoyez-le aux "
-            "auteurs ou ouvrez une révision, depuis <a href='{}'>son suivi</a>.",
+            "Ce référentiel est « {} » : son texte est verrouillé. Pour le modifier, {}, depuis "
+            "<a href='{}'>sa fiche</a>.",
             lifecycle.get_state_display().lower(),
+            advice,
             lifecycle.get_backoffice_url(),
         )
 

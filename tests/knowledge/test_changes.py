@@ -1,5 +1,7 @@
 """What readers are told about new versions and minor corrections of guidelines and drug sheets."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
 from wagtail.models import PageViewRestriction
@@ -210,3 +212,25 @@ def test_sheet_form_refuses_a_number_as_a_minor_correction(sheet, create_staff_u
     )
     assert "« deux » par « trois »" in form.errors["is_minor_correction"][0]
     assert b"<del>Deux</del>" in form.instance.make_preview_request(preview_mode="changes").content
+
+
+def test_new_version_of_a_sheet_needs_its_own_validation_date(sheet):
+    new_version = {"version": "2", "change_sentence": "Un de plus."}
+    DrugSheetPage.objects.update(validated_on=today())
+    assert get_change_errors(edit_sheet("Trois comprimés.", validated_on=today(), **new_version)) == {}
+    yesterday = today() - timedelta(days=1)
+    DrugSheetPage.objects.update(validated_on=yesterday)
+    assert get_change_errors(edit_sheet("Trois comprimés.", validated_on=today(), **new_version)) == {}
+    for text in ("Trois comprimés.", "Deux comprimés le mattin."):
+        errors = get_change_errors(edit_sheet(text, validated_on=yesterday, **new_version))
+        assert set(errors) == {"validated_on"}
+    correction = edit_sheet("Deux comprimés le matin.", validated_on=yesterday, is_minor_correction=True)
+    assert get_change_errors(correction) == {}
+
+
+def test_headings_follow_the_audience_without_being_a_change(sheet):
+    draft = edit_sheet("Deux comprimés le mattin.", variant="professionals")
+    assert get_change_errors(draft) == {}
+    assert "En cas de toxicité" in [section.title for section in draft.get_text_sections()]
+    assert b"<h2>Posologie et administration</h2>" in draft.make_preview_request().content
+    assert b"<h2>Comment le prendre</h2>" in sheet.make_preview_request().content

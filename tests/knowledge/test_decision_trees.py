@@ -92,6 +92,16 @@ def test_change_in_a_common_part_is_listed_once_under_its_name():
     assert passage.context.endswith("partie commune « Suivi »")
 
 
+def test_compared_lines_name_the_common_parts_without_brackets():
+    outline = "Q ?\n- Oui -> A [3] -> [Suivi]\n- Non -> [Suivi]\n[Suivi] B"
+    (section,) = get_body_sections([{"type": "tree", "value": {"title": "Arbre", "outline": outline}}])
+    assert [line.text for line in section.lines[2:]] == [
+        "• Oui → A [3] (continuer à « Suivi »)",
+        "• Non (continuer à « Suivi »)",
+        "Partie commune « Suivi » : B",
+    ]
+
+
 def make_chain(length, answers):
     parts = (f"[{rank}]\nQ ?\n{answers.format(rank + 1)}" for rank in range(length))
     return "\n".join([*parts, f"[{length}] Fin."]).removeprefix("[0]")

@@ -185,3 +185,11 @@ def test_reader_follows_from_the_page_and_leaves_from_her_mail_client(guideline)
     text = client.get(guideline.page.url).content.decode()
     assert "Oxaliplatine" in text
     assert url not in text
+
+
+def test_section_is_named_once_above_its_changed_passages(guideline):
+    follow(guideline.page)
+    publish_text(guideline, f"{TEXT.format(65)}<p>Ajout.</p>")
+    (notice,) = get_notices()
+    assert notice.text.count("Avant") == notice.text.count("Ajouté") == 1
+    assert notice.text.count(f"{guideline.page.full_url}#") == 1

@@ -96,7 +96,7 @@ def test_page_editor_links_to_detail_page_and_actions(site, editor_client):
     listing = editor_client.get(
         reverse("wagtailadmin_explore", args=[knowledge_factories.get_or_create_index(site).pk])
     ).text
-    assert "Suivi du référentiel" in listing
+    assert "Fiche du référentiel" in listing
 
 
 def test_guideline_editor_can_choose_authors_by_name(site, officer_client):
@@ -154,3 +154,10 @@ def test_dashboard_shows_pending_tasks(site, editor_client):
     reviews.submit(lifecycle=status)
     page = editor_client.get(reverse("wagtailadmin_home")).text
     assert "Référentiels en relecture ou à publier" in page
+
+
+def test_published_guideline_puts_forward_the_two_ways_of_changing_it(status, editor_client):
+    context = editor_client.get(detail_page(status)).context
+    assert context["primary_action"]["url"] == action_url(status, "reviser")
+    assert context["primary_action"]["alternative"][1] == action_url(status, "corriger")
+    assert "Corriger une coquille" not in [action["label"] for action in context["other_actions"]]

@@ -322,6 +322,10 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
         return self.variant == self.Variant.PATIENTS
 
     @property
+    def contacts_heading(self) -> str:
+        return "En cas d’effet gênant" if self.is_for_patients else "En cas de toxicité"
+
+    @property
     def is_overdue(self) -> bool:
         """Whether the review date has passed, in which case readers see a warning."""
         return self.review_due is not None and is_overdue(self.review_due, timezone.localdate())

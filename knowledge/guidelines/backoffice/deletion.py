@@ -9,8 +9,8 @@ from wagtail.models import Page
 from knowledge.guidelines.page_permissions import has_protected_guidelines
 
 DELETION_BLOCKED_MESSAGE = (
-    "« {} » ne peut pas être supprimée : elle contient un référentiel relu, validé ou publié. Depuis son "
-    "suivi, renvoyez-le aux auteurs, ou retirez-le s’il est publié."
+    "« {} » ne peut pas être supprimée : elle contient un référentiel relu, validé ou publié. Depuis sa "
+    "fiche, renvoyez-le aux auteurs, ou retirez-le s’il est publié."
 )
 
 

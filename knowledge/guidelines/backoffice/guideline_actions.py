@@ -268,6 +268,7 @@ class ReviseGuidelineView(GuidelineTransition):
     label = "Ouvrir une révision"
     icon = "rotate"
     transition = GuidelineAction.REVISE
+    is_primary = True
     permission_required = "submit"
     form_class = forms.ReviseGuidelineForm
     service = staticmethod(publication.revise)

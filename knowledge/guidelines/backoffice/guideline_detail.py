@@ -13,6 +13,7 @@ from wagtail.admin.widgets.button import Button, HeaderButton
 from association.people.backoffice.declarations import STATUS_LABELS
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.views.inspection import (
+    ActionButton,
     CollapsedTableSection,
     FieldsSection,
     Notice,
@@ -23,7 +24,11 @@ from cms.core.dated import today
 from cms.core.french import format_count, french_date
 from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
 from knowledge.following.recipients import get_recipients
-from knowledge.guidelines.backoffice.guideline_actions import AskDeclarationsView
+from knowledge.guidelines.backoffice.guideline_actions import (
+    AskDeclarationsView,
+    CorrectGuidelineView,
+    ReviseGuidelineView,
+)
 from knowledge.guidelines.services import practices, validation_checks
 
 if TYPE_CHECKING:
@@ -54,6 +59,17 @@ def describe_review_outcome(review: GuidelineReview) -> str:
         suffix = ", par le lien" if review.answered_online else ""
         return french_date(review.answered_on) + suffix
     return f"demande retirée le {french_date(review.withdrawn_on)}" if review.withdrawn_on else "en attente"
+
+
+def pair_revision_and_correction(actions: list[ActionButton]) -> list[ActionButton]:
+    """Show side by side the two ways of changing a published text, if the user has both."""
+    by_label = {action["label"]: action for action in actions}
+    revision = by_label.get(ReviseGuidelineView.label)
+    correction = by_label.get(CorrectGuidelineView.label)
+    if not (revision and correction):
+        return actions
+    revision["alternative"] = (correction["label"], correction["url"])
+    return [action for action in actions if action is not correction]
 
 
 class GuidelineInspectView(RecordInspectView):
@@ -117,7 +133,7 @@ class GuidelineInspectView(RecordInspectView):
 
     def get_action_buttons(self):
         """Return the actions, starting with the request for declarations of interests if any is missing."""
-        actions = super().get_action_buttons()
+        actions = pair_revision_and_correction(super().get_action_buttons())
         request_view = AskDeclarationsView
         authors = validation_checks.get_authors_with_status([self.text])
         if not (

@@ -29,7 +29,7 @@ def get_guideline_buttons(page: Page, user: User) -> Iterator[Button]:
     if lifecycle is None:
         return
     detail_url = reverse(guideline_viewset.get_url_name("inspect"), args=[lifecycle.pk])
-    yield Button("Suivi du référentiel", url=detail_url, icon_name="clipboard-list", priority=1)
+    yield Button("Fiche du référentiel", url=detail_url, icon_name="clipboard-list", priority=1)
     for rank, action in enumerate(guideline_viewset.transitions):
         if action.is_available(user, lifecycle):
             url = reverse(guideline_viewset.get_url_name(action.slug), args=[lifecycle.pk])

@@ -57,7 +57,7 @@ if TYPE_CHECKING:
 
 
 DIRECT_PUBLISH_ERROR = (
-    "Pour publier un référentiel, ouvrez « Suivi du référentiel » une fois le texte relu et validé."
+    "Pour publier un référentiel, ouvrez « Fiche du référentiel » une fois le texte relu et validé."
 )
 CURRENT_VERSION_PREFETCH = models.Prefetch(
     "lifecycle",
@@ -181,7 +181,7 @@ class GuidelinePage(ChangesPageMixin, ThemedPage):
     people_panels = [
         HelpPanel(
             "<p>Chaque auteur doit avoir une déclaration d’intérêts à jour le jour de la validation. Les "
-            "relecteurs s’ajoutent dans le suivi du référentiel.</p>"
+            "relecteurs s’ajoutent sur la fiche du référentiel.</p>"
         ),
         "group",
         InlinePanel("authors", heading="Auteurs", label="Auteur"),

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 TEXT_FIELDS = ("title", "introduction", "patient_summary", "method", "update_procedure")
 STREAM_FIELDS = ("body", "situations", "criteria", "sources")
 WAY_OUT = (
-    "Publiez une nouvelle version : dans le suivi du référentiel, cliquez sur « Ouvrir une révision » ou sur "
+    "Publiez une nouvelle version : sur la fiche du référentiel, cliquez sur « Ouvrir une révision » ou sur "
     "« Importer une nouvelle version Word »."
 )
 

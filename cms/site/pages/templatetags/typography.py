@@ -63,7 +63,7 @@ def typographic(text: object, autoescape: bool = True) -> str:
         text = re.sub(r"(?<=\S)[ \u202f]+:(?=\s|$)", NO_BREAK_SPACE + ":", text)
         text = re.sub(r"«[ \u00a0\u202f]*", "«" + NO_BREAK_SPACE, text)
         text = re.sub(r"(?<![ \u00a0\u202f])[ \u00a0\u202f]*»", NO_BREAK_SPACE + "»", text)
-        text = re.sub(r"(?<=\d) (?=(?:h|min|%|€)(?!\w))", NO_BREAK_SPACE, text)
+        text = re.sub(r"(?<=\d) (?=(?:h|min|%|€|cm|mm|mg|g|kg|ml|mL|Gy)(?!\w))", NO_BREAK_SPACE, text)
     return mark_safe(conditional_escape(text)) if autoescape else text  # noqa: S308
 
 

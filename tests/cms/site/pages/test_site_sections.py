@@ -101,6 +101,7 @@ def test_nothing_is_created_without_home_page(db, names):
 def test_new_drug_section_allows_drug_sheet_children(new_site):
     (section,) = create_missing_sections(names=["knowledge.drugindexpage"])
     assert isinstance(section, DrugIndexPage)
+    assert section.show_in_menus
     assert DrugSheetPage in section.specific_class.allowed_subpage_models()
 
 

@@ -17,6 +17,7 @@ from cms.site.pages.templatetags.typography import initials, link_phones, phone,
         ("« mot »", "« mot »"),
         ("https://exemple.invalid/?a=1;b=2", "https://exemple.invalid/?a=1;b=2"),
         ("déjà\u202f!", "déjà\u202f!"),
+        ("4 cm, 4 gélules", "4\u00a0cm, 4 gélules"),
     ],
 )
 def test_spaces_and_apostrophes(typed, printed):
