@@ -315,7 +315,7 @@ class ContactReader(KeyedReader):
         current = self.definitions.get_tag_labels(record.custom_values) if record else []
         is_cleared = "tags" in values and values["tags"] is None
         kept = [] if is_cleared else current
-        listed = []
+        listed: list[str] = []
         for name in TAG_COLUMNS:
             listed += values.pop(name, None) or []
         known = set(map(fold_tag, kept))

@@ -61,9 +61,9 @@ class FormField(AbstractFormField):
     field_type = models.CharField("nature", max_length=16, choices=FIELD_TYPE_CHOICES)
 
     panels = [
-        "label",
-        "help_text",
-        "required",
+        FieldPanel("label"),
+        FieldPanel("help_text"),
+        FieldPanel("required"),
         # The preview cannot build a field that has no type.
         FieldPanel("field_type", required_on_save=True),
         FieldPanel(
@@ -72,7 +72,7 @@ class FormField(AbstractFormField):
             help_text="Un par ligne. Pour des cases à cocher, des boutons radio ou une liste : les réponses "
             "proposées. Pour un fichier : ses formats, par exemple « PDF », ou rien pour les accepter tous.",
         ),
-        "default_value",
+        FieldPanel("default_value"),
     ]
 
     class Meta(AbstractFormField.Meta):

@@ -12,7 +12,7 @@ class FormListView(FormPagesListView):
     """Wagtail's list of forms, with a button that adds one below the home page."""
 
     @cached_property
-    def header_buttons(self) -> list[HeaderButton]:
+    def header_buttons(self) -> list[HeaderButton]:  # type: ignore[override]
         home = get_home_page()
         if home is None or not home.permissions_for_user(self.request.user).can_add_subpage():
             return []
