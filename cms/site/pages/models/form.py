@@ -69,7 +69,7 @@ class FormField(AbstractFormField):
         FieldPanel(
             "choices",
             heading="Choix ou formats acceptés",
-            help_text="Un par ligne. Pour des cases à cocher, des boutons radio ou une liste : les réponses "
+            help_text="Un par ligne. Pour une question à un ou plusieurs choix : les réponses "
             "proposées. Pour un fichier : ses formats, par exemple « PDF », ou rien pour les accepter tous.",
         ),
         FieldPanel("default_value"),

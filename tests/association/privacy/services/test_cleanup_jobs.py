@@ -45,7 +45,13 @@ def get_stored(*names):
     ("job", "label", "column", "days"),
     [
         (delete_expired_polls, "meetings.DatePoll", "expires_at", 0),
-        (delete_obsolete_searches, "search.FailedSearch", "last_searched_on", 90),
+        pytest.param(
+            delete_obsolete_searches,
+            "search.FailedSearch",
+            "last_searched_on",
+            90,
+            marks=pytest.mark.search_index,
+        ),
         (delete_old_error_reports, "care.ErrorReport", "answered_on", 365),
         (purge_expired_trash, "backoffice.DeletedRecord", "deleted_at", 30),
         (purge_old_listing_requests, "care.ContactLink", "sent_on", 90),
