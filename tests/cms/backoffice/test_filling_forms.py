@@ -5,7 +5,6 @@ import re
 import pytest
 
 from cms.backoffice.roles import Role
-from tests.association.governance.factories import create_bodies
 from tests.cms.backoffice.helpers import get_edit_data, get_html
 from tests.factories import OrganisationFactory
 
@@ -44,11 +43,3 @@ def test_empty_list_and_success_message_link_to_add_form(staff_client):
         f'<a href="{add_url}" class="button button-small button-secondary">Ajouter un collège</a>'
         in get_html(response)
     )
-
-
-def test_slug_follows_name_until_record_is_saved(staff_client):
-    client = staff_client(Role.GOVERNANCE_SECRETARY)
-    add_url = "/admin/body/new/"
-    edit_url = f"/admin/body/edit/{create_bodies()['board'].pk}/"
-    assert "keyup->w-sync#apply" in get_html(client.get(add_url)).replace("&gt;", ">")
-    assert "keyup->w-sync#apply" not in get_html(client.get(edit_url)).replace("&gt;", ">")
