@@ -1,6 +1,7 @@
 """Forms that edit a segment as an ordered list of conditions."""
 
 from collections.abc import Iterable
+from functools import cached_property
 from typing import Any, cast
 
 from django import forms
@@ -13,6 +14,7 @@ from cms.core.primary_keys import parse_pk
 from newsletter.audiences.criteria import (
     CRITERIA_BY_CODE,
     CRITERIA_BY_MODULE,
+    Criterion,
     get_criteria,
     get_criteria_labels,
 )
@@ -101,9 +103,8 @@ class SegmentConditionForm(forms.Form):
         label="Valeurs", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
     )
 
-    def __init__(self, *args, **kwargs):
+    def __init__(self, *args, criteria: dict[str, Criterion], **kwargs):
         super().__init__(*args, **kwargs)
-        criteria = get_criteria()
         code = self["criterion"].value() or next(iter(CRITERIA_BY_CODE))
         hidden = {name for module in get_disabled_modules() for name in CRITERIA_BY_MODULE.get(module, ())}
         self.fields["criterion"].choices = [
@@ -129,6 +130,13 @@ class SegmentConditionForm(forms.Form):
 
 
 class BaseConditionFormSet(BaseFormSet):
+    @cached_property
+    def criteria(self) -> dict[str, Criterion]:
+        return get_criteria()
+
+    def get_form_kwargs(self, index: int | None) -> dict[str, Any]:
+        return super().get_form_kwargs(index) | {"criteria": self.criteria}
+
     def get_cleaned_lines(self) -> list[dict]:
         return [form.cleaned_line for form in self.forms if form.is_valid() and form.cleaned_line]
 
