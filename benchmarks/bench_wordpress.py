@@ -33,6 +33,8 @@ def make_files():
         content = (sample.GUTENBERG if number % 2 else sample.CLASSIC) + "<p>Un texte ordinaire.</p>" * 20
         content = content.replace("referentiel-sein-2024", f"guide{number}").replace(".png", ".jpg")
         content = content.replace("equipe", f"photo{number % PHOTOS}")
+        # A gallery whose picture is missing would keep its post a draft.
+        content = content.replace('ids="20"', f'ids="{10_000 + DOCUMENTS + number % PHOTOS}"')
         items.append(sample.make_item(number, f"Article {number}", f"/2024/03/article-{number}/", content))
     return {"export": sample.make_export(items), "archive": sample.make_archive(files)}
 
