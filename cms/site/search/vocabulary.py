@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from django.db import connection
 from django.db.models import F, Q
-from django.db.models.functions import Length
+from django.db.models.functions import Length, Lower
 
 from cms.core.words import WORD_PATTERN, get_max_edit_distance, is_vocabulary_word, normalize_word
 from cms.site.search.models import SearchEntry, SearchWord
@@ -74,9 +74,9 @@ def find_similar_words(term: str, *, min_entries: int = 1) -> list[SearchWord]:
     rows = SearchWord.objects.filter(entry_count__gte=min_entries)
     if homophones := list(rows.filter(sound=get_sound(term)).exclude(word=term).order_by("word")):
         return homophones
-    similar = rows.alias(length=Length("word")).filter(
-        _build_similarity_filter(term, get_max_edit_distance(term))
-    )
+    # The trigram index is on this expression, so that PostgreSQL never uses it to look up exact words.
+    rows = rows.alias(length=Length("word"), lowered=Lower("word"))
+    similar = rows.filter(_build_similarity_filter(term, get_max_edit_distance(term)))
     return list(similar.order_by("-entry_count", "word")[:MAX_CANDIDATES])
 
 
@@ -88,7 +88,7 @@ def _build_similarity_filter(term: str, max_distance: int) -> Q:
     """
     length = Q(length__gte=len(term) - max_distance, length__lte=len(term) + max_distance)
     similar = (
-        Q(word__trigram_similar=term) if connection.vendor == "postgresql" else Q(word__endswith=term[-3:])
+        Q(lowered__trigram_similar=term) if connection.vendor == "postgresql" else Q(word__endswith=term[-3:])
     )
     return length & (similar | Q(word__startswith=term[0]))
 
