@@ -103,22 +103,24 @@ class SegmentConditionForm(forms.Form):
         label="Valeurs", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
     )
 
-    def __init__(self, *args, criteria: dict[str, Criterion], **kwargs):
+    def __init__(self, *args: Any, criteria: dict[str, Criterion], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         code = self["criterion"].value() or next(iter(CRITERIA_BY_CODE))
         hidden = {name for module in get_disabled_modules() for name in CRITERIA_BY_MODULE.get(module, ())}
-        self.fields["criterion"].choices = [
+        cast(forms.ChoiceField, self.fields["criterion"]).choices = [
             (name, criterion.label) for name, criterion in criteria.items() if name not in hidden - {code}
         ]
         self.fields["rendered_criterion"].initial = code
         if self.is_bound and self["rendered_criterion"].value() not in (None, code):
-            self.data = self.data.copy()
-            self.data.setlist(self.add_prefix("of"), [])  # They were ticked for another criterion.
-            self.data[self.add_prefix("rendered_criterion")] = code
+            data = cast(QueryDict, self.data).copy()
+            data.setlist(self.add_prefix("of"), [])  # They were ticked for another criterion.
+            data[self.add_prefix("rendered_criterion")] = code
+            self.data = data
         if code in criteria:
             ticked = self["of"].value() or []
             choices = criteria[code].choices(ticked)
-            self.fields["of"].choices = sorted(choices, key=lambda choice: choice[0] not in ticked)
+            choices = sorted(choices, key=lambda choice: choice[0] not in ticked)
+            cast(forms.ChoiceField, self.fields["of"]).choices = choices
 
     @property
     def cleaned_line(self) -> dict | None:
