@@ -17,6 +17,7 @@ class ServiceKind:
         is_measured: Whether the coverage report measures who lives far from such a service.
         schema_type: The schema.org type.
         is_for_patients: Whether patients contact such a service themselves, and so are offered it.
+        is_territorial: Whether such a service is only for those who live in the towns that it serves.
     """
 
     code: str
@@ -27,9 +28,11 @@ class ServiceKind:
     is_measured: bool = True
     schema_type: str = "MedicalClinic"
     is_for_patients: bool = True
+    is_territorial: bool = False
 
 
 SUPPORT = "soins-de-support"
+COORDINATION = "dac"
 HOME_CARE = "domicile"
 TRIAL = "essais"
 TREATMENT_STAGE_FIELDS = dict.fromkeys(("before_treatment", "during_treatment", "after_treatment"), "")
@@ -64,6 +67,17 @@ SERVICE_KINDS_BY_CODE = {
                 "waiting_time": "",
             },
             required=("towns_served",),
+            is_territorial=True,
+        ),
+        ServiceKind(
+            COORDINATION,
+            "Dispositifs d’appui à la coordination (DAC)",
+            "Quand la situation est complexe, le DAC aide à organiser les soins et les aides. Médecin, "
+            "patient ou proche, chacun peut l’appeler.",
+            {"towns_served": "territoire desservi", "criteria": "", "waiting_time": "délai de réponse"},
+            required=("towns_served",),
+            schema_type="Organization",
+            is_territorial=True,
         ),
         ServiceKind(
             "fertilite",

@@ -202,6 +202,10 @@ class CareService(Entry):
         return {code for code in (own, *visited) if code}
 
     @property
+    def area_display(self) -> str:
+        return areas.format_area(self.towns_served)
+
+    @property
     def telephone(self) -> str:
         """The service's public phone number, or else its organisation's switchboard."""
         if self.phone:

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from care.care_services.kinds import HOME_CARE, TRIAL
+from care.care_services.kinds import COORDINATION, HOME_CARE, TRIAL
 
 
 @dataclass(frozen=True)
@@ -25,6 +25,18 @@ class Need:
     kinds: tuple[str, ...] = ()
     is_common: bool = True
     keywords: str = ""
+
+
+@dataclass(frozen=True)
+class NeedGroup:
+    """A few related needs. The groups are few enough to fit on the first screen of a phone."""
+
+    label: str
+    codes: tuple[str, ...]
+
+    @property
+    def needs(self) -> list[Need]:
+        return [NEEDS_BY_CODE[code] for code in self.codes]
 
 
 CHEMOTHERAPY_AT_HOME = "chimio-domicile"
@@ -164,6 +176,15 @@ NEEDS_BY_CODE = {
             "pansements, lit médicalisé",
         ),
         Need(
+            "coordination",
+            "Organiser les soins et les aides",
+            "Situation complexe, personne âgée ou isolée : le dispositif d’appui à la coordination (DAC)",
+            kinds=(COORDINATION,),
+            is_common=False,
+            keywords="coordonner, coordinateur, maintien à domicile, perte d’autonomie, isolement, "
+            "réseau de santé, plateforme territoriale d’appui, PTA, MAIA",
+        ),
+        Need(
             CHEMOTHERAPY_AT_HOME,
             "Chimiothérapie à domicile",
             "Les équipes autorisées à la donner chez vous",
@@ -252,6 +273,19 @@ NEEDS_BY_CODE = {
         ),
     )
 }
+NEED_GROUPS = (
+    NeedGroup("Moral, proches, rencontres", ("parler", "proches", "rencontrer", "creer")),
+    NeedGroup(
+        "Douleur, fatigue, corps",
+        ("douleur", "fatigue", "manger", "bouger", "image", "reeducation", "tabac"),
+    ),
+    NeedGroup("Argent, travail, quotidien", ("demarches", "travail", "transport", "quotidien")),
+    NeedGroup(
+        "Soins à domicile, fin de vie", ("domicile", "coordination", CHEMOTHERAPY_AT_HOME, "palliatifs")
+    ),
+    NeedGroup("Traitements, information", ("effets", "apprendre", "second-avis", "essai", "informer")),
+    NeedGroup("Sexualité, fertilité, hérédité", ("intimite", "fertilite", "heredite")),
+)
 #: Tumour site code → the words that a patient looks for, where the site is named after a specialty.
 EVERYDAY_SITE_LABELS = {
     "digestif": "Côlon, rectum, estomac, foie, pancréas, œsophage",

@@ -11,9 +11,15 @@ from django.db.models import Case, Q, QuerySet, Value, When
 from association.organisations.models import TumourSite
 from association.organisations.towns import Town, normalize_town_name
 from care.care_services import areas
-from care.care_services.kinds import HOME_CARE, SERVICE_KINDS_BY_CODE
+from care.care_services.kinds import SERVICE_KINDS_BY_CODE
 from care.care_services.models import CareService
-from care.care_services.needs import CHEMOTHERAPY_AT_HOME, EVERYDAY_SITE_LABELS, NEEDS_BY_CODE, Need
+from care.care_services.needs import (
+    CHEMOTHERAPY_AT_HOME,
+    EVERYDAY_SITE_LABELS,
+    NEED_GROUPS,
+    NEEDS_BY_CODE,
+    Need,
+)
 from care.facilities.rules import distance_km
 from care.territories import DirectorySearch
 from cms.core.dated import today
@@ -66,18 +72,18 @@ class ServiceResult:
 
     Attributes:
         distance: Straight-line distance in kilometres, or None if unknown.
-        makes_home_visits: Whether the service makes home visits in the town searched for.
+        serves_town: Whether the town searched for is among those that the service serves.
     """
 
     service: CareService
     distance: float | None = None
-    makes_home_visits: bool = False
+    serves_town: bool = False
 
     @property
     def rank(self) -> tuple[float, ...]:
         """The sort key: availability, being open to all, price if nearby, then distance."""
         service = self.service
-        distance = 0 if self.makes_home_visits else self.distance
+        distance = 0 if self.serves_town else self.distance
         unavailable = service.is_suspended or not service.is_recruiting
         if distance is not None and distance > NEARBY_RADIUS_KM:
             return (unavailable, not service.open_to_all, 1, distance)
@@ -88,24 +94,26 @@ class ServiceResult:
 def rank_services(services: Iterable[CareService], town: Town | None = None) -> list[ServiceResult]:
     """Return the services as search results, best first.
 
-    With a town, distances are measured from it, and home care services that do not serve it are left out.
+    With a town, distances are measured from it, and territorial services that do not serve it are left out.
     """
     results = [ServiceResult(service) for service in services]
     if town:
         names = areas.get_parts_covering(town)
         for result in results:
-            result.makes_home_visits = not names.isdisjoint(areas.split_area(result.service.towns_served))
+            result.serves_town = not names.isdisjoint(areas.split_area(result.service.towns_served))
             if position := result.service.map_position:
                 result.distance = distance_km((town.latitude, town.longitude), position)
         results = [
-            result for result in results if result.makes_home_visits or result.service.kind != HOME_CARE
+            result
+            for result in results
+            if result.serves_town or not result.service.kind_definition.is_territorial
         ]
     return sorted(results, key=lambda result: result.rank)
 
 
 def is_everything_far(results: Iterable[ServiceResult]) -> bool:
-    """Return whether the nearest located service is beyond NEARBY_RADIUS_KM, and none makes home visits."""
-    distances = (0 if result.makes_home_visits else result.distance for result in results)
+    """Return whether the nearest located service is beyond NEARBY_RADIUS_KM, and none serves the town."""
+    distances = (0 if result.serves_town else result.distance for result in results)
     return min((km for km in distances if km is not None), default=0) > NEARBY_RADIUS_KM
 
 
@@ -115,6 +123,7 @@ class ServiceSearch(DirectorySearch):
     kinds = tuple(kind for kind in SERVICE_KINDS_BY_CODE.values() if kind.is_for_patients)
     professional_kinds = tuple(kind for kind in SERVICE_KINDS_BY_CODE.values() if not kind.is_for_patients)
     needs = tuple(NEEDS_BY_CODE.values())
+    need_groups = NEED_GROUPS
     common_needs = tuple(need for need in needs if need.is_common)
 
     def __init__(self, query: Mapping[str, str], *, professional: bool = False) -> None:
@@ -180,8 +189,8 @@ class ServiceSearch(DirectorySearch):
 
     @property
     def summary(self) -> str:
-        """The filters other than the town, in French."""
-        criteria = [choice.label for choice in (self.need, self.kind) if choice]
+        """The filters in French, except the town and the kind or need that is the title of the page."""
+        criteria = [self.need.label] if self.need and self.kind else []
         if self.site:
             criteria.append(self.site.everyday_label)
         if self.free:

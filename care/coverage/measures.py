@@ -12,7 +12,7 @@ from association.organisations.models import SupportiveCare
 from association.organisations.territory import network_departments
 from association.organisations.towns import get_department_towns
 from care.care_services import areas
-from care.care_services.kinds import HOME_CARE, SERVICE_KINDS_BY_CODE
+from care.care_services.kinds import SERVICE_KINDS_BY_CODE
 from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE
 from care.care_services.search import get_public_services
 from care.coverage.rules import count_unreached, find_towns_within
@@ -178,7 +178,7 @@ def _iter_measured_cares() -> Iterator[tuple]:
                 kind.code,
                 kind.label,
                 [service for service in services if service.kind == kind.code],
-                kind.code == HOME_CARE,
+                kind.is_territorial,
             )
     authorised = [service for service in services if service.gives_chemotherapy]
     yield CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE[CHEMOTHERAPY_AT_HOME].label, authorised, True

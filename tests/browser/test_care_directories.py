@@ -123,7 +123,7 @@ def test_breast_surgery_search_works_by_keyboard_without_javascript(open_page):
     page.keyboard.type("Rodez")
     page.keyboard.press("Enter")
     expect(
-        page.get_by_role("heading", name="2 établissements pour Chirurgie, Sein, depuis Rodez")
+        page.get_by_role("heading", name="2 établissements depuis Rodez (Chirurgie, Sein)")
     ).to_be_focused()
     page.keyboard.press("Tab")
     expect(page.get_by_role("link", name="Hôpital du Rouergue", exact=True)).to_be_focused()

@@ -56,6 +56,8 @@ def test_mobile_visitor_finds_and_calls_free_psychological_help(open_page, hospi
     care_factories.create_service("À Toulouse")
     page = open_page(NARROW)
     page.goto("/aide/")
+    expect(page.locator(".help-groups summary").last).to_be_in_viewport()
+    page.get_by_text("Moral, proches, rencontres").click()
     page.get_by_role("link", name="Parler à quelqu’un").click()
     expect(page.locator(".offer h3").first).to_be_in_viewport()
     page.get_by_label("Votre commune").fill("Chan")
@@ -85,6 +87,7 @@ def test_dietetics_search_works_by_keyboard_without_javascript(open_page, hospit
     )
     page = open_page(javascript=False)
     page.goto("/aide/")
+    page.get_by_text("Douleur, fatigue, corps").press("Enter")
     page.get_by_role("link", name="Mieux manger").press("Enter")
     page.get_by_label("Votre commune").focus()
     for key in ("Tab", "Tab", "Enter", "Tab"):

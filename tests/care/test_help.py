@@ -85,7 +85,7 @@ def test_help_page_shows_emergency_numbers_and_no_advice_whatever_is_chosen(clie
 def test_every_need_is_offered_and_typed_words_go_to_the_site_search(client):
     care_factories.create_service()
     page = client.get("/aide/").text
-    assert re.findall(r'href="/aide/\?pour=([\w-]+)"', page) == list(NEEDS_BY_CODE)
+    assert sorted(re.findall(r'href="/aide/\?pour=([\w-]+)"', page)) == sorted(NEEDS_BY_CODE)
     assert re.search(r'<form class="help-form" method="get" action="/recherche/"', page)
     assert not search_titles(client, "besoin=mon+mari")
 
@@ -125,9 +125,9 @@ def test_site_search_always_shows_emergency_numbers_and_links_to_help(
 
 def test_heading_names_what_was_chosen_in_patients_words(client):
     for query, heading in [
-        ("pour=palliatifs&commune=Marvejols", "pour Soins palliatifs, fin de vie, depuis Marvejols"),
-        ("commune=Marvejols", "depuis Marvejols"),
-        ("type=essais&localisation=thorax", "pour Essais cliniques, Poumon, thorax"),
+        ("pour=palliatifs&commune=Marvejols", "depuis Marvejols"),
+        ("commune=Marvejols&gratuit=oui", "depuis Marvejols (gratuit)"),
+        ("type=essais&localisation=thorax", "(Poumon, thorax)"),
     ]:
         assert f'"directory__query">{heading}<' in client.get(f"/aide/?{query}").text
     choices = re.findall(r"<option[^>]*>([^<]+)", client.get("/aide/?pour=essai").text)
@@ -175,6 +175,17 @@ def test_coverage_map_shows_the_chosen_care_and_accounts_for_every_inhabitant(st
     assert default["measure"].code == "fertilite" and default["places"].count("M") == 1
     assert len({sum(zone["population"] for zone in drawn["zones"]) for drawn in (default, at_home)}) == 1
     assert [label["name"] for label in at_home["departments"] if not label["share"]] == ["Lozère"]
+
+
+def test_coordination_service_is_found_by_the_town_that_it_serves(client):
+    care_factories.create_service("DAC de Lozère", kind="dac", towns_served="48")
+    next_door = care_factories.create_facility(**MENDE)
+    care_factories.create_service("DAC du Sud", next_door, kind="dac", towns_served="Millau (12100)")
+    for query in ("type=dac", "pour=coordination"):
+        assert search_titles(client, f"{query}&commune=Mende") == ["DAC de Lozère"]
+        assert search_titles(client, f"{query}&commune=Millau") == ["DAC du Sud"]
+        assert search_titles(client, f"{query}&commune=Rodez") == []
+    assert "Département 48" in client.get("/aide/?type=dac").text
 
 
 def test_home_care_search_matches_town_and_hides_unauthorised_chemo(client):
