@@ -8,6 +8,7 @@ from zlib import crc32
 
 from django import template
 
+from cms.core.curve_scale import get_curve_scale
 from cms.site.pages import rules
 
 register = template.Library()
@@ -24,8 +25,8 @@ RIGHT_MARGIN_PERCENT = 4
 #: How many x-axis labels, and how many characters in total, fit side by side on a phone.
 MAX_AXIS_LABELS = 6
 MAX_AXIS_CHARACTERS = 28
-#: In a curve over the years, the pixels from the top to zero, and from zero to the highest value.
-CURVE_ZERO = 96
+#: In a curve over the years, the pixels from the top to the axis, and from the axis to the highest value.
+CURVE_AXIS = 96
 CURVE_HEIGHT = 72
 
 
@@ -143,7 +144,7 @@ def line_chart(
 
 @register.inclusion_tag("components/year_curve.html")
 def year_curve(curve: dict) -> dict:
-    """Render a small curve over the years, from zero, with its values in place of an axis.
+    """Render a small curve over the years, with its values in place of an axis.
 
     Args:
         curve: Its "label", its "target" or None, and at least two "points", oldest first. The target and each
@@ -153,8 +154,9 @@ def year_curve(curve: dict) -> dict:
     marks = list(curve["points"])
     if curve["target"]:
         marks.append(curve["target"])
-    highest = max(float(mark["number"]) for mark in marks) or 1
-    ys = [round(CURVE_ZERO - CURVE_HEIGHT * float(mark["number"]) / highest) for mark in marks]
+    bottom, top = get_curve_scale(curve)
+    heights = [(float(mark["number"]) - bottom) / (top - bottom) for mark in marks]
+    ys = [round(CURVE_AXIS - CURVE_HEIGHT * height) for height in heights]
     first = curve["points"][0]["year"]
     last = curve["points"][-1]["year"]
     dots = [
@@ -165,7 +167,7 @@ def year_curve(curve: dict) -> dict:
         "curve": curve,
         "dots": dots,
         "segments": list(pairwise(dots)),
-        "zero": CURVE_ZERO,
+        "axis": CURVE_AXIS,
         "target_y": ys[-1],
     }
 
