@@ -24,6 +24,10 @@ audit.register(
         "observatory.send_back": "Données renvoyées pour correction",
         "observatory.send_return": "Lien envoyé à une autre adresse",
         "observatory.write": "Chapitre écrit",
+        "observatory.add_chapter": "Chapitre ajouté",
+        "observatory.arrange_chapter": "Chapitre renommé ou déplacé",
+        "observatory.leave_out_chapter": "Chapitre retiré",
+        "observatory.restore_chapter": "Chapitre remis dans le rapport",
         "observatory.attach": "Annexe jointe",
         "observatory.detach": "Annexe retirée",
         "observatory.freeze": "Version définitive validée",
@@ -32,5 +36,5 @@ audit.register(
         "observatory.withdraw_edition": "Version retirée du site",
         "observatory.send_edition": "Version envoyée",
     },
-    fields={"target": "cible", "text": "texte"},
+    fields={"target": "cible", "text": "texte", "chapter": "chapitre"},
 )

@@ -158,8 +158,8 @@ declare_table(
     **ARCHIVE_RETENTION_POLICY,
     account=("owner", "written_by"),
     is_staff_work=True,
-    texts=("text",),
-    export_columns={"Année": "report__year", "Chapitre": "topic", "Texte": "text"},
+    texts=("title", "text"),
+    export_columns={"Année": "report__year", "Chapitre": "title", "Texte": "text"},
 )
 declare_table(
     "observatory.Highlight",

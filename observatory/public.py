@@ -18,7 +18,14 @@ from observatory.activity.models import Alert, Bulletin, ExcludedPeriod
 from observatory.configuration import ObservatorySettings
 from observatory.reports.downloads import download_edition_file
 from observatory.reports.models import Edition
-from observatory.reports.rendering import LEGEND, get_coverage_table, get_figure_table
+from observatory.reports.rendering import (
+    LEGEND,
+    get_coverage_table,
+    get_curves,
+    get_figure_table,
+    get_key_figures,
+    get_reading_notes,
+)
 from observatory.sentinels.models import Cycle
 
 COLUMN_HEADINGS = {
@@ -180,13 +187,18 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             return render_withdrawn(request)
         chapters = []
         for chapter in edition.content["chapters"]:
-            tables = [table | {"cells": [table["headings"], *table["rows"]]} for table in chapter["tables"]]
+            tables = [
+                table | {"cells": [table["headings"], *table["rows"]], "curves": get_curves(table)}
+                for table in chapter["tables"]
+            ]
             chapters.append((chapter, tables, get_figure_table(chapter, edition.year)))
         context = {
             "edition": edition,
             "content": edition.content,
             "chapters": chapters,
             "coverage": get_coverage_table(edition.content),
+            "key_figures": get_key_figures(edition.content),
+            "reading_notes": get_reading_notes(edition.content),
             "legend": LEGEND,
             "later": edition.get_later_editions().published().defer("content").first(),
             "annexes": [

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Literal
 
+from cms.core.curve_scale import get_curve_scale
 from cms.documents import pdf
 
 #: A closed list of [longitude, latitude].
@@ -21,7 +22,8 @@ class Block:
             box, and for key figures (value, label, note). For named items and facts, (name, details). For
             bars and a map, (label, number written in French). For curves, (label, their values in words).
         parts: For rich text, the result of html_to_parts(). For curves, one or two, as the `year_curve` tag
-            takes them. For a picture, a dictionary with its "file" as bytes and its "width" in millimetres.
+            takes them, each with its "caption" and "scale". For a picture, a dictionary with its "file" as
+            bytes and its "width" in millimetres.
         outlines: For a map, the outline of each area, by label.
     """
 
@@ -79,11 +81,15 @@ def _describe_points(curve: dict) -> str:
     return ", ".join(f"{point['text']} en {point['year']}" for point in curve["points"])
 
 
+def _format_scale(curve: dict) -> list[str]:
+    return [str(number) for number in get_curve_scale(curve)]
+
+
 def make_curves(curves: Sequence[dict]) -> list[Block]:
     """Lay out curves two to a row, so that a page can break between the rows."""
     blocks = []
     for start in range(0, len(curves), 2):
-        pair = curves[start : start + 2]
+        pair = [curve | {"scale": _format_scale(curve)} for curve in curves[start : start + 2]]
         rows = [(curve["label"], _describe_points(curve)) for curve in pair]
         blocks.append(Block("curves", parts=pair, rows=rows))
     return blocks

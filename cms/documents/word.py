@@ -43,7 +43,7 @@ TABLE_CHARACTERS = 140
 MAX_UNBROKEN_ROWS = 11
 #: A cell that is aligned to the right: a number with its unit, or what stands for one.
 NUMBER_PATTERN = re.compile(
-    r"[−+]?\d[\d\s,]*(%|€|jours?|points?|sur\s\d+)?\*?|–?|masqué|stable|non comparable.*|rupture de série"
+    r"[−+]?\d[\d\s,]*(%|€|jours?|points?|sur\s\d+)?\*?|–?|masqué|stable|rupture de série"
 )
 
 

@@ -23,7 +23,7 @@ from observatory.reports.services.editions import (
     get_eligible_resolutions,
     set_published,
 )
-from observatory.reports.services.reports import attach_annex, open_report
+from observatory.reports.services.reports import attach_annex, open_report, place_chapter
 
 #: The years for which the demo has association data.
 YEARS = (2024, 2025, 2026)
@@ -44,6 +44,11 @@ TEXTS = {
     "l’activité de toutes les RCP</b>, avec chaque 3C.</li><li><b>Réduire les délais</b> d’accès à la "
     "radiothérapie.</li><li><b>Associer les médecins de ville</b> au suivi des patients.</li></ol>",
 }
+OWN_TITLE = "Avec les patients et leurs associations"
+OWN_TEXT = (
+    "<p>Des représentants des usagers siègent dans nos instances et relisent les pages destinées aux "
+    "patients. Ils nous ont demandé de faire mieux connaître les soins de support.</p>"
+)
 #: (kind, label, amount in euros for the first year).
 ACCOUNTS = [
     ("subvention", "Agence régionale de santé", 1_480_000),
@@ -67,6 +72,7 @@ def create_reports(staff, coordinator):
         for topic, text in TEXTS.items():
             if is_closed or topic not in ("mot", "evaluation"):
                 report.chapters.filter(topic=topic).update(text=apply_typography(text), **written)
+        _write_own_chapter(report, written)
         report.chapters.update(owner=coordinator, due_on=None if is_closed else today() + timedelta(days=50))
         report.finances.all().delete()
         FinanceLine.objects.bulk_create(
@@ -100,6 +106,14 @@ def create_reports(staff, coordinator):
             _publish(year, staff)
     if is_full_size():
         store_yearly_values(Q(code__startswith="finances."))  # The accounts are now known too.
+
+
+def _write_own_chapter(report, written):
+    """Add a chapter to the plan of the first report, which the next ones inherit, and write it."""
+    if not report.chapters.filter(title=OWN_TITLE).exists():
+        groups = report.chapters.get(topic="groupes")
+        place_chapter(chapter=Chapter(report=report), title=OWN_TITLE, after=groups)
+    report.chapters.filter(title=OWN_TITLE).update(text=apply_typography(OWN_TEXT), **written)
 
 
 def _publish(year, staff):

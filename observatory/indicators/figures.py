@@ -16,10 +16,12 @@ from django.utils.functional import cached_property
 
 from cms.core import precomputed
 from cms.core.french import format_count
+from observatory.activity.rules import MIN_COVERAGE
 from observatory.indicators import rules
 from observatory.indicators.measurements import Measurement, build_reading, get_whole_year_values
-from observatory.indicators.models import Indicator, IndicatorValue, Target
+from observatory.indicators.models import Indicator, IndicatorValue, Target, get_expected_organisations
 from observatory.indicators.rules import (
+    NOT_COMPARABLE,
     WHOLE_YEAR,
     Coverage,
     ExpectedResponse,
@@ -101,6 +103,11 @@ class YearMeasurements:
                 if submission.collection_id in answered or indicator_id not in covered:
                     requests[indicator_id][submission.organisation_id] = submission
         return requests
+
+    @cached_property
+    def _respondent_counts(self) -> dict[str, int]:
+        """How many organisations of the region each kind of respondent stands for."""
+        return {kind: get_expected_organisations(kind).count() for kind in Indicator.Respondents.values}
 
     @property
     def _stored_name(self) -> str:
@@ -187,6 +194,18 @@ class YearMeasurements:
             return False
         return self.year.number < get_first_recorded_year(indicator.code, self.year)
 
+    def _describe_few_respondents(self, indicator: Indicator, known: int, not_concerned: set[int]) -> str:
+        """Return « 13 établissements sur 85 dans la région » if only part of them were asked, or else ""."""
+        if not (known and indicator.requested_from):
+            return ""
+        in_region = self._respondent_counts[indicator.requested_from]
+        asked = len(self._asked[indicator.pk]) or known + len(not_concerned)
+        if asked >= MIN_COVERAGE * in_region:
+            return ""
+        is_centre = indicator.requested_from == Indicator.Respondents.CENTRES
+        respondents = format_count(known, "centre" if is_centre else "établissement")
+        return f"{respondents} sur {in_region - len(not_concerned)} dans la région"
+
     def _pool_submissions(
         self, indicator: Indicator, lines: Mapping[int | None, list[IndicatorValue]], source: str
     ) -> Measurement:
@@ -212,6 +231,9 @@ class YearMeasurements:
         if expected:
             replies = sum(1 for item in expected if item.counted)
             limit = "" if all_replied else f"{format_count(replies, 'réponse')} sur {len(expected)}"
+        if few := self._describe_few_respondents(indicator, len(known), not_concerned):
+            text = f"{text}. {few}" if expected else few
+            limit = few
         has_gaps = any(readings[key].coverage.has_gaps for key in known)
         if has_gaps:
             text = ", ".join(filter(None, [text, "année incomplète"]))
@@ -346,7 +368,7 @@ class IndicatorFigure:
         if self.has_series_break:
             return "rupture de série"
         if self.comparison is None and self.text and self.before:
-            return "non comparable" if self.current.year.is_over else "non comparable (année en cours)"
+            return NOT_COMPARABLE if self.current.year.is_over else f"{NOT_COMPARABLE} (année en cours)"
         unit = self.indicator.unit
         if self.comparison and self.move:
             now = self.comparison.now
@@ -376,6 +398,13 @@ class IndicatorFigure:
     def target_text(self) -> str:
         return rules.format_indicator_value(self.target.number, self.indicator.unit) if self.target else ""
 
+    def meets_target(self, number: Decimal) -> bool:
+        """Tell whether a number, as it is printed, meets the target of the year. It is False without one."""
+        if self.target is None:
+            return False
+        gap = rules.round_value(number, self.indicator.unit) - self.target.number
+        return gap <= 0 if self.indicator.lower_is_better else gap >= 0
+
     @property
     def outcome(self) -> str:
         """A French label that says whether the target is met. It is "" without a target or a value.
@@ -384,9 +413,7 @@ class IndicatorFigure:
         """
         if self.target is None or self.number is None:
             return ""
-        gap = rules.round_value(self.number, self.indicator.unit) - self.target.number
-        is_met = gap <= 0 if self.indicator.lower_is_better else gap >= 0
-        verdict = "atteinte" if is_met else "non atteinte"
+        verdict = "atteinte" if self.meets_target(self.number) else "non atteinte"
         if not self.current.year.is_over:
             return f"{verdict} à ce jour"
         if self.reading.provisional or self.reading.coverage.limit:

@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from association.groups.models import GroupMeeting
 from association.organisations.models import Organisation, Partnership
+from care.entries.models.contacts import CENTRE_TYPE_CODE
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
 from observatory.indicators.rules import Unit, Value
@@ -35,7 +36,7 @@ def adoption_meeting_field(name: str) -> "models.ForeignKey[GroupMeeting | None,
 
 
 class Topic(models.TextChoices):
-    """The chapters of the activity report, in their order."""
+    """The standard chapters of the activity report, in the order in which a first report has them."""
 
     FOREWORD = "mot", "Mot de la présidence"
     NETWORK = "reseau", "Le réseau et ses membres"
@@ -43,8 +44,11 @@ class Topic(models.TextChoices):
     TEAM = "equipe", "L’équipe et les partenaires"
     GROUPS = "groupes", "Les groupes de travail"
     ORGANISATION = "organisation", "Axe 1 : organisation des soins"
+    SHARED_RECORD = "dcc", "Le dossier communicant de cancérologie"
+    DIRECTORIES = "annuaires", "Les annuaires régionaux"
     QUALITY = "qualite", "Axe 2 : qualité et référentiels"
     EXPERTISE = "expertise", "Axe 3 : expertise et projets"
+    TRIALS = "essais", "Les essais cliniques"
     INFORMATION = "information", "Axe 4 : information et formation"
     INDEPENDENCE = "independance", "Indépendance"
     EVALUATION = "evaluation", "Auto-évaluation"
@@ -83,7 +87,11 @@ class Indicator(models.Model):
         help_text="Les valeurs inférieures à 5 ne sont jamais publiées.",
     )
     headline = models.BooleanField("parmi les chiffres clés de l’année", default=False)
-    in_grid = models.BooleanField("dans la grille de l’INCa", default=False)
+    in_grid = models.BooleanField(
+        "retenu pour l’export",
+        default=False,
+        help_text="Si aucun indicateur n’est retenu, le tableau de bord les exporte tous.",
+    )
     public = models.BooleanField(
         "publié", default=True, help_text="Décochez pour l’exclure du rapport et du tableau de bord publiés."
     )
@@ -117,6 +125,14 @@ class Indicator(models.Model):
 
     def get_backoffice_url(self) -> str:
         return reverse("indicator:inspect", args=[self.pk])
+
+
+def get_expected_organisations(kind: str) -> models.QuerySet[Organisation]:
+    """Return the open organisations that an Indicator.Respondents value designates today."""
+    organisations = Organisation.objects.open()
+    if kind == Indicator.Respondents.CENTRES:
+        return organisations.filter(type__code=CENTRE_TYPE_CODE)
+    return organisations.authorised().exclude(type__code=CENTRE_TYPE_CODE)
 
 
 class Definition(models.Model):

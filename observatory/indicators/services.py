@@ -141,8 +141,9 @@ def snapshot_year_end_values() -> None:
     now = ReportingYear(today().year)
     year = today().year - 1
     for indicator in Indicator.objects.filter(code__in=SNAPSHOT_CODES):
-        if not indicator.values.filter(year=year, organisation=None).exists():
-            value = as_value(INDICATOR_SOURCES[indicator.code].read(now))
+        if indicator.values.filter(year=year, organisation=None).exists():
+            continue
+        if value := as_value(INDICATOR_SOURCES[indicator.code].read(now)):
             record_value(
                 indicator=indicator,
                 year=year,

@@ -20,7 +20,7 @@ from cms.core.french import format_count, french_date
 from cms.site.pages.images.image_serving import is_unrestricted_image
 from cms.site.pages.tables import MERGED_CELL, table_to_text
 from observatory.indicators import rules
-from observatory.indicators.curves import get_curve
+from observatory.indicators.curves import get_curve, match_stated_change
 from observatory.indicators.figures import IndicatorFigure, YearlyFigures
 from observatory.indicators.models import Indicator, Topic
 from observatory.indicators.rules import Unit, Value
@@ -30,7 +30,7 @@ from observatory.indicators.sources.results import ReportTable
 from observatory.indicators.value_fields import format_plain_number, is_mean
 from observatory.models import Collection, Edition, Highlight, Lesson, Report, Submission
 from observatory.reports import rules as reports_rules
-from observatory.reports.rendering import UNKNOWN, describe_like_for_like, get_figures_by_code
+from observatory.reports.rendering import UNKNOWN, describe_change, get_figures_by_code
 
 if TYPE_CHECKING:
     from wagtail.blocks import StreamValue
@@ -44,6 +44,8 @@ PICTURE_SPEC = "max-1300x900|bgcolor-ffffff|format-jpeg|jpegquality-75"
 COMPARED_FIELDS = {"value": "", "before": ", année précédente", "change": ", évolution", "target": ", cible"}
 #: These chapters need a text. The law requires activities, a self-evaluation, finances and accounts.
 TOPICS_REQUIRING_TEXT = (Topic.FOREWORD, Topic.EVALUATION)
+#: Leaving out one of these chapters is allowed, with a warning.
+REQUIRED_TOPICS = (Topic.EVALUATION, Topic.FINANCES)
 
 
 def is_small_patient_count(indicator: Indicator, value: Value | None) -> bool:
@@ -232,8 +234,13 @@ class EditionContent:
         return Report.objects.filter(year=self.year).first() if self.kind == Edition.Kind.REPORT else None
 
     @cached_property
-    def chapters(self) -> list[Chapter]:
+    def plan(self) -> list[Chapter]:
+        """All the chapters of the report, including those that are left out."""
         return list(self.report.chapters.select_related("owner", "written_by")) if self.report else []
+
+    @cached_property
+    def chapters(self) -> list[Chapter]:
+        return [chapter for chapter in self.plan if chapter.is_included]
 
     @cached_property
     def highlights(self) -> list[Highlight]:
@@ -246,6 +253,7 @@ class EditionContent:
         else:
             chapters = [self._serialize_domain(domain) for domain in Indicator.Domain]
         headlines = [figure for figure in self.public if figure.indicator.headline and figure.number]
+        headlines = headlines[:MAX_HEADLINES]
         annexes = self.report.annexes.filter(withdrawn=False) if self.report else ()
         return {
             "title": f"{Edition.Kind(self.kind).label} {self.year}",
@@ -254,10 +262,22 @@ class EditionContent:
             "basis": self.report.legal_basis if self.report else "",
             "president": _get_president_name(),
             "is_report": bool(self.report),
-            "headlines": self._get_serialized(headlines[:MAX_HEADLINES]),
+            "headlines": self._get_serialized(headlines),
             "chapters": [chapter for chapter in chapters if _has_content(chapter)],
+            "other_figures": self._get_other_figures(chapters, headlines),
             "annexes": [{"key": item.pk, "title": item.title, "sha256": item.sha256} for item in annexes],
         }
+
+    def _get_other_figures(self, chapters: list[dict], headlines: list[IndicatorFigure]) -> list[dict]:
+        """Return the figures that are still printed although their own chapter is left out."""
+        topics = {chapter.topic for chapter in self.chapters}
+        printed = {figure.indicator.code for figure in headlines}
+        for chapter in self.chapters:
+            printed |= reports_rules.find_quoted_codes(chapter.text, self.by_code)
+        if Topic.EVALUATION in topics:
+            printed |= {figure.indicator.code for figure in self.public if figure.target}
+        printed -= {figure["code"] for chapter in chapters for figure in chapter["figures"]}
+        return [figure for code, figure in self.by_code.items() if code in printed]
 
     def render_text(self, text: str) -> str:
         """Return the HTML of a chapter's text, with its figures."""
@@ -294,22 +314,17 @@ class EditionContent:
                 continue
             serialized = self.by_code[figure.indicator.code]
             curve = get_curve(figure, serialized["value"], serialized["before"])
+            if serialized["move"] is not None:
+                curve = match_stated_change(curve, figure)
             if len(curve["points"]) < 2:
                 continue
             if serialized["limit"]:
                 curve["label"] += "*"
-            curve["like_for_like"] = describe_like_for_like(serialized)
+            curve["caption"] = describe_change(serialized)
             curves.append(curve)
         if not curves:
             return []
-        is_solid = all(point["is_comparable"] for curve in curves for point in curve["points"][1:])
-        note = (
-            ""
-            if is_solid
-            else "En pointillés : d’une année à l’autre, la période, les structures ou la définition "
-            "changent. La pente ne mesure alors pas l’évolution."
-        )
-        table = ReportTable("D’année en année", [], [], display="curves", note=note)
+        table = ReportTable("D’année en année", [], [], display="curves")
         return [serialize_table(table) | {"curves": curves}]
 
     def _build_evaluation_tables(self) -> list[ReportTable]:
@@ -412,6 +427,11 @@ class EditionContent:
             if chapter.topic in TOPICS_REQUIRING_TEXT and not (chapter.text and chapter.written_at):
                 text = "Le texte proposé n’a pas été relu." if chapter.text else "Le texte manque."
                 problems.append(EditionProblem(text, chapter=chapter))
+            if chapter.topic not in Topic.values and not (chapter.text or chapter.illustrations):
+                problems.append(EditionProblem("Le texte manque.", chapter=chapter))
+        for chapter in self.plan:
+            if chapter.topic in REQUIRED_TOPICS and not chapter.is_included:
+                problems.append(EditionProblem(f"Le chapitre « {chapter} » est retiré : il est obligatoire."))
         return problems + [EditionProblem(text) for text in self._get_general_warnings()]
 
     def _get_general_warnings(self) -> Iterator[str]:

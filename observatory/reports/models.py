@@ -26,7 +26,7 @@ from cms.imports.models import private_storage
 from cms.mail.models import Message
 from cms.site.pages.blocks import BODY_BLOCKS
 from cms.site.pages.fields import BodyField
-from observatory.indicators.models import Topic, amount_field, year_field
+from observatory.indicators.models import amount_field, year_field
 
 LEGAL_BASIS = (
     "Rapport établi selon la circulaire DHOS/CNAMTS/INCA/2007/357 et l’instruction DGOS/R3/INCA/2019/248, "
@@ -68,7 +68,12 @@ class Report(ClusterableModel):
 
 class Chapter(models.Model):
     report = models.ForeignKey(Report, models.CASCADE, related_name="chapters", verbose_name="rapport")
-    topic = models.CharField("chapitre", max_length=15, choices=Topic)
+    #: It names the chapter from year to year: a Topic, or a random key for a chapter that an author added.
+    topic = models.CharField("clé", max_length=15, editable=False)
+    title = models.CharField("titre", max_length=120)
+    position = models.PositiveSmallIntegerField("rang", default=0, editable=False)
+    #: A chapter that is left out keeps its text and its place.
+    is_included = models.BooleanField("figure dans le rapport", default=True)
     #: Figures are placeholders (rules.py). A text without `written_at` is the proposed draft.
     text = RichTextField(
         "texte", blank=True, features=["h3", "bold", "italic", "ol", "ul", "link", "report-figure"]
@@ -95,12 +100,12 @@ class Chapter(models.Model):
     class Meta:
         verbose_name = "chapitre"
         verbose_name_plural = "chapitres"
-        ordering = ["pk"]
+        ordering = ["position", "pk"]
         default_permissions = ()
         constraints = [models.UniqueConstraint(fields=["report", "topic"], name="chapter_once_a_report")]
 
     def __str__(self) -> str:
-        return self.get_topic_display()
+        return self.title
 
     def get_backoffice_url(self) -> str:
         return reverse("report:chapter", args=[self.pk])
@@ -110,7 +115,8 @@ class Highlight(models.Model):
     """A notable event listed in the report."""
 
     year = models.PositiveSmallIntegerField("année", editable=False)
-    topic = models.CharField("chapitre", max_length=15, choices=Topic)
+    #: The `topic` of a chapter.
+    topic = models.CharField("chapitre", max_length=15)
     title = models.CharField("titre", max_length=300)
     on = models.DateField("date", validators=[validate_plausible_date])
     url = models.URLField("lien", max_length=MAX_URL_LENGTH, blank=True)

@@ -18,15 +18,25 @@ from cms.documents.html_parts import html_to_parts
 from cms.site.pages.images.share_card import get_logo_png
 from cms.site.pages.models import NetworkSettings
 from observatory.indicators.models import Topic
+from observatory.indicators.rules import NOT_COMPARABLE
 from observatory.reports.rules import mark_partial
 
 UNKNOWN = "–"
+LIKE_FOR_LIKE_MARK = "**"
+LIKE_FOR_LIKE_NOTE = (
+    f"{LIKE_FOR_LIKE_MARK} Évolution à périmètre égal : quand deux totaux ne couvrent pas la même période ou "
+    "les mêmes structures, elle compare ce que les deux années ont en commun. Si les totaux disent autre "
+    "chose, la courbe trace les deux valeurs comparées."
+)
+CURVES_NOTE = (
+    "L’échelle d’une courbe ne part pas toujours de zéro. En pointillés, la période, les structures ou la "
+    "définition changent d’une année à l’autre : la pente ne mesure alors pas l’évolution."
+)
 LEGEND = (
-    "Un tiret signale une valeur inconnue, un astérisque un chiffre partiel. « 8 sur 9 » remplace un "
-    "pourcentage de base inférieure à 20. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
-    "de les retrouver. « Non comparable » : les deux totaux ne couvrent pas la même période ou les mêmes "
-    "structures. La colonne « À périmètre égal » compare alors ce que les deux années ont en commun. "
-    "« Rupture de série » : la définition de l’indicateur a changé."
+    "Un tiret signale une valeur inconnue, ou deux années qui ne peuvent pas être comparées ; un astérisque, "
+    "un chiffre partiel. « 8 sur 9 » remplace un pourcentage de base inférieure à 20. « Masqué » : moins de "
+    "cinq patients, ou un nombre qui permettrait de les retrouver. « Rupture de série » : la définition de "
+    "l’indicateur a changé."
 )
 COLUMN_HEADINGS = [
     "Code",
@@ -48,26 +58,53 @@ COLUMN_HEADINGS = [
 
 def get_figures_by_code(content: dict) -> dict[str, dict]:
     """Return the figures in an edition's content, by indicator code."""
-    return {figure["code"]: figure for chapter in content["chapters"] for figure in chapter["figures"]}
+    figures = [figure for chapter in content["chapters"] for figure in chapter["figures"]]
+    figures += content.get("other_figures", [])  # An edition from before version 1.2 has none.
+    return {figure["code"]: figure for figure in figures}
 
 
-def describe_like_for_like(figure: dict) -> str:
-    """Return « 618 contre 603, soit +2,5 % », or "" if the change comes from the two yearly totals."""
+def _describe_compared_values(figure: dict) -> str:
+    """Return « 618 contre 603 », or "" if the change comes from the two yearly totals."""
     if not figure["like_for_like"]:
         return ""
     now, before, _ = figure["like_for_like"]
     if now == figure["value"] and before == figure["before"]:
         return ""
-    change = "stable" if figure["change"] == "stable" else f"soit {figure['change']}"
-    return f"{now} contre {before}, {change}"
+    return f"{now} contre {before}"
+
+
+def describe_change(figure: dict) -> str:
+    """Return « +2,5 % en un an », or « +2,5 %** (618 contre 603) » if the totals are not compared, or ""."""
+    if compared := _describe_compared_values(figure):
+        return f"{figure['change']}{LIKE_FOR_LIKE_MARK} ({compared})"
+    return f"{figure['change']} en un an" if figure["compared"] else ""
+
+
+def get_curves(table: dict) -> list[dict]:
+    """Return the curves of a table, each with its caption, which had another form before version 1.2."""
+    curves = []
+    for curve in table.get("curves", ()):
+        former = curve.get("like_for_like")
+        curves.append({"caption": f"À périmètre égal : {former}" if former else ""} | curve)
+    return curves
+
+
+def get_reading_notes(content: dict) -> list[str]:
+    """Return the caveats that apply to an edition. They are printed once, after its key figures."""
+    notes = []
+    if any(map(_describe_compared_values, get_figures_by_code(content).values())):
+        notes.append(LIKE_FOR_LIKE_NOTE)
+    if any(table["display"] == "curves" for chapter in content["chapters"] for table in chapter["tables"]):
+        notes.append(CURVES_NOTE)
+    return notes
 
 
 def get_figure_table(chapter: dict, year: int) -> dict:
     """Return the figures of a chapter as a table. The lines of a cell after the first are notes.
 
-    Where the totals cover different periods or structures, the change is not beside them but in a column of
-    its own, with the two values compared. What these cover is said once, under the table, and so is each
-    source that get_coverage_table() does not give.
+    Where the totals cover different periods or structures, the two values compared come between them and the
+    change. What these cover is said once, under the table, and so is each source that get_coverage_table()
+    does not give.
     """
     rows = []
     unknown = [item for item in chapter["figures"] if not (item["value"] or item["before"])]
@@ -83,17 +120,18 @@ def get_figure_table(chapter: dict, year: int) -> dict:
             "provisoire" if figure["provisional"] else "",
             f"cible : {figure['target']}" if figure["target"] else "",
         )
-        if like_for_like := describe_like_for_like(figure):
+        if compared := _describe_compared_values(figure):
             _, _, basis = figure["like_for_like"]
             mark = marks.setdefault(basis, f"({len(marks) + 1})")
-            like_for_like += f" {mark}"
+            compared += f" {mark}"
+        has_change = figure["change"] and not figure["change"].startswith(NOT_COMPARABLE)
         rows.append(
             [
                 figure["label"],
                 _join(mark_partial(figure), *notes) if figure["value"] else UNKNOWN,
                 mark_partial(figure, "before") or UNKNOWN,
-                "non comparable" if like_for_like else figure["change"] or UNKNOWN,
-                like_for_like,
+                compared,
+                figure["change"] if has_change else UNKNOWN,
             ]
         )
     sentences = []
@@ -103,11 +141,11 @@ def get_figure_table(chapter: dict, year: int) -> dict:
     if unknown:
         labels = " ; ".join(figure["label"] for figure in unknown)
         sentences.append(f"Non disponible : {labels}.")
-    headings = ["Indicateur", str(year), str(year - 1), "Évolution"]
-    if marks:
-        headings.append(f"À périmètre égal, {year} contre {year - 1}")
-    else:
-        rows = [row[:-1] for row in rows]
+    headings = ["Indicateur", str(year), str(year - 1), "Valeurs comparées", "Évolution"]
+    if not marks:
+        column = headings.index("Valeurs comparées")
+        for row in (headings, *rows):
+            del row[column]
     return {
         "title": chapter["title"],
         "headings": headings,
@@ -155,18 +193,13 @@ def _join(*lines: str) -> str:
     return "\n".join(filter(None, lines))
 
 
-def _make_key_figures(figures: list[dict]) -> Block:
+def get_key_figures(content: dict) -> list[tuple[str, str, str]]:
+    """Return the value, the label and the note of each key figure of an edition."""
     rows = []
-    for figure in figures:
-        notes = []
-        if figure["provisional"]:
-            notes.append("provisoire")
-        if like_for_like := describe_like_for_like(figure):
-            notes.append(f"à périmètre égal : {like_for_like}")
-        elif figure["compared"]:
-            notes.append(f"{figure['change']} en un an")
-        rows.append((mark_partial(figure), figure["label"], ", ".join(notes)))
-    return Block("key_figures", rows=rows)
+    for figure in content["headlines"]:
+        notes = ["provisoire" if figure["provisional"] else "", describe_change(figure)]
+        rows.append((mark_partial(figure), figure["label"], ", ".join(filter(None, notes))))
+    return rows
 
 
 def _make_table_blocks(table: dict, outlines: dict[str, list]) -> Iterator[Block]:
@@ -177,7 +210,7 @@ def _make_table_blocks(table: dict, outlines: dict[str, list]) -> Iterator[Block
     if kind == "picture":
         yield make_picture(b64decode(table["jpeg"]), float(table["ratio"]), table["alt"])
     elif kind == "curves":
-        yield from make_curves(table["curves"])
+        yield from make_curves(get_curves(table))
     elif rows and kind in ("table", "chapter_table"):
         yield Block("table", rows=[table["headings"], *rows])
     elif rows:
@@ -186,13 +219,15 @@ def _make_table_blocks(table: dict, outlines: dict[str, list]) -> Iterator[Block
         yield Block("note", table["note"])
 
 
-def _make_chapter_blocks(chapter: dict, outlines: dict[str, list]) -> Iterator[Block]:
+def _make_chapter_blocks(chapter: dict, president: str, outlines: dict[str, list]) -> Iterator[Block]:
     """Yield a chapter without the tables that go to the annex. An empty chapter yields nothing."""
     tables = [table for table in chapter["tables"] if table["display"] != "table"]
     if highlights := [(item["title"], item["on"]) for item in chapter["highlights"]]:
         tables.append({"title": "Faits marquants", "rows": highlights, "display": "named_items", "note": ""})
     if chapter["text"] or tables:
         yield Block("rich_text", parts=html_to_parts(f"<h2>{escape(chapter['title'])}</h2>{chapter['text']}"))
+    if chapter["key"] == Topic.FOREWORD and chapter["text"] and president:
+        yield Block("text", lead=f"{president}, présidence du réseau")
     for table in tables:
         yield from _make_table_blocks(table, outlines)
 
@@ -217,20 +252,13 @@ def _make_closing_blocks(content: dict, approval: str) -> Iterator[Block]:
 
 
 def _make_annex_blocks(content: dict, outlines: dict[str, list]) -> Iterator[Block]:
-    yield Block("heading", "Annexe 1 : tableaux")
+    yield Block("page_break")
+    yield Block("heading", "Annexe : tableaux")
     yield Block("note", LEGEND)
     for chapter in content["chapters"]:
         for table in (get_figure_table(chapter, content["year"]), *chapter["tables"]):
             if table["display"] == "table" and (table["rows"] or table["note"]):
                 yield from _make_table_blocks(table, outlines)
-    definitions = [
-        (figure["label"], figure["definition"])
-        for figure in get_figures_by_code(content).values()
-        if figure["value"] or figure["before"]
-    ]
-    if definitions:
-        yield Block("heading", "Annexe 2 : définitions")
-        yield Block("table", rows=[("Indicateur", "Définition"), *definitions])
 
 
 def build_document(content: dict, reference: str, approval: str = "") -> BlockDocument:
@@ -244,25 +272,24 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
     chapters = content["chapters"]
     year = content["year"]
     blocks: list[Block] = []
-    for chapter in chapters:
-        if chapter["key"] == Topic.FOREWORD:
-            blocks += _make_chapter_blocks(chapter, outlines)
-    if blocks and content["president"]:
-        blocks.append(Block("text", lead=f"{content['president']}, présidence du réseau"))
+    # The key figures open the report, after the foreword if it comes first.
+    opening_count = 1 if chapters and chapters[0]["key"] == Topic.FOREWORD else 0
+    for chapter in chapters[:opening_count]:
+        blocks += _make_chapter_blocks(chapter, content["president"], outlines)
     if content["headlines"]:
         blocks += [
             Block("page_break"),
             Block("heading", f"{year} en chiffres"),
-            _make_key_figures(content["headlines"]),
+            Block("key_figures", rows=get_key_figures(content)),
         ]
+    blocks += [Block("note", note) for note in get_reading_notes(content)]
     coverage = get_coverage_table(content)
     footnote = ""
     if coverage["rows"]:
         blocks += _make_table_blocks(coverage, outlines)
         footnote = "* Chiffre partiel : voir le tableau « Ce que couvrent les chiffres partiels »."
-    for chapter in chapters:
-        if chapter["key"] != Topic.FOREWORD:
-            blocks += _make_chapter_blocks(chapter, outlines)
+    for chapter in chapters[opening_count:]:
+        blocks += _make_chapter_blocks(chapter, content["president"], outlines)
     blocks += _make_closing_blocks(content, approval)
     blocks += _make_annex_blocks(content, outlines)
     note = f"{reference}. Chiffres de {year}, calculés le {content['read_on']}. {content['basis']}"

@@ -102,6 +102,12 @@ def quote_figure(placeholder: str, figures: dict[str, dict]) -> str:
     return figure[name] if figure else ""
 
 
+def find_quoted_codes(text: str, figures: dict[str, dict]) -> set[str]:
+    """Return the codes of the figures that a text quotes."""
+    resolved = [_resolve_placeholder(name, figures) for name in PLACEHOLDER_PATTERN.findall(text)]
+    return {figure["code"] for figure, _ in resolved if figure}
+
+
 def find_text_problems(text: str, figures: dict[str, dict]) -> list[TextProblem]:
     """Check a text for invalid placeholders and for trend words that contradict the figures."""
     problems = []

@@ -28,6 +28,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from cms.documents import exports
 from observatory.indicators.backoffice.actions import get_reporting_year, year_field
+from observatory.indicators.models import get_expected_organisations
 from observatory.indicators.rules import ExpectedResponse, describe_response_rate
 from observatory.models import Collection, Indicator, Submission
 from observatory.submissions import services
@@ -92,8 +93,8 @@ class OpenCollectionView(ActionView):
         return {"indicators": offered.exclude(**criteria)}
 
     def get_consequences(self):
-        centres = services.get_expected_organisations(Indicator.Respondents.CENTRES).count()
-        facilities = services.get_expected_organisations(Indicator.Respondents.FACILITIES).count()
+        centres = get_expected_organisations(Indicator.Respondents.CENTRES).count()
+        facilities = get_expected_organisations(Indicator.Respondents.FACILITIES).count()
         expected = (
             f"Destinataires, selon les indicateurs choisis : {centres} 3C et {facilities} établissements."
         )

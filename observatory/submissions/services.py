@@ -14,9 +14,7 @@ from association.membership.representatives.services import (
     get_link_recipients,
     get_organisation_recipients,
 )
-from association.organisations.models import Organisation
 from association.people.recipients import Recipient
-from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.entries.services.contacts import get_contact_recipients, get_current_contacts
 from care.models import YearlyReview
 from cms.core import audit
@@ -25,6 +23,7 @@ from cms.core.errors import BusinessRuleError
 from cms.links.tokens import RevocableLink
 from cms.mail.services import queue_email
 from cms.reminders import get_due_reminder
+from observatory.indicators.models import get_expected_organisations
 from observatory.indicators.services import record_value
 from observatory.indicators.sources import INDICATOR_SOURCES, boards
 from observatory.indicators.sources.year import ReportingYear
@@ -106,14 +105,6 @@ def send_submission_emails(submissions: Sequence[Submission], occasion: str, onc
 # Collections: opening, reminders and closing.
 
 REMINDER_NOTICE = timedelta(weeks=1)
-
-
-def get_expected_organisations(kind: str) -> QuerySet[Organisation]:
-    """Return the open organisations that an Indicator.Respondents value designates today."""
-    organisations = Organisation.objects.open()
-    if kind == Indicator.Respondents.CENTRES:
-        return organisations.filter(type__code=CENTRE_TYPE_CODE)
-    return organisations.authorised().exclude(type__code=CENTRE_TYPE_CODE)
 
 
 @transaction.atomic

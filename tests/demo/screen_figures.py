@@ -83,6 +83,9 @@ class BackOfficeExports:
             if row["Statut public"] not in ("Jamais publié", "Retiré") and row["Nature"] == "Référentiel"
         ]
 
+    def deployments(self):
+        return self.rows("dccdeployment", Avancement="En service|Équipes en formation")
+
     def industry(self):
         meter = self.client.get("/admin/reports/independance-formation/", {"annee": self.year}).context[
             "whole"
@@ -170,6 +173,12 @@ OF_THIS_YEAR = {
     # Too few boards submit their counts for this ratio to be known.
     "rcp.exhaustivite": lambda s: None,
     "rcp.informatisees": lambda s: (len(s.rows("tumorboard", DCC="oui")), len(s.rows("tumorboard"))),
+    "dcc.etablissements": lambda s: len(s.rows("dccdeployment", Avancement="En service")),
+    "dcc.comptes": lambda s: s.total(s.deployments(), "Comptes ouverts"),
+    "dcc.formes": lambda s: s.total(s.deployments(), "Personnes formées"),
+    "annuaires.services": lambda s: sum(
+        bool(row["Validée le"]) and row["Statut"] != "Fermée" for row in s.rows("careservice")
+    ),
     "referentiels.publies": lambda s: len(s.online_guidelines()),
     "referentiels.valides": lambda s: sum(
         one.validated_on.year == s.year for one in GuidelineVersion.objects.filter(page__family="referentiel")

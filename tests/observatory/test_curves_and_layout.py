@@ -17,6 +17,7 @@ from wagtail.images.tests.utils import get_test_image_file
 from wagtail.models import CollectionViewRestriction
 from wagtail.test.utils.form_data import nested_form_data, streamfield
 
+from cms.core.curve_scale import get_curve_scale
 from cms.documents.blocks import render_pdf
 from cms.documents.word import render_docx
 from observatory.indicators import services
@@ -108,6 +109,23 @@ def test_curve_draws_stored_years_without_masked_ones_and_follows_a_correction()
     assert get_points()[1:] == [(2024, "1300", True), (2026, "1600", False)]
     services.store_yearly_values()
     assert [point[:2] for point in get_points()] == [(2023, "1200"), (2024, "1400"), (2026, "1600")]
+
+
+@pytest.mark.parametrize(
+    ("numbers", "target", "scale"),
+    [
+        ([89.6, 91.2], 88, (83.9, 91.2)),
+        ([24, 23], 25, (22.1, 25)),
+        ([3, 21], None, (0, 21)),
+        ([0, 0], 0, (0, 1)),
+    ],
+)
+def test_scale_of_a_curve_spreads_its_values_and_its_target(numbers, target, scale):
+    curve = {
+        "points": [{"number": str(number)} for number in numbers],
+        "target": None if target is None else {"number": str(target)},
+    }
+    assert get_curve_scale(curve) == pytest.approx(scale, abs=0.01)
 
 
 def test_dashboard_opens_on_missed_targets_and_computes_one_year(manager_client):
@@ -209,6 +227,9 @@ def test_self_evaluation_gives_each_target_its_result_and_its_curve():
         "non atteinte",
     ]
     assert [curve["target"]["text"] for curve in curves["curves"]] == ["100", "500"]
+    curve = curves["curves"][0]
+    assert normalise_spaces(curve["caption"]) == "+9,1 % en un an"
+    assert [(point["number"], point["is_comparable"]) for point in curve["points"][1:]] == [("120", True)]
 
 
 def test_project_has_its_results_and_only_the_steps_done_by_the_end_of_the_year():
@@ -271,6 +292,7 @@ def test_edition_of_version_1_0_is_still_shown_with_its_terms():
     edition = observatory_factories.create_published_report(2026)
     for stored in rendering.get_figures_by_code(edition.content).values():
         del stored["base"]
+    del edition.content["other_figures"]
     Edition.objects.update(content=edition.content)
     url = f"/observatoire/rapports/{edition.pk}/"
     assert 'href="?tableaux=1"' in Client().get(url).text

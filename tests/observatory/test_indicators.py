@@ -1,4 +1,4 @@
-"""Tests of indicator values, corrections, definitions, publication rules, the INCa grid and audits."""
+"""Tests of indicator values, corrections, definitions, publication rules, their import and audits."""
 
 from datetime import date
 from decimal import Decimal

@@ -14,7 +14,7 @@ from observatory.activity import rules
 from observatory.activity.centres import get_centre_on, load_centre_histories
 from observatory.activity.series import FortnightlySeries
 from observatory.activity.views import ActivityView
-from observatory.indicators import inca_grid, services
+from observatory.indicators import grid, services
 from observatory.indicators.figures import YearlyFigures
 from observatory.indicators.sources.boards import get_board_tables
 from observatory.indicators.sources.year import ReportingYear
@@ -93,7 +93,7 @@ def test_yearly_total_is_the_sum_of_every_table_and_export(centres, declared, qu
     totals = {
         "headline": cases.number,
         "report": add_up([EditionContent("tableau", 2026).by_code["rcp.dossiers"]["value"]]),
-        "grid": next(row[10] for row in inca_grid.get_export_rows(figures) if row[0] == "rcp.dossiers"),
+        "grid": next(row[10] for row in grid.get_export_rows(figures) if row[0] == "rcp.dossiers"),
         "screen": add_up(row[1] for row in context["sections"][-1].rows if row[0] == "Dossiers"),
         "export": add_up(row["Dossiers"] for row in rows if row["Période"] == "Étudiée"),
         "by organisation": sum(part.value.numerator for part in parts.values()) + 13 * 7,

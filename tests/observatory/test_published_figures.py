@@ -8,6 +8,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from association.organisations.models import CancerActivity
 from care.models import CentreAttachment, TumorBoard
 from cms.documents.blocks import render_pdf
 from cms.site.traffic.models import HistoricalFigure
@@ -85,21 +86,47 @@ def test_report_prints_coverage_and_compared_values_in_text_pdf_and_csv():
         "24 843* dossiers. Une hausse de 1,4 % (23 322 contre 23 000"
     )
     words = normalise_spaces(parse_pdf(render_pdf(rendering.build_document(data, "Essai"))).words)
-    assert "24 843* Dossiers présentés en RCP provisoire, à périmètre égal : 23 322 contre 23 000" in words
+    assert "24 843* Dossiers présentés en RCP provisoire, +1,4 %** (23 322 contre 23 000)" in words
     assert "* Chiffre partiel : voir le tableau" in words
     (chapter,) = [chapter for chapter in data["chapters"] if chapter["key"] == "organisation"]
     table = rendering.get_figure_table(chapter, 2026)
-    assert table["headings"][3:] == ["Évolution", "À périmètre égal, 2026 contre 2025"]
-    assert ["26 000*", "non comparable", "23 322 contre 23 000, soit +1,4 % (1)"] in [
+    assert table["headings"][3:] == ["Valeurs comparées", "Évolution"]
+    assert ["26 000*", "23 322 contre 23 000 (1)", "+1,4 %"] in [
         [normalise_spaces(cell) for cell in row[2:]] for row in table["rows"]
     ]
-    assert "À périmètre égal : 23 322 contre 23 000, soit +1,4 %" in words  # Above the curve that falls.
+    caveats = ("périmètre égal", "non comparable", "En pointillés", "de zéro")
+    assert [words.count(text) for text in caveats] == [1, 0, 1, 1]
     assert "pour 3 RCP, dont 2 sans aucun envoi" in words
     coverage = ("32 % des quinzaines reçues", "33,3 % des quinzaines reçues", "Quinzaines reçues :")
     assert [words.count(text) for text in coverage] == [1, 1, 1]
     assert words.count("(1) Pour la même RCP et les mêmes quinzaines") == 1
     (row,) = [row for row in rendering.get_figure_rows(data) if row[0] == "rcp.dossiers"]
     assert "23 322 contre 23 000" in normalise_spaces(row[-1])
+
+
+@pytest.mark.usefixtures("unfinished_year")
+def test_curve_draws_the_compared_values_when_the_totals_fall_and_the_change_rises():
+    observatory_factories.create_report(2026)
+    chapters = EditionContent("rapport", 2026).serialize()["chapters"]
+    tables = [table for chapter in chapters for table in chapter["tables"]]
+    curves = {curve["label"]: curve for table in tables for curve in rendering.get_curves(table)}
+    cases = curves["Dossiers présentés en RCP*"]
+    assert [point["number"] for point in cases["points"]] == ["23000", "23322"]
+    assert normalise_spaces(cases["caption"]) == "+1,4 %** (23 322 contre 23 000)"
+
+
+@pytest.mark.parametrize(("asked", "limit"), [(2, "2 établissements sur 3 dans la région"), (3, "")])
+def test_figure_is_partial_when_few_of_the_licensed_facilities_were_asked(asked, limit):
+    licence = CancerActivity.objects.first().code
+    facilities = [care_factories.create_facility(None, licence) for _ in range(asked)]
+    observatory_factories.create_collection("delai.traitement")
+    for facility in facilities:
+        observatory_factories.create_indicator_value(
+            "delai.traitement", 2026, 2400, 100, organisation=facility
+        )
+    for _ in range(3 - asked):
+        care_factories.create_facility(None, licence)
+    assert get_printed_fields("delai.traitement")["limit"] == limit
 
 
 @pytest.mark.usefixtures("unfinished_year")

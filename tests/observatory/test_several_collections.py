@@ -44,7 +44,10 @@ def test_second_collection_counts_only_once_it_is_answered(collection):
     )
     services.set_closed(collection=second, closed=True)
     reading = YearMeasurements(2026).for_indicator(indicator)
-    assert (reading.coverage.text, reading.provisional) == ("1 réponse sur 1, 1 à temps", True)
+    assert (reading.coverage.text, reading.provisional) == (
+        "1 réponse sur 1, 1 à temps. 1 centre sur 2 dans la région",
+        True,
+    )
     newcomer = second.submissions.exclude(organisation=collection.submissions.get().organisation)
     newcomer.update(submitted_on=factories.today())
     text = YearMeasurements(2026).for_indicator(indicator).coverage.text

@@ -1,4 +1,4 @@
-"""Back-office actions on indicators: add a definition, a value or a target, and import the INCa grid."""
+"""Back-office actions on indicators: add a definition, a value or a target, and import a spreadsheet."""
 
 from django import forms
 from django.core import signing
@@ -16,7 +16,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.refusals import shows_refusal_on_form
 from cms.security.keys import load_signed_value
-from observatory.indicators import inca_grid, services, value_fields
+from observatory.indicators import grid, services, value_fields
 from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.models import Definition, IndicatorValue
 from observatory.texts import validate_no_patient_data
@@ -234,25 +234,25 @@ class InstallDefaultsView(ActionView):
         services.install_default_indicators()
 
 
-class IncaGridForm(forms.Form):
+class GridForm(forms.Form):
     year = year_field("Définitions et cibles de l’année")
     file = forms.FileField(
-        label="Grille, en CSV ou XLSX",
+        label="Fichier, en CSV ou XLSX",
         required=False,
-        help_text=f"Colonnes : {', '.join(inca_grid.GRID_COLUMNS)}.",
+        help_text=f"Colonnes : {', '.join(grid.GRID_COLUMNS)}.",
     )
     read = forms.CharField(widget=forms.HiddenInput, required=False)
 
 
 class ImportGridView(ActionView):
-    """The import of the INCa grid. The first POST previews the file's changes and the second applies them."""
+    """The import of indicators. The first POST previews the file's changes and the second applies them."""
 
-    label = "Importer la grille de l’INCa"
+    label = "Importer des indicateurs"
     icon = "upload"
     permission_required = "add"
-    form_class = IncaGridForm
+    form_class = GridForm
     template_name = "observatory/indicators/backoffice/preview.html"
-    success_message = "la grille est enregistrée."
+    success_message = "les indicateurs sont enregistrés."
     salt = "observatory.grid"
     section = None
 
@@ -265,14 +265,14 @@ class ImportGridView(ActionView):
         year = form.cleaned_data["year"]
         if not file:
             return super().form_valid(form)
-        rows = inca_grid.parse_grid(file)
+        rows = grid.parse_grid(file)
         self.section = TableSection(
             "Rien n’est encore enregistré",
             ["Code", "Indicateur", "Action prévue"],
-            inca_grid.preview_import(rows, year),
+            grid.preview_import(rows, year),
         )
-        self.button_label = "Enregistrer cette grille"
-        confirm_form = IncaGridForm(
+        self.button_label = "Enregistrer ces indicateurs"
+        confirm_form = GridForm(
             initial={"year": year, "read": signing.dumps(rows, salt=self.salt, compress=True)}
         )
         confirm_form.fields["year"].widget = forms.HiddenInput()
@@ -283,4 +283,4 @@ class ImportGridView(ActionView):
         rows = load_signed_value(data["read"], self.salt)
         if rows is None:
             raise BusinessRuleError("Choisissez un fichier.")
-        inca_grid.import_grid(rows=rows, year=data["year"], user=self.request.user)
+        grid.import_grid(rows=rows, year=data["year"], user=self.request.user)

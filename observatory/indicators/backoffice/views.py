@@ -17,9 +17,9 @@ from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date, french_time
-from observatory.indicators import inca_grid, rules
+from observatory.indicators import grid, rules
 from observatory.indicators.backoffice import actions
-from observatory.indicators.curves import get_curve
+from observatory.indicators.curves import get_curve, match_stated_change
 from observatory.indicators.figures import IndicatorFigure, YearMeasurements
 from observatory.indicators.models import Topic
 from observatory.indicators.sources import INDICATOR_SOURCES
@@ -51,7 +51,7 @@ def render_source(figure: IndicatorFigure) -> str:
 
 
 class IndicatorDashboardView(reports.ReportView):
-    """The dashboard of the year in the `annee` query parameter. Its export is the INCa grid.
+    """The dashboard of the year in the `annee` query parameter. Its export can be imported again.
 
     It shows what the worker computed for that year, and draws the stored years. With `tableau`, it computes
     that year and the one before, to give the changes, and lists the validated versions.
@@ -69,9 +69,9 @@ class IndicatorDashboardView(reports.ReportView):
 
     def get_export_table(self):
         return (
-            f"Grille des indicateurs {self.content.year}",
-            [*inca_grid.GRID_COLUMNS, *inca_grid.VALUE_COLUMNS],
-            inca_grid.get_export_rows(self.content.figures),
+            f"Indicateurs {self.content.year}",
+            [*grid.GRID_COLUMNS, *grid.VALUE_COLUMNS],
+            grid.get_export_rows(self.content.figures),
         )
 
     def build_table_sections(self) -> list[TableSection]:
@@ -240,6 +240,7 @@ class IndicatorDetailView(RecordInspectView):
         recorded = indicator.values.select_related("organisation", "recorded_by", "correction")
         lines = [self.build_value_row(value) for value in recorded.order_by("-pk")[:300]]
         curve = get_curve(self.figures[-1], *(item.text for item in reversed(self.figures)))
+        curve = match_stated_change(curve, self.figures[-1])
         sections = []
         if len(curve["points"]) > 1:
             sections.append(CurveSection("Évolution", [], [curve]))

@@ -22,7 +22,7 @@ from knowledge.models import GuidelineFeedback, GuidelineVersion
 from newsletter.sending.models import Campaign
 from observatory.audits.models import PracticeAudit
 from observatory.indicators.models import Topic
-from observatory.indicators.sources import association_life, boards, network_output
+from observatory.indicators.sources import association_life, boards, care_offer, network_output
 from observatory.indicators.sources.results import ReportTable
 from observatory.indicators.sources.year import ReportingYear
 from observatory.sentinels.models import Cycle
@@ -107,6 +107,12 @@ INDICATOR_SOURCES = {
     "rcp.exhaustivite": IndicatorSource(
         boards.get_exhaustiveness_ratio, "observatory_activity", coverage=boards.get_coverage, is_dated=False
     ),
+    "dcc.etablissements": IndicatorSource(
+        care_offer.count_dcc_facilities, "dccdeployment:index", is_dated=False
+    ),
+    "dcc.comptes": IndicatorSource(care_offer.count_dcc_accounts, "dccdeployment:index", is_dated=False),
+    "dcc.formes": IndicatorSource(care_offer.count_dcc_trainees, "dccdeployment:index", is_dated=False),
+    "annuaires.services": IndicatorSource(care_offer.count_care_services, "careservice:index"),
     "referentiels.publies": IndicatorSource(network_output.count_guidelines, "guideline:index"),
     "referentiels.valides": IndicatorSource(network_output.count_validated_guidelines, "guideline:index"),
     "referentiels.en_retard": IndicatorSource(network_output.count_overdue_guidelines, "guideline:index"),
@@ -148,7 +154,15 @@ INDICATOR_SOURCES = {
 }
 
 #: These indicators reflect the state on the day they are read, so they are recorded at the end of each year.
-SNAPSHOT_CODES = ("rcp.informatisees", "referentiels.publies", "referentiels.en_retard", "site.medicaments")
+SNAPSHOT_CODES = (
+    "rcp.informatisees",
+    "dcc.etablissements",
+    "dcc.comptes",
+    "dcc.formes",
+    "referentiels.publies",
+    "referentiels.en_retard",
+    "site.medicaments",
+)
 
 #: The register behind the indicators that have a code or a prefix, as (model, date field).
 REGISTERS = {
@@ -190,6 +204,8 @@ CHAPTER_TABLES: dict[str, list[Callable[[ReportingYear], list[ReportTable]]]] = 
     Topic.TEAM: [association_life.get_partner_tables],
     Topic.GROUPS: [association_life.get_group_tables],
     Topic.ORGANISATION: [boards.get_board_tables],
+    Topic.SHARED_RECORD: [care_offer.get_dcc_tables],
+    Topic.DIRECTORIES: [care_offer.get_care_service_tables],
     Topic.QUALITY: [network_output.get_quality_tables],
     Topic.EXPERTISE: [network_output.get_publication_tables, network_output.get_sentinel_tables],
     Topic.INFORMATION: [network_output.get_course_tables],

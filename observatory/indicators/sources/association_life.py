@@ -7,14 +7,15 @@ from datetime import date
 
 from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 
-from association.governance.models import Meeting, Participant, Presence, Resolution
+from association.governance.bodies.signatories import get_offices
+from association.governance.models import Body, Mandate, Meeting, Participant, Presence, Resolution
 from association.groups.figures import composition, participation
 from association.groups.models import GroupMeeting, Invitee, WorkingGroup
 from association.membership.backoffice.reports import get_member_snapshots
 from association.membership.dues.rules import DueState
 from association.membership.models import Due, Membership, Signature
 from association.organisations.models import Department, Partnership
-from cms.core.french import format_count
+from cms.core.french import format_count, french_date
 from observatory.indicators.sources.results import Ratio, ReportTable
 from observatory.indicators.sources.year import ReportingYear
 
@@ -103,9 +104,32 @@ def count_resolutions(year: ReportingYear) -> int:
     return Resolution.objects.decided().filter(item__meeting__starts_at__date__range=year.period).count()
 
 
+def _get_executive_board_rows(year: ReportingYear) -> list[tuple[str, str]]:
+    """Name the officers on the last day counted, then the other members of a published executive board."""
+    roles = {person: office.label.lower() for person, office in get_offices(on=year.day).items()}
+    mandates = Mandate.objects.active(year.day).filter(
+        kind=Mandate.Kind.HOLDER,
+        seat__body__kind=Body.Kind.EXECUTIVE_BOARD,
+        seat__body__in_use=True,
+        seat__body__published=True,
+    )
+    mandates = mandates.exclude(person__departed_on__lte=year.day)
+    for mandate in mandates.select_related("person").order_by("seat__order", "pk"):
+        roles.setdefault(mandate.person, "membre")
+    return [(person.formal_name, role) for person, role in roles.items()]
+
+
 def get_governing_body_tables(year: ReportingYear) -> list[ReportTable]:
     rows = get_held_meetings(year).values_list("body__name").annotate(Count("pk")).order_by("body__order")
-    return [ReportTable("Séances par instance", ["Instance", "Séances"], list(rows), display="bars")]
+    return [
+        ReportTable(
+            f"Le bureau au {french_date(year.day)}",
+            ["Nom", "Fonction"],
+            _get_executive_board_rows(year),
+            display="named_items",
+        ),
+        ReportTable("Séances par instance", ["Instance", "Séances"], list(rows), display="bars"),
+    ]
 
 
 def _get_partner_names(year: ReportingYear) -> list[str]:

@@ -1,6 +1,8 @@
 """The form of a highlight (« fait marquant ») of the yearly report."""
 
+from collections.abc import Iterable
 from datetime import date
+from typing import Any
 
 from django import forms
 from django.contrib import messages
@@ -12,8 +14,22 @@ from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.dated import today
 from observatory.indicators.backoffice.actions import get_requested_year
 from observatory.indicators.models import Topic
-from observatory.models import Highlight, Report
+from observatory.models import Chapter, Highlight, Report
 from observatory.reports import drafts
+
+
+def get_chapter_titles(plan: Iterable[Chapter]) -> dict[str, str]:
+    """Return the title of each chapter by topic, which says if the chapter is left out."""
+    return {
+        chapter.topic: chapter.title if chapter.is_included else f"{chapter.title} (retiré)"
+        for chapter in plan
+    }
+
+
+def _get_year_titles(year: int) -> dict[str, str]:
+    """Return the titles of a year's report or, until it is created, of the report that it will start from."""
+    report = Report.objects.filter(year__lte=year).first()
+    return get_chapter_titles(report.chapters.all()) if report else dict(Topic.choices)
 
 
 class HighlightForm(forms.ModelForm):
@@ -23,6 +39,17 @@ class HighlightForm(forms.ModelForm):
     class Meta:
         model = Highlight
         fields = ["title", "topic", "on", "url"]
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        titles = _get_year_titles(self.instance.on.year)
+        self.fields["topic"] = forms.ChoiceField(label="Chapitre", choices=list(titles.items()))
+
+    def clean(self) -> None:
+        day = self.cleaned_data.get("on")
+        topic = self.cleaned_data.get("topic")
+        if day and topic and topic not in _get_year_titles(day.year):
+            self.add_error("topic", f"Le rapport de {day.year} n’a pas ce chapitre : choisissez-en un autre.")
 
 
 class EditHighlightView(ActionView):

@@ -25,7 +25,7 @@ from cms.forms.concurrent_edits import track_edits
 from observatory.indicators.backoffice.actions import year_field
 from observatory.models import Chapter, Edition, Report
 from observatory.reports import drafts, rendering, rules
-from observatory.reports.backoffice import figure_editor, highlights
+from observatory.reports.backoffice import figure_editor, highlights, plan
 from observatory.reports.backoffice.editions import build_edition_sections, edition_viewset
 from observatory.reports.content import EditionContent
 from observatory.reports.downloads import download_document
@@ -47,7 +47,8 @@ class CreateReportView(ActionView):
     form_class = ReportYearForm
     consequences = [
         "Un premier brouillon complet est rédigé : textes, chiffres clés, graphiques, cartes, projets, "
-        "référentiels, groupes et formations de l’année. Rien n’est publié à cette étape."
+        "référentiels, groupes et formations de l’année. Rien n’est publié à cette étape.",
+        "Il suit le plan du rapport précédent, s’il y en a un. Vous pourrez modifier ce plan.",
     ]
 
     def perform(self, data):
@@ -310,6 +311,11 @@ class ReportDetailView(RecordInspectView):
         note = ", chiffres provisoires" if provisional else ""
         return status_tag(f"Écrit le {french_date(chapter.written_at, 'j F')}{note}", Tone.SUCCESS)
 
+    def get_plan_link(self, chapter: Chapter, label: str) -> str:
+        if not self.user_has_permission("change"):
+            return ""
+        return link(label, reverse("report:arrange_chapter", args=[chapter.pk]))
+
     def get_sections(self):
         content = self.content
         year = self.object.year
@@ -320,20 +326,39 @@ class ReportDetailView(RecordInspectView):
                 len(content.get_topic_figures(record.topic)),
                 record.owner or "",
                 french_date(record.due_on, "j F"),
+                self.get_plan_link(record, "Modifier"),
             ]
             for record in content.chapters
         ]
+        left_out = [
+            [
+                link(record, record.get_backoffice_url()),
+                status_tag("Retiré du rapport", Tone.NEUTRAL),
+                "",
+                "",
+                "",
+                self.get_plan_link(record, "Remettre"),
+            ]
+            for record in content.plan
+            if not record.is_included
+        ]
+        titles = highlights.get_chapter_titles(content.plan)
         highlight_rows = [
             [
                 link(record, reverse("report:highlight", args=[record.pk])),
-                record.get_topic_display(),
+                titles.get(record.topic, ""),
                 french_date(record.on, "j F"),
             ]
             for record in content.highlights
         ]
         annexes = [[record.title] for record in self.object.annexes.all() if not record.withdrawn]
         return [
-            TableSection("Chapitres", ["Chapitre", "Statut", "Chiffres", "Confié à", "Échéance"], chapters),
+            TableSection(
+                "Chapitres",
+                ["Chapitre", "Statut", "Chiffres", "Confié à", "Échéance", "Titre et place"],
+                [*chapters, *left_out],
+                add_link=("Ajouter un chapitre", reverse("report:add_chapter", args=[self.object.pk])),
+            ),
             TableSection(
                 "Faits marquants",
                 ["Fait marquant", "Chapitre", "Date"],
@@ -379,6 +404,8 @@ class ReportViewSet(RecordViewSet):
     transitions = (AttachAnnexView, DetachAnnexView)
     extra_views = (
         ("chapitre/<int:pk>/", EditChapterView, "chapter"),
+        ("plan/<int:pk>/", plan.ArrangeChapterView, "arrange_chapter"),
+        ("nouveau-chapitre/<int:pk>/", plan.AddChapterView, "add_chapter"),
         ("brouillon/<int:pk>/", DraftFileView, "draft"),
         ("fait/", highlights.EditHighlightView, "new_highlight"),
         ("fait/<int:pk>/", highlights.EditHighlightView, "highlight"),

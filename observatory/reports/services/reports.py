@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import secrets
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
@@ -35,8 +36,9 @@ if TYPE_CHECKING:
 def open_report(*, year: int, user: User | None = None) -> Report:
     """Return the report of a year, creating it if needed.
 
-    A new report copies from the previous one its legal basis, its chapter owners who still have back-office
-    access, and its finance lines without their amounts.
+    A new report copies from the previous one its legal basis, its plan, its chapter owners who still have
+    back-office access, and its finance lines without their amounts. Any report gains the standard chapters
+    that it never had.
     """
     install_default_indicators()
     previous = Report.objects.filter(year__lt=year).first()
@@ -44,21 +46,92 @@ def open_report(*, year: int, user: User | None = None) -> Report:
         year=year, defaults={"legal_basis": previous.legal_basis} if previous else {}
     )
     if is_new:
-        previous_chapters = previous.chapters.select_related("owner") if previous else ()
-        owners = {
-            source.topic: source.owner_id
-            for source in previous_chapters
-            if source.owner and source.owner.works_in_back_office
-        }
-        Chapter.objects.bulk_create(
-            Chapter(report=report, topic=topic, owner_id=owners.get(topic)) for topic in Topic.values
-        )
+        if previous:
+            _copy_plan(previous, report)
         FinanceLine.objects.bulk_create(
             FinanceLine(report=report, kind=source.kind, label=source.label, sort_order=source.sort_order)
             for source in (previous.finances.all() if previous else ())
         )
         audit.record(report, "wagtail.create", user=user)
+    _add_standard_chapters(report)
     return report
+
+
+def _copy_plan(previous: Report, report: Report) -> None:
+    """Copy the chapters without their texts. One that was added and then left out is dropped."""
+    sources = previous.chapters.filter(Q(is_included=True) | Q(topic__in=Topic.values))
+    Chapter.objects.bulk_create(
+        Chapter(
+            report=report,
+            topic=source.topic,
+            title=source.title,
+            position=source.position,
+            is_included=source.is_included,
+            owner=source.owner if source.owner and source.owner.works_in_back_office else None,
+        )
+        for source in sources.select_related("owner")
+    )
+
+
+def _add_standard_chapters(report: Report) -> None:
+    """Add each missing standard chapter after the one that precedes it in Topic."""
+    plan = _lock_plan(report)
+    position = 0
+    for topic in Topic:
+        topics = [chapter.topic for chapter in plan]
+        if topic in topics:
+            position = topics.index(topic)
+        else:
+            plan.insert(position, Chapter(report=report, topic=topic, title=topic.label))
+        position += 1
+    _save_plan(plan)
+
+
+def _lock_plan(report: Report) -> list[Chapter]:
+    """Lock a report until the end of the transaction, and return all its chapters in their order."""
+    Report.objects.select_for_update(of=("self",), no_key=True).get(pk=report.pk)
+    return list(Chapter.objects.filter(report=report))
+
+
+def _save_plan(plan: list[Chapter]) -> None:
+    """Store the order and the titles of the chapters, and create the new ones."""
+    for position, chapter in enumerate(plan):
+        chapter.position = position
+    Chapter.objects.bulk_update([chapter for chapter in plan if chapter.pk], ["position", "title"])
+    Chapter.objects.bulk_create([chapter for chapter in plan if not chapter.pk])
+
+
+@transaction.atomic
+def place_chapter(*, chapter: Chapter, title: str, after: Chapter | None, user: User | None = None) -> None:
+    """Give a chapter its title and its place in its report. An unsaved chapter is added to the report.
+
+    Args:
+        after: Another chapter of the report, or None to come first.
+
+    Raises:
+        BusinessRuleError: Another chapter has this title.
+    """
+    plan = [other for other in _lock_plan(chapter.report) if other.pk != chapter.pk]
+    for other in plan:
+        if other.title.casefold() == title.casefold():
+            way_out = "" if other.is_included else ", ou remettez ce chapitre retiré dans le rapport"
+            raise BusinessRuleError(f"Le chapitre « {other} » existe déjà : changez de titre{way_out}.")
+    action = "observatory.arrange_chapter" if chapter.pk else "observatory.add_chapter"
+    audit.record(chapter.report, action, changes={"chapter": [chapter.title, title]}, user=user)
+    chapter.title = title
+    if not chapter.pk:
+        chapter.topic = f"libre-{secrets.token_hex(4)}"
+    plan.insert(plan.index(after) + 1 if after else 0, chapter)
+    _save_plan(plan)
+
+
+@transaction.atomic
+def set_chapter_included(*, chapter: Chapter, is_included: bool, user: User | None = None) -> None:
+    """Leave a chapter out of its report, or put it back. It keeps its text and its place."""
+    if Chapter.objects.filter(pk=chapter.pk, is_included=not is_included).update(is_included=is_included):
+        action = "observatory.restore_chapter" if is_included else "observatory.leave_out_chapter"
+        titles = ["", chapter.title] if is_included else [chapter.title, ""]
+        audit.record(chapter.report, action, changes={"chapter": titles}, user=user)
 
 
 def get_chapter_digest(chapter: Chapter) -> str:
@@ -117,7 +190,7 @@ def remind_chapter_owners() -> None:
     due = Chapter.objects.filter(
         Q(text="") | Q(written_at=None), due_on__range=(today() - timedelta(days=14), today())
     )
-    for chapter in due.select_related("owner", "report"):
+    for chapter in due.filter(is_included=True).select_related("owner", "report"):
         _notify_owner(chapter, late=True)
 
 

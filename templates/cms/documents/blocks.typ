@@ -23,7 +23,7 @@
   outline(title: none, target: heading.where(level: 2, outlined: true), indent: 0pt)
 }
 
-#let is-number(cell) = type(cell) == int or cell.match(regex("^[−+]?\d[\d\s,]*(%|€|jours?|points?|sur\s\d+)?\*?$|^(–|masqué|stable|non comparable.*|rupture de série)$")) != none
+#let is-number(cell) = type(cell) == int or cell.match(regex("^[−+]?\d[\d\s,]*(%|€|jours?|points?|sur\s\d+)?\*?$|^(–|masqué|stable|rupture de série)$")) != none
 
 // The lines of a cell after the first are a note.
 #let cell(value) = {
@@ -74,7 +74,7 @@
     let items(rows) = list(spacing: 0.75em, marker: text(fill: teal)[•], ..rows.map(((name, details)) => [*#name*#if details != "" { text(fill: soft)[ – #details] }]))
     // A long list of short names takes two columns.
     if part.rows.len() > 6 and part.rows.all(row => row.join().len() < 70) {
-      grid(columns: (1fr, 1fr), gutter: 6mm, ..part.rows.chunks(calc.ceil(part.rows.len() / 2)).map(items))
+      block(breakable: part.rows.len() > 30, grid(columns: (1fr, 1fr), gutter: 6mm, ..part.rows.chunks(calc.ceil(part.rows.len() / 2)).map(items)))
     } else { items(part.rows) }
   } else if part.kind in ("bars", "map", "curves") {
     block(breakable: false, sticky: next == "note", drawing(part))

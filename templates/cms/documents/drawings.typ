@@ -69,13 +69,10 @@
 }
 
 // A curve over the years, with its values, which go above and below it in turn when they would touch.
-// Its scale leaves out zero, and says so, when the curve would be flat. It spans at least 8% of the top value.
 #let year-curve(curve, width) = {
   let (points, target) = (curve.points, curve.target)
   let (first, last) = (points.first().year, points.last().year)
-  let numbers = (..points, target).filter(mark => mark != none).map(mark => float(mark.number))
-  let (lowest, highest) = (calc.min(..numbers), calc.max(0.1, ..numbers))
-  let floor = if lowest < 0.7 * highest { 0 } else { calc.min(lowest - 0.45 * (highest - lowest), 0.92 * highest) }
+  let (floor, highest) = curve.scale.map(float)
   let (zero, side) = (25mm, 5mm)
   let step = (width - 2 * side) / (last - first)
   let y(mark) = zero - 19mm * (float(mark.number) - floor) / (highest - floor)
@@ -85,16 +82,15 @@
   block(below: 4pt, text(size: 9pt, {
     strong(curve.label)
     if target != none { text(fill: madder)[ #box[– cible\u{a0}: #target.text]] }
-    if floor > 0 { text(size: 7pt, fill: soft)[ #box[(échelle sans zéro)]] }
   }))
-  if curve.at("like_for_like", default: "") != "" {
-    block(above: 7pt, below: 4pt, text(size: 8pt)[À périmètre égal\u{a0}: #curve.like_for_like])
+  if curve.caption != "" {
+    block(above: 7pt, below: 4pt, text(size: 8pt, curve.caption))
   }
   set text(size: 7pt)
   let values = points.map(point => point.text + " en " + str(point.year)).join(", ")
   figure(alt: values, box(width: width, height: zero + 4.5mm, {
     place(top + left, line(start: (0mm, zero), end: (width, zero), stroke: 0.5pt + line-colour))
-    if target != none { place(top + left, line(start: (0mm, y(target)), end: (width, y(target)), stroke: 0.5pt + madder)) }
+    if target != none { place(top + left, line(start: (0mm, y(target)), end: (width, y(target)), stroke: 0.8pt + madder)) }
     for (start, end) in points.windows(2) {
       let stroke = (paint: teal, thickness: 1.4pt, cap: "round", dash: if not end.is_comparable { (0.1pt, 3pt) })
       place(top + left, line(start: position(start), end: position(end), stroke: stroke))

@@ -103,6 +103,7 @@ URL_PARAMETERS = {
     ("/admin/collection/rendu/", "pk"): lambda: Submission.objects.first().pk,
     ("/admin/collection/remplir/", "pk"): lambda: Submission.objects.first().pk,
     ("/admin/report/chapitre/", "pk"): lambda: Chapter.objects.first().pk,
+    ("/admin/report/plan/", "pk"): lambda: Chapter.objects.first().pk,
     ("/admin/report/fait/", "pk"): lambda: Highlight.objects.get().pk,
     ("/admin/edition/publier/", "pk"): lambda: Edition.objects.get(published_on=None).pk,
     ("/admin/edition/", "kind"): lambda: "rapport",

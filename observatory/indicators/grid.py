@@ -1,4 +1,4 @@
-"""The INCa indicator grid: import of definitions and targets, and export with the values of a year."""
+"""The spreadsheet of indicators: import of definitions and targets, and export with the values of a year."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ def parse_grid(file: UploadedFile) -> list[dict]:
     headings = set(map(normalize_for_search, table.headings))
     if not headings.issuperset({"code", "libelle"}) or len(table.lines) > MAX_GRID_ROWS:
         raise BusinessRuleError(
-            f"La grille doit comporter au plus {MAX_GRID_ROWS} lignes et les colonnes suivantes : "
+            f"Le fichier doit comporter au plus {MAX_GRID_ROWS} lignes et les colonnes suivantes : "
             f"{', '.join(GRID_COLUMNS)}."
         )
     rows_by_code = {}
@@ -125,7 +125,7 @@ def _parse_row(cells: Mapping[str, str]) -> dict:
         "numerator": cells["numerateur"] or cells["libelle"],
         "denominator": cells["denominateur"],
         "details": cells["definition"],
-        "source": cells["source"] or "Grille de l’INCa",
+        "source": cells["source"] or "Fichier importé",
     }
     Indicator(code=code, label=cells["libelle"], unit=unit).clean_fields()
     Definition(version=1, from_year=services.FIRST_YEAR, **definition_fields).clean_fields(
@@ -175,7 +175,6 @@ def import_grid(*, rows: Iterable[dict], year: int, user: User | None = None) ->
                 services.add_definition(
                     indicator=indicator,
                     from_year=year,
-                    adopted_by="INCa",
                     user=user,
                     **row["definition_texts"],
                 )

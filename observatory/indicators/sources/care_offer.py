@@ -1,0 +1,65 @@
+"""Figures on the shared cancer record (DCC), the directory of care services and the clinical trials."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from care.care_services.kinds import SERVICE_KINDS_BY_CODE
+from care.models import CareService, DccDeployment
+from cms.core.dated import today
+from cms.core.french import french_date
+from observatory.indicators.sources.results import ReportTable
+from observatory.indicators.sources.year import ReportingYear
+
+
+def _is_recent(year: ReportingYear) -> bool:
+    """Tell whether a list without history may stand for a year: this one, or the one being reported on."""
+    return year.number >= today().year - 1
+
+
+def _get_deployments(year: ReportingYear) -> list[DccDeployment]:
+    """Return the facilities that use the DCC or are being trained, leaving out those that started later."""
+    if not _is_recent(year):
+        return []
+    deployments = DccDeployment.objects.exclude(in_use_on__gt=year.day)
+    deployments = deployments.exclude(organisation__closed_on__lte=year.day)
+    return list(deployments.filter(stage__in=(DccDeployment.Stage.IN_USE, DccDeployment.Stage.TRAINING)))
+
+
+def count_dcc_facilities(year: ReportingYear) -> int | None:
+    stages = [deployment.stage for deployment in year.cached(_get_deployments)]
+    return stages.count(DccDeployment.Stage.IN_USE) if stages else None
+
+
+def count_dcc_accounts(year: ReportingYear) -> int | None:
+    return sum(deployment.accounts for deployment in year.cached(_get_deployments)) or None
+
+
+def count_dcc_trainees(year: ReportingYear) -> int | None:
+    return sum(deployment.trained_count for deployment in year.cached(_get_deployments)) or None
+
+
+def get_dcc_tables(year: ReportingYear) -> list[ReportTable]:
+    started = DccDeployment.objects.filter(stage=DccDeployment.Stage.IN_USE, in_use_on__range=year.period)
+    rows = [
+        (str(deployment.organisation), french_date(deployment.in_use_on, "j F"))
+        for deployment in started.select_related("organisation").order_by("in_use_on", "pk")
+    ]
+    return [
+        ReportTable("Les mises en service de l’année", ["Établissement", "Date"], rows, display="named_items")
+    ]
+
+
+def _count_services_by_kind(year: ReportingYear) -> Counter[str]:
+    services = CareService.objects.validated().running(year.day).filter(opened_on__lte=year.day)
+    return Counter(services.order_by("kind").values_list("kind", flat=True))
+
+
+def count_care_services(year: ReportingYear) -> int | None:
+    return year.cached(_count_services_by_kind).total() or None
+
+
+def get_care_service_tables(year: ReportingYear) -> list[ReportTable]:
+    counts = year.cached(_count_services_by_kind).most_common()
+    rows = [(SERVICE_KINDS_BY_CODE[kind].label, count) for kind, count in counts]
+    return [ReportTable("Services recensés, par annuaire", ["Annuaire", "Services"], rows, display="bars")]

@@ -1,0 +1,200 @@
+"""Tests of the plan of the yearly report, and of what its first draft covers."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from association.governance.models import Body, Seat
+from care.models import CareService, DccDeployment
+from cms.core.errors import BusinessRuleError
+from cms.core.rich_text import html_to_text
+from observatory.indicators.services import install_default_indicators, snapshot_year_end_values
+from observatory.models import Chapter, Highlight, IndicatorValue
+from observatory.reports import rendering
+from observatory.reports.content import EditionContent
+from observatory.reports.drafts import draft_report
+from observatory.reports.services.editions import get_integrity_error
+from observatory.reports.services.reports import (
+    open_report,
+    place_chapter,
+    remind_chapter_owners,
+    save_chapter,
+    set_chapter_included,
+)
+from tests import factories
+from tests.association.governance import factories as governance_factories
+from tests.care import factories as care_factories
+from tests.observatory import factories as observatory_factories
+from tests.observatory.test_activity import get_page_text
+from tests.observatory.test_assessments import normalise_spaces
+from tests.observatory.test_indicators import get_figure
+from tests.observatory.test_reports import get_emails
+
+
+@pytest.fixture(autouse=True)
+def _indicators(site):
+    install_default_indicators()
+
+
+def get_chapter(topic, year=2026):
+    return Chapter.objects.get(report__year=year, topic=topic)
+
+
+def add_chapter(report, title, after=None):
+    chapter = Chapter(report=report)
+    place_chapter(chapter=chapter, title=title, after=after)
+    return chapter
+
+
+def get_titles(year):
+    return [chapter.title for chapter in EditionContent("rapport", year).chapters]
+
+
+def get_printed_chapter(topic):
+    chapters = EditionContent("rapport", 2026).serialize()["chapters"]
+    return next(chapter for chapter in chapters if chapter["key"] == topic)
+
+
+def get_printed_text(topic):
+    return normalise_spaces(html_to_text(get_printed_chapter(topic)["text"]))
+
+
+def test_next_report_starts_from_the_plan_and_the_validated_edition_stays():
+    edition = observatory_factories.create_published_report(2026)
+    content = edition.content
+    report = open_report(year=2026)
+    own = add_chapter(report, "Les patients", after=get_chapter("mot"))
+    set_chapter_included(chapter=add_chapter(report, "Une erreur"), is_included=False)
+    place_chapter(chapter=get_chapter("finances"), title="Nos comptes", after=None)
+    set_chapter_included(chapter=get_chapter("reseau"), is_included=False)
+
+    following = draft_report(year=2027)
+
+    assert get_titles(2026)[:4] == ["Nos comptes", "Mot de la présidence", "Les patients", "Les instances"]
+    assert get_titles(2027) == get_titles(2026)
+    assert get_chapter(own.topic, 2027).text == ""
+    assert [chapter.topic for chapter in following.chapters.filter(is_included=False)] == ["reseau"]
+    edition.refresh_from_db()
+    assert (edition.content, get_integrity_error(edition)) == (content, "")
+
+
+def test_older_report_gains_the_standard_chapters_that_it_lacks():
+    open_report(year=2026)
+    titles = get_titles(2026)
+    Chapter.objects.filter(topic__in=("dcc", "annuaires", "essais")).delete()
+    open_report(year=2026)
+    assert get_titles(2026) == titles
+
+
+def test_two_chapters_cannot_have_one_title():
+    report = open_report(year=2026)
+    with pytest.raises(BusinessRuleError, match="existe déjà"):
+        add_chapter(report, "perspectives")
+
+
+def test_document_follows_the_plan_and_its_annex_starts_a_page():
+    report = observatory_factories.create_report(2026)
+    save_chapter(chapter=add_chapter(report, "Les patients"), text="<p>Ils relisent nos pages.</p>")
+    blocks = rendering.build_document(EditionContent("rapport", 2026).serialize(), "Essai").blocks
+    texts = [str(block.parts) for block in blocks if block.kind == "rich_text"]
+    assert ("Les patients" in texts[0], "Mot de la présidence" in texts[1]) == (True, True)
+    kinds = [block.kind for block in blocks]
+    annex = kinds[kinds.index("signatures") + 1 :]
+    assert (annex[:2], annex.count("heading")) == (["page_break", "heading"], 1)
+
+
+def test_figure_of_a_chapter_left_out_is_printed_only_if_it_is_quoted_and_keeps_its_coverage():
+    observatory_factories.create_report(2026, "[[pps.remis]] programmes.")
+    observatory_factories.create_indicator_value("pps.remis", 2026, 100, quarter=1)
+    set_chapter_included(chapter=get_chapter("organisation"), is_included=False)
+    content = EditionContent("rapport", 2026).serialize()
+    assert "organisation" not in [chapter["key"] for chapter in content["chapters"]]
+    assert "cancers.incidence" not in rendering.get_figures_by_code(content)
+    assert "1 trimestre sur 4" in normalise_spaces(rendering.get_coverage_table(content)["rows"][0][1])
+
+
+def test_empty_chapter_and_missing_required_chapter_are_warnings():
+    add_chapter(observatory_factories.create_report(2026), "Les patients")
+    set_chapter_included(chapter=get_chapter("evaluation"), is_included=False)
+    problems = EditionContent("rapport", 2026).get_problems()
+    assert [(normalise_spaces(problem.text), problem.is_blocking) for problem in problems[:2]] == [
+        ("Le texte manque.", False),
+        ("Le chapitre « Auto-évaluation » est retiré : il est obligatoire.", False),
+    ]
+
+
+@pytest.mark.parametrize(("is_included", "count"), [(True, 1), (False, 0)])
+def test_owner_is_reminded_only_of_a_chapter_of_the_report(is_included, count):
+    open_report(year=2026)
+    owner = factories.UserFactory(is_superuser=True)
+    Chapter.objects.filter(topic="dcc").update(owner=owner, due_on=factories.today(), is_included=is_included)
+    remind_chapter_owners()
+    assert len(get_emails("chapter")) == count
+
+
+def test_chapter_is_added_given_a_highlight_left_out_and_put_back(manager_client):
+    report = open_report(year=2026)
+    response = manager_client.post(reverse("report:add_chapter", args=[report.pk]), {"title": "Les patients"})
+    chapter = report.chapters.first()
+    assert response.url == chapter.get_backoffice_url()
+    url = reverse("report:new_highlight", query={"annee": 2026})
+    highlight = {"title": "Une rencontre", "topic": chapter.topic}
+    assert "n’a pas ce chapitre" in manager_client.post(url, highlight | {"on": "04/05/2025"}).text
+    manager_client.post(url, highlight | {"on": "04/05/2026"})
+    assert Highlight.objects.get().title == get_printed_chapter(chapter.topic)["highlights"][0]["title"]
+
+    url = reverse("report:arrange_chapter", args=[chapter.pk])
+    manager_client.post(url, {"retirer": ""})
+    assert "Les patients Retiré du rapport" in get_page_text(manager_client, report.get_backoffice_url())
+    manager_client.post(url, {"title": "Les usagers", "after": get_chapter("mot").pk})
+    assert get_titles(2026)[:2] == ["Mot de la présidence", "Les usagers"]
+
+
+def test_first_draft_covers_the_shared_record_as_it_was_deployed_by_the_end_of_the_year():
+    for stage, day, accounts in (
+        ("en-service", None, 30),
+        ("en-service", date(2026, 5, 4), 20),
+        ("en-service", date(2027, 1, 2), 400),
+        ("formation", None, 2),
+        ("refuse", None, 500),
+    ):
+        facility = care_factories.create_facility()
+        DccDeployment.objects.create(organisation=facility, stage=stage, in_use_on=day, accounts=accounts)
+    draft_report(year=2026)
+    assert "en service dans 2 établissements" in get_printed_text("dcc")
+    assert "52 comptes" in get_printed_text("dcc")
+    assert [day for _, day in get_printed_chapter("dcc")["tables"][0]["rows"]] == ["4 mai"]
+    assert get_figure("dcc.comptes").before == ""
+
+
+def test_year_end_records_nothing_for_an_empty_deployment_list(clock):
+    clock.move_to(care_factories.local_datetime(2028, 1, 2, 9).timestamp())
+    snapshot_year_end_values()
+    assert not IndicatorValue.objects.filter(indicator__code__startswith="dcc.").exists()
+
+
+def test_first_draft_counts_the_published_services_of_the_year():
+    services = [care_factories.create_service(f"Service {number}") for number in range(4)]
+    care_factories.create_draft_service("Brouillon")
+    CareService.objects.update(opened_on=date(2026, 3, 1))
+    CareService.objects.filter(pk=services[0].pk).update(opened_on=date(2027, 1, 2))
+    CareService.objects.filter(pk=services[1].pk).update(closed_on=date(2026, 6, 1))
+    draft_report(year=2026)
+    assert "réunissent 2 adresses" in get_printed_text("annuaires")
+
+
+@pytest.mark.parametrize(
+    ("is_published", "roles"), [(True, ["présidence", "membre"]), (False, ["présidence"])]
+)
+def test_first_draft_names_the_officers_and_the_members_of_a_published_executive_board(is_published, roles):
+    governance_factories.create_bodies()
+    Body.objects.update(published=is_published)
+    body = Body.objects.get(kind=Body.Kind.EXECUTIVE_BOARD)
+    Seat.objects.update(office="")
+    for label, office in (("Membre", ""), ("Tête", Seat.Office.PRESIDENT)):
+        governance_factories.create_mandate(governance_factories.create_seat(body, label, office=office))
+    draft_report(year=2026)
+    table = get_printed_chapter("instances")["tables"][0]
+    assert normalise_spaces(table["title"]) == "Le bureau au 31 décembre 2026"
+    assert [role for _, role in table["rows"]] == roles
