@@ -27,6 +27,12 @@ audit.register(
         "care.answer_need": "Suivi de la demande",
         "care.pass_on": "Transmis à l’INCa",
         "care.answer_report": "Signalement traité",
+        "care.switch_register": "Lecture du registre des essais",
+        "care.read_trial": "Lecture du registre",
+        "care.publish_trial": "Essai publié",
+        "care.hide_trial": "Essai retiré du site",
+        "care.update_sites": "Centres vérifiés",
+        "care.match_site": "Établissement d’un centre choisi",
     },
-    fields={"session": "séance"},
+    fields={"session": "séance", "sites": "centres"},
 )

@@ -2,7 +2,9 @@
 
 from care.boards.imports import BoardsFormat
 from care.care_services.imports import ServicesFormat
+from care.trials.imports import TrialsFormat
 from cms.imports.formats import register
 
 register(BoardsFormat())
 register(ServicesFormat())
+register(TrialsFormat())

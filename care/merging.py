@@ -99,4 +99,5 @@ registry.register_relations(
         drop_duplicates(lambda row: None, lambda row: DCC_CONFLICT_MESSAGE),
     ),
     MergeRelation("care.ErrorReport", "organisation"),
+    MergeRelation("care.TrialSite", "organisation", singular="essai clinique", plural="essais cliniques"),
 )

@@ -11,6 +11,7 @@ from care.entries.models.entries import DirectorySettings, Entry, EntryConfirmat
 from care.entries.models.error_reports import ErrorReport
 from care.facilities.models import AssociatedSite, DccDeployment, DeclaredActivity
 from care.facilities.pages import FacilitiesPage
+from care.trials.models import Trial, TrialSite
 
 __all__ = [
     "AssociatedSite",
@@ -32,6 +33,8 @@ __all__ = [
     "DirectoryContact",
     "ContactLink",
     "RegionalNeed",
+    "Trial",
+    "TrialSite",
     "TumorBoard",
     "ValidationBatch",
     "YearlyReview",

@@ -4,7 +4,7 @@ from cms.backoffice.roles import Role, grant
 
 MANAGED_MODELS = (
     "tumorboard", "careservice", "associatedsite", "boardcode", "centreattachment", "directorycontact",
-    "declaredactivity", "dccdeployment", "regionalneed",
+    "declaredactivity", "dccdeployment", "regionalneed", "trial",
 )  # fmt: skip
 
 grant(

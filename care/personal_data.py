@@ -209,10 +209,29 @@ declare_table(
         "Suite donnée": "answer",
     },
 )
+declare_table(
+    "care.Trial",
+    "Essais cliniques dont un texte cite la personne",
+    purpose=PROCESSING_PURPOSE,
+    retention="Tant que la fiche de l’essai existe",
+    erasure=Erasure.ANONYMISE,
+    texts=("title", "sponsor", "summary", "criteria", "search_text"),
+    export_columns={"Essai": "title"},
+)
+declare_table(
+    "care.TrialSite",
+    "Centres d’un essai clinique qui portent le nom de la personne",
+    purpose=PROCESSING_PURPOSE,
+    retention="Tant que la fiche de l’essai existe",
+    erasure=Erasure.ANONYMISE,
+    texts=("name",),
+    export_columns={"Essai": "trial__title", "Centre": "name"},
+)
 declare_no_personal_data(
     "care",
     BoardCode="a vocabulary",
     AssociatedSite="its texts are those of care.Entry",
     CrisisDirectory="a sentence for the public",
     DccDeployment="counts",
+    DirectorySettings="settings, and the counts of the last reading of the register",
 )

@@ -11,6 +11,9 @@ from care.care_services.search import get_public_services
 from care.facilities.directory import FacilitySearch
 from care.models import AssociatedSite, BoardsPage, CareService, Entry, FacilitiesPage, HelpPage, TumorBoard
 from care.page_urls import get_public_page_url
+from care.trials.finder import get_public_trials
+from care.trials.models import Trial
+from care.trials.rules import Recruitment, find_acronyms
 from cms.imports.models import ImportBatch
 from cms.site.pages.audiences import Audience
 from cms.site.pages.indexing.search_kinds import SearchKind
@@ -23,6 +26,9 @@ FACILITY_SEARCH_KIND = SearchKind(
 )
 SERVICE_SEARCH_KIND = SearchKind(
     "aide", "Aide et soins", order=56, icon="pin", weight=0.85, is_directory=True
+)
+TRIAL_SEARCH_KIND = SearchKind(
+    "essais", "Essais cliniques", order=57, icon="pin", weight=0.85, is_directory=True
 )
 NEED_SEARCH_KIND = SearchKind("besoins", "Aide selon vos besoins", order=8, icon="pin", weight=1.3)
 BULK_WRITE_TRIGGERS = ((ImportBatch, get_ids_for_import), (Merge, get_ids_for_merge))
@@ -87,19 +93,37 @@ def service_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             title=str(service),
             url=f"{page_url}{service.slug}/",
             text=" · ".join(map(str, filter(None, parts))),
-            keywords=service.trial_number,
-            notice=get_service_notice(service),
+            notice="Suspendue" if service.is_suspended else "",
+        )
+
+
+def trial_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
+    """Yield the public trials. Of their criteria, long and in English, only acronyms are indexed."""
+    if not (page_url := get_public_page_url(HelpPage)):
+        return
+    for trial in get_public_trials().filter(pk__in=ids):
+        acronyms = ", ".join(find_acronyms(trial.criteria))
+        parts = (
+            "Essai clinique",
+            *get_everyday_labels(trial.tumour_sites.all()),
+            *dict.fromkeys(site.town for site in trial.sites.all()),
+            trial.summary,
+            trial.treatments,
+            f"Cités dans les critères : {acronyms}" if acronyms else "",
+        )
+        yield registry.Entry(
+            trial.pk,
+            TRIAL_SEARCH_KIND,
+            title=str(trial),
+            url=f"{page_url}essais/{trial.pk}/",
+            text=" · ".join(filter(None, parts)),
+            keywords=", ".join(trial.numbers),
+            notice="" if trial.status == Recruitment.OPEN else trial.status.label,
         )
 
 
 def get_everyday_labels(sites: Iterable[TumourSite]) -> list[str]:
     return [EVERYDAY_SITE_LABELS.get(site.code, site.label) for site in sites]
-
-
-def get_service_notice(service: CareService) -> str:
-    if service.is_suspended:
-        return "Suspendue"
-    return "" if service.is_recruiting else "Fermé aux inclusions"
 
 
 def get_entry_ids(organisation: Organisation) -> Iterable[int]:
@@ -152,6 +176,11 @@ registry.register(
         page_type=HelpPage,
     )
 )
+registry.register(
+    registry.Source(
+        "trials", model=Trial, kinds=(TRIAL_SEARCH_KIND,), entries=trial_entries, page_type=HelpPage
+    )
+)
 register_views(
     "needs",
     HelpPage,
@@ -174,6 +203,12 @@ register_views(
     "help_views",
     HelpPage,
     [
+        SearchableView(
+            "essais/",
+            "Essais cliniques",
+            "Les essais de la région, par cancer, par phase, par distance ou par mot des critères.",
+            keywords="annuaire, liste, registre",
+        ),
         SearchableView(
             "depliants/",
             "Dépliants et affiches",

@@ -1,11 +1,15 @@
 """Periodic jobs of the directories."""
 
+from django_tasks import task
+
 from care.boards.services.centres import update_board_centres
 from care.boards.services.sessions import plan_all_sessions
 from care.boards.services.week_53 import ask_about_week_53
 from care.care_services.services.service_contacts import purge_old_listing_requests
 from care.entries.services import confirmations, error_reports
 from care.models import CareService, TumorBoard
+from care.trials.services import refresh
+from cms.ops.jobs.recovery import resumable
 from cms.ops.jobs.registry import periodic
 
 periodic("care.follow_attachments", label="Rattacher les RCP à leur nouveau 3C", cron="5 0 * * *")(
@@ -32,3 +36,14 @@ periodic(
 def remind_directory_contacts() -> None:
     confirmations.send_confirmation_reminders(TumorBoard.objects.outside_yearly_form())
     confirmations.send_confirmation_reminders(CareService.objects.all())
+
+
+periodic("care.read_trials", label="Lire le registre des essais, s’il a une semaine", cron="30 4 * * *")(
+    refresh.read_register_if_due
+)
+
+
+@resumable
+@task(backend="background")
+def read_trial_register_now() -> None:
+    refresh.read_register()

@@ -10,6 +10,7 @@ from care.entries.backoffice.batches import validation_batches
 from care.entries.backoffice.contacts import attachments, directory_contacts
 from care.entries.backoffice.error_reports import error_reports
 from care.facilities.backoffice import associated_sites, dcc_deployments, declared_activities
+from care.trials.backoffice.trials import trial_viewset
 
 
 @hooks.register("register_admin_viewset")
@@ -17,6 +18,7 @@ def register_viewsets():
     return [
         boards,
         care_services,
+        trial_viewset,
         validation_batches,
         error_reports,
         needs,

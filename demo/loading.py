@@ -26,7 +26,7 @@ from demo.association.membership import applications, confirmations, dues, membe
 from demo.association.organisations import care_statuses, organisations, real_facilities
 from demo.association.people import declarations, people, staff
 from demo.association.people.staff import ACCOUNTS
-from demo.care import care_services, tumor_boards
+from demo.care import care_services, trials, tumor_boards
 from demo.cms.site import traffic
 from demo.cms.site.editorial import crisis, moderation
 from demo.cms.site.pages import (
@@ -187,6 +187,7 @@ def _create_data(begin):
     begin("Annuaires de soins")
     tumor_boards.create_tumor_boards(directory_manager)
     care_services.create_care_services(directory_manager)
+    trials.create_trials()
     begin("Formations")
     catalogue.create_courses(posts, teacher, clerk)
     registration.create_registrations(posts)

@@ -22,6 +22,7 @@ from tests import factories
 from tests.association.governance import factories as governance_factories
 from tests.body_blocks import BARE, FULL, LONG, TOO_LONG, build_all_blocks
 from tests.care import factories as care_factories
+from tests.care.trials.factories import create_trial
 from tests.cms.site.editorial.factories import create_crisis_page
 from tests.cms.site.pages.test_form_pages import FIELDS
 from tests.cms.site.pages.test_listing_pages import build_links, build_questions, build_releases, build_team
@@ -384,11 +385,12 @@ def create_directories(site):
     *_, service = [
         care_factories.create_service(f"{LONG[:110]} {rank}", hospital, **descriptions) for rank in range(3)
     ]
-    care_factories.create_service(
-        "Essai", hospital, "essais", sites=care_factories.get_tumour_site_ids("digestif"), trial_number="NCT0"
+    trial = create_trial(
+        LONG[:600], organs=["digestif"], facility=hospital, summary=LONG[:400], criteria=LONG
     )
     return [
-        "/aide/", "/aide/?pour=parler&commune=Albi", "/aide/?type=essais", f"/aide/{service.slug}/",
+        "/aide/", "/aide/?pour=parler&commune=Albi", f"/aide/{service.slug}/",
+        "/aide/essais/?localisation=digestif&commune=Albi", f"/aide/essais/{trial.pk}/",
         f"/aide/depliants/?lieu={hospital.slug}", "/aide/donnees/", "/aide/nouveautes/",
         "/rcp/", "/rcp/trouver/?localisation=digestif&departement=30", f"/rcp/{board.slug}/",
         "/etablissements/?commune=Albi", f"/etablissements/{hospital.slug}/",

@@ -149,6 +149,11 @@ class TumorBoard(Entry):
         return self.modality in (self.Modality.REMOTE, self.Modality.BOTH)
 
     @property
+    def is_for_children(self) -> bool:
+        """Whether it discusses only children. FOR_CHILDREN, in public/search.py, is the same rule in SQL."""
+        return self.kind == self.Kind.PAEDIATRIC or (self.code is not None and self.code.code == "429")
+
+    @property
     def has_text_schedule(self) -> bool:
         return self.schedule.endswith(TEXT_SCHEDULE_SUFFIX)
 

@@ -251,7 +251,7 @@ class ServiceViewSet(EntryViewSet):
     add_view_class = AddServiceView
     inspect_view_class = ServiceDetailView
     filterset_class = ServiceFilterSet
-    search_fields = (*EntryViewSet.search_fields, "city", "trial_number")
+    search_fields = (*EntryViewSet.search_fields, "city")
     search_numbers = (Number.reference("S"), Number.stored_in("rpps"))
     search_order = 65
     select_related = ("organisation",)

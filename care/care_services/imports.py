@@ -134,7 +134,7 @@ class ServicesFormat(EntriesFormat):
     name = "services"
     label = "Offres de soins"
     description = (
-        "Soins de support, hospitalisation à domicile, essais… : une offre par ligne, avec les "
+        "Soins de support, hospitalisation à domicile, fertilité… : une offre par ligne, avec les "
         "seules colonnes "
         "qui la concernent. Son établissement doit déjà être enregistré. Les nouvelles offres attendent la "
         "validation de l’autorité. Un professionnel de ville s’inscrit lui-même, sur le site."

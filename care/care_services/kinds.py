@@ -34,7 +34,6 @@ class ServiceKind:
 SUPPORT = "soins-de-support"
 COORDINATION = "dac"
 HOME_CARE = "domicile"
-TRIAL = "essais"
 TREATMENT_STAGE_FIELDS = dict.fromkeys(("before_treatment", "during_treatment", "after_treatment"), "")
 AUDIENCE_FIELDS = {"open_to_all": "", "for_relatives": ""}
 
@@ -120,15 +119,6 @@ SERVICE_KINDS_BY_CODE = {
             is_measured=False,
             schema_type="DiagnosticLab",
             is_for_patients=False,
-        ),
-        ServiceKind(
-            TRIAL,
-            "Essais cliniques",
-            "Un essai évalue un nouveau traitement. Parlez-en avec votre médecin : vous êtes toujours "
-            "libre d’y participer ou non.",
-            dict.fromkeys(("trial_number", "trial_phase", "sites", "is_recruiting", "criteria"), ""),
-            required=("trial_number", "sites", "summary"),
-            schema_type="MedicalTrial",
         ),
         ServiceKind(
             "emrc",

@@ -59,13 +59,13 @@ class CareService(Entry):
 
     SUPPLY_FIELDS = (
         "kind", "care_types", "sites", "towns_served", "chemo_authorised_on", "for_women", "for_men",
-        "for_children", "trial_number", "recourse_type", "national_network", *Entry.SUPPLY_FIELDS,
+        "for_children", "recourse_type", "national_network", *Entry.SUPPLY_FIELDS,
     )  # fmt: skip
     PRACTICAL_FIELDS = (
         *Entry.PRACTICAL_FIELDS, "summary", "price", "hours", "street", "postcode", "city", "website",
         "referral", "crisis_access", "before_treatment", "during_treatment", "after_treatment", "open_to_all",
-        "for_relatives", "chemo_trained_on", "techniques", "waiting_time", "criteria", "trial_phase",
-        "is_recruiting", "review_on", "languages",
+        "for_relatives", "chemo_trained_on", "techniques", "waiting_time", "criteria",
+        "review_on", "languages",
     )  # fmt: skip
     STAFF_FIELDS = (*Entry.STAFF_FIELDS, "contact_email", "rpps", "awaits_email_verification")
     PROFESSIONAL_FIELDS = (*Entry.PROFESSIONAL_FIELDS, "referral", "chemo_trained_on")
@@ -114,13 +114,6 @@ class CareService(Entry):
     techniques = models.TextField("techniques ou examens", max_length=1000, blank=True)
     waiting_time = _optional_char_field("délai", 120)
     criteria = models.TextField("pour qui, à quelles conditions", max_length=1000, blank=True)
-    trial_number = _optional_char_field(
-        "numéro de l’essai", 40, help_text="Numéro dans un registre public (NCT, EU CT)."
-    )
-    trial_phase = _optional_char_field(
-        "phase", 10, choices=[(phase, phase) for phase in ("I", "I/II", "II", "II/III", "III", "IV")]
-    )
-    is_recruiting = models.BooleanField("ouvert aux inclusions", default=True)
     recourse_type = _optional_char_field("type de recours", 12, choices=Recourse)
     national_network = _optional_char_field(
         "réseau national", 20, choices=[(name, name) for name in NATIONAL_NETWORKS]

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from care.care_services.kinds import COORDINATION, HOME_CARE, TRIAL
+from care.care_services.kinds import COORDINATION, HOME_CARE
 
 
 @dataclass(frozen=True)
@@ -40,6 +40,8 @@ class NeedGroup:
 
 
 CHEMOTHERAPY_AT_HOME = "chimio-domicile"
+#: No service meets this need: it leads to the finder of clinical trials.
+TRIAL = "essai"
 NEEDS_BY_CODE = {
     need.code: need
     for need in (
@@ -245,10 +247,9 @@ NEEDS_BY_CODE = {
             "spécialiste, expert, centre de référence, recours",
         ),
         Need(
-            "essai",
+            TRIAL,
             "Participer à un essai",
             "Les essais cliniques de la région, par cancer",
-            kinds=(TRIAL,),
             is_common=False,
             keywords="essai thérapeutique, recherche clinique, étude, protocole, inclusion, traitement "
             "expérimental, nouveau traitement, innovation",

@@ -84,7 +84,7 @@ class ServiceResult:
         """The sort key: availability, being open to all, price if nearby, then distance."""
         service = self.service
         distance = 0 if self.serves_town else self.distance
-        unavailable = service.is_suspended or not service.is_recruiting
+        unavailable = service.is_suspended
         if distance is not None and distance > NEARBY_RADIUS_KM:
             return (unavailable, not service.open_to_all, 1, distance)
         price = {service.Price.FREE: 0, service.Price.PAID: 2}.get(service.price, 1)

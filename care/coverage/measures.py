@@ -17,6 +17,7 @@ from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE
 from care.care_services.search import get_public_services
 from care.coverage.rules import count_unreached, find_towns_within
 from care.entries.rules import format_percentage
+from care.trials.models import Trial, TrialSite
 from cms.core import shared_cache
 from cms.core.dated import today
 from cms.core.french import format_list
@@ -165,7 +166,7 @@ def _iter_measured_cares() -> Iterator[tuple]:
     services = [
         service
         for service in get_public_services().select_related(None).prefetch_related("organisation")
-        if service.is_recruiting and not service.is_suspended
+        if not service.is_suspended
     ]
     offered = set(get_public_services().order_by().values_list("pk", "care_types"))
     for care in SupportiveCare.objects.filter(in_use=True, basket__in=MEASURED_CARES):
@@ -180,5 +181,10 @@ def _iter_measured_cares() -> Iterator[tuple]:
                 [service for service in services if service.kind == kind.code],
                 kind.is_territorial,
             )
+    yield (
+        "essais",
+        "Essais cliniques",
+        list(TrialSite.objects.recruiting().filter(trial__in=Trial.objects.public())),
+    )
     authorised = [service for service in services if service.gives_chemotherapy]
     yield CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE[CHEMOTHERAPY_AT_HOME].label, authorised, True

@@ -2,25 +2,27 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import Any
+from urllib.parse import urlencode
 
 from django import template
 from django.db.models import Q, QuerySet
 
-from association.organisations.towns import format_with_town
+from association.organisations.models import Organisation, TumourSite
+from association.organisations.towns import Town, find_town, format_with_town
 from association.records.working_days import is_public_holiday
 from care.boards.rules.schedule import get_clauses, get_scheduled_days
 from care.boards.services.sessions import PLANNING_HORIZON
+from care.care_services.needs import EVERYDAY_SITE_LABELS
 from care.facilities.directory import get_organisations_with_page
 from care.models import BoardsPage, CrisisDirectory, DirectorySettings, FacilitiesPage, HelpPage
+from care.trials.finder import ADULT, CHILD, get_nearby_trials
+from care.trials.rules import ANY_SOLID_TUMOUR
 from cms.core import shared_cache
 from cms.core.dated import today
 from cms.site.pages.sections.site_sections import get_section_page
-
-if TYPE_CHECKING:
-    from association.organisations.models import Organisation
-
 
 register = template.Library()
 DIRECTORY_PAGE_MODELS = {"boards": BoardsPage, "facilities": FacilitiesPage, "help": HelpPage}
@@ -66,3 +68,43 @@ def dcc_url():
     return shared_cache.cached(
         "care.dcc", lambda: DirectorySettings.objects.values_list("dcc_url", flat=True).first()
     )
+
+
+@register.filter
+def everyday_label(site: TumourSite) -> str:
+    """Return the name of a tumour site in the words of a patient."""
+    if site.code == ANY_SOLID_TUMOUR:
+        return "Toutes tumeurs solides"
+    return EVERYDAY_SITE_LABELS.get(site.code, site.label)
+
+
+@register.inclusion_tag("care/trials/includes/nearby.html", takes_context=True)
+def nearby_trials(
+    context: template.Context,
+    tumour_sites: Iterable[TumourSite] | TumourSite | None,
+    place: Organisation | Town | None = None,
+    for_children: bool | None = None,
+) -> dict[str, Any]:
+    """Show the open trials for some organs, nearest to a place first. See `get_nearby_trials()`."""
+    page_url = directory_url(context, "help")
+    organs = [tumour_sites] if isinstance(tumour_sites, TumourSite) else list(tumour_sites or ())
+    if not (page_url and (organs or for_children)):
+        return {}
+    # A general board discusses every organ.
+    if any(organ.code == ANY_SOLID_TUMOUR for organ in organs):
+        organs = []
+    town = find_town(place.postcode, place.city) if isinstance(place, Organisation) else place
+    query = {}
+    if len(organs) == 1:
+        query["localisation"] = organs[0].code
+    if for_children is not None:
+        query["public"] = CHILD.value if for_children else ADULT.value
+    if town:
+        query["commune"] = f"{town.name} {town.postcode}"
+    origin = (town.latitude, town.longitude) if town else None
+    return {
+        "nearby": get_nearby_trials(organs, origin=origin, for_children=for_children),
+        "page_url": page_url,
+        "query": urlencode(query),
+        "has_one_organ": len(organs) <= 1,
+    }

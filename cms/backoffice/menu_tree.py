@@ -352,7 +352,12 @@ CARE = Section(
     ),
     Subject(
         Screen("Offres de soins", "careservice:index", "care.view_careservice", "soins de support annuaire"),
+        Screen(
+            "Essais cliniques", "trial:index", "care.view_trial", "recherche études registre ClinicalTrials"
+        ),
         make_import_screen("services"),
+        make_import_screen("trials", "Importer des essais"),
+        label="Offres de soins et essais",
     ),
     Subject(
         Screen("Annuaires à compléter", "care_gaps", "care.view_tumorboard"),

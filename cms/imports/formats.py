@@ -55,7 +55,7 @@ MAX_SECONDS_PER_LINE = 0.03
 MAX_OVERRUN_SECONDS = 5
 #: The formats in order of use. The others come last. A list offers the first format of its model.
 FORMAT_ORDER = (
-    "memberships", "people", "organisations", "contacts", "registrations", "boards", "services",
+    "memberships", "people", "organisations", "contacts", "registrations", "boards", "services", "trials",
     "facilities", "finess-plus", "finess-activites",
 )  # fmt: skip
 REMOVED_FORMAT_MESSAGE = (

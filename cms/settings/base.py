@@ -287,6 +287,9 @@ HELLOASSO_CLIENT_SECRET = env.str("HELLOASSO_CLIENT_SECRET", default="")
 HELLOASSO_SLUG = env.str("HELLOASSO_SLUG", default="")
 HELLOASSO_URL = env.str("HELLOASSO_URL", default="https://api.helloasso.com").rstrip("/")
 
+# It is called only once the administrator has switched the reading on (docs/clinical-trials.md).
+TRIAL_REGISTER_URL = env.str("TRIAL_REGISTER_URL", default="https://clinicaltrials.gov/api/v2").rstrip("/")
+
 LANGUAGE_CODE = "fr"
 LANGUAGES = [("fr", "Français")]
 #: Our corrections to the French translations of third-party libraries.

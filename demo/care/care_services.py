@@ -5,7 +5,7 @@ from itertools import cycle, islice
 
 from association.organisations.models import Organisation, SupportiveCare, TumourSite
 from association.records.names import slug_for
-from care.care_services.kinds import HOME_CARE, SUPPORT, TRIAL
+from care.care_services.kinds import HOME_CARE, SUPPORT
 from care.entries.services import changes
 from care.models import (
     CareService,
@@ -172,7 +172,6 @@ def _iter_town_services(firsts):
 
 
 def _iter_large_town_services(firsts):
-    numbers = iter(range(1, 999))
     for town in by_size(small=LARGE[:2], full=LARGE):
         at = firsts[town]
         covered = {"price": "rembourse"}
@@ -212,20 +211,6 @@ def _iter_large_town_services(firsts):
                     "access": "Votre médecin envoie le dossier au secrétariat, qui vous rappelle.",
                 },
             )
-            for phase in by_size(small=["II"], full=["II", "III"]):
-                number = next(numbers)
-                yield (
-                    at,
-                    TRIAL,
-                    f"Essai OCC-{number}, {organ}",
-                    {
-                        "sites": site,
-                        "trial_number": f"DEMO-{number:04}",
-                        "trial_phase": phase,
-                        "is_recruiting": bool(number % 5),
-                        "summary": "Démonstration : ne pas utiliser pour soigner.",
-                    },
-                )
 
 
 def _iter_private_practices(firsts):

@@ -127,10 +127,10 @@ def test_heading_names_what_was_chosen_in_patients_words(client):
     for query, heading in [
         ("pour=palliatifs&commune=Marvejols", "depuis Marvejols"),
         ("commune=Marvejols&gratuit=oui", "depuis Marvejols (gratuit)"),
-        ("type=essais&localisation=thorax", "(Poumon, thorax)"),
+        ("type=recours&localisation=thorax", "(Poumon, thorax)"),
     ]:
         assert f'"directory__query">{heading}<' in client.get(f"/aide/?{query}").text
-    choices = re.findall(r"<option[^>]*>([^<]+)", client.get("/aide/?pour=essai").text)
+    choices = re.findall(r"<option[^>]*>([^<]+)", client.get("/aide/?type=recours").text)
     assert {"Sein", "Poumon, thorax", "Sarcome"} <= set(choices) and "Sénologie" not in choices
 
 
@@ -200,45 +200,6 @@ def test_home_care_search_matches_town_and_hides_unauthorised_chemo(client):
     client.force_login(care_factories.create_secretary(care_factories.create_facility()))
     assert search_titles(client, "pour=chimio-domicile&commune=Mende") == ["Autorisée", "Formée"]
     assert "formée, autorisation attendue" in client.get("/aide/?type=domicile").text
-
-
-def test_trials_are_filtered_by_tumour_site_with_open_ones_first(client):
-    for title, site, is_open in (
-        ("A clos", "thorax", False),
-        ("B ouvert", "thorax", True),
-        ("C", "os", True),
-    ):
-        care_factories.create_service(
-            title,
-            kind="essais",
-            sites=care_factories.get_tumour_site_ids(site),
-            is_recruiting=is_open,
-            trial_number=f"NCT{title[0]}",
-        )
-    assert search_titles(client, "type=essais&localisation=thorax") == ["B ouvert", "A clos"]
-    assert search_titles(client, "pour=essai&localisation=os") == ["C"]
-
-
-@pytest.mark.search_index
-def test_professional_and_staff_data_is_never_public(client, django_capture_on_commit_callbacks):
-    secrets = {
-        "professional_phone": "05 36 49 00 66", "professional_email": "secret@x.invalid",
-        "referral": "secret",
-        "notes": "secret", "contact_email": "secret@y.invalid", "crisis_access": "secret",
-    }  # fmt: skip
-    with django_capture_on_commit_callbacks(execute=True):
-        service = care_factories.create_service(
-            organisation=care_factories.create_facility(**MENDE), **secrets
-        )
-        care_factories.create_service(
-            "HAD", service.organisation, "domicile", towns_served="48", chemo_trained_on="2026-01-05"
-        )
-        changes.propose(entry=service, values={"hours": "Le lundi", "referral": "secret 2"}, checked=True)
-    for path, text in get_public_outputs(client, service).items():
-        assert not re.search(r"secret|00.?66|formée|Pour adresser :", text), path
-        assert "Psychologue" in text or "domicile" in path, path
-    client.force_login(care_factories.create_secretary(care_factories.create_facility()))
-    assert "secret 2" in client.get(f"/aide/{service.slug}/").text
 
 
 def test_closed_service_links_to_alternatives(client):

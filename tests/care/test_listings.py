@@ -203,15 +203,15 @@ class TestServices:
             assert self.find(**query) == services, query
 
     def test_need_is_met_by_a_kind_of_service_as_well_as_by_a_type_of_care(self):
-        trial = create_entry(CareService, kind="essais")
+        workshop = create_entry(CareService, kind="education")
         _ = service()
-        assert self.find(pour="essai") == {trial}
+        assert self.find(pour="apprendre") == {workshop}
 
-    def test_trial_is_listed_for_its_tumour_sites_or_for_all_if_it_names_none(self):
+    def test_service_is_listed_for_its_tumour_sites_or_for_all_if_it_names_none(self):
         thorax, anywhere, _ = (
-            create_entry(CareService, kind="essais", sites=sites) for sites in (["thorax"], [], ["os"])
+            create_entry(CareService, kind="recours", sites=sites) for sites in (["thorax"], [], ["os"])
         )
-        assert self.find(type="essais", localisation="thorax") == {thorax, anywhere}
+        assert self.find(type="recours", localisation="thorax") == {thorax, anywhere}
 
     def test_team_trained_for_home_chemotherapy_is_shown_to_professionals_only_until_authorised(self):
         authorised = create_entry(CareService, kind="domicile", chemo_authorised_on=days_from_today(0))
@@ -372,14 +372,14 @@ def test_cancer_page_counts_only_what_the_directories_list_for_that_cancer():
     ):
         licensed("ME026", **fields)
     licensed("ME030")
-    for model, fields in ((TumorBoard, {}), (CareService, {"kind": "essais"})):
+    for model, fields in ((TumorBoard, {}), (CareService, {"kind": "recours"})):
         for site in ("thorax", "digestif"):
             create_entry(model, sites=[site], **fields)
         create_unlisted_entries(model, sites=["thorax"], **fields)
     create_entry(CareService, kind="tumorotheques")
     offer = get_care_offer(TumourSite.objects.get(code="thorax"), "thorax")
     assert (offer.facility_count, offer.board_count) == (2, 1)
-    assert [(kind.code, count) for kind, count in offer.services] == [("essais", 1)]
+    assert [(kind.code, count) for kind, count in offer.services] == [("recours", 1)]
 
 
 @pytest.mark.parametrize(

@@ -249,7 +249,6 @@ def test_each_service_kind_round_trips_through_validation(kind, office, client):
         "towns_served": "48",
         "waiting_time": "48 heures",
         "techniques": "Panel",
-        "trial_number": "NCT1",
         "sites": care_factories.get_tumour_site_ids("os"),
         "summary": "En bref",
         "recourse_type": "avis",
@@ -291,8 +290,8 @@ def test_imported_service_awaits_validation_and_can_be_undone():
     assert service.changes.get().state == "checked"
     for cells, expected_message in (
         ({"Communes desservies": "Mende"}, "n’est pas reconnu"),
-        ({"Nature": "essais"}, "ne peut pas être modifiée"),
-        ({"Numéro de l’essai": "NCT1"}, "ne concerne pas"),
+        ({"Nature": "recours"}, "ne peut pas être modifiée"),
+        ({"Langues parlées": "Occitan"}, "ne concerne pas"),
         ({"Nom": "Autre", "Nature": ""}, "sa nature"),
     ):
         assert expected_message in join_row_messages(stage_rows("services", line | cells).rows.get())

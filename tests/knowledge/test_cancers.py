@@ -4,6 +4,7 @@ from cms.core.modules import Module
 from cms.site.pages.models import StandardPage, Theme
 from knowledge.models import CancerIndexPage, CancerPage
 from tests.care import factories as care_factories
+from tests.care.trials.factories import create_trial
 from tests.knowledge import drug_factories
 from tests.knowledge import factories as knowledge_factories
 from tests.public_site import add_page
@@ -15,7 +16,12 @@ from training.catalogue.models import CataloguePage
 URL = "/cancers/cancers-digestifs/"
 TEXTS_BY_MODULE = {
     Module.GUIDELINES: ("Texte digestif", "Médicament digestif"),
-    Module.DIRECTORIES: ("1 établissement autorisé", "1 RCP", "type=essais&amp;localisation=digestif"),
+    Module.DIRECTORIES: (
+        "1 établissement autorisé",
+        "1 RCP",
+        "type=associations&amp;localisation=digestif",
+        "Essai digestif",
+    ),
     Module.TRAINING: ("Formation digestif",),
 }
 
@@ -36,8 +42,9 @@ def guideline(site, index):
     for code, licence in (("thorax", "ME026"), ("digestif", "ME025")):
         hospital = care_factories.create_facility(f"Hôpital {code}", licence)
         care_factories.create_board(f"RCP {code}", hospital, site=code, phone="0536490003")
+        create_trial(f"Essai {code}", organs=[code], facility=hospital)
         care_factories.create_service(
-            "Essai", hospital, "essais", sites=care_factories.get_tumour_site_ids(code), trial_number=code
+            "Patients", hospital, "associations", sites=care_factories.get_tumour_site_ids(code)
         )
         drug_factories.create_drug_sheet(drug_index, drug_factories.create_drug(f"Médicament {code}", [code]))
         training_factories.create_published_course(f"Formation {code}", themes=(code,))

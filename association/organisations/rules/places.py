@@ -33,9 +33,14 @@ def get_postcode_department(postcode: str) -> str:
 
 def is_within_outline(longitude: float, latitude: float, rings: list[list[list[float]]]) -> bool:
     """Return whether a WGS84 position is inside an outline, or within TOLERANCE_DEGREES of its edge."""
-    return any(_is_inside_ring(longitude, latitude, ring) for ring in rings) or any(
-        _is_near_ring(longitude, latitude, ring) for ring in rings
-    )
+    if is_inside_outline(longitude, latitude, rings):
+        return True
+    return any(_is_near_ring(longitude, latitude, ring) for ring in rings)
+
+
+def is_inside_outline(longitude: float, latitude: float, rings: list[list[list[float]]]) -> bool:
+    """Return whether a WGS84 position is inside an outline, with no tolerance."""
+    return any(_is_inside_ring(longitude, latitude, ring) for ring in rings)
 
 
 def _is_inside_ring(x: float, y: float, ring: list[list[float]]) -> bool:

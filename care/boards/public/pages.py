@@ -72,6 +72,7 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         context = {
             "search": search,
             "offers": offers,
+            "first_offer": next(iter(offers), None),
             "asks_for_place": bool(offers) and not (search.department or search.town),
             "additional_offers": search.get_additional_offers(),
             "elsewhere": elsewhere,

@@ -123,6 +123,12 @@ class BoardSearch(DirectorySearch):
         """Whether the boards of the situation come in addition to those of the tumour site."""
         return bool(self.site and self.situation and not self.situation.is_exclusive)
 
+    @property
+    def is_for_children(self) -> bool:
+        if self.situation and self.situation.code == "enfant":
+            return True
+        return self.site is not None and self.site.code == "pediatrie"
+
     def get_dedicated_boards(self) -> BoardQuerySet:
         """Return the region's public boards for the situation that discuss the tumour site, if any."""
         dedicated = TumorBoard.objects.filter(self.situation.condition)

@@ -1,11 +1,13 @@
 """The public directory of care services (« Trouver de l’aide »): search, map, detail pages and exports."""
 
 from datetime import date, timedelta
+from urllib.parse import urlencode
 
 from django.db import models
 from django.db.models import prefetch_related_objects
-from django.http import JsonResponse
-from django.shortcuts import get_object_or_404
+from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.cache import add_never_cache_headers
 from wagtail.admin.panels import FieldPanel
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
@@ -15,6 +17,7 @@ from association.membership.directory.map_routes import MapRoutesMixin
 from association.organisations.territory import network_departments
 from care.care_services.details import describe_home_chemotherapy, get_service_details
 from care.care_services.models import CareService, CrisisDirectory
+from care.care_services.needs import TRIAL
 from care.care_services.search import (
     ServiceSearch,
     get_public_services,
@@ -25,6 +28,7 @@ from care.care_services.search import (
 from care.entries.professionals import is_professional
 from care.sharing import open_data
 from care.sharing.news import changes_since
+from care.trials.finder import TrialSearch, get_public_trials, rank_sites
 from cms.core.dated import today
 from cms.site.pages.fields import BodyField
 from cms.site.pages.layout.pagination import paginate
@@ -81,7 +85,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         "v",
     )
     max_count = 1
-    sitemap_paths = ("depliants/", "donnees/", "nouveautes/")
+    sitemap_paths = ("essais/", "depliants/", "donnees/", "nouveautes/")
     subpage_types = []
     content_panels = [
         *BasePage.content_panels,
@@ -93,6 +97,10 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
 
     @path("", name="list")
     def list_services(self, request):
+        # Trials were a kind of service until version 1.2.
+        if request.GET.get("pour") == TRIAL or request.GET.get("type") == "essais":
+            query = {name: request.GET[name] for name in ("localisation", "commune") if name in request.GET}
+            return redirect(f"{self.get_url(request)}essais/?{urlencode(query)}".rstrip("?"))
         search = ServiceSearch(request.GET, professional=is_professional(request))
         page_obj = paginate(
             search.get_results() if search.is_asked else [], request.GET.get("page"), PER_PAGE
@@ -159,6 +167,36 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "breadcrumbs": self.get_breadcrumbs_to(request, "Mises à jour"),
         }
         return self.render(request, template="care/care_services/news.html", context_overrides=context)
+
+    @path("essais/", name="trials")
+    def find_trials(self, request: HttpRequest) -> HttpResponse:
+        """Serve the finder of clinical trials. A search is never cached, so that none is stored."""
+        search = TrialSearch(request.GET)
+        ranks = search.get_ranks()
+        page_obj = paginate(ranks, request.GET.get("page"), PER_PAGE)
+        open_count = sum(rank.is_open for rank in ranks)
+        context = {
+            "search": search,
+            "page_obj": page_obj,
+            "results": search.load_results(page_obj.object_list),
+            "open_count": open_count,
+            "other_count": len(ranks) - open_count,
+            "breadcrumbs": self.get_breadcrumbs_to(request, "Essais cliniques"),
+        }
+        response = self.render(request, template="care/trials/trials.html", context_overrides=context)
+        if request.GET:
+            add_never_cache_headers(response)
+        return response
+
+    @path("essais/<int:pk>/", name="trial")
+    def trial(self, request: HttpRequest, pk: int) -> HttpResponse:
+        trial = get_object_or_404(get_public_trials(), pk=pk)
+        context = {
+            "trial": trial,
+            "sites": rank_sites(trial.sites.all(), None),
+            "breadcrumbs": self.get_breadcrumbs_to(request, trial.acronym or trial.numbers[0]),
+        }
+        return self.render(request, template="care/trials/trial.html", context_overrides=context)
 
     @path("<slug:slug>/", name="service")
     def service(self, request, slug):

@@ -249,6 +249,13 @@ class DirectorySettings(BaseGenericSetting):
         "12100, Meyrueis (48150) ». Les annuaires du site proposent alors ce filtre.",
     )
 
+    #: The screen « Registre » of the trials sets this switch, and shows the outcome of the last reading.
+    reads_trial_register = models.BooleanField("lire le registre des essais chaque semaine", default=False)
+    trials_requested_at = models.DateTimeField(null=True, editable=False)
+    trials_read_at = models.DateTimeField(null=True, editable=False)
+    trials_result = models.TextField(blank=True, editable=False)
+    trials_error = models.TextField(blank=True, editable=False)
+
     panels = [
         FieldPanel("requires_authority_approval"),
         FieldPanel("dcc_url"),

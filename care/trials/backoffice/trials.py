@@ -1,0 +1,338 @@
+"""The list of trials, the page of one, its actions, and the tasks of the home page."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+import django_filters
+from django.db.models import Prefetch, QuerySet
+from django.http import HttpRequest
+from django.urls import reverse
+from django.utils.html import format_html
+from wagtail.admin.filters import WagtailFilterSet
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.widgets.button import Button, HeaderButton
+
+from association.organisations.backoffice import sections
+from association.organisations.models import Organisation, TumourSite
+from care.models import HelpPage, Trial, TrialSite
+from care.page_urls import get_public_page_url
+from care.trials.backoffice.forms import NewTrialForm, SitesForm, TrialForm
+from care.trials.backoffice.register import (
+    ConfirmTrialsView,
+    MatchSitesView,
+    RegisterView,
+    get_directory_settings,
+)
+from care.trials.rules import Phase, Recruitment
+from care.trials.services import sites, trials
+from cms.backoffice import dashboard
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, status_tag, tone_by
+from cms.backoffice.filters import checkbox_filter
+from cms.backoffice.transitions import ActionView, TransitionView
+from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.listing import RecordIndexView
+from cms.backoffice.viewsets import RecordViewSet
+from cms.core.french import format_count, french_date
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+CHANGE_PERMISSION = "care.change_trial"
+get_recruitment_tone = tone_by(
+    "status", success=[Recruitment.OPEN], info=[Recruitment.SOON], warning=[Recruitment.SUSPENDED]
+)
+get_state_tone = tone_by("state", success=[Trial.State.PUBLISHED], warning=[Trial.State.TO_CONFIRM])
+
+
+def count_names_to_match() -> int:
+    return TrialSite.objects.to_match().values("key").distinct().count()
+
+
+def format_organs(trial: Trial) -> str:
+    return " ; ".join(site.label for site in trial.tumour_sites.all())
+
+
+class AddTrialView(ActionView):
+    label = "Ajouter un essai"
+    button_label = "Enregistrer et publier"
+    permission_required = "add"
+    form_class = NewTrialForm
+    success_message = "l’essai est publié."
+
+    def perform(self, data: dict[str, Any]) -> Trial:
+        form: Any = self.form
+        return trials.create_trial(
+            trial=form.instance, tumour_sites=data["tumour_sites"], site=form.new_site, user=self.request.user
+        )
+
+
+class PublishView(TransitionView):
+    slug = "publier"
+    label = "Publier"
+    is_primary = True
+    allows_bulk = True
+    service = staticmethod(trials.publish)
+    service_argument = "trial"
+    guard = staticmethod(trials.check_can_publish)
+    success_message = "l’essai est publié."
+
+    @classmethod
+    def is_next_step(cls, record: Trial) -> bool:
+        return record.state == Trial.State.TO_CONFIRM
+
+    def get_consequences(self) -> list[str]:
+        return [f"L’essai paraît sur le site, pour ces localisations : {format_organs(self.object)}."]
+
+
+class HideView(TransitionView):
+    slug = "retirer"
+    label = "Retirer du site"
+    icon = "cross"
+    allows_bulk = True
+    service = staticmethod(trials.hide)
+    service_argument = "trial"
+    guard = staticmethod(trials.check_can_hide)
+    success_message = "l’essai n’est pas sur le site."
+    consequences = (
+        "L’essai n’est plus affiché, ni proposé à la confirmation. Vous pourrez le publier plus tard.",
+    )
+
+
+class UpdateSitesView(TransitionView):
+    slug = "centres"
+    label = "Mettre à jour les centres"
+    button_label = "Enregistrer"
+    icon = "edit"
+    form_class = SitesForm
+    template_name = "care/trials/backoffice/sites.html"
+    edits_record = True
+    success_message = "les centres sont à jour."
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"trial": self.object}
+
+    def perform(self, data: dict[str, Any]) -> Trial:
+        form: Any = self.form
+        sites.update_sites(
+            trial=self.object,
+            changes=form.get_changes(),
+            facilities=form.get_facilities(),
+            new_site=form.new_site,
+            removed_ids=form.removed_ids,
+            user=self.request.user,
+        )
+        return self.object
+
+
+def describe_local_status(site: TrialSite) -> str:
+    if not site.local_status:
+        return ""
+    text = f"{site.get_local_status_display()}, le {french_date(site.local_status_on)}"
+    return text if site.shows_local_status else f"{text} (le registre a annoncé l’arrêt depuis)"
+
+
+def describe_site(site: TrialSite) -> str:
+    """Return a site as HTML, with the name that the register gives it if that is not its facility's."""
+    if site.organisation is None:
+        return str(site)
+    facility = link_to_record(site.organisation, str(site))
+    return format_html("{}<br><small>{}</small>", facility, site.name) if site.is_from_register else facility
+
+
+class TrialDetailView(RecordInspectView):
+    def get_summary(self) -> str:
+        trial = self.object
+        return f"{trial.get_state_display()} · {trial.status.label} dans la région · Source : {trial.source}"
+
+    def get_notices(self) -> list[Notice]:
+        trial = self.object
+        notices = []
+        if trial.age_warning and trial.status != Recruitment.CLOSED:
+            notices.append(Notice(trial.age_warning))
+        if not trial.tumour_sites.all():
+            notices.append(Notice("Choisissez ses localisations, avec « Modifier », avant de le publier."))
+        return notices
+
+    @property
+    def header_more_buttons(self) -> list[Button]:  # type: ignore[override]
+        buttons = super().header_more_buttons
+        page_url = get_public_page_url(HelpPage)
+        if page_url and self.object.state == Trial.State.PUBLISHED:
+            url = f"{page_url}essais/{self.object.pk}/"
+            buttons.append(Button("Voir sur le site", url=url, icon_name="link-external", priority=5))
+        return buttons
+
+    def get_sections(self) -> list[Any]:
+        rows = [
+            [
+                describe_site(site),
+                status_tag(site.get_status_display(), get_recruitment_tone(site)),
+                site.get_register_status_display(),
+                describe_local_status(site),
+                site.contact_phone,
+            ]
+            for site in self.object.sites.all()
+        ]
+        headings = ["Centre", "Affiché", "Selon le registre", "Selon le réseau", "Téléphone"]
+        table = TableSection("Centres de la région", headings, rows)
+        if self.user_has_permission("change"):
+            table.add_link = (UpdateSitesView.label, reverse("trial:centres", args=[self.object.pk]))
+        return [table, *super().get_sections()]
+
+
+class TrialIndexView(RecordIndexView):
+    template_name = "care/trials/backoffice/index.html"
+
+    @property
+    def header_buttons(self) -> list[Button]:  # type: ignore[override]
+        buttons = super().header_buttons
+        if self.user_has_permission("change"):
+            buttons.append(HeaderButton("Registre", url=reverse("trial:register"), icon_name="site"))
+        return buttons
+
+    def get_notices(self) -> list[Notice]:
+        """Return what stands between the trials and the site, each with the screen that settles it."""
+        if not self.user_has_permission("change"):
+            return []
+        register_button = ("Ouvrir le registre", reverse("trial:register"))
+        notices = []
+        if error := get_reading_error():
+            notices.append(Notice(error, button=register_button))
+        if not Trial.objects.exists():
+            text = "Le registre ClinicalTrials.gov peut remplir cette liste, et la tenir à jour."
+            return notices or [Notice(text, "info", register_button)]
+        if count := Trial.objects.to_confirm().count():
+            text = f"{format_count(count, 'essai')} à confirmer avant de paraître sur le site."
+            notices.append(Notice(text, "info", ("Confirmer", reverse("trial:confirm"))))
+        if count := count_names_to_match():
+            text = f"{format_count(count, 'nom')} de centre sans établissement."
+            notices.append(Notice(text, "info", ("Reconnaître les centres", reverse("trial:match"))))
+        if not get_public_page_url(HelpPage):
+            notices.append(self.get_missing_page_notice())
+        return notices
+
+    def get_missing_page_notice(self) -> Notice:
+        text = "Les essais paraissent dans la rubrique « Trouver de l’aide », qui n’est pas en ligne."
+        if self.request.user.has_perm("pages.view_theme"):
+            return Notice(text, button=("Rubriques du site", reverse("site_sections:index")))
+        return Notice(f"{text} Demandez à la communication de la publier.")
+
+
+class TrialFilterSet(WagtailFilterSet):
+    state = django_filters.ChoiceFilter(label="Publication", choices=Trial.State.choices, empty_label="Tous")
+    tumour_sites = django_filters.ModelChoiceFilter(
+        label="Localisation", queryset=TumourSite.objects.all(), empty_label="Toutes"
+    )
+    phase = django_filters.ChoiceFilter(label="Phase", choices=Phase.choices, empty_label="Toutes")
+    recruiting = checkbox_filter("Ouverts", lambda queryset, name, value: queryset.recruiting())
+    to_check = checkbox_filter("À revérifier", lambda queryset, name, value: queryset.to_check())
+
+
+class TrialViewSet(RecordViewSet):
+    model = Trial
+    icon = "doc-full"
+    add_label = AddTrialView.label
+    add_view_class = AddTrialView
+    index_view_class = TrialIndexView
+    inspect_view_class = TrialDetailView
+    filterset_class = TrialFilterSet
+    search_fields = ("search_text",)
+    search_order = 66
+    list_display = [
+        Column("__str__", label="Essai", accessor=str, sort_key="title"),
+        Column("number", label="Numéro", accessor=lambda trial: trial.numbers[0]),
+        Column("organs", label="Localisations", accessor=format_organs),
+        StatusColumn("recruitment", label="Recrutement", accessor="status.label", tone=get_recruitment_tone),
+        StatusColumn("get_state_display", label="Publication", sort_key="state", tone=get_state_tone),
+        AbsoluteDateColumn("checked_on", label="Données du", sort_key="checked_on"),
+    ]
+    export = [
+        ("Numéro NCT", "nct_number"),
+        ("Numéro EU CT", "eu_number"),
+        ("Autre numéro", "other_number"),
+        ("Nom court", "acronym"),
+        ("Titre", "title"),
+        ("Phase", "phase"),
+        ("Public", "audience"),
+        ("Localisations", format_organs),
+        ("Recrutement", "status.label"),
+        ("Centres", lambda trial: " ; ".join(map(sites.describe_site, trial.sites.all()))),
+        ("Publication", "get_state_display"),
+        ("Source", "source"),
+    ]
+    sections = [
+        ("Écrit par le réseau", ["tumour_sites", "summary"]),
+        (
+            "Essai",
+            [
+                "title",
+                "nct_number",
+                "eu_number",
+                "other_number",
+                "phase",
+                ("Public", "audience"),
+                "ages",
+                "conditions",
+                "treatments",
+                "sponsor",
+                "register_updated_on",
+                ("Fiche du registre", "register_url"),
+            ],
+        ),
+    ]
+    transitions = (PublishView, UpdateSitesView, HideView)
+    extra_views = (
+        ("registre/", RegisterView, "register"),
+        ("confirmer/", ConfirmTrialsView, "confirm"),
+        ("reconnaitre/", MatchSitesView, "match"),
+    )
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet:
+        site_rows = Prefetch("sites", TrialSite.objects.select_related("organisation"))
+        return Trial.objects.prefetch_related(site_rows, "tumour_sites")
+
+    def get_form_class(self, for_update: bool = False) -> type[TrialForm]:
+        return TrialForm
+
+
+trial_viewset = TrialViewSet()
+
+
+def get_reading_error() -> str:
+    """Return why the weekly reading of the register is failing, in French, or "" if it is not."""
+    settings = get_directory_settings()
+    if not (settings.reads_trial_register and settings.trials_error):
+        return ""
+    return f"La dernière lecture du registre a échoué. {settings.trials_error}"
+
+
+@dashboard.register(permission=CHANGE_PERMISSION)
+def trials_panel(user: User) -> dashboard.DashboardPanel:
+    """List what the trials need from staff: one line for each kind of work."""
+    if not Trial.objects.exists():
+        return dashboard.DashboardPanel("Essais cliniques", 0, "")
+    lines = []
+    if count := Trial.objects.to_confirm().count():
+        lines.append((f"{format_count(count, 'essai')} à confirmer", reverse("trial:confirm")))
+    if count := count_names_to_match():
+        lines.append((f"{format_count(count, 'nom')} de centre à reconnaître", reverse("trial:match")))
+    if count := Trial.objects.to_check().count():
+        url = reverse("trial:index", query={"to_check": "yes"})
+        lines.append((f"{format_count(count, 'essai saisi')} à revérifier", url))
+    if Trial.objects.to_read_again().exists():
+        lines.append(("Le registre n’a pas été lu depuis un mois", reverse("trial:register")))
+    return dashboard.DashboardPanel("Essais cliniques", len(lines), reverse("trial:index"), lines)
+
+
+@sections.register_section_for("care.view_trial")
+def organisation_trials_section(organisation: Organisation, user: User) -> TableSection | None:
+    trial_sites = organisation.trial_sites.select_related("trial").order_by("-trial")
+    rows = [
+        [link_to_record(site.trial), status_tag(site.get_status_display(), get_recruitment_tone(site))]
+        for site in trial_sites.defer("trial__criteria", "trial__search_text")
+    ]
+    heading = f"Essais cliniques ({len(rows)})"
+    return (
+        CollapsedTableSection(heading, ["Essai", "Recrutement"], rows, tab="Offre de soins") if rows else None
+    )

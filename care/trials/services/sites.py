@@ -1,0 +1,177 @@
+"""Services that write the sites of trials: what staff enter, and the matching of names to facilities."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+
+from association.organisations.models import Organisation
+from association.organisations.rules.places import get_postcode_department
+from association.organisations.towns import Town
+from care.entries.models.entries import DirectorySettings
+from care.trials import rules
+from care.trials.models import Trial, TrialSite
+from care.trials.rules import Recruitment
+from cms.core import audit
+from cms.core.dated import today
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import AbstractUser
+
+
+def lock_trial_list() -> None:
+    """Make whoever else creates trials wait for this transaction, so that none is created twice."""
+    DirectorySettings.objects.select_for_update().get(pk=DirectorySettings.load().pk)
+
+
+def lock_trials(pks: Collection[int]) -> dict[int, Trial]:
+    """Lock trials, by primary key. Whoever writes a site holds the lock of its trial."""
+    return {trial.pk: trial for trial in Trial.objects.select_for_update().filter(pk__in=pks).order_by("pk")}
+
+
+def build_site_in_town(name: str, town: Town) -> TrialSite:
+    """Return an unsaved site that is known only by its name."""
+    return TrialSite(
+        name=name,
+        town=town.name,
+        department_code=get_postcode_department(town.postcode),
+        latitude=town.latitude,
+        longitude=town.longitude,
+        key=rules.get_site_key(name, town.name),
+    )
+
+
+def build_site_at_facility(organisation: Organisation) -> TrialSite:
+    """Return an unsaved site at a facility that is on file."""
+    latitude, longitude = organisation.map_position or (None, None)
+    return TrialSite(
+        name=str(organisation),
+        town=organisation.town,
+        department_code=organisation.department_id or "",
+        latitude=latitude,
+        longitude=longitude,
+        key=rules.get_site_key(str(organisation), organisation.town),
+        organisation=organisation,
+        is_matched=True,
+    )
+
+
+def find_same_site(sites: Collection[TrialSite], wanted: TrialSite) -> TrialSite | None:
+    """Return, among the sites of a trial, the one at the same facility or of the same name, if any."""
+    for site in sites:
+        is_same_facility = wanted.organisation_id and site.organisation_id == wanted.organisation_id
+        if is_same_facility or site.key == wanted.key:
+            return site
+    return None
+
+
+def set_local_status(site: TrialSite, status: str) -> None:
+    """Set, without saving, what staff learned of a site. With "", the register's status is shown again."""
+    site.local_status = status
+    site.local_status_on = today() if status else None
+    site.status = status or site.register_status or Recruitment.UNKNOWN
+
+
+@dataclass(frozen=True)
+class SiteChange:
+    """What staff entered for a site. `local_status` is None if unchanged, and "" to follow the register."""
+
+    local_status: str | None
+    phone: str
+
+
+@transaction.atomic
+def update_sites(
+    *,
+    trial: Trial,
+    changes: Mapping[int, SiteChange],
+    facilities: Mapping[str, int | None],
+    new_site: TrialSite | None,
+    removed_ids: Collection[int],
+    user: AbstractUser,
+) -> None:
+    """Record what staff learned of a trial's sites. For a trial that they keep by hand, it counts as a check.
+
+    Args:
+        changes: By site id.
+        facilities: See `match_sites()`.
+        new_site: An unsaved site, with its local status. If the trial has it already, that one is updated.
+        removed_ids: The sites to delete. Those of the register are never deleted.
+    """
+    same_names = TrialSite.objects.filter(key__in=facilities).values_list("trial", flat=True)
+    trial = lock_trials({trial.pk, *same_names})[trial.pk]
+    before = describe_sites(trial)
+    trial.sites.filter(pk__in=removed_ids, is_from_register=False).delete()
+    sites = list(trial.sites.all())
+    for site in sites:
+        change = changes.get(site.pk, SiteChange(None, site.phone))
+        site.phone = change.phone
+        if change.local_status is not None:
+            set_local_status(site, change.local_status)
+    TrialSite.objects.bulk_update(sites, ["status", "local_status", "local_status_on", "phone"])
+    if new_site:
+        site = find_same_site(sites, new_site) or new_site
+        site.trial = trial
+        site.phone = new_site.phone or site.phone
+        set_local_status(site, new_site.local_status)
+        site.save()
+    if not trial.is_from_register:
+        trial.checked_on = today()
+    trial.save()
+    match_sites(facilities=facilities, user=user)
+    after = describe_sites(trial)
+    logged_changes = {"sites": [before, after]} if after != before else None
+    audit.record(trial, "care.update_sites", changes=logged_changes, user=user)
+
+
+def describe_site(site: TrialSite) -> str:
+    """Return a site with its status and the telephone that staff gave it, in French."""
+    return f"{site} ({site.get_status_display().lower()}) {site.phone}".strip()
+
+
+def describe_sites(trial: Trial) -> list[str]:
+    """Describe the sites of a trial as the database holds them, for the audit log."""
+    return [describe_site(site) for site in trial.sites.select_related("organisation")]
+
+
+@transaction.atomic
+def match_sites(*, facilities: Mapping[str, int | None], user: AbstractUser) -> None:
+    """Decide the facility of every site that has one of these keys, in present and future trials.
+
+    Args:
+        facilities: TrialSite.key → the id of the facility, or None to keep showing the name as written.
+    """
+    concerned = TrialSite.objects.filter(key__in=facilities)
+    trials = lock_trials(set(concerned.values_list("trial", flat=True)))
+    sites = list(concerned)
+    for site in sites:
+        site.organisation_id = facilities[site.key]
+        site.is_matched = True
+    TrialSite.objects.bulk_update(sites, ["organisation", "is_matched"], batch_size=200)
+    absorb_typed_sites(trials)
+    audit.record_all(trials.values(), "care.match_site", user=user)
+
+
+def absorb_typed_sites(trial_ids: Collection[int]) -> None:
+    """Replace each site that staff entered with the register's site at the same facility, if it has one.
+
+    What staff wrote is kept, and from then on the register's closure of that site applies.
+    """
+    sites = list(TrialSite.objects.filter(trial__in=trial_ids))
+    for typed in (site for site in sites if not site.is_from_register):
+        siblings = [site for site in sites if site.trial_id == typed.trial_id and site.is_from_register]
+        twin = find_same_site(siblings, typed)
+        if twin is None:
+            continue
+        twin.phone = twin.phone or typed.phone
+        if typed.local_status != twin.register_status and not twin.local_status:
+            twin.local_status = typed.local_status
+            twin.local_status_on = typed.local_status_on
+            twin.status = rules.get_refreshed_status(
+                shown=typed.status, local=typed.local_status, old="", new=twin.register_status
+            )
+        twin.save()
+        typed.delete()

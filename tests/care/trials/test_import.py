@@ -1,0 +1,56 @@
+"""The spreadsheet import of trials."""
+
+import pytest
+
+from care.models import Trial, TrialSite
+from cms.imports.undo import undo
+from tests.care.factories import MENDE, create_facility
+from tests.care.trials.factories import build_record, load
+from tests.cms.imports.helpers import join_row_messages, run_import, stage_rows
+from tests.public_site import make_territory
+
+pytestmark = pytest.mark.django_db
+LINE = {
+    "NCT": "nct 90000001",
+    "Titre": "Un titre long " * 20,
+    "Localisation": "Thorax",
+    "Phase": "1/2",
+    "Critères": "Mutation EGFR. " * 200,
+    "Établissement": "Hôpital Exemple",
+    "Commune": "Toulouse",
+    "Statut": "Ouvert",
+}
+
+
+@pytest.fixture(autouse=True)
+def facilities(db):
+    make_territory()
+    create_facility("Hôpital Exemple")
+    create_facility("Clinique du Causse", **MENDE)
+
+
+def test_lines_of_one_number_are_its_sites_and_namesakes_stay_apart():
+    second_site = LINE | {"Établissement": "Clinique du Causse", "Commune": "Mende", "Statut": "à venir"}
+    batch = run_import("trials", LINE, second_site, LINE | {"NCT": "NCT90000002", "Localisation": ""})
+    trial = Trial.objects.public().matching("EGFR").get()
+    assert (trial.nct_number, trial.phase) == ("NCT90000001", "I/II")
+    assert dict(trial.sites.values_list("town", "status")) == {"Toulouse": "open", "Mende": "soon"}
+    assert Trial.objects.to_confirm().count() == 1
+    undo(batch=batch, user=None)
+    assert not Trial.objects.exists()
+
+
+def test_import_leaves_the_text_of_the_register_and_can_be_undone():
+    load(build_record(1))
+    batch = run_import("trials", LINE | {"Statut": "Fermé", "Localisation": "Os"})
+    assert (Trial.objects.get().title, TrialSite.objects.count()) == ("A Study of Exemplinib", 2)
+    undo(batch=batch, user=None)
+    assert (Trial.objects.get().tumour_sites.get().code, TrialSite.objects.get().status) == ("thorax", "open")
+
+
+@pytest.mark.parametrize(
+    ("cells", "message"),
+    [({"NCT": ""}, "un numéro"), ({"NCT": "NCT1"}, "huit chiffres"), ({"Statut": ""}, "recrute")],
+)
+def test_line_needs_a_number_and_a_status(cells, message):
+    assert message in join_row_messages(stage_rows("trials", LINE | cells).rows.get())
