@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
 from django.utils.text import capfirst
@@ -11,6 +12,8 @@ from cms.core.french import format_count, french_date
 
 if TYPE_CHECKING:
     from care.boards.models import TumorBoard
+
+DCC_MENTION = re.compile(r"\bDCC\b|dossier communicant", re.IGNORECASE)
 
 
 def format_cutoff(hours: int) -> str:
@@ -38,11 +41,12 @@ def get_board_details(board: TumorBoard, *, professional: bool) -> list[Detail]:
     )
     location = (board.get_modality_display(), board.place, postal_address)
     registration = (format_cutoff(board.cutoff_hours), board.access)
+    registers_in_dcc = board.uses_dcc or DCC_MENTION.search(board.access)
     details = [
         Detail("Rythme", capfirst(board.schedule)),
         Detail("Lieu", "\n".join(filter(None, location))),
         Detail("Visioconférence", board.video_url, "video", is_reserved=True),
-        Detail("Inscription", "\n".join(filter(None, registration))),
+        Detail("Inscription", "\n".join(filter(None, registration)), "dcc" if registers_in_dcc else ""),
         Detail("Pièces à joindre", board.required_documents),
         Detail("Coût", board.cost),
         Detail("Secrétariat", board.secretariat),

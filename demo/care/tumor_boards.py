@@ -17,6 +17,7 @@ from care.models import (
     BoardCode,
     BoardsPage,
     DirectoryContact,
+    DirectorySettings,
     EntryConfirmation,
     ErrorReport,
     FacilitiesPage,
@@ -59,6 +60,7 @@ HOURS = ("8 h", "12 h 30", "13 h", "17 h", "17 h 30", "18 h", "18 h 30")
 
 
 def create_tumor_boards(staff):
+    DirectorySettings.objects.update_or_create(defaults={"dcc_url": "https://dcc.demo.invalid/"})
     home = HomePage.objects.get()
     home.add_child(instance=BoardsPage(title="Trouver une RCP", slug="rcp"))
     home.add_child(instance=FacilitiesPage(title="Établissements autorisés", slug="etablissements"))
@@ -130,6 +132,7 @@ def _create_board(facility, centre, title, code, quorum, kind):
         quorum = "oncologie, chirurgie, radiologie"
     professional_phone = f"{facility.phone[:8]} 99 {rng.randint(0, 99):02d}"
     has_signed = rng.random() > 0.06
+    uses_dcc = rng.random() > 0.09
     return TumorBoard.objects.create(
         directory="tumorboard",
         slug=slug_for(f"{title} {facility.slug}"),
@@ -143,7 +146,11 @@ def _create_board(facility, centre, title, code, quorum, kind):
         modality=modality,
         place=place,
         video_url="" if modality == "sur-place" else "https://visio.demo.invalid/rcp",
-        access="Remplir la fiche RCP dans le dossier communicant. Sans accès : appeler le secrétariat.",
+        access=(
+            "Remplir la fiche RCP dans le dossier communicant. Sans accès : appeler le secrétariat."
+            if uses_dcc
+            else "Demander la fiche RCP au secrétariat."
+        ),
         required_documents="Compte rendu d’anatomopathologie, imagerie récente, compte rendu opératoire.",
         quorum=parse_quorum(quorum),
         secretariat="Secrétariat des RCP, du lundi au vendredi de 9 h à 16 h",
@@ -152,7 +159,7 @@ def _create_board(facility, centre, title, code, quorum, kind):
         professional_email=facility.email.replace("contact@", "rcp@"),
         charter_version="2025" if has_signed else "",
         charter_signed_on=date(2025, 2, 3) if has_signed else None,
-        uses_dcc=rng.random() > 0.09,
+        uses_dcc=uses_dcc,
         opened_on=date(2025, 1, 20),
         validated_on=date(2025, 3, 13),
         changed_on=confirmed_on - timedelta(days=rng.randint(0, 60)),

@@ -329,6 +329,15 @@ def test_board_held_in_dcc_links_to_dcc(client):
     ]
 
 
+def test_board_that_says_to_use_the_dcc_links_to_it_there(client):
+    DirectorySettings.objects.create(dcc_url="https://dcc.invalid/")
+    board = care_factories.create_board(access="Remplir la fiche dans le dossier communicant.")
+    registration = (
+        client.get(f"/rcp/{board.slug}/").text.partition("Remplir la fiche")[2].partition("</dd>")[0]
+    )
+    assert 'href="https://dcc.invalid/"' in registration
+
+
 def test_services_for_professionals_are_listed_only_on_request(client):
     care_factories.create_service("Psychologue")
     care_factories.create_service("Tumorothèque", kind="tumorotheques")
