@@ -335,6 +335,46 @@ MISLEADING_FILES = [
     ),
     *(
         (
+            f"Date;RCP;Nouveaux dossiers;{heading}\n07/01/2025;Sein;5;9",
+            [("2025-01-07", 14, None)],
+            f"comptés d’après « {heading} » + « Nouveaux dossiers »",
+            f"« {heading} » + « Nouveaux dossiers »",
+        )
+        for heading in ("Dossiers représentés", "Représentés", "Déjà discutés")
+    ),
+    *(
+        (
+            f"Date RCP;RCP;{heading};Traitement\n07/01/2025;Sein;{first};Chirurgie\n"
+            f"07/01/2025;Sein;{again};Radiothérapie\n07/01/2025;Sein;B2;Chirurgie\n14/01/2025;Sein;B2;Suivi",
+            [("2025-01-07", 2, None), ("2025-01-14", 1, None)],
+            f"4 lignes, 3 {noun}s",
+            f"3 dossiers : un par {noun}",
+        )
+        for heading, first, again, noun in (
+            ("N° fiche", "A1", "A1", "numéro"),
+            ("Identifiant de la fiche", "A1", "", "numéro"),
+            ("Patient", "A1", "a1", "patient"),
+        )
+    ),
+    (
+        "Date RCP;RCP;IPP\n07/01/2025;Sein;A1\n07/01/2025;Sein;A1",
+        [("2025-01-07", 2, None)],
+        "un dossier par ligne",
+        "2 dossiers : un par ligne",
+    ),
+    (
+        "Date;RCP;Dossiers\n07/01/2025;Sein;12\n14/01/2025;Sein;26\n21/01/2025;Sein;37",
+        [("2025-01-07", 12, None), ("2025-01-14", 14, None), ("2025-01-21", 11, None)],
+        "Nombres cumulés",
+        "Oui, retirer de chaque nombre le précédent",
+    ),
+    (
+        "Date;RCP;Dossiers\n07/01/2025;Sein;12\n14/01/2025;Sein;13\n21/01/2025;Sein;15",
+        [("2025-01-07", 12, None), ("2025-01-14", 13, None), ("2025-01-21", 15, None)],
+        "comptés d’après « Dossiers »",
+    ),
+    *(
+        (
             f"Date;RCP;Dossiers\n07/01/2025;Sein;9 dont 2 urgents\n14/01/2025;Sein;{text}",
             [],
             "n’est pas compris",
@@ -367,6 +407,25 @@ def test_misleading_files_give_the_right_figure_or_a_note(centre, open_page_as_r
         choose(page, name, content)
         expect(page.get_by_label("Tableau du service")).to_be_visible()
         expect(page.get_by_label("Tableau du service")).to_have_value(choice)
+
+
+def test_hidden_rows_are_asked_about_and_tables_side_by_side_are_refused(centre, open_page_as_role):
+    for title in files.TITLES:
+        observatory_factories.create_board(title, centre)
+    page = open_page_as_role(Role.OBSERVATORY_MANAGER)
+    page.goto("/admin/extract/deposer/")
+    rows = [["Date", "RCP", "Dossiers"], ["07/01/2025", "Sein", 9], ["14/01/2025", "Sein", 5]]
+    choose(page, *files.as_xlsx(rows, files.hide_third_row))
+    expect(page.get_by_text("1 ligne masquée dans le classeur (ligne 3)")).to_be_visible()
+    answer_questions(page, "Non")
+    assert [row["cases"] for row in submit_and_stay(page)[0]] == [9]
+
+    tables = [["Date", "Dossiers", None] * 3, ["07/01/2025", 9, None] * 3, ["14/01/2025", 5, None] * 3]
+    titles = [cell for title in files.TITLES for cell in (title, None, None)]
+    for above in ([], [titles], [titles, []]):
+        choose(page, *files.as_xlsx([*above, *tables]))
+        expect(page.locator("#reader-error")).to_contain_text("3 tableaux côte à côte")
+        assert submit_and_stay(page)[0] == []
 
 
 def test_patient_data_never_leaves_the_browser(centre, open_page_as_role, caplog, settings):
@@ -406,6 +465,9 @@ def test_patient_data_never_leaves_the_browser(centre, open_page_as_role, caplog
     misread = []
     for shape, file, total in valid_files:
         choose(page, *file)
+        hidden_rows = page.locator(".reader__question--open", has_text="masquée")
+        if hidden_rows.count():
+            hidden_rows.get_by_label("Oui").click()
         if (
             not page.inner_text("#reader-total").startswith(f"{total} dossiers")
             or f"{total} dossiers" not in submit_and_stay(page)[1]

@@ -48,7 +48,7 @@ def get_shapes(monday: date) -> list[Shape]:
     two_years += [[day, title, cases + 5, cases] for day, title, cases in meetings]
     statuses = [["Nom", "Prénom", "Date RCP", "RCP", "Statut de la fiche"]]
     statuses += [
-        [files.NAMES[rank % 4], "Marie", day, title, "Validée" if rank else "Annulée"]
+        [files.NAMES[rank % 4], f"Marie {rank}", day, title, "Validée" if rank else "Annulée"]
         for day, title, cases in meetings
         for rank in range(cases + 1)
     ]
@@ -70,7 +70,7 @@ def get_shapes(monday: date) -> list[Shape]:
     patients = {
         f"{title} {day:%d.%m.%Y}": [
             ["Nom", "Prénom", "Décision"],
-            *[[files.NAMES[0], "Marie", "Chirurgie"]] * cases,
+            *([files.NAMES[0], f"Marie {rank}", "Chirurgie"] for rank in range(cases)),
         ]
         for day, title, cases in meetings
     }

@@ -110,6 +110,10 @@ def _dressed(book):
     book.create_sheet("Feuil3").sheet_state = "hidden"
 
 
+def hide_third_row(book):
+    book.active.row_dimensions[3].hidden = True
+
+
 FORMS = (
     as_csv,
     lambda rows: as_csv(rows, ",", "utf-8-sig", "%Y-%m-%d"),
@@ -120,7 +124,7 @@ FORMS = (
     as_xlsx,
     lambda rows: as_xlsx(rows, _dressed),
     lambda rows: as_xlsx(rows, parts={"customXml/item1.xml": "<properties/>"}),
-    lambda rows: as_xlsx(rows, lambda book: setattr(book.active.row_dimensions[3], "hidden", True)),
+    lambda rows: as_xlsx(rows, hide_third_row),
 )
 
 
@@ -166,6 +170,7 @@ IN_CELLS = {
     "a title": lambda h, rows, s: [[s], h, *rows],
     "far below": lambda h, rows, s: [h, *rows, *[[]] * 300, ["", s]],
     "no headings": lambda h, rows, s: [[s, *r] for r in rows],
+    "several lines each": lambda h, rows, s: [["Date", "RCP", "N° fiche"], *([*r[:2], s] for r in rows * 2)],
     "a line each": lambda h, rows, s: [["Date", "RCP", "Patient"], *([*r[:2], s] for r in rows)],
 }
 #: Patient-level data without names.

@@ -4,16 +4,19 @@
 const isTotalLabel = (text) => /^[stemc]|total/i.test(text) && /^((sous|ss) )?tota(l|ux)\b|^(somme|ensemble|moyenne|cumul|toutes)\b|\btotal$/.test(normalize(text));
 const isFacility = (text) => /\b(hopital|hopitaux|(poly)?clinique|chu?|chr[u]?|centre hospitalier|institut|etablissement|site)\b/.test(normalize(text));
 const BLANK_MARK = "ni date ni RCP";
+const HIDDEN_MARK = "masquée";
 
 /**
- * Read a layout with these roles. Return {entries, skipped, marks, assumedYears}.
+ * Read a layout with these roles. Return {entries, skipped, marks, assumedYears, tally}.
  *
  * An entry is {id, sheet, line, name, isTitle, place, day, until, values, unread, content}. `isTitle` says that
  * the name is that of the worksheet or file. `unread` holds the text of a date or a count that is not understood.
  * `skipped` lists {reason, sheet, line, count} for what is left out. `marks` gives the lines that bear each
  * doubtful mention, such as « Annulée »: they are counted only if `isCounted(mark)`.
+ * For a list of cases, `tally` is {lines, cases, isNumbered}: there are fewer cases than lines if one comes back
+ * within a meeting. It is counted once if `isOncePerCase`.
  */
-function countLayout(layout, roles, findBoard, isCounted = () => true) {
+function countLayout(layout, roles, findBoard, isCounted = () => true, isOncePerCase = false) {
   const [skipped, marks] = [[], new Map()];
   const skip = (reason, { sheet, line, figures = [] }) => skipped.push({ reason, sheet, line, count: sum(figures.filter(([role]) => role === "cases").map(([, text]) => parseCount(text) || 0)) });
   const records = layout.tables
@@ -24,12 +27,15 @@ function countLayout(layout, roles, findBoard, isCounted = () => true) {
       skip("refused", record);
       return false;
     });
-  const entries = roles.cases === EACH_ROW ? countCases(records, skip) : readFigures(records, skip);
+  const isPerCase = roles.cases === EACH_ROW;
+  const cases = isPerCase ? [...groupBy(records, (record) => `${getMeetingKey(record)} ${record.identity}`).values()].map(([first]) => first) : [];
+  const tally = isPerCase ? { lines: records.length, cases: cases.length, isNumbered: findCaseColumns(layout.tables[0]).isNumbered } : null;
+  const entries = isPerCase ? countCases(isOncePerCase ? cases : records, skip) : readFigures(records, skip);
   // Figures that are all dated on the first of a month are monthly totals, not meetings.
   const days = getDistinct(entries.map((entry) => entry.day));
   if (days.length > 1 && days.every((day) => day.endsWith("-01"))) for (const entry of entries) entry.until ??= entry.day ? getMonthEnd(entry.day) : null;
   const assumedYears = records.filter((record) => !record.hasYear).map((record) => record.day.slice(0, 4));
-  return { entries, skipped, marks, assumedYears };
+  return { entries, skipped, marks, assumedYears, tally };
 }
 
 /** Return one record per row, or per row and period or board when these head the columns. Its cells are by role. */
@@ -71,8 +77,15 @@ function readRecords(table, rank, roles, findBoard, skip) {
     const index = cells.findIndex((text, at) => text && isDoubtful(text, at));
     return index < 0 ? "" : `« ${cells[index]} » dans la colonne « ${columns[index]?.heading ?? index + 1} »`;
   };
+  const { identityAt, patientAt } = findCaseColumns(table);
+  const identify = (cells, id) => {
+    const identity = identityAt.map((index) => cells[index] ?? "").join(" ").trim().toLowerCase();
+    // A row that says nothing of its patient continues the one above, as under a merged cell.
+    const isContinued = patientAt.length > 0 && patientAt.every((index) => !cells[index]);
+    return identity || (isContinued && records.at(-1)?.identity) || `row ${id}`;
+  };
   const records = [];
-  for (const { line, cells } of table.rows) {
+  for (const { line, cells, isHidden } of table.rows) {
     const join = (indexes) => getDistinct(indexes.map((index) => cells[index])).filter((text) => !/^(["»〃]|idem)$/i.test(text)).join(" ");
     const [name, place, dateText, texts] = [join(boardAt), join(placeAt), join([dateAt]), getDistinct(cells)];
     const period = dateText && !isTotalLabel(dateText) ? readDate(dateText, dateAt) : null;
@@ -110,6 +123,7 @@ function readRecords(table, rank, roles, findBoard, skip) {
     // A row that names a board without a date may be its subtotal, as well as a meeting of the same day.
     if (hasCount && !isPerCase && name && dateAt !== undefined && !dateText) mark = "un nom mais pas de date";
     if (hasCount) mark ||= findMark(cells) || (isBlank ? BLANK_MARK : "");
+    if (hasCount && isHidden) mark ||= HIDDEN_MARK;
     Object.assign(above, { name: name || above.name, place: place || above.place, period: dateText ? (period ?? { unreadDate: dateText }) : above.period });
     const byHeading = new Map();
     for (const [measure, index] of measures) {
@@ -125,7 +139,7 @@ function readRecords(table, rank, roles, findBoard, skip) {
     for (const [key, { column, figures }] of byHeading) {
       const { day = "", until = null, hasYear = true, unreadDate } = column.period ?? above.period ?? {};
       const names = { name: column.label ?? above.name, isTitle: !column.label && above.name === title, place: above.place };
-      records.push({ ...row, ...names, key, day, until, hasYear, unreadDate, figures, mark, texts, isPartial: measureAt !== undefined, isDated: Boolean(period) });
+      records.push({ ...row, ...names, key, day, until, hasYear, unreadDate, figures, mark, texts, identity: identify(cells, row.id), isPartial: measureAt !== undefined, isDated: Boolean(period) });
     }
   }
   return records;
@@ -185,6 +199,33 @@ function countCases(records, skip) {
     }
     return makeEntry(cases[0], values);
   });
+}
+
+/** Return the entries of each board by date if their cases only ever rise, as running totals do, or else []. */
+function findRisingSeries(entries) {
+  const dated = entries.filter(({ day, values }) => day && values.cases > 0).sort((a, b) => a.day.localeCompare(b.day));
+  const series = [...groupBy(dated, ({ name, place }) => `${name} ${place}`).values()];
+  const rises = (group) => group.every((entry, rank) => !rank || (entry.day > group[rank - 1].day && entry.values.cases > group[rank - 1].values.cases));
+  // A few small rises are mere chance.
+  const steps = dated.length - series.length;
+  const isSteep = series.some((group) => group.length > 2 && group.at(-1).values.cases > 2 * group[0].values.cases);
+  return series.every(rises) && (isSteep || steps > 4) ? series.sort((a, b) => b.length - a.length) : [];
+}
+
+/** Replace running totals by each meeting's own cases. A first total that seems to include earlier meetings must be typed. */
+function subtractPrevious(series) {
+  for (const group of series) {
+    const totals = group.map(({ values }) => values.cases);
+    const cases = totals.map((total, rank) => total - (totals[rank - 1] ?? 0));
+    group.forEach((entry, rank) => {
+      const { physicians, quorum, held } = entry.values;
+      entry.values = { cases: cases[rank], physicians, quorum, held };
+    });
+    if (cases[0] > 2 * Math.max(0, ...cases.slice(1))) {
+      group[0].values.cases = undefined;
+      group[0].unread.cases = `${cases[0]} en cumul`;
+    }
+  }
 }
 
 /**

@@ -76,12 +76,21 @@
     try {
       layouts = findLayouts(await readWorksheets(file, loadLibrary), file.name.replace(/\.\w+$/, "").replaceAll("_", " "), findBoard);
       if (!layouts.length) throw new FileError("Ce fichier ne contient pas de tableau de chiffres.");
+      refuseSideBySide();
       selectLayouts(layouts, findBoard);
       recount();
     } catch (error) {
       part("error").textContent = error instanceof FileError ? error.message : "Ce fichier est illisible : enregistrez-le à nouveau, en XLSX ou en CSV.";
     }
     part("file").removeAttribute("aria-busy");
+  }
+
+  /** Refuse tables that share their rows, of which only one would be read. */
+  function refuseSideBySide() {
+    const table = layouts.flatMap((layout) => (layout.isHidden ? [] : layout.tables)).find((other) => countSideBySide(other) > 1);
+    if (!table) return;
+    const where = table.sheet.name ? `La feuille « ${table.sheet.name} »` : "Ce fichier";
+    throw new FileError(`${where} contient ${countSideBySide(table)} tableaux côte à côte : un seul serait compté. Placez-les l’un sous l’autre, ou chacun sur sa feuille, puis choisissez à nouveau le fichier.`);
   }
 
   function renderSelect(id, label, options, value, onChange) {
@@ -156,11 +165,17 @@
     part("layouts").append(renderFields(true), create("details", {}, create("summary", {}, "Colonnes facultatives"), renderFields(false)));
     if (hasOpenQuestion()) return [];
     const roles = getRoles();
-    const result = countLayout(layout, roles, findBoard, (mark) => getAnswer(`${layout.key}|${mark}`, YES_NO) === "yes");
+    const isCounted = (mark) => getAnswer(`${layout.key}|${mark}`, YES_NO) === "yes";
+    const result = countLayout(layout, roles, findBoard, isCounted, getAnswer(`${layout.key}|once`, YES_NO) === "yes");
     for (const [mark, ids] of result.marks) {
       const rows = listLines([...ids].map((row) => row.split(" ")[1]));
-      const text = `${pluralize(ids.size, "ligne")} ${mark === BLANK_MARK ? "sans date ni RCP" : `avec ${mark}`} (${rows}) : faut-il ${ids.size > 1 ? "les" : "la"} compter ?`;
+      const text = `${pluralize(ids.size, "ligne")} ${describeMark(mark, ids.size)} (${rows}) : faut-il ${ids.size > 1 ? "les" : "la"} compter ?`;
       ask(`${layout.key}|${mark}`, text, mark === BLANK_MARK ? [["yes", "Oui, avec la séance du dessus"], ["no", "Non : total ou remarque"]] : YES_NO);
+    }
+    if (result.tally) askAboutRepeatedCases(layout, result.tally);
+    else {
+      if (roles.cases) notes.push(`Dossiers comptés d’après ${describeColumn(layout, roles.cases)}.`);
+      askAboutRunningTotals(layout, result.entries);
     }
     for (const [reason, rows] of groupBy(result.skipped, (row) => row.reason)) {
       const places = rows.map(({ sheet, line, count }) => `${line}${layout.tables.at(-1).sheet === layout.tables[0].sheet ? "" : ` de « ${sheet} »`}${count ? ` (${pluralize(count, "dossier")})` : ""}`);
@@ -174,6 +189,34 @@
     const years = getDistinct(result.assumedYears).sort();
     if (years.length) notes.push(`Des dates n’ont pas d’année. Année supposée : ${years.join(" ou ")}.`);
     return result.entries.map((entry) => ({ ...entry, id: `${rank} ${entry.id}`, layoutKey: layout.key }));
+  }
+
+  function describeMark(mark, count) {
+    if (mark === HIDDEN_MARK) return `masquée${count > 1 ? "s" : ""} dans le classeur`;
+    return mark === BLANK_MARK ? "sans date ni RCP" : `avec ${mark}`;
+  }
+
+  /** Say how a list of cases is counted, and ask if a case has several lines. Only counts are shown. */
+  function askAboutRepeatedCases(layout, { lines: lineCount, cases, isNumbered }) {
+    if (cases === lineCount) {
+      notes.push(`${pluralize(lineCount, "ligne")} : un dossier par ligne.`);
+      return;
+    }
+    const noun = isNumbered ? "numéro" : "patient";
+    const tally = `${pluralize(lineCount, "ligne")}, ${pluralize(cases, noun)}`;
+    const options = [["yes", `${pluralize(cases, "dossier")} : un par ${noun}`], ["no", `${pluralize(lineCount, "dossier")} : un par ligne`]];
+    const answer = ask(`${layout.key}|once`, `${tally} : un même ${noun} revient dans une même séance. Que faut-il compter ?`, options);
+    notes.push(`${tally} : un dossier par ${answer === "yes" ? `${noun} et par séance` : "ligne"}.`);
+  }
+
+  function askAboutRunningTotals(layout, read) {
+    const series = findRisingSeries(read);
+    if (!series.length) return;
+    const example = series[0].slice(0, 4).map(({ values }) => values.cases).join(", ");
+    const options = [["no", "Non, ce sont les dossiers de chaque séance"], ["yes", "Oui, retirer de chaque nombre le précédent"]];
+    if (ask(`${layout.key}|cumulative`, `Les nombres de dossiers ne font que monter (${example}…) : sont-ils cumulés ?`, options) !== "yes") return;
+    subtractPrevious(series);
+    notes.push("Nombres cumulés : chaque séance compte l’écart avec la précédente. Le détail des dossiers n’est pas transmis.");
   }
 
   const hasOpenQuestion = () => questions.some(({ answer }) => answer === undefined);
@@ -353,6 +396,10 @@
     addLine();
   });
   part("file").addEventListener("change", (event) => event.target.files[0] && openFile(event.target.files[0]));
+  // A browser reports no change when the same file is chosen again, once corrected.
+  part("file").addEventListener("click", (event) => {
+    if (part("error").textContent) event.target.value = "";
+  });
   document.addEventListener("dragover", (event) => event.preventDefault());
   document.addEventListener("drop", (event) => {
     if (!event.dataTransfer.files.length) return;

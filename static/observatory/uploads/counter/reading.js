@@ -4,37 +4,40 @@
 /** An error whose French message is shown to the user. Other errors could quote a cell, and are not shown. */
 class FileError extends Error {}
 
-/** Return [{name, isHidden, rows}]. Rows keep their position, and dates are written as 2026-03-16. */
+/** Return [{name, isHidden, rows, hiddenLines}]. Rows keep their position, and dates are written as 2026-03-16. */
 async function readWorksheets(file, loadLibrary) {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const text = ["80,75", "208,207"].includes(bytes.subarray(0, 2).join()) ? null : decodeText(bytes);
   // Some programs export an HTML or XML table under the name of a workbook.
   if (text !== null && !text.trimStart().startsWith("<")) {
     if (/^%PDF|\0/.test(text)) throw new FileError("Ce fichier n’est pas un tableau : choisissez un classeur ou un fichier CSV.");
-    return [{ name: "", isHidden: false, rows: parseCsv(text.replace(/\r\n?/g, "\n")) }];
+    return [{ name: "", isHidden: false, hiddenLines: new Set(), rows: parseCsv(text.replace(/\r\n?/g, "\n")) }];
   }
   await loadLibrary();
   let book;
   try {
     const options = { type: text ? "string" : "array", raw: true, cellNF: true, cellText: false, cellHTML: false };
-    book = bytes[0] === 80 ? XLSX.parse_zip(openArchive(bytes), options) : XLSX.read(text ?? bytes, options);
+    book = bytes[0] === 80 ? readArchive(bytes, options) : XLSX.read(text ?? bytes, { ...options, cellStyles: !text });
   } catch (error) {
     throw /password|encryption ?info/i.test(error.message) ? new FileError("Ce classeur est protégé : enregistrez-en une copie sans mot de passe.") : error;
   }
   return book.SheetNames.map((name, index) => ({
     name,
     isHidden: Boolean(book.Workbook?.Sheets?.[index]?.Hidden),
+    hiddenLines: new Set((book.Sheets[name]["!rows"] ?? []).flatMap((row, rank) => (row?.hidden ? [rank + 1] : []))),
     rows: readCells(book.Sheets[name], book.Workbook?.WBProps?.date1904),
   }));
 }
 
-/** Open a zipped workbook. OpenDocument makes styles.xml optional, but the library requires it. */
-function openArchive(bytes) {
+/** Read a zipped workbook. OpenDocument makes styles.xml optional, but the library requires it. */
+function readArchive(bytes, options) {
   const archive = XLSX.CFB.read(bytes, { type: "buffer" });
-  if (XLSX.CFB.find(archive, "content.xml") && !XLSX.CFB.find(archive, "styles.xml")) {
+  const isOpenDocument = Boolean(XLSX.CFB.find(archive, "content.xml"));
+  if (isOpenDocument && !XLSX.CFB.find(archive, "styles.xml")) {
     XLSX.CFB.utils.cfb_add(archive, "styles.xml", new TextEncoder().encode("<styles/>"));
   }
-  return archive;
+  // The library reports hidden rows with the styles. For OpenDocument, it would only add a million empty cells.
+  return XLSX.parse_zip(archive, { ...options, cellStyles: !isOpenDocument });
 }
 
 function readCells(sheet, date1904) {

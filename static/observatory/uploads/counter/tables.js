@@ -21,7 +21,14 @@ const EACH_ROW = "*";
 // A column with more values than this for one board does not name facilities.
 const MAX_PLACES = 20;
 
-const PATIENT_HEADING = /\b(prenom|naissance|ddn|nee? le|ipp|nip|nir|ins|age|sexe|initiales|identite)\b|^(nom( du)? )?patient$|^(n|no|num|numero|id)( de| du)? (dossier|patient|fiche)/;
+const makeNumberHeading = (noun) => new RegExp(`^(n|no|num|numero|id|identifiant|ref|reference)( de la| de| du)? (${noun})|^(${noun})( rcp)? (n|no|num|numero|id)$`);
+// The headings of the numbers that tell one case from another, the most precise first.
+const CASE_NUMBER_HEADINGS = [makeNumberHeading("fiche"), makeNumberHeading("dossier"), makeNumberHeading("patient"), /\b(ipp|nip)\b/, /\b(nir|ins)\b/];
+const CASE_NAME_HEADING = /\b(prenom|naissance|ddn|nee? le|identite)\b|^(nom|(nom( du)? )?patient)$/;
+const PERSON_HEADING = /\b(prenom|naissance|ddn|nee? le|age|sexe|initiales|identite)\b|^(nom( du)? )?patient$/;
+const PATIENT_HEADING = new RegExp([PERSON_HEADING, ...CASE_NUMBER_HEADINGS].map(({ source }) => source).join("|"));
+// A heading made only of these words counts all the cases. Another word, as in « Dossiers représentés », may name a part.
+const WHOLE_COUNT_WORD = /^(nb|nbr|nbre|nombre|total|totaux|de|des|d|en|a|la|par|rcp|seances?|reunions?|dossiers?|doss|fiches?|patients|pts|cas|inscrits|presente?e?s|presentations|passages|passes|examinee?s|etudies|traites|discutee?s|vus|\d+)$/;
 // A heading gets the first role whose pattern it matches.
 const HEADING_PATTERNS = [
   ["", PATIENT_HEADING],
@@ -70,6 +77,24 @@ function findLayouts(sheets, fileName, findBoard) {
   return [...layouts.values()].map((layout) => Object.assign(layout, proposeRoles(layout.tables, findBoard)));
 }
 
+/** Return how many tables share the rows of this one: each repeats its heading of dates or boards, and one of cases. */
+function countSideBySide({ columns }) {
+  const headings = columns.filter((column) => !column.period).map((column) => column.rest ?? normalize(column.heading));
+  const repeated = [...groupBy(headings.keys(), (index) => headings[index])].filter(([, indexes]) => indexes.length > 1);
+  const starts = repeated.find(([heading]) => ["date", "board"].includes(guessRole(heading)))?.[1];
+  const isAboutCases = (heading) => guessRole(heading) in MEASURES || guessRole(heading) === "total" || PATIENT_HEADING.test(heading);
+  const isParallel = ([first, second]) => second - first === starts[1] - starts[0];
+  return starts && repeated.some(([heading, indexes]) => isAboutCases(heading) && isParallel(indexes)) ? starts.length : 1;
+}
+
+/** Return the indexes of the columns that tell one case from another: its number, or else the patient's name. */
+function findCaseColumns({ columns, rows }) {
+  const findHeaded = (pattern) => columns.flatMap(({ heading }, index) => (pattern.test(normalize(heading)) && rows.some(({ cells }) => cells[index]) ? [index] : []));
+  const numbers = CASE_NUMBER_HEADINGS.flatMap(findHeaded);
+  const names = findHeaded(CASE_NAME_HEADING);
+  return { isNumbered: numbers.length > 0, identityAt: numbers.length ? numbers.slice(0, 1) : names, patientAt: [...numbers, ...names] };
+}
+
 /**
  * Return the keys of the unread text columns that may tell apart several boards of the same name, as a facility does.
  * `matchName` gives the board that a text means in the directory, whatever was answered before.
@@ -115,7 +140,8 @@ function findAnchor(sheet, fileName) {
 
 function findTables(sheet, fileName, findBoard) {
   const anchor = findAnchor(sheet, fileName);
-  const rows = straighten(sheet.rows, anchor).map(labelWeekNumbers);
+  const upright = straighten(sheet.rows, anchor);
+  const rows = upright.map(labelWeekNumbers);
   const isHeader = (cells = []) => {
     const texts = getDistinct(cells);
     if (texts.length < 2 || texts.some(isNumber)) return false;
@@ -144,7 +170,7 @@ function findTables(sheet, fileName, findBoard) {
     if (texts.length && (!table?.hasFigures || texts.length === 1) && texts.length < 5) titles.unshift(texts.join(" "));
     titles.length = Math.min(titles.length, 12);
     if (!table || !texts.length) continue;
-    table.rows.push({ line: index + 1, cells });
+    table.rows.push({ line: index + 1, cells, isHidden: upright === sheet.rows && sheet.hiddenLines.has(index + 1) });
     table.hasFigures ||= texts.length > 1 && texts.some((text) => /\d/.test(text));
   }
   const listsPeople = (table) => table.rows.length && table.headings.some((heading) => PATIENT_HEADING.test(normalize(heading)));
@@ -232,6 +258,12 @@ function proposeRoles(tables, findBoard) {
     [proposed[role], doubts[role]] = [keys[0], keys];
   };
   const askCases = (candidates, ...others) => ask("cases", [...getKeys(candidates), ...(candidates.length > 1 ? [getKeys(candidates).join("+")] : []), ...others]);
+  // « Dossiers représentés » beside « Nouveaux dossiers » is only a part of the total.
+  const addOtherParts = (candidates, others) => {
+    const getName = (column) => column.rest ?? normalize(column.heading);
+    const mayBePart = candidates.length === 1 && getName(candidates[0]).split(" ").some((word) => word && !WHOLE_COUNT_WORD.test(word));
+    return mayBePart ? [...candidates, ...others.filter((column) => !candidates.includes(column) && !/\bdont\b/.test(getName(column))).slice(0, 1)] : candidates;
+  };
   const describesPeople = headed(plain, PATIENT_HEADING).length > 0;
 
   if (!spread.some((column) => column.period)) {
@@ -255,20 +287,22 @@ function proposeRoles(tables, findBoard) {
   if (spread.length) {
     const withRole = (...wanted) => spread.filter(({ rest }) => wanted.includes(rest ? guessRole(rest) : "cases"));
     for (const role of Object.keys(MEASURES)) assign(role, withRole(role)[0]);
-    const candidates = [withRole("cases", "total"), withRole("discussed", "recorded", "board", undefined)].find((group) => group.length) ?? [];
+    const found = [withRole("cases", "total"), withRole("discussed", "recorded", "board", undefined)].find((group) => group.length) ?? [];
+    const candidates = addOtherParts(found, withRole("new_patients", "first_presentations"));
     if (candidates.length > 1) askCases(candidates);
     else assign("cases", candidates[0]);
   } else {
-    const [totals, parts, unknown] = [counts("cases", "total"), counts("recorded", "discussed"), counts(undefined, "board")];
+    const [parts, unknown] = [counts("recorded", "discussed"), counts(undefined, "board")];
+    const newCases = counts("new_patients", "first_presentations");
+    const totals = addOtherParts(counts("cases", "total"), [...newCases, ...unknown]);
     const areAnswers = parts.every((column) => column.cells.every((cell) => /^[01]$/.test(cell)));
-    // « Anciens dossiers » beside « Nouveaux dossiers » is only a part of the total.
-    if (totals.length === 1 && headed(totals, /\b(anciens?|suivis|revus)\b/).length) totals.push(...counts("new_patients", "first_presentations").slice(0, 1));
     if (describesPeople && totals.length) ask("cases", [EACH_ROW, ...getKeys(totals)]);
     else if (describesPeople) proposed.cases = EACH_ROW;
     else if (totals.length === 1) assign("cases", totals[0]);
     else if (totals.length) askCases(totals);
+    else if (addOtherParts(parts, newCases).length > parts.length) askCases(addOtherParts(parts, newCases));
     else if (!areAnswers && parts.length === new Set(parts.map((column) => guessRole(column.heading))).size) proposed.cases = getKeys(parts).join("+");
-    else askCases([...parts, ...unknown], EACH_ROW);
+    else askCases([...parts, ...unknown, ...newCases.slice(0, 1)], EACH_ROW);
     const isPerCase = proposed.cases === EACH_ROW;
     for (const role of ["first_presentations", "new_patients", "recorded", "discussed"]) assign(role, plain.find((column) => guessRole(column.heading) === role && (isPerCase || isCounts(column)) && (column.key !== proposed.cases || doubts.cases)));
     assign("physicians", headed(counts("physicians"), /\b(medecins?|praticiens)\b/)[0]);
