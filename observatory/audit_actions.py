@@ -6,6 +6,7 @@ audit.register(
     {
         "observatory.deposit": "Activité des RCP transmise",
         "observatory.withdraw": "Import annulé",
+        "observatory.close_differences": "Écarts classés",
         "observatory.explain": "Alerte expliquée",
         "observatory.forward": "Transmission à une autorité",
         "observatory.open_cycle": "Sentinelles interrogées",

@@ -22,12 +22,14 @@ from observatory.models import (
     Collection,
     Cycle,
     Difficulty,
+    Extract,
     FortnightTotal,
     Lesson,
     Sentinel,
     Submission,
 )
 from observatory.sentinels import rules as sentinels_rules
+from observatory.uploads import regional
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -54,10 +56,28 @@ def alerts_to_explain(user: User) -> DashboardPanel:
 
 @dashboard.register(permission="observatory.add_extract")
 @dashboard.until_changed
+def regional_export_to_import() -> DashboardPanel | None:
+    period = regional.get_due_export_period()
+    if period is None:
+        return None
+    url = reverse("extract:deposit")
+    label = f"Séances {rules.format_period(*period)}"
+    return DashboardPanel("Export régional du DCC à importer", 1, url, [(label, url)])
+
+
+@dashboard.register(permission="observatory.add_extract")
+@dashboard.until_changed
+def differences_to_examine() -> DashboardPanel:
+    extracts = Extract.objects.with_differences().filter(differences_closed_on=None)
+    return build_panel("Écarts entre un 3C et l’export régional", extracts, reverse("extract:index"))
+
+
+@dashboard.register(permission="observatory.add_extract")
+@dashboard.until_changed
 def late_deliveries() -> DashboardPanel:
     due = services.get_due_fortnight()
     url = reverse("observatory_quality")
-    names = list_submitter_names(services.get_late_boards(due))
+    names = list_submitter_names(services.get_late_own_boards(due))
     return DashboardPanel(
         f"Chiffres attendus {rules.format_fortnight(due)}",
         len(names),

@@ -15,7 +15,7 @@ from care.espace_menu import can_manage_boards
 from care.models import TumorBoard
 from cms.core.dated import today
 from observatory.activity import rules
-from observatory.activity.services import get_due_fortnight, get_submission_status
+from observatory.activity.services import get_boards_to_submit, get_due_fortnight
 from observatory.espace import get_user_submissions
 from observatory.models import Extract
 from observatory.submissions.services import SubmissionLink
@@ -35,9 +35,8 @@ def counts_to_deposit(request: HttpRequest) -> EspacePanel | None:
         return None
     due = get_due_fortnight()
     boards = TumorBoard.objects.visible_to(request.user)
-    delivered = list(get_submission_status(due, boards).values())
-    if not all(delivered):
-        text = f"Les chiffres manquent pour {delivered.count(False)} RCP sur {len(delivered)}."
+    if missing := get_boards_to_submit(due, boards):
+        text = f"Les chiffres manquent pour {len(missing)} RCP."
         title = f"Activité des RCP {rules.format_fortnight(due)}"
         return EspacePanel(title, text, reverse("espace_activity_upload"), "Transmettre")
     return None

@@ -90,7 +90,18 @@ def create_activity(staff):
             )
         if number >= last - by_size(small=1, full=2):
             activity_services.publish_when_due(min(on + timedelta(days=5), today()))
+    _create_difference([meeting for meeting in recent if meeting[0] == min(late)], last - 2, contact, staff)
     activity_services.raise_alerts()
+
+
+def _create_difference(meetings, number, contact, staff):
+    """Put a board's fortnight in the regional export, then have its 3C count three more cases."""
+    _upload_counts(meetings, number, number, today(), staff)
+    (board, day, (cases, *details)), *others = [
+        meeting for meeting in meetings if meeting[1] >= rules.first_day(number)
+    ]
+    recounted = [(board, day, (cases + 3, *details)), *others]
+    _upload_counts(recounted, number, number, today(), contact.person.user, by_directory_contact=True)
 
 
 def _get_first_fortnight() -> int:
@@ -177,6 +188,7 @@ def _upload_counts(meetings, first, last, on, user, by_directory_contact=False):
         for board, day, counts in meetings
         if days[0] <= day <= days[1]
     ]
+    choices = ImportOptions(*days, is_regional=not by_directory_contact)
     services.import_counts(
-        rows=rows, choices=ImportOptions(*days), user=user, by_directory_contact=by_directory_contact, on=on
+        rows=rows, choices=choices, user=user, by_directory_contact=by_directory_contact, on=on
     )

@@ -28,6 +28,7 @@ from observatory.activity.series import (
 from observatory.indicators.small_counts import is_too_small_to_publish
 from observatory.models import Alert, Bulletin, FortnightTotal, ObservatorySettings
 from observatory.notifications import notify_observatory_team
+from observatory.uploads.regional import get_awaited_board_ids
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -292,15 +293,13 @@ def get_due_fortnight(on: date | None = None) -> int:
     return rules.get_last_ended_fortnight(on or today(), ObservatorySettings.current().delivery_days + 1)
 
 
-def get_late_boards(fortnight: int, boards: BoardQuerySet | None = None) -> list[TumorBoard]:
+def get_late_boards(fortnight: int) -> list[TumorBoard]:
     """Return the running boards that submitted an earlier fortnight, however long ago, but not this one."""
     delivered = FortnightTotal.objects.delivered()
     earlier = delivered.filter(fortnight__lt=fortnight).values("board")
     done = delivered.filter(fortnight=fortnight).values("board")
-    boards = TumorBoard.objects.all() if boards is None else boards
-    late = (
-        boards.public().filter(pk__in=earlier).exclude(pk__in=done).select_related("organisation", "centre")
-    )
+    boards = TumorBoard.objects.public().select_related("organisation", "centre")
+    late = boards.filter(pk__in=earlier).exclude(pk__in=done)
     return [board for board in late if not board.is_paused(rules.last_day(fortnight))]
 
 
@@ -314,11 +313,25 @@ def get_submission_status(fortnight: int, boards: BoardQuerySet) -> dict[TumorBo
     return {board: board.pk in delivered for board in running if not board.is_paused(day)}
 
 
+def get_late_own_boards(fortnight: int) -> list[TumorBoard]:
+    """Return the late boards, except those that wait for a regional export."""
+    late = get_late_boards(fortnight)
+    awaited = get_awaited_board_ids(fortnight) if late else set()
+    return [board for board in late if board.pk not in awaited]
+
+
+def get_boards_to_submit(fortnight: int, boards: BoardQuerySet) -> list[TumorBoard]:
+    """Return the running boards that lack a fortnight, except those that wait for a regional export."""
+    status = get_submission_status(fortnight, boards)
+    awaited = get_awaited_board_ids(fortnight)
+    return [board for board, is_delivered in status.items() if not is_delivered and board.pk not in awaited]
+
+
 def send_submission_reminders(on: date | None = None) -> None:
     """Send reminders about late boards, once per fortnight.
 
     The team is always notified. A board's directory contacts are e-mailed only if its recent counts were
-    uploaded in Mon espace.
+    uploaded in Mon espace, and it does not wait for a regional export.
     """
     fortnight = get_due_fortnight(on)
     late = get_late_boards(fortnight)
@@ -329,7 +342,8 @@ def send_submission_reminders(on: date | None = None) -> None:
         fortnight__gte=fortnight - RECENT_FORTNIGHT_COUNT, extract__by_directory_contact=True
     )
     self_submitting_ids = set(self_submitted.values_list("board", flat=True))
-    recipients = group_entries_by_contact([board for board in late if board.pk in self_submitting_ids])
+    late_own = get_late_own_boards(fortnight)
+    recipients = group_entries_by_contact([board for board in late_own if board.pk in self_submitting_ids])
     for email, (recipient, boards) in recipients.items():
         queue_email(
             kind="observatory.delivery",
@@ -341,6 +355,11 @@ def send_submission_reminders(on: date | None = None) -> None:
         )
     notify_observatory_team(
         "observatory/activity/emails/late.html",
-        {"period": period, "names": list_submitter_names(late), "reminded": len(recipients)},
+        {
+            "period": period,
+            "names": list_submitter_names(late_own),
+            "is_export_late": len(late_own) < len(late),
+            "reminded": len(recipients),
+        },
         key=fortnight,
     )

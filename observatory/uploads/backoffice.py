@@ -24,7 +24,13 @@ from observatory.activity.centres import get_centre_on, load_centre_histories
 from observatory.activity.series import RECENT_FORTNIGHT_COUNT
 from observatory.activity.services import get_due_fortnight, get_submission_status
 from observatory.models import Extract
-from observatory.uploads import quality, services, views
+from observatory.uploads import quality, regional, services, views
+
+DIFFERENCES_NOTICE = (
+    "Le décompte d’un 3C diffère de l’export régional, dont les chiffres sont retenus. Si le 3C a raison, "
+    "faites compléter le DCC, ou saisissez le bon nombre dans « Transmettre l’activité des RCP », comme "
+    "correction de l’export."
+)
 
 
 class StaffUploadMixin(PermissionCheckedMixin):
@@ -49,6 +55,11 @@ class UploadCountsView(StaffUploadPageMixin, views.UploadCountsView):
     page_title = "Transmettre l’activité des RCP"
     template_name = "observatory/uploads/backoffice/upload.html"
 
+    def get_context_data(self, **kwargs):
+        period = regional.get_due_export_period()
+        export_period = rules.format_period(*period) if period else ""
+        return super().get_context_data(**kwargs) | {"export_period": export_period}
+
 
 class OfflineCounterView(StaffUploadMixin, views.BaseOfflineCounterView):
     pass
@@ -70,10 +81,28 @@ class WithdrawExtractView(TransitionView):
     guard = staticmethod(services.check_can_withdraw)
 
 
+class CloseDifferencesView(TransitionView):
+    slug = "classer"
+    label = "Classer les écarts"
+    icon = "check"
+    is_primary = True
+    permission_required = "add"
+    service = staticmethod(services.close_differences)
+    service_argument = "extract"
+    success_message = "les écarts sont classés."
+    consequences = [
+        "Les chiffres ne changent pas. Les écarts quittent vos tâches et restent sur cette fiche."
+    ]
+    guard = staticmethod(services.check_can_close_differences)
+
+
 class ExtractDetailView(RecordInspectView):
     def get_notices(self):
         reason = WithdrawExtractView.get_refusal(self.object)
-        return [Notice(reason, "info")] if reason else []
+        notices = [Notice(reason, "info")] if reason else []
+        if not CloseDifferencesView.get_refusal(self.object):
+            notices.insert(0, Notice(DIFFERENCES_NOTICE, "warning"))
+        return notices
 
     def get_sections(self):
         boards = self.object.boards.select_related("organisation", "centre")
@@ -81,7 +110,12 @@ class ExtractDetailView(RecordInspectView):
         rows = [
             [str(board), get_centre_on(histories[board.pk], self.object.last_on) or ""] for board in boards
         ]
-        return [*super().get_sections(), CollapsedTableSection(f"{len(rows)} RCP", ["RCP", "3C"], rows)]
+        sections = super().get_sections()
+        if differences := regional.build_difference_rows(self.object.get_differences()):
+            sections.insert(0, TableSection("Écarts, en dossiers", regional.DIFFERENCE_HEADINGS, differences))
+        if rows:
+            sections.append(CollapsedTableSection(f"{len(rows)} RCP", ["RCP", "3C"], rows))
+        return sections
 
 
 class ExtractIndexView(RecordIndexView):
@@ -103,7 +137,7 @@ class ExtractViewSet(RecordViewSet):
     add_enabled = edit_enabled = False
     index_view_class = ExtractIndexView
     inspect_view_class = ExtractDetailView
-    transitions = (WithdrawExtractView,)
+    transitions = (CloseDifferencesView, WithdrawExtractView)
     list_display = [
         "__str__",
         Column("board_count", label="RCP"),
@@ -115,6 +149,7 @@ class ExtractViewSet(RecordViewSet):
     export = [
         ("Du", "first_on"),
         ("Au", "last_on"),
+        ("Export régional", "is_regional"),
         ("RCP", "board_count"),
         ("Séances", "meetings"),
         ("Dossiers", "cases"),
@@ -122,7 +157,9 @@ class ExtractViewSet(RecordViewSet):
         ("Par", "received_by"),
         ("Annulé le", "withdrawn_on"),
     ]
-    sections = [("Import", ["meetings", "cases", "received_on", "received_by", "withdrawn_on"])]
+    sections = [
+        ("Import", ["is_regional", "meetings", "cases", "received_on", "received_by", "withdrawn_on"])
+    ]
     extra_views = (
         ("deposer/", UploadCountsView, "deposit"),
         ("compteur/", OfflineCounterView, "counter"),

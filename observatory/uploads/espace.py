@@ -15,9 +15,9 @@ from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.primary_keys import parse_pk
 from observatory.activity import rules
 from observatory.activity.series import RECENT_FORTNIGHT_COUNT
-from observatory.activity.services import get_due_fortnight, get_submission_status
+from observatory.activity.services import get_boards_to_submit, get_due_fortnight, get_submission_status
 from observatory.models import Extract, MeetingCount
-from observatory.uploads import quality, services, views
+from observatory.uploads import quality, regional, services, views
 
 
 class BoardContactPage(PersonalAreaMixin):
@@ -65,10 +65,17 @@ class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
             .select_related("board__organisation")
             .order_by("board__title", "board_id", "-on")
         )
+        board_ids = set(boards.values_list("pk", flat=True))
+        differences = regional.list_recorded_differences(first_on, today())
+        exports = Extract.objects.regional().overlapping(first_on, today())
         return super().get_context_data(**kwargs) | {
+            "is_exported": exports.filter(boards__in=board_ids).exists(),
+            "differences": regional.build_difference_rows(
+                difference for difference in differences if difference.board_id in board_ids
+            ),
             "due": rules.format_fortnight(due),
             "expected": len(status),
-            "missing": [board for board, is_delivered in status.items() if not is_delivered],
+            "missing": get_boards_to_submit(due, boards),
             "headings": quality.COLUMN_HEADINGS,
             "rows": [(board, statistics.cells()) for board, statistics in quality_by_board.items()],
             "meetings": meetings,

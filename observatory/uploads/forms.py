@@ -32,6 +32,12 @@ class ImportOptionsForm(forms.Form):
     last_on = DateField(label="Au", widget=forms.DateInput({"type": "date"}, format="%Y-%m-%d"))
     is_removing = forms.BooleanField(required=False, initial=False)
     is_unusual_confirmed = forms.BooleanField(required=False, initial=False)
+    is_regional = forms.BooleanField(
+        label="Ces chiffres sont l’export régional du DCC, ou le corrigent",
+        required=False,
+        help_text="Ils sont alors comptés à la place de ceux des 3C. Laissez la case décochée pour le "
+        "tableau d’un 3C.",
+    )
 
     def __init__(
         self,
@@ -39,11 +45,16 @@ class ImportOptionsForm(forms.Form):
         *,
         rows: list[CountsRow],
         boards: Mapping[int, TumorBoard],
+        is_staff: bool = False,
     ) -> None:
         super().__init__(data)
         self.rows = rows
         self.boards = boards
         self.present = {row.board for row in rows}
+        # Only staff import the regional export, which is the only file to cover several 3Cs.
+        self.submitters = {get_submitter(boards[key]) for key in self.present}
+        self.fields["is_regional"].initial = is_staff and len(self.submitters) > 1
+        self.fields["is_regional"].disabled = not is_staff
         self.fields["first_on"].initial, self.fields["last_on"].initial = self._get_default_period()
         self.fields["idle_board_ids"] = forms.BooleanField(
             label="Ces RCP ne se sont pas réunies à ces dates",
@@ -56,7 +67,10 @@ class ImportOptionsForm(forms.Form):
         )
 
     def _get_default_period(self) -> tuple[date, date]:
-        """Return the file's dates extended to whole weeks, unless that would include stored meetings."""
+        """Return the file's dates extended to whole weeks, unless that would include stored meetings.
+
+        Those of the other source do not count: they may be the same meetings under another date.
+        """
         rows = [row for row in self.rows if row.day <= today()] or self.rows
         first = min(row.day for row in rows)
         last = min(max(row.until or row.day for row in rows), today())
@@ -71,7 +85,8 @@ class ImportOptionsForm(forms.Form):
             # The file covers months rather than fortnights, so the adjacent days belong to another file.
             monday = max(monday, first.replace(day=1))
             sunday = min(sunday, last + relativedelta(day=31))
-        known = MeetingCount.objects.filter(board__in=self.present)
+        is_regional = self.fields["is_regional"].initial
+        known = MeetingCount.objects.filter(board__in=self.present, extract__is_regional=is_regional)
         if not known.overlapping(monday, first - timedelta(days=1)).exists():
             first = monday
         if not known.overlapping(last + timedelta(days=1), sunday).exists():
@@ -94,20 +109,22 @@ class ImportOptionsForm(forms.Form):
 
     @cached_property
     def absent_boards(self) -> list[TumorBoard]:
-        """The open boards of the same 3Cs that usually submit counts but have none for these dates."""
+        """The open boards of the same 3Cs that usually come from this source but have no counts."""
         boards = self.boards
         present = self.present
-        suppliers = {get_submitter(boards[key]) for key in present}
         first_on = self._get_submitted_value("first_on")
         last_on = self._get_submitted_value("last_on")
         span = rules.get_overlapping_fortnights(first_on, last_on)
-        totals = FortnightTotal.objects.current()
+        totals = FortnightTotal.objects.current().filter(
+            extract__is_regional=self._get_submitted_value("is_regional")
+        )
         usual = totals.filter(fortnight__range=(span[0] - RECENT_FORTNIGHT_COUNT, span[0]))
         known = MeetingCount.objects.overlapping(first_on, last_on)
         usual = usual.exclude(board__in=known.values("board")).values_list("board", flat=True)
         absent = [boards[key] for key in set(usual) - present if key in boards]
         return sorted(
-            (board for board in absent if get_submitter(board) in suppliers and not board.is_closed), key=str
+            (board for board in absent if get_submitter(board) in self.submitters and not board.is_closed),
+            key=str,
         )
 
     def choices(self) -> ImportOptions:
@@ -124,4 +141,5 @@ class ImportOptionsForm(forms.Form):
             self._get_submitted_value("is_unusual_confirmed"),
             {name: answer == "oui" for name, answer in self.data.items() if name.startswith("moved_")},
             {key: get_submitter(board).pk for key, board in self.boards.items()},
+            self._get_submitted_value("is_regional"),
         )

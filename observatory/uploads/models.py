@@ -15,20 +15,43 @@ from cms.core.account_field import account_field
 from cms.core.dated import today
 from observatory.activity.rules import format_period
 from observatory.uploads.rules.counts import Counts
+from observatory.uploads.rules.regional import Difference
+
+
+class ExtractQuerySet(models.QuerySet):
+    def regional(self) -> Self:
+        """Return the regional exports that are not withdrawn."""
+        return self.filter(is_regional=True, withdrawn_on=None)
+
+    def overlapping(self, first: date, last: date) -> Self:
+        return self.filter(first_on__lte=last, last_on__gte=first)
+
+    def with_differences(self) -> Self:
+        """Return the extracts, not withdrawn, that found a 3C and the regional export in disagreement."""
+        return self.filter(withdrawn_on=None, differences__isnull=False)
 
 
 class Extract(models.Model):
-    """One upload. It completes the record of its boards from `first_on` to `last_on` inclusive."""
+    """One upload. It completes the record of its boards from `first_on` to `last_on` inclusive.
+
+    A regional export is counted instead of a 3C's own counts, whichever comes first. The extract that
+    comes second keeps their differences, as `Difference.dump()` writes them.
+    """
 
     received_on = models.DateField("importé le", default=today)
     received_by = account_field("importé par")
     by_directory_contact = models.BooleanField("importé depuis Mon espace", default=False)
+    is_regional = models.BooleanField("export régional du DCC", default=False)
     first_on = models.DateField("du")
     last_on = models.DateField("au")
     boards = models.ManyToManyField(TumorBoard, related_name="+", verbose_name="RCP")
     meetings = models.PositiveIntegerField("séances")
     cases = models.PositiveIntegerField("dossiers")
     withdrawn_on = models.DateField("annulé le", null=True)
+    differences = models.JSONField("écarts", null=True)
+    differences_closed_on = models.DateField("écarts classés le", null=True)
+
+    objects = ExtractQuerySet.as_manager()
 
     class Meta:
         verbose_name = "import d’activité"
@@ -41,6 +64,9 @@ class Extract(models.Model):
 
     def get_backoffice_url(self) -> str:
         return reverse("extract:inspect", args=[self.pk])
+
+    def get_differences(self) -> list[Difference]:
+        return [Difference.load(item) for item in self.differences or ()]
 
 
 class CountsQuerySet(models.QuerySet):

@@ -8,17 +8,27 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from itertools import pairwise
+from math import sqrt
 
 from django.db.models import Max, Min, Q, Sum
 from django.db.models.functions import Coalesce
 from django.utils.functional import cached_property
 
-from care.models import TumorBoard
+from care.models import BoardSession, TumorBoard
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count
 from observatory.activity import rules
 from observatory.models import FortnightTotal, MeetingCount
+from observatory.uploads import regional
 from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
+from observatory.uploads.rules.regional import (
+    MAX_MOVE,
+    Difference,
+    ListedMeeting,
+    Period,
+    find_difference,
+    is_in_export,
+)
 from observatory.uploads.rules.rows import MAX_ROWS, CountsRow
 
 #: The number of row numbers that a warning lists.
@@ -33,8 +43,11 @@ MAX_IDLE_FORTNIGHTS = 2
 #: meetings that one file may be compared with.
 MAX_DAILY_MEETINGS = 10
 MAX_COMPARED_MEETINGS = 2 * MAX_ROWS
-#: A new meeting with the counts of a stored one, at most this far from it, may be the same meeting.
-MAX_MOVE = timedelta(days=7)
+#: A file's total is unusual beyond this share of the usual one, and beyond this many times its square root,
+#: which is how much a count varies by chance.
+MAX_USUAL_GAP = 0.2
+MAX_CHANCE_DEVIATIONS = 2.5
+WEEK = timedelta(weeks=1)
 
 #: A board id, a day, and a rank within the day.
 MeetingKey = tuple[int, date, int]
@@ -54,6 +67,7 @@ class ImportOptions:
         is_unusual_confirmed: Whether the uploader has checked the unusual counts.
         moves: The answers to `ImportPlan.moved` and `ImportPlan.twins`, by the name of their question.
         submitters: The id of the 3C or facility that submits each of the uploader's boards, by board id.
+        is_regional: Whether the file is the regional export of the DCC, or corrects it.
     """
 
     first_on: date
@@ -63,12 +77,24 @@ class ImportOptions:
     is_unusual_confirmed: bool = False
     moves: Mapping[str, bool] = field(default_factory=dict)
     submitters: Mapping[int, int] = field(default_factory=dict)
+    is_regional: bool = False
 
 
 @dataclass(frozen=True)
 class StoredMeeting:
     pk: int
     counts: Counts
+    is_regional: bool
+
+
+@dataclass(frozen=True)
+class OtherCount:
+    """A stored meeting from the other source: a 3C if the file is the regional export, and the reverse."""
+
+    key: MeetingKey
+    meeting: ListedMeeting
+    #: The dates that its own file covered.
+    period: Period
 
 
 @dataclass(frozen=True)
@@ -102,17 +128,13 @@ class PossibleTwin:
 
 
 @dataclass(frozen=True)
-class ListedMeeting:
-    """A meeting that the preview lists, or a total if it has a last day, `until`."""
-
-    board_id: int
-    day: date
-    until: date | None
-    cases: int | None
+class ComparedMeeting(ListedMeeting):
+    usual_cases: float
 
 
 @dataclass(frozen=True)
-class UnusualMeeting(ListedMeeting):
+class UnusualSum:
+    cases: int
     usual_cases: int
 
 
@@ -156,6 +178,8 @@ class ImportPlan:
         self._stored_ends: dict[MeetingKey, date | None] = {}
         #: The (first day, last day) of the totals that the chosen dates cut in two, by board id.
         self._left_out: dict[int, list[tuple[date, date]]] = defaultdict(list)
+        #: The rows of a 3C that are not counted because the regional export has them, by board id.
+        self._exported_rows: dict[int, list[ListedMeeting]] = defaultdict(list)
         self.meetings = self._read()
         self.boards = {board for board, _, _ in self.meetings} | choices.idle_board_ids
         #: The meetings that may have changed date, by the name of their question.
@@ -166,13 +190,103 @@ class ImportPlan:
         self.days = sorted([choices.first_on, choices.last_on, *moved_from])
         self.fortnights = rules.get_overlapping_fortnights(self.days[0], self.days[-1])
 
+    @cached_property
+    def _other_counts(self) -> dict[int, list[OtherCount]]:
+        """The stored meetings from the other source, around the chosen dates, by board id."""
+        rows = MeetingCount.objects.overlapping(
+            self.choices.first_on - MAX_MOVE, self.choices.last_on + MAX_MOVE
+        ).filter(
+            board__in={row.board for row in self.rows}, extract__is_regional=not self.choices.is_regional
+        )
+        columns = ("board", "on", "rank", "until", "cases", "extract__first_on", "extract__last_on")
+        others = defaultdict(list)
+        for board, day, rank, until, cases, first, last in rows.values_list(*columns)[:MAX_COMPARED_MEETINGS]:
+            meeting = ListedMeeting(board, day, until, cases)
+            others[board].append(OtherCount((board, day, rank), meeting, (first, last)))
+        return others
+
+    @cached_property
+    def _export_periods(self) -> dict[int, list[Period]]:
+        return regional.get_export_periods(self.choices.first_on, self.choices.last_on)
+
+    def _is_within_dates(self, meeting: ListedMeeting) -> bool:
+        return self.choices.first_on <= meeting.day and meeting.last_on <= self.choices.last_on
+
+    def _is_already_exported(self, meeting: ListedMeeting) -> bool:
+        """Return whether the file is a 3C's, and the regional export is counted instead of this row."""
+        others = self._other_counts[meeting.board_id]
+        if self.choices.is_regional or not others:
+            return False
+        exported = (other.meeting for other in others)
+        return is_in_export(meeting, exported, self._export_periods[meeting.board_id])
+
+    def _is_in_longer_total(self, meeting: ListedMeeting) -> bool:
+        """Return whether a row is part of a total from the other source that exceeds the chosen dates."""
+        others = (other.meeting for other in self._other_counts[meeting.board_id])
+        return meeting.overlaps(
+            (total.day, total.until) for total in others if total.until and not self._is_within_dates(total)
+        )
+
+    @cached_property
+    def _new_meetings(self) -> dict[int, list[ListedMeeting]]:
+        """The meetings of the file that are counted, by board id."""
+        meetings = defaultdict(list)
+        for (board, day, rank), counts in self.meetings.items():
+            meetings[board].append(ListedMeeting(board, day, self.ends[board, day, rank], counts.cases))
+        return meetings
+
+    @cached_property
+    def _superseded(self) -> dict[MeetingKey, OtherCount]:
+        """The stored meetings of the 3Cs that the file replaces, if it is the regional export."""
+        if not self.choices.is_regional:
+            return {}
+        periods = [(self.choices.first_on, self.choices.last_on)]
+        return {
+            other.key: other
+            for board, others in self._other_counts.items()
+            for other in others
+            if self._is_within_dates(other.meeting)
+            and is_in_export(other.meeting, self._new_meetings[board], periods)
+        }
+
+    @cached_property
+    def differences(self) -> list[Difference]:
+        """The boards for which the regional export and the 3C disagree, over the dates that both cover."""
+        differences = []
+        for board, others in sorted(self._other_counts.items()):
+            if self.choices.is_regional:
+                replaced = [other for other in others if other.key in self._superseded]
+                own = [other.meeting for other in replaced]
+                own_periods = {other.period for other in replaced}
+                exported = self._new_meetings[board]
+            else:
+                own = self._exported_rows[board]
+                own_periods = {(self.choices.first_on, self.choices.last_on)}
+                exported = [other.meeting for other in others]
+            compared = [meeting for meeting in exported if meeting.overlaps(own_periods)]
+            if own and (difference := find_difference(own, compared)):
+                differences.append(difference)
+        return differences
+
+    @cached_property
+    def new_differences(self) -> list[Difference]:
+        """The differences that no earlier import has reported."""
+        if not self.differences:
+            return []
+        known = regional.list_recorded_differences(self.choices.first_on, self.choices.last_on)
+        return [difference for difference in self.differences if difference not in known]
+
     def _find_moved(self) -> dict[str, PossibleMove]:
+        """Find the stored meetings that have the counts of a new one, at most MAX_MOVE away.
+
+        A new meeting on the board's usual day only follows the stored one, unless the file omits that one.
+        """
         days = self.choices.first_on - MAX_MOVE, self.choices.last_on + MAX_MOVE
         rows = MeetingCount.objects.current().filter(board__in=self.boards, on__range=days, until=None)
         stored = {_get_key(row): row for row in rows[:MAX_COMPARED_MEETINGS]}
         moved = {}
         for stored_key, row in stored.items():
-            if not row.cases or stored_key in self.meetings:
+            if not row.cases or stored_key in self.meetings or stored_key in self._superseded:
                 continue
             for shift in range(-MAX_MOVE.days, MAX_MOVE.days + 1):
                 day = row.on + timedelta(days=shift)
@@ -184,7 +298,29 @@ class ImportPlan:
                     and _are_compatible(row.counts, self.meetings[key])
                 ):
                     moved[f"moved_{row.pk}"] = PossibleMove(row, day)
-        return moved
+        return {name: move for name, move in moved.items() if not self._is_next_meeting(move)}
+
+    def _is_next_meeting(self, move: PossibleMove) -> bool:
+        is_omitted = self.choices.first_on <= move.stored.on <= self.choices.last_on
+        return not is_omitted and (move.stored.board_id, move.day) in self._usual_days
+
+    @cached_property
+    def _usual_days(self) -> set[tuple[int, date]]:
+        """The (board id, day) that are planned in the directory, or that continue a weekly series."""
+        first = self.choices.first_on
+        last = self.choices.last_on
+        sessions = BoardSession.objects.held().filter(
+            board__in=self.boards, starts_at__date__range=(first, last)
+        )
+        usual = set(sessions.values_list("board", "starts_at__date"))
+        meetings = MeetingCount.objects.current().filter(
+            board__in=self.boards, on__range=(first - 2 * WEEK, last + 2 * WEEK), until=None
+        )
+        held = set(meetings.values_list("board", "on"))
+        for board, day in held:
+            if (board, day + WEEK) in held:
+                usual |= {(board, day - WEEK), (board, day + 2 * WEEK)}
+        return usual
 
     def _is_moved(self, key: MeetingKey) -> bool:
         return self.choices.moves.get(self._moved_keys.get(key, ""), False)
@@ -200,14 +336,21 @@ class ImportPlan:
                 raise BusinessRuleError(
                     f"Le total de la ligne {row.line} porte sur deux années : séparez-les."
                 )
+            checked = build_counts(row.figures, is_meeting=row.until is None)
+            listed = ListedMeeting(row.board, row.day, row.until, checked.counts.cases)
             if not choices.first_on <= row.day <= last_on <= choices.last_on:
                 if row.day <= choices.last_on and choices.first_on <= last_on:
                     self._left_out[row.board].append((row.day, last_on))
                 warnings = ["hors de la période choisie, non compté"]
+            elif self._is_already_exported(listed):
+                self._exported_rows[row.board].append(listed)
+                self._left_out[row.board].append((row.day, last_on))
+                warnings = []
+            elif self._is_in_longer_total(listed):
+                warnings = ["déjà compté dans un total de son 3C, qui dépasse la période choisie"]
             elif ranks[key] >= MAX_DAILY_MEETINGS:
                 warnings = [f"plus de {MAX_DAILY_MEETINGS} séances d’une RCP en un jour, non compté"]
             else:
-                checked = build_counts(row.figures, is_meeting=row.until is None)
                 warnings = list(checked.warnings)
                 if rules.get_fortnight(last_on) != rules.get_fortnight(row.day):
                     warnings.append(STRADDLING_WARNING)
@@ -230,30 +373,32 @@ class ImportPlan:
         """The stored meetings of the file's boards, over entire fortnights."""
         days = rules.first_day(self.fortnights[0]), rules.last_day(self.fortnights[-1])
         meetings = MeetingCount.objects.overlapping(*days).filter(board__in=self.boards)
-        columns = ("pk", "board", "on", "rank", "until", *Counts._fields)
+        columns = ("pk", "board", "on", "rank", "until", "extract__is_regional", *Counts._fields)
         rows = meetings.values_list(*columns)[: MAX_COMPARED_MEETINGS + 1]
         if len(rows) > MAX_COMPARED_MEETINGS:
             raise BusinessRuleError(
                 "Ces dates couvrent trop de séances déjà enregistrées : importez une année à la fois."
             )
         stored = {}
-        for pk, board, day, rank, until, *counts in rows:
-            stored[board, day, rank] = StoredMeeting(pk, Counts(*counts))
+        for pk, board, day, rank, until, is_regional, *counts in rows:
+            stored[board, day, rank] = StoredMeeting(pk, Counts(*counts), is_regional)
             self._stored_ends[board, day, rank] = until
         return stored
 
     @cached_property
     def _covered(self) -> dict[MeetingKey, StoredMeeting]:
-        """The stored meetings within the chosen dates."""
+        """The stored meetings within the chosen dates. A 3C cannot change those of the regional export."""
         covered = {}
         first = self.choices.first_on
         last = self.choices.last_on
         for key, row in self._stored.items():
             _, day, _ = key
             end = self._stored_ends[key] or day
+            if row.is_regional and not self.choices.is_regional:
+                continue
             if first <= day and end <= last:
                 covered[key] = row
-            elif first <= end and day <= last:
+            elif first <= end and day <= last and row.is_regional == self.choices.is_regional:
                 raise BusinessRuleError(
                     f"Un total est déjà enregistré {rules.format_period(day, end)} : importez un fichier qui "
                     "couvre toute cette période, ou annulez d’abord son import."
@@ -274,7 +419,7 @@ class ImportPlan:
         for (board, day, _), until in self.ends.items():
             days[board] |= self._get_days_mask(day, until)
         omitted = set()
-        for key in self._covered:
+        for key in self._covered.keys() - self._superseded.keys():
             board, day, _ = key
             shared_days = days[board] & self._get_days_mask(day, self._stored_ends[key])
             if not shared_days:
@@ -296,7 +441,7 @@ class ImportPlan:
         """The keys of the stored meetings that give way to a row that is not their mere correction."""
         return {
             key
-            for key in self._covered.keys() - self.omitted
+            for key in self._covered.keys() - self.omitted - self._superseded.keys()
             if key not in self.ends or self.ends[key] != self._stored_ends[key]
         }
 
@@ -310,11 +455,16 @@ class ImportPlan:
 
     @cached_property
     def written(self) -> dict[MeetingKey, Counts]:
-        """The meetings that are new, or whose counts change."""
+        """The meetings that are new, or whose counts or source change."""
         written = {}
         for key, counts in self.meetings.items():
             stored = self.before.get(key)
-            if stored is None or counts != stored.counts or self.ends[key] != self._stored_ends[key]:
+            if (
+                stored is None
+                or key in self._superseded
+                or counts != stored.counts
+                or self.ends[key] != self._stored_ends[key]
+            ):
                 written[key] = counts
         return written
 
@@ -373,7 +523,7 @@ class ImportPlan:
 
     @property
     def has_changes(self) -> bool:
-        return bool(self.written or self.removed or self.changed_totals)
+        return bool(self.written or self.removed or self.changed_totals or self.new_differences)
 
     @property
     def fingerprint(self) -> str:
@@ -383,11 +533,12 @@ class ImportPlan:
         """
         options = self.choices.first_on, self.choices.last_on, sorted(self.choices.idle_board_ids), self.ends
         replaced = sorted(stored.pk for stored in self._covered.values())
-        state = (sorted(self.meetings.items()), options, replaced)
+        state = (sorted(self.meetings.items()), options, replaced, self.choices.is_regional)
         return hashlib.sha256(repr(state).encode()).hexdigest()
 
-    def get_unusual_totals(self) -> list[UnusualMeeting]:
-        """Return the new or corrected rows whose number of cases is far from the usual.
+    @cached_property
+    def _compared(self) -> list[ComparedMeeting]:
+        """The new or corrected rows whose board has a usual number of cases.
 
         The usual is the board's mean since a year before: by meeting, or by day for a total.
         """
@@ -410,7 +561,7 @@ class ImportPlan:
         for board, cases, first, last, held, held_cases in history:
             cases_per_meeting[board] = held_cases / held if held else 0
             cases_per_day[board] = cases / ((last - first).days + 7)
-        unusual = []
+        compared = []
         for (board, day, rank), counts in self.written.items():
             if counts.cases is None or board not in cases_per_day:
                 continue
@@ -419,10 +570,27 @@ class ImportPlan:
                 usual = cases_per_day[board] * ((until - day).days + 1)
             else:
                 usual = cases_per_meeting[board] * (counts.meetings or 0)
-            is_far = max(counts.cases, usual) > 2 * min(counts.cases, usual) + 10
-            if usual and is_far:
-                unusual.append(UnusualMeeting(board, day, until, counts.cases, usual_cases=round(usual)))
+            if usual:
+                compared.append(ComparedMeeting(board, day, until, counts.cases, usual))
+        return compared
+
+    def get_unusual_totals(self) -> list[ComparedMeeting]:
+        """Return the rows that are far from the usual, even for a single meeting."""
+        unusual = []
+        for row in self._compared:
+            low, high = sorted([row.cases or 0, row.usual_cases])
+            if high > 2 * low + 10:
+                unusual.append(row)
         return unusual
+
+    def get_unusual_sum(self) -> UnusualSum | None:
+        """Return the sum of the rows if it is far from the usual, as when a whole file is misread."""
+        if len(self.get_unusual_totals()) == len(self._compared):
+            return None  # Each row is already asked about.
+        cases = sum(row.cases or 0 for row in self._compared)
+        usual = sum(row.usual_cases for row in self._compared)
+        limit = max(MAX_USUAL_GAP * usual, MAX_CHANCE_DEVIATIONS * sqrt(usual))
+        return UnusualSum(cases, round(usual)) if abs(cases - usual) > limit else None
 
     @cached_property
     def twins(self) -> dict[str, PossibleTwin]:
@@ -432,10 +600,11 @@ class ImportPlan:
         same dates and the same number of cases.
         """
         rows = MeetingCount.objects.overlapping(self.choices.first_on, self.choices.last_on)
+        in_file = {(row.board, row.day) for row in self.rows}
         stored = {
             (self.choices.submitters[row.board_id], row.on, row.until, row.cases): row
             for row in rows.filter(board__in=self.choices.submitters, cases__gt=0)[:MAX_COMPARED_MEETINGS]
-            if _get_key(row) not in self.meetings
+            if (row.board_id, row.on) not in in_file and _get_key(row) not in self._superseded
         }
         twins = {}
         for (board, day, rank), counts in self.written.items():
@@ -461,13 +630,18 @@ class ImportPlan:
         questions = self.moved.keys() | self.twins.keys()
         if questions - self.choices.moves.keys():
             return True
-        return not self.choices.is_unusual_confirmed and bool(self.get_unusual_totals())
+        return not self.choices.is_unusual_confirmed and bool(
+            self.get_unusual_totals() or self.get_unusual_sum()
+        )
 
     def sum_measure(self, name: str) -> int:
         return sum(getattr(counts, name) or 0 for counts in self.meetings.values())
 
     def describe_choice(self) -> list[str]:
         """Return French sentences that summarise the file and how it differs from the stored counts."""
+        exported = self._describe_exported_rows()
+        if exported and not self.meetings:
+            return exported
         if not self.has_changes:
             return [
                 "Aucun changement : ces chiffres sont déjà enregistrés." if self.meetings else NO_ROWS_MESSAGE
@@ -477,7 +651,7 @@ class ImportPlan:
         if held := self.sum_measure("meetings"):
             activity += f" en {format_large_count(held, 'séance', 'séances')}"
         boards = {board for board, _, _ in self.meetings}
-        sentences = [f"{activity}, pour {len(boards)} RCP, {period}."]
+        sentences = [f"{activity}, pour {len(boards)} RCP, {period}.", *exported]
         if self.before:
             corrected = len(self.written.keys() & self.before.keys())
             added = len(self.written) - corrected
@@ -497,6 +671,15 @@ class ImportPlan:
             f"Pour {count} RCP sur {len(self.boards)}, la quinzaine {rules.format_fortnight(number)} est "
             "incomplète : elle comptera quand les jours manquants seront transmis."
             for number, count in sorted(partial.items())[-2:]
+        ]
+
+    def _describe_exported_rows(self) -> list[str]:
+        count = sum(1 for rows in self._exported_rows.values() if rows)
+        if not count:
+            return []
+        return [
+            f"L’export régional du DCC donne déjà les chiffres de ces dates pour {count} RCP : ils sont "
+            "conservés, et les vôtres ne s’y ajoutent pas."
         ]
 
     def remarks(self) -> list[str]:

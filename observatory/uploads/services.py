@@ -41,6 +41,8 @@ def import_counts(
 ) -> Extract:
     """Import rows, replacing the stored counts of the same boards and days.
 
+    Where both a 3C and the regional export give counts, the export's are kept and the differences recorded.
+
     Args:
         displayed_version: The fingerprint of the plan that the user previewed. None skips that check
             and the preview's questions.
@@ -61,6 +63,8 @@ def import_counts(
         received_on=on, received_by=user, by_directory_contact=by_directory_contact,
         first_on=plan.days[0], last_on=plan.days[-1],
         meetings=plan.sum_measure("meetings"), cases=plan.sum_measure("cases"),
+        is_regional=choices.is_regional,
+        differences=[difference.dump() for difference in plan.new_differences] or None,
     )  # fmt: skip
     extract.boards.add(*plan.boards)
     replaced_keys = (plan.written.keys() | plan.removed) & plan.before.keys()
@@ -97,6 +101,22 @@ def import_counts(
 def _mark_replaced(model: type[MeetingCount | FortnightTotal], keys: list[int], extract: Extract) -> None:
     for start in range(0, len(keys), BATCH_SIZE):
         model.objects.filter(pk__in=keys[start : start + BATCH_SIZE]).update(replaced_by=extract)
+
+
+def check_can_close_differences(extract: Extract) -> None:
+    if not extract.differences or extract.differences_closed_on or extract.withdrawn_on:
+        raise BusinessRuleError("Cet import n’a pas d’écart à classer.")
+
+
+@transaction.atomic
+def close_differences(*, extract: Extract, user: User | None = None) -> None:
+    """Record that staff have looked at an extract's differences, which removes them from their tasks."""
+    ObservatorySettings.locked()
+    extract.refresh_from_db()
+    check_can_close_differences(extract)
+    extract.differences_closed_on = today()
+    extract.save(update_fields=["differences_closed_on"])
+    audit.record(extract, "observatory.close_differences", user=user)
 
 
 def check_can_withdraw(extract: Extract) -> None:

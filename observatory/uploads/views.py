@@ -8,8 +8,7 @@ from pathlib import Path
 from django.conf import settings
 from django.contrib import messages
 from django.db import transaction
-from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.template.loader import render_to_string
 from django.urls import reverse
@@ -17,6 +16,7 @@ from django.utils.functional import cached_property
 from django.utils.safestring import mark_safe
 from django.views.generic import TemplateView, View
 
+from care.boards.querysets import BoardQuerySet
 from care.models import TumorBoard
 from cms.backoffice.private_files import generated_file_response
 from cms.core.dated import today
@@ -26,13 +26,13 @@ from cms.security.rate_limits import is_rate_limited, too_many_requests
 from cms.site.pages.models import NetworkSettings
 from observatory.activity import rules
 from observatory.activity.services import (
+    get_boards_to_submit,
     get_due_fortnight,
-    get_late_boards,
-    get_submission_status,
+    get_late_own_boards,
     list_submitter_names,
     raise_alerts,
 )
-from observatory.uploads import services
+from observatory.uploads import regional, services
 from observatory.uploads.directory import format_board_label, serialize_boards
 from observatory.uploads.forms import ImportOptionsForm
 from observatory.uploads.plans import ImportPlan
@@ -68,7 +68,7 @@ class UploadViewMixin:
     by_directory_contact = False
     url_names: dict[str, str] = {}
 
-    def get_allowed_boards(self) -> QuerySet[TumorBoard]:
+    def get_allowed_boards(self) -> BoardQuerySet:
         """Return the boards that the user manages in Mon espace, or all boards in the back office."""
         boards = TumorBoard.objects.all()
         return (boards.visible_to(self.request.user) if self.by_directory_contact else boards).validated()
@@ -101,10 +101,9 @@ class UploadCountsView(UploadViewMixin, TemplateView):
     def render_upload_form(self, error: str = "", rows: Iterable[CountsRow] = ()) -> HttpResponse:
         due = get_due_fortnight()
         if self.by_directory_contact:
-            status = get_submission_status(due, self.get_allowed_boards())
-            late = [board for board, is_delivered in status.items() if not is_delivered]
+            late = get_boards_to_submit(due, self.get_allowed_boards())
         else:
-            late = get_late_boards(due, self.get_allowed_boards())
+            late = get_late_own_boards(due)
         context = {
             "counts": "",
             "rows": dump_rows(rows),
@@ -129,9 +128,12 @@ class UploadCountsView(UploadViewMixin, TemplateView):
         try:
             if "displayed_version" in request.POST:
                 return self.confirm(request, rows)
-            return self.preview(ImportOptionsForm(rows=rows, boards=self.boards))
+            return self.preview(self.get_form(rows))
         except BusinessRuleError as error:
             return self.render_upload_form(str(error))
+
+    def get_form(self, rows: list[CountsRow], data: QueryDict | None = None) -> ImportOptionsForm:
+        return ImportOptionsForm(data, rows=rows, boards=self.boards, is_staff=not self.by_directory_contact)
 
     def preview(self, form: ImportOptionsForm, changed: bool = False) -> HttpResponse:
         plan = None if form.errors else ImportPlan(form.rows, form.choices())
@@ -162,6 +164,8 @@ class UploadCountsView(UploadViewMixin, TemplateView):
             "moved": moved,
             "twins": twins,
             "unusual": self.pair_with_boards(plan.get_unusual_totals()),
+            "unusual_sum": plan.get_unusual_sum(),
+            "differences": regional.build_difference_rows(plan.differences),
             "board_totals": self.pair_with_boards(plan.list_board_totals()),
             "omitted": self.pair_with_boards(omitted),
             "overlapped": self.pair_with_boards(plan.list_stored(plan.overlapped)),
@@ -172,7 +176,7 @@ class UploadCountsView(UploadViewMixin, TemplateView):
         return [(self.boards[row.board_id], row) for row in rows]
 
     def confirm(self, request: HttpRequest, rows: list[CountsRow]) -> HttpResponse:
-        form = ImportOptionsForm(request.POST, rows=rows, boards=self.boards)
+        form = self.get_form(rows, request.POST)
         if not form.is_valid():
             return self.preview(form)
         try:
@@ -187,7 +191,10 @@ class UploadCountsView(UploadViewMixin, TemplateView):
                 raise_alerts()
         except BusinessRuleError:
             return self.preview(form, changed=True)
-        messages.success(request, f"{extract} : les chiffres sont enregistrés.")
+        if extract.differences and self.by_directory_contact:
+            messages.success(request, f"{extract} : les écarts sont signalés à l’équipe du réseau.")
+        else:
+            messages.success(request, f"{extract} : les chiffres sont enregistrés.")
         return redirect(self.urls["done"])
 
 

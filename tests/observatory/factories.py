@@ -42,13 +42,14 @@ def create_board(title="RCP digestive", centre=None, organisation=None):
     )  # fmt: skip
 
 
-def record_extract(meetings, first_on, last_on, column_types=("cases",), **options):
+def record_extract(meetings, first_on, last_on, column_types=("cases",), is_regional=False, **options):
     """Record (board, day, *values) tuples as an extract covering `first_on` to `last_on`."""
     rows = [
         CountsRow(tumor_board.pk, day, dict(zip(column_types, values, strict=True)))
         for tumor_board, day, *values in meetings
     ]
-    return services.import_counts(rows=rows, choices=ImportOptions(first_on, last_on), **options)
+    choices = ImportOptions(first_on, last_on, is_regional=is_regional)
+    return services.import_counts(rows=rows, choices=choices, **options)
 
 
 def record_fortnights(counts, **options):

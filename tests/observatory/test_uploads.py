@@ -1,20 +1,21 @@
 """Tests of importing meeting counts: validation, preview, replacement and rollback."""
 
 import json
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
+from django.utils.timezone import localdate
 from hypothesis import given
 from hypothesis import strategies as st
 
-from care.models import TumorBoard
+from care.models import BoardSession, TumorBoard
 from cms.core.errors import BusinessRuleError
 from observatory.models import Extract, FortnightTotal, MeetingCount
 from observatory.uploads import services
-from observatory.uploads.plans import BoardTotal
+from observatory.uploads.plans import BoardTotal, ImportOptions, ImportPlan, UnusualSum
 from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
 from observatory.uploads.rules.rows import CountsRow, dump_rows, load_rows
 from tests.care import factories as care_factories
@@ -92,7 +93,11 @@ def test_new_extract_replaces_its_days_and_boards_and_can_be_rolled_back(manager
     preview = send(
         manager_client, [["12/01/2027", "RCP digestive", 20, 7], ["19/01/2027", "RCP digestive", 6, 7]]
     )
-    confirm(manager_client, confirm(manager_client, preview, last_on="2027-01-24"), is_removing="on")
+    confirm(
+        manager_client,
+        confirm(manager_client, preview, last_on="2027-01-24", is_regional="on"),
+        is_removing="on",
+    )
     assert known() == [(12, 20), (13, 9), (19, 6), (27, 5)]
     totals = FortnightTotal.objects.filter(board=board, fortnight=observatory_factories.NOW).order_by("pk")
     assert [total.cases for total in totals] == [18, 26]
@@ -167,7 +172,7 @@ def test_typed_meetings_replace_only_their_own_day_and_mark_no_board_idle(manage
     )
     rows = [CountsRow(board.pk, date(2027, 1, day), {"cases": 9}) for day in (6, 21, 27)]
     data = {"counts": dump_rows(rows)}
-    confirm(manager_client, manager_client.post(reverse("extract:deposit"), data))
+    confirm(manager_client, manager_client.post(reverse("extract:deposit"), data), is_unusual_confirmed="on")
     assert known()[1:] == [(6, 9), (12, 18), (21, 9), (27, 9)]
     assert not FortnightTotal.objects.filter(board=other, fortnight=observatory_factories.NOW + 1).exists()
 
@@ -324,6 +329,39 @@ def test_meeting_that_looks_moved_is_saved_only_with_an_answer(manager_client, b
     assert total.cases == 18 + 16 * len(kept)
     services.withdraw_extract(extract=Extract.objects.first())
     assert known() == before
+
+
+@pytest.mark.parametrize(("cases", "is_asked"), [(133, True), (68, True), (115, False), (90, False)])
+def test_file_whose_total_is_far_from_the_usual_is_asked_about(site, cases, is_asked):
+    boards = [observatory_factories.create_board() for _ in range(4)]
+    observatory_factories.record_fortnights({observatory_factories.NOW: dict.fromkeys(boards, 26)})
+    day = date(2027, 1, 26)
+    rows = [CountsRow(board.pk, day, {"cases": (cases + rank) // 4}) for rank, board in enumerate(boards)]
+    plan = ImportPlan(rows, ImportOptions(day, day))
+    assert plan.get_unusual_sum() == (UnusualSum(cases, 104) if is_asked else None)
+    assert plan.has_open_questions is is_asked
+
+
+@pytest.mark.parametrize(
+    ("stored_days", "first_day", "is_asked"),
+    [((14, 21), 25, False), ((7, 21), 25, True), ((14, 21), 18, True)],
+)
+def test_weekly_board_with_the_same_count_twice_running_has_not_moved(
+    board, stored_days, first_day, is_asked
+):
+    meetings = [(board, date(2027, 1, day), 18) for day in stored_days]
+    observatory_factories.record_extract(meetings, date(2027, 1, 4), date(2027, 1, 24))
+    rows = [CountsRow(board.pk, date(2027, 1, 28), {"cases": 18})]
+    plan = ImportPlan(rows, ImportOptions(date(2027, 1, first_day), date(2027, 1, 31)))
+    assert bool(plan.moved) is is_asked
+
+
+def test_meeting_on_a_day_planned_in_the_directory_has_not_moved(site):
+    board = care_factories.create_board()
+    day = localdate(BoardSession.objects.held().filter(board=board).latest("starts_at").starts_at)
+    before = day - timedelta(weeks=1)
+    observatory_factories.record_extract([(board, before, 18)], before, before)
+    assert not ImportPlan([CountsRow(board.pk, day, {"cases": 18})], ImportOptions(day, day)).moved
 
 
 def test_meeting_stored_under_another_board_is_saved_only_once_checked(manager_client, board):

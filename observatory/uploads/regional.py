@@ -1,0 +1,86 @@
+"""The regional export of the DCC: when it is due, which boards it covers, and where a 3C disagrees."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable
+from datetime import date, timedelta
+
+from django.db.models import Max, Q
+
+from care.models import TumorBoard
+from cms.core.dated import today
+from observatory.activity import rules
+from observatory.models import Extract, FortnightTotal
+from observatory.uploads.rules.regional import Difference, Period
+
+DIFFERENCE_HEADINGS = ["RCP", "Dates", "Export régional", "Décompte du 3C"]
+#: A board is left to the regional export if one of this many earlier fortnights came from it.
+EXPORT_MEMORY_FORTNIGHTS = 2
+#: An export that stops on the last Friday of a fortnight covers it.
+WEEKEND = timedelta(days=2)
+
+
+def get_awaited_board_ids(fortnight: int) -> set[int]:
+    """Return the boards of the recent regional exports, as long as none of these covers a fortnight."""
+    since = rules.first_day(fortnight - EXPORT_MEMORY_FORTNIGHTS)
+    exports = Extract.objects.regional().filter(last_on__gte=since)
+    rows = list(exports.values_list("boards", "last_on"))
+    if any(last_on >= rules.last_day(fortnight) - WEEKEND for _, last_on in rows):
+        return set()
+    return {board for board, _ in rows}
+
+
+def get_export_periods(first_on: date, last_on: date) -> dict[int, list[Period]]:
+    """Return the dates of the regional exports that overlap a period, by board id."""
+    exports = Extract.objects.regional().overlapping(first_on, last_on)
+    periods = defaultdict(list)
+    for board, first, last in exports.values_list("boards", "first_on", "last_on"):
+        periods[board].append((first, last))
+    return periods
+
+
+def get_due_export_period() -> Period | None:
+    """Return the dates to export from the DCC, or None if the last ended fortnight needs no export.
+
+    They start a fortnight earlier, for the forms that were filled in late, or where the last export stopped.
+    """
+    fortnight = rules.get_last_ended_fortnight(today())
+    first_on = rules.first_day(fortnight - 1)
+    last_on = rules.last_day(fortnight)
+    exports = Extract.objects.regional()
+    if exported_until := exports.aggregate(last=Max("last_on"))["last"]:
+        if exported_until >= last_on - WEEKEND:
+            return None
+        first_on = min(first_on, exported_until + timedelta(days=1))
+    delivered = FortnightTotal.objects.delivered().filter(fortnight=fortnight).values("board")
+    in_dcc = TumorBoard.objects.public().filter(Q(uses_dcc=True) | Q(pk__in=exports.values("boards")))
+    return (first_on, last_on) if in_dcc.exclude(pk__in=delivered).exists() else None
+
+
+def list_recorded_differences(first_on: date, last_on: date) -> list[Difference]:
+    """Return the differences that the imports of a period have found, the latest import first."""
+    extracts = Extract.objects.with_differences().overlapping(first_on, last_on)
+    return [difference for extract in extracts for difference in extract.get_differences()]
+
+
+def build_difference_rows(differences: Iterable[Difference]) -> list[list]:
+    """Return a table row for each difference, with one cell per item of DIFFERENCE_HEADINGS."""
+    differences = list(differences)
+    board_ids = [difference.board_id for difference in differences]
+    boards = TumorBoard.objects.select_related("organisation").in_bulk(board_ids)
+    return [
+        [
+            str(boards[difference.board_id]),
+            _format_days(difference.first_on, difference.last_on),
+            difference.regional_cases,
+            difference.own_cases,
+        ]
+        for difference in differences
+    ]
+
+
+def _format_days(first_on: date, last_on: date) -> str:
+    if first_on == last_on:
+        return f"{first_on:%d/%m/%Y}"
+    return f"du {first_on:%d/%m/%Y} au {last_on:%d/%m/%Y}"

@@ -1,0 +1,182 @@
+"""Tests of the regional export of the DCC: its task, and how it meets the counts of a 3C."""
+
+from datetime import date
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from care.models import TumorBoard
+from cms.core.errors import BusinessRuleError
+from observatory.activity import rules
+from observatory.activity.services import get_boards_to_submit, get_late_own_boards
+from observatory.models import Extract, FortnightTotal
+from observatory.uploads import regional, services
+from observatory.uploads.rules.regional import Difference
+from tests.care import factories as care_factories
+from tests.cms.backoffice.helpers import get_html
+from tests.factories import today
+from tests.observatory import factories as observatory_factories
+from tests.observatory.factories import NOW
+from tests.observatory.test_uploads import confirm, known, send
+
+EXPORTED = {12: 18, 19: 15}
+
+
+@pytest.fixture
+def board(site):
+    return observatory_factories.create_board(centre=care_factories.create_centre())
+
+
+def january(day):
+    return date(2027, 1, day)
+
+
+def record(board, cases_by_day, first=11, last=24, **options):
+    meetings = [(board, january(day), cases) for day, cases in cases_by_day.items()]
+    return observatory_factories.record_extract(meetings, january(first), january(last), **options)
+
+
+def get_differences():
+    return regional.list_recorded_differences(january(1), january(31))
+
+
+@pytest.mark.parametrize("is_export_first", [True, False])
+@pytest.mark.parametrize(
+    ("own", "last", "difference"),
+    [
+        ({12: 18, 19: 15}, 24, None),
+        ({13: 18, 20: 15}, 24, None),
+        ({12: 18}, 17, None),
+        ({12: 18, 19: None}, 24, None),
+        ({12: 20, 19: 15}, 24, (12, 12, 18, 20)),
+        ({13: 20, 19: 15}, 24, (12, 13, 18, 20)),
+        ({12: 18, 19: 15, 21: 4}, 24, (21, 21, 0, 4)),
+        ({12: 18}, 24, (19, 19, 15, 0)),
+    ],
+    ids=str,
+)
+def test_export_is_counted_once_and_a_difference_recorded_in_either_order(
+    board, is_export_first, own, last, difference
+):
+    if is_export_first:
+        record(board, EXPORTED, is_regional=True)
+        if difference:
+            record(board, own, last=last)
+        else:
+            with pytest.raises(BusinessRuleError, match="donne déjà les chiffres"):
+                record(board, own, last=last)
+    else:
+        record(board, own, last=last)
+        record(board, EXPORTED, is_regional=True)
+    assert known() == [(12, 18), (19, 15)]
+    assert FortnightTotal.objects.delivered().get().cases == 33
+    if difference:
+        first_day, last_day, *cases = difference
+        assert get_differences() == [Difference(board.pk, january(first_day), january(last_day), *cases)]
+    else:
+        assert get_differences() == []
+
+
+def test_export_that_repeats_a_count_protects_it_until_withdrawn(board):
+    record(board, EXPORTED)
+    export = record(board, EXPORTED, is_regional=True)
+    recount = record(board, {12: 20, 19: 15})
+    with pytest.raises(BusinessRuleError, match="donne déjà les chiffres"):
+        record(board, {12: 20, 19: 15})
+    assert known() == [(12, 18), (19, 15)]
+    for extract in (recount, export):
+        services.withdraw_extract(extract=extract)
+    record(board, {12: 20, 19: 15})
+    assert (known(), get_differences()) == ([(12, 20), (19, 15)], [])
+
+
+def test_own_counts_are_kept_for_the_boards_and_days_outside_the_export(board):
+    outside = observatory_factories.create_board("RCP sein", board.centre)
+    record(outside, {14: 9})
+    record(board, {12: 18}, last=17, is_regional=True)
+    record(board, {12: 18, 19: 15})
+    assert (known(), get_differences()) == ([(12, 18), (14, 9), (19, 15)], [])
+
+
+def test_export_replaces_a_meeting_that_the_centre_dated_the_day_before_its_first(manager_client, board):
+    observatory_factories.create_board("RCP sein", care_factories.create_centre())
+    record(board, {11: 20})
+    rows = [["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP sein", 9, 4]]
+    confirm(manager_client, send(manager_client, rows))
+    assert known() == [(12, 18), (21, 9)]
+    assert get_differences() == [Difference(board.pk, january(11), january(12), 18, 20)]
+
+
+def test_monthly_total_of_a_centre_neither_blocks_the_export_nor_adds_to_it(manager_client, board):
+    observatory_factories.create_board("RCP sein", care_factories.create_centre())
+    confirm(
+        manager_client, send(manager_client, [["01/01/2027", "RCP digestive", 80, None]], until=january(31))
+    )
+    preview = send(manager_client, [["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP sein", 9, 4]])
+    assert "déjà compté dans un total de son 3C" in get_html(preview)
+    confirm(manager_client, preview)
+    assert known() == [(1, 80), (21, 9)]
+    assert Extract.objects.first().is_regional
+
+
+def test_export_does_not_mark_idle_a_board_that_its_centre_submits(manager_client, board):
+    observatory_factories.record_fortnights(
+        {NOW - 1: {observatory_factories.create_board("RCP hors DCC", board.centre): 6}}
+    )
+    observatory_factories.create_board("RCP sein", care_factories.create_centre())
+    preview = send(manager_client, [["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP sein", 9, 4]])
+    assert preview.context["form"].absent_boards == []
+
+
+def test_difference_is_shown_to_the_centre_and_is_a_task_until_closed(manager_client, board):
+    record(board, EXPORTED, is_regional=True)
+    secretary = Client()
+    secretary.force_login(care_factories.create_secretary(board.centre))
+    stranger = Client()
+    stranger.force_login(
+        care_factories.create_secretary(
+            observatory_factories.create_board("RCP sein", care_factories.create_centre()).centre,
+            email="autre@exemple.invalid",
+        )
+    )
+    rows = [["12/01/2027", "RCP digestive", 20, 7]]
+    preview = send(secretary, rows, "espace_activity_upload")
+    confirm(secretary, preview, is_regional="on", is_removing="on")
+    assert known() == [(12, 18), (19, 15)]
+    for page in (preview, secretary.get(reverse("espace_activity"))):
+        assert "20 selon le 3C" in get_html(page)
+    assert "selon le 3C" not in get_html(stranger.get(reverse("espace_activity")))
+
+    task = "Écarts entre un 3C et l’export régional"
+    extract = Extract.objects.first()
+    assert task in get_html(manager_client.get(reverse("wagtailadmin_home")))
+    assert "Décompte du 3C" in get_html(manager_client.get(extract.get_backoffice_url()))
+    manager_client.post(reverse("extract:classer", args=[extract.pk]))
+    assert task not in get_html(manager_client.get(reverse("wagtailadmin_home")))
+
+    correction = confirm(manager_client, send(manager_client, rows), is_regional="on")
+    confirm(manager_client, correction)
+    assert known() == [(12, 20), (19, 15)]
+
+
+def test_export_is_due_each_fortnight_from_where_the_last_one_stopped(board):
+    ended = rules.get_last_ended_fortnight(today())
+    assert regional.get_due_export_period() is None
+    TumorBoard.objects.update(uses_dcc=True)
+    assert regional.get_due_export_period() == (rules.first_day(ended - 1), rules.last_day(ended))
+    observatory_factories.record_fortnights({ended - 4: {board: 18}}, is_regional=True)
+    assert regional.get_due_export_period() == (rules.first_day(ended - 3), rules.last_day(ended))
+    observatory_factories.create_board("RCP absente de l’export")
+    TumorBoard.objects.update(uses_dcc=True)
+    observatory_factories.record_fortnights({ended: {board: 18}}, is_regional=True)
+    assert regional.get_due_export_period() is None
+
+
+def test_centre_is_late_only_for_the_boards_that_the_export_does_not_bring(board):
+    outside = observatory_factories.create_board("RCP sein", board.centre)
+    observatory_factories.record_fortnights({NOW - 1: {outside: 9}})
+    observatory_factories.record_fortnights({NOW - 1: {board: 18}}, is_regional=True)
+    assert get_late_own_boards(NOW) == get_boards_to_submit(NOW, TumorBoard.objects.all()) == [outside]
+    observatory_factories.record_fortnights({NOW: {outside: 9}}, is_regional=True)
+    assert get_late_own_boards(NOW) == [board]
