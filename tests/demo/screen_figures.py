@@ -191,6 +191,7 @@ OF_THIS_YEAR = {
         one.ended_on.year == s.year for one in s.client.get("/admin/practiceaudit/").context["object_list"]
     ),
     "audits.conformite": sum_measures,
+    "essais.ouverts": lambda s: len(s.rows("trial", Recrutement="Ouvert", Publication="Publié")),
     "sentinelles.reponses": sum_answers,
     "sentinelles.difficultes": lambda s: sum(
         "déjà" not in row["Gravité"] and "Résolue" not in row["Gravité"]

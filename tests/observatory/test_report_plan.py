@@ -25,6 +25,7 @@ from observatory.reports.services.reports import (
 from tests import factories
 from tests.association.governance import factories as governance_factories
 from tests.care import factories as care_factories
+from tests.care.trials.factories import create_trial
 from tests.observatory import factories as observatory_factories
 from tests.observatory.test_activity import get_page_text
 from tests.observatory.test_assessments import normalise_spaces
@@ -198,3 +199,17 @@ def test_first_draft_names_the_officers_and_the_members_of_a_published_executive
     table = get_printed_chapter("instances")["tables"][0]
     assert normalise_spaces(table["title"]) == "Le bureau au 31 décembre 2026"
     assert [role for _, role in table["rows"]] == roles
+
+
+def test_first_draft_counts_the_published_trials_that_recruit():
+    assert get_figure("essais.ouverts").text == ""
+    facility = care_factories.create_facility()
+    create_trial(organs=["thorax", "digestif"], facility=facility)
+    create_trial(facility=facility)
+    create_trial(facility=facility, status="closed")
+    create_trial(facility=facility, state="to-confirm")
+    draft_report(year=2026)
+    assert "recense 2 essais cliniques ouverts" in get_printed_text("essais")
+    rows = get_printed_chapter("essais")["tables"][0]["rows"]
+    assert [normalise_spaces(" ".join(row)) for row in rows] == ["Thorax 2 essais", "Digestif 1 essai"]
+    assert get_figure("essais.ouverts").before == ""

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import Counter
 
 from care.care_services.kinds import SERVICE_KINDS_BY_CODE
-from care.models import CareService, DccDeployment
+from care.models import CareService, DccDeployment, Trial
 from cms.core.dated import today
-from cms.core.french import french_date
+from cms.core.french import format_count, french_date
 from observatory.indicators.sources.results import ReportTable
 from observatory.indicators.sources.year import ReportingYear
 
@@ -63,3 +63,28 @@ def get_care_service_tables(year: ReportingYear) -> list[ReportTable]:
     counts = year.cached(_count_services_by_kind).most_common()
     rows = [(SERVICE_KINDS_BY_CODE[kind].label, count) for kind, count in counts]
     return [ReportTable("Services recensés, par annuaire", ["Annuaire", "Services"], rows, display="bars")]
+
+
+def count_open_trials(year: ReportingYear) -> int | None:
+    """Count the published trials that recruit in the region today. It is unknown until one is published."""
+    published = Trial.objects.public()
+    if not (_is_recent(year) and published.exists()):
+        return None
+    return published.recruiting().count()
+
+
+def get_trial_tables(year: ReportingYear) -> list[ReportTable]:
+    if not _is_recent(year):
+        return []
+    trials = Trial.objects.public().recruiting().exclude(tumour_sites=None)
+    labels = trials.order_by("tumour_sites__label").values_list("tumour_sites__label", flat=True)
+    rows = [(label, format_count(count, "essai")) for label, count in Counter(labels).most_common()]
+    return [
+        ReportTable(
+            "Essais ouverts, par localisation",
+            ["Localisation", "Essais"],
+            rows,
+            display="named_items",
+            note="À la date du calcul. Un essai peut concerner plusieurs localisations.",
+        )
+    ]
