@@ -13,9 +13,13 @@ grant(
     *(f"care.{verb}_validationbatch" for verb in ("add", "view", "manage")),
     "care.view_errorreport",
     "care.answer_errorreport",
-    # Directory managers choose facilities, coordinators and secretaries, and may add a secretary who has no
-    # record yet.
-    "organisations.view_organisation",
+    # Directory managers import licences, add the organisation that runs a service, and record closures.
+    *(
+        f"organisations.{verb}_{model}"
+        for model in ("organisation", "canceractivity")
+        for verb in ("add", "change", "view")
+    ),
+    # They choose coordinators and secretaries, and may add a secretary who has no record yet.
     "people.view_person",
     "people.add_person",
 )

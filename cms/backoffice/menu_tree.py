@@ -171,6 +171,7 @@ MEMBERS = Section(
         Screen("Déploiement du DCC", "dccdeployment:index", "care.view_dccdeployment", "dossier communicant"),
         make_import_screen("organisations"),
         make_import_screen("facilities", "Importer depuis FINESS"),
+        make_import_screen("finess-activites", "Importer les autorisations"),
     ),
     Subject(
         Screen(

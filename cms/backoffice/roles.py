@@ -82,7 +82,7 @@ ROLE_DESCRIPTIONS = {
     Role.GOVERNANCE_SECRETARY: "organise assemblées et conseils, suit les mandats et les conventions.",
     Role.TRAINING_MANAGER: "gère le catalogue, les inscriptions, les factures et les preuves Qualiopi.",
     Role.NEWSLETTER_MANAGER: "rédige et envoie les newsletters, et gère leurs destinataires.",
-    Role.DIRECTORY_MANAGER: "tient à jour les RCP et les offres de soins, et les fait valider.",
+    Role.DIRECTORY_MANAGER: "tient à jour les autorisations, les RCP et les offres de soins.",
     Role.OBSERVATORY_MANAGER: "suit l’activité des RCP et les indicateurs, et produit le rapport d’activité.",
     Role.ACCOUNTANT: "suit les factures et les paiements, et exporte le journal comptable.",
     Role.NETWORK_ADMINISTRATOR: (

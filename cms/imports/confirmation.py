@@ -85,6 +85,16 @@ def confirm(
     raise StaleRowsError(stale)
 
 
+def _delete_unneeded_files(batch: ImportBatch) -> None:
+    """Delete the file of a confirmed import or, if its format keeps the latest, those that it replaces."""
+    if not get_format(batch.format).is_file_kept:
+        batch.delete_uploaded_file()
+        return
+    earlier = ImportBatch.objects.filter(format=batch.format, confirmed_at__isnull=False)
+    for replaced in earlier.exclude(pk=batch.pk).exclude(file=""):
+        replaced.delete_uploaded_file()
+
+
 def _confirm(
     batch_id: int, user: User, seen_edit_count: str | None, is_question_accepted: bool
 ) -> ImportBatch:
@@ -118,7 +128,7 @@ def _confirm(
     batch.confirmed_at = timezone.now()
     batch.counts = {"created": counts[State.NEW], "changed": counts[State.CHANGED]}
     batch.save(update_fields=["status", "confirmed_by", "confirmed_at", "counts"])
-    batch.delete_uploaded_file()
+    _delete_unneeded_files(batch)
     AuditEntry.objects.bulk_create([audit_builder.build_summary(CONFIRM, batch.counts)])
     return batch
 

@@ -174,6 +174,7 @@ class ImportFormat:
         is_exportable: Whether export_rows() is implemented, to export the records in the same columns.
         is_streamed: Whether the file has its own structure and may be very large (see
             streams.StreamedFormat).
+        is_file_kept: Whether the file of the latest import, which must be public data, stays for later use.
         upload_form_class: The form of the upload page. Its options() are stored on the ImportBatch.
         can_export_as_of_date: Whether export_rows(day) can return the records as they were on a given day.
         describe_conflict: An optional method that receives the values of a line, the values of an earlier
@@ -197,6 +198,7 @@ class ImportFormat:
     resource_class: type[Resource]
     is_exportable = False
     is_streamed = False
+    is_file_kept = False
     upload_form_class = ImportUploadForm
     can_export_as_of_date = False
     describe_conflict: Callable[[dict, dict, int], str] | None = None

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING
 
 from association.organisations.imports.finess_columns import LicenceResource
 from association.organisations.imports.finess_json import JsonNode, iter_legal_entities, read_generation_date
+from association.organisations.imports.finess_structures import find_sites_in_latest_file
 from association.organisations.imports.finess_values import (
     ACTIVE_STATE,
     INACTIVE_STATE,
@@ -90,6 +91,7 @@ class FinessActivitiesStream:
                         numbers.add(site.text("numFinessEge"))
         if not covers_departments:  # An extract for another region must not end every licence.
             raise self._filter.build_empty_error()
+        self._new_sites = find_sites_in_latest_file(numbers - self._filter.sites)
         self._unlicensed = sorted(
             set(
                 TreatmentLicence.objects.filter(ends_after_q(today()))
@@ -132,12 +134,13 @@ class FinessActivitiesStream:
 
     def _build_cells(self, finess: str, site_licences: list[tuple[str, str, str, str]]) -> dict[str, str]:
         cells = {
+            **self._new_sites.get(finess, {}),
             "finess": finess,
             "licences": " | ".join(", ".join(licence) for licence in site_licences),
             "source": ACTIVITIES_SOURCE,
             "source_date": self._day,
         }
-        return {column.column_name: cells[name] for name, column in LicenceResource.fields.items()}
+        return {column.column_name: cells.get(name, "") for name, column in LicenceResource.fields.items()}
 
 
 def get_entity_licences(entity: JsonNode) -> dict[str, JsonNode]:

@@ -35,16 +35,11 @@ class FinessStructuresResource(resources.Resource):
     source_date = Column("Date du fichier", widget=DateCellWidget())
 
 
-class LicenceResource(resources.Resource):
-    """One row per site that holds, or held, an authorised cancer activity."""
+class LicenceResource(FinessStructuresResource):
+    """One row per site that holds, or held, a cancer licence. Only a new site has its name and address."""
 
-    finess = Column(
-        "N° FINESS", widget=ValidatedCellWidget(clean_finess), required=True, help="9 caractères."
-    )
     licences = Column(
         "Autorisations en cours",
         widget=TextCellWidget(),
-        help="code, numéro, début, fin ; séparées par « | ».",
+        help="code, numéro, début, fin ; séparées par « | ».",
     )
-    source = Column("Source", widget=TextCellWidget(200))
-    source_date = Column("Date du fichier", widget=DateCellWidget())

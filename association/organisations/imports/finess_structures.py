@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from typing import TYPE_CHECKING
 
 from association.organisations import registers
@@ -21,12 +21,14 @@ from association.organisations.rules.places import get_postcode_department
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count
 from cms.imports.file_validation import MAX_ROWS
+from cms.imports.models import ImportBatch
 from cms.imports.reading import FileLine
 
 if TYPE_CHECKING:
     from django.core.files import File
 
 
+STRUCTURES_FORMAT_NAME = "finess-plus"
 #: The usage code of the physical address. The other addresses are the head office or a mailing address.
 PHYSICAL_ADDRESS_CODE = "03"
 LEGAL_ENTITY_CELL = "entité juridique"
@@ -99,6 +101,33 @@ class FinessStructuresStream:
             column.column_name: cells.get(name, "")
             for name, column in FinessStructuresResource.fields.items()
         }
+
+
+def find_sites_in_latest_file(numbers: Collection[str]) -> dict[str, dict[str, str]]:
+    """Return FINESS number → cells, for those of these sites that the latest structures file describes.
+
+    A file that awaits review counts too, because one that changes nothing cannot be confirmed.
+    """
+    statuses = (ImportBatch.Status.READY, ImportBatch.Status.CONFIRMED)
+    batch = (
+        ImportBatch.objects.filter(format=STRUCTURES_FORMAT_NAME, status__in=statuses)
+        .exclude(file="")
+        .first()
+    )
+    if batch is None or not numbers:
+        return {}
+    sites = {}
+    with batch.file.open("rb") as file:
+        for _, entity in iter_legal_entities(file, WRONG_FILE_MESSAGE):
+            for site in map(FinessSite, entity.nodes("ege")):
+                if site.finess in numbers:
+                    sites[site.finess] = site.cells(_get_general_information(entity))
+            if len(sites) == len(numbers):
+                break
+    sirets = Counter(cells["siret"] for cells in sites.values())
+    for cells in sites.values():
+        cells["shared"] = "oui" if sirets[cells["siret"]] > 1 else ""
+    return sites
 
 
 def _get_general_information(entity: JsonNode) -> JsonNode:

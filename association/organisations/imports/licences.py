@@ -1,17 +1,17 @@
-"""The import format for the FINESS+ activities file, which updates sites' licences and cancer status."""
+"""The import format for the FINESS+ activities file, which updates licences and adds licensed sites."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.db.models import prefetch_related_objects
+from django.db.models import Q, prefetch_related_objects
 
 from association.organisations.imports.finess_activities import ACTIVITIES_SOURCE, FinessActivitiesStream
 from association.organisations.imports.finess_columns import LicenceResource
 from association.organisations.imports.forms import DepartmentsUploadForm
-from association.organisations.imports.manual_fields import skip_manual_fields
-from association.organisations.imports.organisations import BaseOrganisationFormat, OrganisationResource
-from association.organisations.models import CancerActivity, Organisation
+from association.organisations.imports.organisations import OrganisationResource
+from association.organisations.imports.structures import FinessPlusFormat, FinessStructuresReader
+from association.organisations.models import CancerActivity, Organisation, TreatmentLicence
 from association.organisations.services.licences import (
     get_licence_identity,
     serialise_licences,
@@ -23,8 +23,7 @@ from cms.core.french import format_count
 from cms.imports.columns import Column
 from cms.imports.confirmation import get_rows_to_import
 from cms.imports.formats import FileWarning
-from cms.imports.keyed_records import KeyedReader
-from cms.imports.streams import StreamedFormat
+from cms.imports.records import State
 from cms.imports.widgets import CellWidget, DateCellWidget
 
 if TYPE_CHECKING:
@@ -36,19 +35,21 @@ Status = Organisation.CancerStatus
 LICENCES_LABEL = "Autorisations en cancérologie"
 
 
-class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
+class LicencesFormat(FinessPlusFormat):
+    """The licences of sites. A site that is not recorded yet is created as the structures import would."""
+
     name = "finess-activites"
     label = "FINESS+ : autorisations en cancérologie (fichier national JSON)"
     description = (
         "Le fichier « finess-activites » de l’Agence du numérique en santé, .json ou .json.gz. Les sites "
-        "enregistrés qui exercent une activité autorisée de traitement du cancer deviennent « Autorisés » ; "
-        "leurs autorisations sont enregistrées avec leurs dates. Importez les structures d’abord."
+        "qui exercent une activité autorisée de traitement du cancer deviennent « Autorisés » ; "
+        "leurs autorisations sont enregistrées avec leurs dates. Importez les structures d’abord : un site "
+        "autorisé qui manque y est repris, quelle que soit sa catégorie."
     )
     resource_class = LicenceResource
     upload_form_class = DepartmentsUploadForm
-    extensions = (".json", ".json.gz")
-    keys = {"finess": "finess"}
-    icon = "site"
+    is_file_kept = False
+    child_models = (TreatmentLicence,)
     related_fields = frozenset({"licences"})
 
     def open_stream(self, file, options):
@@ -62,7 +63,7 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
 
     def get_confirmation_question(self, batch: ImportBatch) -> FileWarning | None:
         """Require a review of the licences that change, because the directory shows them at once."""
-        count = get_rows_to_import(batch).filter(changes__has_key="licences").count()
+        count = get_rows_to_import(batch).filter(Q(changes__has_key="licences") | Q(state=State.NEW)).count()
         review = FileWarning(
             f"Les autorisations changent pour {format_count(count, 'établissement')}, et l’annuaire public "
             "les affichera aussitôt. Comparez chaque ligne aux décisions de l’ARS, et ignorez celles dont "
@@ -74,6 +75,8 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
     def get_field_values(self, line, cells, line_result, reader):
         lines = reader.parse_licences(cells.get("licences") or "", line_result)
         values = {"finess": cells.get("finess"), "licences": lines}
+        if cells.get("name"):
+            values |= super().get_field_values(line, cells, line_result, reader)
         if not lines:
             return values
         return values | {"cancer_status": Status.AUTHORISED}
@@ -84,17 +87,32 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
         return records_by_key
 
     def check_record(self, values, record, line_result, reader):
-        if record is None:
+        if record is None and not values.get("name"):
             line_result.add_error(
-                "Ce site autorisé n’est pas enregistré : importez d’abord les structures de FINESS+, ou "
-                "saisissez-le.",
+                "Ce site autorisé n’est pas enregistré, et ce fichier ne donne pas son nom. Déposez le "
+                "dernier fichier « finess-structures », puis de nouveau celui-ci. Vous pouvez aussi "
+                "cliquer sur « Corriger » pour saisir son nom et son adresse.",
                 "N° FINESS",
             )
             return
-        if not values["licences"]:
-            line_result.add_warning("Plus aucune autorisation dans ce fichier : son statut est à revoir.")
-        skip_manual_fields(values, record, line_result)
+        if record and not values["licences"]:
+            line_result.add_warning("Plus aucune autorisation dans ce fichier : son statut est à revoir.")
         super().check_record(values, record, line_result, reader)
+
+    def title(self, values, record):
+        return super().title(values, record) or f"Site n° {values['finess'] or '?'}"
+
+    def _describe_row(self, row, columns):
+        """Describe the licences that are lost, gained or changed, and leave out those that stay."""
+        described = super()._describe_row(row, columns)
+        if "licences" not in row.changes:
+            return described
+        licences = [
+            (label, *columns["licences"].display_change(old, new))
+            for label, old, new in compare_licences(*row.changes["licences"])
+            if old or new
+        ]
+        return licences + [change for change in described if change[0] != LICENCES_LABEL]
 
     def _attname(self, name):
         return "licence_lines" if name == "licences" else super()._attname(name)
@@ -115,17 +133,16 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
 
     def write(self, rows, audit_builder):
         written = super().write(rows, audit_builder)
-        organisations = self._locked([row.object_id for row in rows])
+        organisations = self._locked([effect.object_id for effect in written.effects])
         file_date = DateCellWidget().clean(
             audit_builder.batch.rows.values_list("raw", flat=True).first()["Date du fichier"]
         )
-        undo_data = sync_licences(
-            {
-                organisations[row.object_id]: (row.changes["licences"][1], ACTIVITIES_SOURCE, file_date)
-                for row in rows
-                if "licences" in row.changes
-            }
-        )
+        imported = {}
+        for row, effect in zip(rows, written.effects, strict=True):
+            values = self.get_new_values(row)
+            if "licences" in values:
+                imported[organisations[effect.object_id]] = (values["licences"], ACTIVITIES_SOURCE, file_date)
+        undo_data = sync_licences(imported)
         for effect in written.effects:
             effect.undo_data = undo_data.get(effect.object_id, {})
         return written
@@ -135,7 +152,32 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
         return super().restore(effects, audit_builder)
 
 
-class LicenceReader(KeyedReader):
+def compare_licences(before: list[list], after: list[list]) -> list[tuple[str, list[list], list[list]]]:
+    """Return (French label, old licences, new licences) for the activities lost, gained and changed.
+
+    An activity is changed when it stays licensed under another number or until another date.
+    """
+    old = _get_unmatched_licences(before, after)
+    new = _get_unmatched_licences(after, before)
+    kept = {line[0] for line in before} & {line[0] for line in after}
+    return [
+        ("Autorisations perdues", [line for line in old if line[0] not in kept], []),
+        ("Nouvelles autorisations", [], [line for line in new if line[0] not in kept]),
+        (
+            "Numéro ou date de fin",
+            [line for line in old if line[0] in kept],
+            [line for line in new if line[0] in kept],
+        ),
+    ]
+
+
+def _get_unmatched_licences(lines: list[list], others: list[list]) -> list[list]:
+    """Return the licences whose activity, number and end date are not those of any of the others."""
+    known = {(*get_licence_identity(line), line[3]) for line in others}
+    return [line for line in lines if (*get_licence_identity(line), line[3]) not in known]
+
+
+class LicenceReader(FinessStructuresReader):
     def __init__(self, record_format, headings):
         super().__init__(record_format, headings)
         self.activities = dict(CancerActivity.objects.values_list("code", "pk"))
@@ -170,9 +212,7 @@ class LicenceReader(KeyedReader):
         changes = super()._changes({k: v for k, v in values.items() if k != "licences"}, record)
         before = record.licence_lines
         after = values["licences"]
-        if {(*get_licence_identity(line), line[3]) for line in before} != {
-            (*get_licence_identity(line), line[3]) for line in after
-        }:
+        if _get_unmatched_licences(before, after) or _get_unmatched_licences(after, before):
             changes["licences"] = [before, after]
         return changes
 

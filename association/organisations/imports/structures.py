@@ -6,6 +6,7 @@ from association.organisations.imports.finess_columns import FinessStructuresRes
 from association.organisations.imports.finess_structures import (
     INACTIVE_CELL,
     LEGAL_ENTITY_CELL,
+    STRUCTURES_FORMAT_NAME,
     FinessStructuresStream,
 )
 from association.organisations.imports.finess_values import (
@@ -31,7 +32,7 @@ COORDINATE_WIDGETS = {"latitude": DecimalCellWidget(5, -90, 90), "longitude": De
 
 
 class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
-    name = "finess-plus"
+    name = STRUCTURES_FORMAT_NAME
     label = "FINESS+ : structures (fichier national JSON)"
     description = (
         "Le fichier « finess-structures » de l’Agence du numérique en santé, .json ou .json.gz, tel que "
@@ -45,6 +46,8 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
     create_only_fields = frozenset({"display_name", "kind", "type"})
     loosely_compared_fields = frozenset({"name", "street", "city"})
     icon = "site"
+    # The activities file has no names or addresses, so its import reads those of new sites here.
+    is_file_kept = True
 
     def open_stream(self, file, options):
         return FinessStructuresStream(file, options)

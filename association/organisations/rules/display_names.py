@@ -23,6 +23,8 @@ VOWELS = frozenset("AEIOUYÀÂÄÆÉÈÊËÎÏÔÖŒÙÛÜŸ")
 
 
 ROMAN_NUMERAL_PATTERN = re.compile(r"[IVX]{2,}")
+#: Matches « D » or « L » whose apostrophe the register replaced with a space, but not an initial (« C H D »).
+ELISION_PATTERN = re.compile(r"(?<=\w\w )([DL]) (?=[AEHIOUÉ]\w)")
 ORDINAL_PATTERN = re.compile(r"\d+(ER|E|EME|ND)")
 
 
@@ -34,7 +36,8 @@ def recase_facility_name(name: str) -> str:
     « hôpital » get their accents back, but proper names do not.
     """
     if not LOWERCASE_LETTER_PATTERN.search(name):
-        name = _recase_text(name, ACRONYMS, COMMON_WORDS)
+        name = _recase_text(ELISION_PATTERN.sub(r"\1’", name), ACRONYMS, COMMON_WORDS)
+        name = name.replace(" a ", " à ")
         return re.sub(r"\w+", _restore_accents, name)
     return " ".join(name.split())
 

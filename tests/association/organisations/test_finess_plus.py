@@ -12,6 +12,7 @@ from association.organisations.imports.finess_values import get_finess_departmen
 from association.organisations.models import CancerActivity, Organisation, TreatmentLicence
 from cms.imports import analysis, streams
 from cms.imports.confirmation import confirm
+from cms.imports.formats import get_format
 from cms.imports.models import ImportBatch
 from cms.imports.undo import undo
 from tests.association.organisations.finess_files import (
@@ -361,14 +362,59 @@ def test_non_cancer_activities_are_ignored():
     assert "Aucun site autorisé en cancérologie" in batch.error
 
 
-def test_unknown_authorised_site_is_refused_with_guidance():
-    create_known_organisation(1)
-    entity = build_holder(
-        1, (1, [build_site_activity("A")]), (2, [build_site_activity("A")]), licences=[build_licence("A")]
+def test_licensed_site_that_no_file_names_is_refused_then_named_by_hand():
+    batch = stage_activities(build_holder(1, (2, [build_site_activity("A")]), licences=[build_licence("A")]))
+    row = batch.rows.get(state="refused")
+    assert make_finess(2) in row.title
+    assert "finess-structures" in str(get_row_messages(row))
+    analysis.reanalyse(
+        batch, {row.line: row.raw | {"Nom": "Centre", "Code postal et commune": "31600 Muret"}}
     )
-    batch = stage_activities(entity)
-    assert count_states(batch) == {"changed": 1, "refused": 1}
-    assert "importez d’abord les structures" in str(get_row_messages(batch.rows.get(state="refused")))
+    run_import(batch)
+    assert TreatmentLicence.objects.get().organisation.town == "Muret"
+
+
+def test_licence_brings_in_its_site_whatever_its_category():
+    others = [build_ege(rank) | {"categorieentiteGeographiqueExercice": "698"} for rank in (2, 3)]
+    run_import(stage_structures(build_pmej(1, build_ege(1), *others)))
+    batch = stage_activities(build_holder(1, (2, [build_site_activity("A")]), licences=[build_licence("A")]))
+    assert get_format(batch.format).get_confirmation_question(batch)
+    run_import(batch)
+    site = TreatmentLicence.objects.get().organisation
+    assert (site.finess, site.street, site.cancer_status) == (
+        make_finess(2),
+        "12 rue de l’Exemple",
+        "authorised",
+    )
+    assert Organisation.objects.count() == 2
+    undo(batch=batch, user=UserFactory())
+    assert Organisation.objects.get().finess == make_finess(1)
+
+
+def test_only_the_latest_structures_file_is_kept():
+    run_import(stage_structures(build_pmej(1, build_ege(1))))
+    latest = run_import(stage_structures(build_pmej(1, build_ege(2))))
+    run_import(
+        stage_activities(build_holder(1, (1, [build_site_activity("A")]), licences=[build_licence("A")]))
+    )
+    assert ImportBatch.objects.exclude(file="").get() == latest
+
+
+def test_preview_names_only_the_licences_that_change():
+    def stage(**codes):
+        activities = [build_site_activity(key) for key in codes]
+        licences = [build_licence(key, code=code) for key, code in codes.items()]
+        return stage_activities(build_holder(1, (1, activities), licences=licences))
+
+    create_known_organisation(1)
+    run_import(stage(A="ME030", B="ME026", C="ME028"))
+    batch = stage(A="ME030", D="ME028", E="ME029")
+    [changes] = get_format(batch.format).describe_rows(list(batch.rows.all()))
+    assert [(label, old[:2], new[:2]) for label, old, new in changes] == [
+        ("Autorisations perdues", "A2", ""),
+        ("Nouvelles autorisations", "", "A5"),
+        ("Numéro ou date de fin", "A4", "A4"),
+    ]
 
 
 def test_next_file_ends_missing_licences_and_starts_new_ones():
