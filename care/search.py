@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Iterator
 from association.membership.search import get_ids_for_import, get_ids_for_merge
 from association.merging.models import Merge
 from association.organisations.models import Organisation, TreatmentLicence, TumourSite
+from care.care_services.areas import get_main_town_names
 from care.care_services.kinds import SERVICE_KINDS_BY_CODE
 from care.care_services.needs import EVERYDAY_SITE_LABELS, NEEDS_BY_CODE
 from care.care_services.search import get_public_services
@@ -84,6 +85,7 @@ def service_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             service.kind_definition.label,
             *service.care_types.all(),
             service.summary,
+            ", ".join(get_main_town_names(service.towns_served)),
             *get_everyday_labels(service.sites.all()),
             *(getattr(service, name) for name in ("techniques", "criteria") if service.has_field(name)),
         )

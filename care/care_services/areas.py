@@ -1,6 +1,8 @@
 """The area of a territory or of home visits, stored as text: « 48, 12100, Meyrueis (48150) »."""
 
 import re
+from collections import defaultdict
+from functools import cache
 
 from django.utils.text import capfirst
 
@@ -8,6 +10,7 @@ from association.organisations.rules.places import get_postcode_department
 from association.organisations.towns import Town, get_department_towns, parse_town_query
 
 DEPARTMENT_CODE_PATTERN = re.compile(r"\d\d|2[AB]|97\d")
+MIN_MAIN_TOWN_POPULATION = 5000
 
 
 def clean_area(text: str) -> str:
@@ -59,7 +62,17 @@ def _format_town(town: Town) -> str:
 
 def get_parts_covering(town: Town) -> set[str]:
     """Return the area items that cover a town: its department code, its postcode and its own name."""
-    return {get_postcode_department(town.postcode), town.postcode, _format_town(town)}
+    department = get_postcode_department(town.postcode)
+    return {department, town.postcode, *_get_names_by_town(department)[town.name, town.latitude]}
+
+
+@cache
+def _get_names_by_town(department: str) -> dict[tuple[str, float], list[str]]:
+    """Return (name, latitude) → the items that name a town. A large one has several postcodes."""
+    names = defaultdict(list)
+    for town in get_department_towns(department):
+        names[town.name, town.latitude].append(_format_town(town))
+    return names
 
 
 def format_area(area: str) -> str:
@@ -87,3 +100,14 @@ def get_area_departments(area: str) -> set[str]:
         *filter(DEPARTMENT_CODE_PATTERN.fullmatch, split_area(area)),
         *map(get_postcode_department, postcodes),
     }
+
+
+def get_main_town_names(area: str) -> list[str]:
+    """Return the names of the larger towns of an area. Those of villages are too often ordinary words."""
+    parts = split_area(area)
+    return [
+        town.name
+        for department in sorted(get_area_departments(area))
+        for town in get_department_towns(department)
+        if town.population >= MIN_MAIN_TOWN_POPULATION and parts & get_parts_covering(town)
+    ]

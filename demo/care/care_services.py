@@ -5,7 +5,7 @@ from itertools import cycle, islice
 
 from association.organisations.models import Organisation, SupportiveCare, TumourSite
 from association.records.names import slug_for
-from care.care_services.kinds import HOME_CARE, SUPPORT
+from care.care_services.kinds import COORDINATION, HOME_CARE, SUPPORT
 from care.entries.services import changes
 from care.models import (
     CareService,
@@ -99,7 +99,8 @@ def create_care_services(staff):
             by_size(small=[first_by_town[town] for town in SMALL_SIZE_TOWNS], full=facilities)
         ),
     ]
-    services = _create_services(islice(wanted, COUNT))
+    coordination = list(_iter_coordination_services(first_by_town))
+    services = _create_services([*islice(wanted, COUNT - len(coordination)), *coordination])
     stages = cycle(["en-service"] * 8 + ["formation", "prevu"])
     DccDeployment.objects.bulk_create(
         DccDeployment(
@@ -169,6 +170,24 @@ def _iter_town_services(firsts):
                     "access": "Votre médecin fait la demande.",
                 },
             )
+
+
+def _iter_coordination_services(firsts):
+    """Yield a coordination service (DAC) for each department."""
+    hosts = {firsts[town].department_id: firsts[town] for town in reversed(TOWNS)}
+    for code, host in sorted(hosts.items()):
+        yield (
+            host,
+            COORDINATION,
+            f"DAC {host.department.name}",
+            {
+                "price": "gratuit",
+                "for_relatives": True,
+                "towns_served": code,
+                "summary": "Une infirmière fait le point, puis organise les aides avec le médecin traitant.",
+                "waiting_time": "deux jours ouvrés",
+            },
+        )
 
 
 def _iter_large_town_services(firsts):

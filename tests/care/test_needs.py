@@ -5,7 +5,14 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.organisations.models import SupportiveCare
-from care.care_services.areas import clean_area, clean_territories, get_area_departments
+from association.organisations.towns import find_town
+from care.care_services.areas import (
+    clean_area,
+    clean_territories,
+    get_area_departments,
+    get_main_town_names,
+    get_parts_covering,
+)
 from care.care_services.kinds import SERVICE_KINDS_BY_CODE
 from care.care_services.needs import NEEDS_BY_CODE
 from care.coverage.rules import count_unreached, find_towns_within
@@ -25,6 +32,16 @@ def test_service_area_is_normalised_and_gives_its_departments():
     area = clean_area("48 ; 12100,\nmeyrueis 48150, 2a, 48")
     assert area == clean_area(area) == "48, 12100, Meyrueis (48150), 2A"
     assert get_area_departments(area) == {"48", "12", "2A"}
+
+
+def test_area_is_searched_by_its_main_towns():
+    assert set(get_main_town_names("48, 12100")) == {"Mende", "Millau"}
+
+
+def test_named_town_is_covered_under_all_its_postcodes():
+    parts = get_parts_covering(find_town("31400", "Toulouse"))
+    assert {"31", "31400", "Toulouse (31000)"} <= parts
+    assert "31000" not in parts
 
 
 @pytest.mark.parametrize("typed", ["Mende", "99", "00000", "Nulle-Part 48000"])
