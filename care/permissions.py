@@ -14,11 +14,10 @@ grant(
     "care.view_errorreport",
     "care.answer_errorreport",
     # Directory managers import licences, add the organisation that runs a service, and record closures.
-    *(
-        f"organisations.{verb}_{model}"
-        for model in ("organisation", "canceractivity")
-        for verb in ("add", "change", "view")
-    ),
+    # They may not change an organisation, which would open the notes and the letters of members.
+    *(f"organisations.{verb}_organisation" for verb in ("add", "close", "view")),
+    *(f"organisations.{verb}_canceractivity" for verb in ("add", "change", "view")),
+    "organisations.change_treatmentlicence",
     # They choose coordinators and secretaries, and may add a secretary who has no record yet.
     "people.view_person",
     "people.add_person",

@@ -81,7 +81,7 @@ def describe_missing_requirements(membership: Membership) -> str:
     return f"{membership} : il manque {format_list(get_missing_requirements(membership) or ['une date'])}"
 
 
-@dashboard.register(permission="membership.change_membership", priority=dashboard.Priority.LOW)
+@dashboard.register(permission="organisations.change_organisation", priority=dashboard.Priority.LOW)
 def sites_without_parent_panel(user: User) -> dashboard.DashboardPanel:
     memberships = Membership.objects.active().filter(
         organisation__kind=Organisation.Kind.SITE, organisation__parent__isnull=True
@@ -90,7 +90,7 @@ def sites_without_parent_panel(user: User) -> dashboard.DashboardPanel:
     return dashboard.DashboardPanel("Sites membres sans entité juridique", memberships.count(), url)
 
 
-@dashboard.register(permission="membership.change_membership", priority=dashboard.Priority.LOW)
+@dashboard.register(permission="organisations.change_organisation", priority=dashboard.Priority.LOW)
 def members_without_coordinates_panel(user: User) -> dashboard.DashboardPanel:
     organisations = Organisation.objects.members().without_map_position()
     url = reverse("organisation:index", query={"membership": "member", "without_position": "yes"})

@@ -14,6 +14,7 @@ from wagtail.admin.widgets.button import Button
 
 from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
 from association.custom_fields.lists import CustomColumnsMixin, TagView
+from association.organisations.backoffice.closures import ClosureView
 from association.organisations.backoffice.filters import OrganisationFilterSet
 from association.organisations.backoffice.notes import AddNoteView, DeleteNoteView
 from association.organisations.backoffice.sections import get_extra_sections
@@ -357,7 +358,7 @@ class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
     add_label = "Ajouter une organisation"
     inspect_view_class = OrganisationInspectView
     filterset_class = OrganisationFilterSet
-    transitions = [AddNoteView, TagView]
+    transitions = [AddNoteView, TagView, ClosureView]
     extra_views = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
         ("note/<int:pk>/supprimer/<int:note>/", DeleteNoteView, "delete_note"),

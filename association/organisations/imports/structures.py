@@ -49,6 +49,10 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
     # The activities file has no names or addresses, so its import reads those of new sites here.
     is_file_kept = True
 
+    def can_import(self, user):
+        """Also allow those who keep the licences, as the two national files go together."""
+        return super().can_import(user) or user.has_perm("organisations.change_treatmentlicence")
+
     def open_stream(self, file, options):
         return FinessStructuresStream(file, options)
 

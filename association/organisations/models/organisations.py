@@ -210,6 +210,7 @@ class Organisation(CustomValuesModel, QuickClusterableModel):
         verbose_name = "organisation"
         verbose_name_plural = "organisations"
         ordering = ["search_text", "id"]  # search_text has no accents or capitals to affect the order.
+        permissions = [("close_organisation", "Peut saisir la fermeture ou la suspension d’une organisation")]
         constraints = [
             models.CheckConstraint(
                 condition=models.Q(kind="site") | models.Q(parent__isnull=True),

@@ -37,7 +37,7 @@ def recase_facility_name(name: str) -> str:
     """
     if not LOWERCASE_LETTER_PATTERN.search(name):
         name = _recase_text(ELISION_PATTERN.sub(r"\1’", name), ACRONYMS, COMMON_WORDS)
-        name = name.replace(" a ", " à ")
+        name = re.sub(" [aÀ] ", " à ", name)
         return re.sub(r"\w+", _restore_accents, name)
     return " ".join(name.split())
 

@@ -28,7 +28,7 @@ UGECAM UHSA UMD URPS USLD USP USSAP
 
 #: Articles, prepositions and conjunctions, which are lower case inside a name.
 LINKING_WORDS = to_word_set("""
-A À AU AUX CONTRE D DE DES DU EN ET L LA LE LES LEZ OU PAR POUR SOUS SUR S
+A AU AUX CONTRE D DE DES DU EN ET L LA LE LES LEZ OU PAR POUR SOUS SUR S
 """)
 
 #: Common nouns and adjectives that describe a facility, which are lower case inside a name.

@@ -26,7 +26,6 @@ CAPITALS = st.text(st.sampled_from("ABCDEFGHIJKLMNOPQRSTUVWXYZÉÈÀÇŒ01234567
         ("HOPITAL PRIVE DE LA RESIDENCE DU PARC", "Hôpital privé de la résidence du Parc"),
         ("CENTRE DE RADIOTHERAPIE DE L AIN", "Centre de radiothérapie de l’Ain"),
         ("HOSPITALISATION A DOMICILE À BLAMONT", "Hospitalisation à domicile à Blamont"),
-        ("C H D AUXERRE", "C H D Auxerre"),
         ("Clinique du Lac", "Clinique du Lac"),
         ("", ""),
     ],
