@@ -76,6 +76,14 @@ def get_delete_buttons(record: Model, user: AbstractUser) -> list[Button]:
     return [Button("Supprimer", url=url, icon_name="bin", priority=90)]
 
 
+@detail_buttons.register
+def get_closure_buttons(record: Model, user: AbstractUser) -> list[Button]:
+    if not (isinstance(record, Organisation) and ClosureView.is_available(user, record)):
+        return []
+    url = reverse("organisation:fermeture", args=[record.pk])
+    return [Button(ClosureView.label, url=url, icon_name=ClosureView.icon, priority=80)]
+
+
 class OrganisationForm(ModuleFieldsMixin, OrderYearMixin, CustomFieldsModelForm):
     """The organisation form, which derives the department from the address unless staff choose it.
 

@@ -81,6 +81,11 @@ class LicencesFormat(FinessPlusFormat):
             return values
         return values | {"cancer_status": Status.AUTHORISED}
 
+    def _set_classification(self, cells, values, line_result, reader):
+        """Leave the type empty, without a warning, for a site of a category that is not in the list."""
+        if cells.get("category") in reader.types:
+            super()._set_classification(cells, values, line_result, reader)
+
     def find_records_by_key(self, values_list):
         records_by_key = super().find_records_by_key(values_list)
         self._attach_licence_lines(list(records_by_key["finess"].values()))

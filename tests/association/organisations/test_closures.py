@@ -22,6 +22,7 @@ def test_directory_manager_suspends_a_facility_then_cancels_it(staff_client):
     manager = staff_client(Role.DIRECTORY_MANAGER)
     facility = OrganisationFactory()
     url = reverse("organisation:fermeture", args=[facility.pk])
+    assert url in manager.get(facility.get_backoffice_url()).text
     assert "doit suivre le début" in manager.post(url, {"suspended_until": "01/06/2027"}).text
     manager.post(url, {"suspended_from": "01/05/2027", "suspended_until": "01/06/2027"})
     facility.refresh_from_db()
