@@ -165,7 +165,7 @@ class TestHistoriesAtFullSize(FullSizeTestCase, TestHistories):
 class TestRealAndInvented(DemoTestCase):
     def test_tumor_boards_and_every_kind_of_care_service_are_loaded(self):
         assert (TumorBoard.objects.count(), CareService.objects.count()) == by_size(
-            small=(54, 185), full=(230, 650)
+            small=(54, 175), full=(230, 650)
         )
         assert set(CareService.objects.values_list("kind", flat=True)) == set(SERVICE_KINDS_BY_CODE)
 

@@ -78,6 +78,9 @@ def get_delete_buttons(record: Model, user: AbstractUser) -> list[Button]:
 
 @detail_buttons.register
 def get_closure_buttons(record: Model, user: AbstractUser) -> list[Button]:
+    """Offer the action to those who cannot edit the organisation, whose form has the same dates."""
+    if user.has_perm("organisations.change_organisation"):
+        return []
     if not (isinstance(record, Organisation) and ClosureView.is_available(user, record)):
         return []
     url = reverse("organisation:fermeture", args=[record.pk])

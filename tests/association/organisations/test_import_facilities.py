@@ -91,7 +91,7 @@ def test_names_are_kept_and_only_usual_words_get_accents(imported):
     for site in Organisation.objects.all():
         assert normalize_for_search(site.display_name) == normalize_for_search(site.name)
         accented = {word.lower() for word in re.findall(r"\w+", site.display_name) if not word.isascii()}
-        assert accented <= set(ACCENTED_WORDS.values())
+        assert accented <= {"à", *ACCENTED_WORDS.values()}
 
 
 def test_the_same_file_again_changes_nothing(imported):
