@@ -14,7 +14,7 @@ from association.organisations.imports.finess_values import (
     resolve_coordinates,
     split_postal_line,
 )
-from association.organisations.imports.forms import SitesUploadForm
+from association.organisations.imports.forms import DepartmentsUploadForm, SitesUploadForm
 from association.organisations.imports.manual_fields import skip_manual_fields
 from association.organisations.imports.organisations import BaseOrganisationFormat, LocatedLineReader
 from association.organisations.models import FinessCategory, Organisation
@@ -41,7 +41,7 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
     )
     extensions = (".json", ".json.gz")
     resource_class = FinessStructuresResource
-    upload_form_class = SitesUploadForm
+    upload_form_class: type[DepartmentsUploadForm] = SitesUploadForm
     keys = {"finess": "finess", "siret": "siret"}
     create_only_fields = frozenset({"display_name", "kind", "type"})
     loosely_compared_fields = frozenset({"name", "street", "city"})
