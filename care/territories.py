@@ -17,18 +17,22 @@ class DirectorySearch(TownSearch):
     """The base of the search in a directory.
 
     Attributes:
+        dcc_url: The address of the shared record, or "".
         territories: Name → area, in the network's order.
         territory: The name of the chosen one, or None.
         area_parts: The departments, postcodes and towns of the chosen one.
     """
 
     def __init__(self, query: Mapping[str, str]) -> None:
-        # The setting is read with the departments, which saves a query on each page.
+        # The settings are read with the departments, which saves a query on each page.
+        settings = DirectorySettings.objects.order_by("pk")
         departments = network_departments().annotate(
-            territories=Subquery(DirectorySettings.objects.order_by("pk").values("territories")[:1])
+            territories=Subquery(settings.values("territories")[:1]),
+            dcc_url=Subquery(settings.values("dcc_url")[:1]),
         )
         super().__init__(query, shared_cache.cached("care.departments", lambda: list(departments)))
         first_department = next(iter(self.departments), None)
+        self.dcc_url = getattr(first_department, "dcc_url", None) or ""
         setting = getattr(first_department, "territories", None) or ""
         self.territories = dict(split_territories(setting))
         self.territory = get_chosen("Territoire de santé", query.get("territoire"), self.territories)

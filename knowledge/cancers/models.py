@@ -1,5 +1,6 @@
 """The page of a cancer site, and the section that lists these pages."""
 
+from functools import partial
 from typing import Any
 
 from django.db import models
@@ -131,7 +132,8 @@ class CancerPage(IntroducedPage):
         return super().get_context(request, *args, **kwargs) | {
             "guidelines": in_force,
             "sheets": sheets,
-            "drug_index": get_section_page(request, DrugIndexPage),
+            # The template calls it after the menu, which has then loaded the sections.
+            "drug_index": partial(get_section_page, request, DrugIndexPage),
             "guides": PATIENT_GUIDES.get(self.localisation.slug, {}) if self.localisation else {},
             "has_own_guides": has_own_guides,
             "has_patient_reading": bool(sheets) or not has_own_guides,
