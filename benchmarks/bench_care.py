@@ -8,8 +8,12 @@ the 230 are digestive. Times are medians in milliseconds. `finder_growth` is the
 sessions divided by its time at 400, and `ratio_to_bare` compares it with the minimal view at 9,200.
 
 Care services are then measured at 100 and BENCH_SERVICES (500): search near a town, list, map and open data.
+
+Clinical trials are measured at 100 and BENCH_TRIALS (1,000), each with three sites and 4 kB of criteria. They are
+loaded as a file of the register, then refreshed from it. `trial_queries` is the most that a search makes.
 """
 
+import time
 from contextlib import contextmanager
 from datetime import timedelta
 
@@ -43,6 +47,14 @@ SERVICE_PAGES = {
     "list": "/aide/?type=soins-de-support",
     "map": "/aide/carte/lieux/",
 }
+TRIALS = (6 if SMOKE else 100, measuring.get_size("BENCH_TRIALS", 1000, smoke=15))
+TRIAL_CONDITIONS = ("Colon Cancer", "Breast Cancer", "Prostate Cancer", "Lung Cancer", "Solid Tumors")
+TRIAL_PAGES = {
+    "bare": "/robots.txt",
+    "all": "/aide/essais/?commune=Mende",
+    "search": "/aide/essais/?localisation=thorax&public=adulte&commune=Mende&distance=150&mots=EGFR",
+    "board_finder": PAGES["finder"],
+}
 
 
 def benchmark():
@@ -58,6 +70,8 @@ def benchmark():
         make_territory()
         times = measuring.growth(measure, SIZES)
         services = measuring.growth(measure_services, SERVICES)
+        trials = measuring.growth(measure_trials, TRIALS)
+        most_trials = str(TRIALS[1])
         largest = str(SERVICES[1])
         finder = times["finder"]
         max_sessions = str(SIZES[1])
@@ -69,6 +83,10 @@ def benchmark():
             "ratio_to_bare": round(finder[max_sessions] / times["bare"][max_sessions], 1),
             "services_ms": services,
             "search_ratio_to_bare": round(services["search"][largest] / services["bare"][largest], 1),
+            "trials_ms": trials,
+            "trial_refresh_s": measure_refresh(TRIALS[1]),
+            "trial_ratio_to_bare": round(trials["search"][most_trials] / trials["bare"][most_trials], 1),
+            "trial_queries": max(trials["all"]["queries"], trials["search"]["queries"]),
         }
 
 
@@ -102,6 +120,41 @@ def measure_services(size):
     actions = build_requests(SERVICE_PAGES) | {"export": lambda: open_data.get_rows("/aide/", None)}
     queries = measuring.count_warm_queries(actions)
     return measuring.medians(actions, RUNS // 4), queries
+
+
+def load_trials(count: int) -> None:
+    from tests.care.trials.factories import CRITERIA, RODEZ, build_location, build_record, load
+
+    criteria = CRITERIA + "".join(
+        f"\n* Exclusion criterion, parameter{rank} above its limit" for rank in range(80)
+    )
+    locations = (build_location(), build_location("Research Site"), build_location("Hôpital", place=RODEZ))
+    records = [
+        build_record(
+            number, *locations, conditions=(TRIAL_CONDITIONS[number % 5],), eligibilityCriteria=criteria
+        )
+        for number in range(count)
+    ]
+    with filling():
+        load(*records)
+
+
+def measure_trials(size: int) -> tuple[dict, dict]:
+    from care.models import Trial
+
+    load_trials(size)
+    Trial.objects.update(state=Trial.State.PUBLISHED)
+    measuring.vacuum()
+    actions = build_requests(TRIAL_PAGES)
+    queries = measuring.count_warm_queries(actions)
+    return measuring.medians(actions, RUNS // 2), queries
+
+
+def measure_refresh(size: int) -> float:
+    """Return the seconds that a refresh takes when nothing has changed."""
+    started = time.perf_counter()
+    load_trials(size)
+    return round(time.perf_counter() - started, 1)
 
 
 @contextmanager

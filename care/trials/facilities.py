@@ -16,13 +16,18 @@ from association.organisations.rules.name_words import (
 )
 from care.trials.models import TrialSite
 
+SMALL_WORDS = {word.lower() for word in LINKING_WORDS} | {"of", "the"}
 #: The words of a name that do not tell one facility from another.
-GENERIC_WORDS = {word.lower() for word in COMMON_WORDS | LINKING_WORDS} | {
-    "saint", "st", "hospital", "university", "of", "the", "center", "department", "oncology", "oncologie",
-    "cancerologie", "hematologie", "cedex", "chu", "ch", "chru",
-}  # fmt: skip
+GENERIC_WORDS = {word.lower() for word in COMMON_WORDS} | {
+    "saint",
+    "st",
+    "oncologie",
+    "cancerologie",
+    "chu",
+    "ch",
+}
 UNIVERSITY_HOSPITAL_PATTERN = re.compile(
-    r"\b(chu|chru|uh|university hospital|hospitalier (regional )?universitaire)\b"
+    r"\b(chru|uh|university hospital|centre hospitalier (regional )?universitaire)\b"
 )
 
 
@@ -75,23 +80,20 @@ class FacilityChoices:
 
         Between namesakes, the one that is authorised to treat cancer is preferred.
         """
-        words = _get_distinctive_words(site.name, site.town)
+        words = _get_words(site.name, site.town)
         scores = {}
         for organisation in self.get_in_town(site):
-            own = _get_distinctive_words(f"{organisation} {organisation.short_name}", site.town)
-            shared = words & own
-            if shared == {"chu"} and own != shared:
-                continue
-            if shared:
+            own = _get_words(str(organisation), site.town)
+            distinctive = (words & own) - GENERIC_WORDS
+            if distinctive or (own and own <= words):
                 is_authorised = vars(organisation)["is_authorised"]
-                scores[organisation.pk] = (len(shared - {"chu"}), is_authorised, -len(own - words))
+                scores[organisation.pk] = (len(distinctive), is_authorised, len(words & own), -len(own))
         best = [pk for pk, score in scores.items() if score == max(scores.values())]
         return best[0] if len(best) == 1 else None
 
 
-def _get_distinctive_words(name: str, town: str) -> set[str]:
-    """Return the words that tell a facility from its neighbours, with "chu" for a university hospital."""
-    text = normalise_organisation_name(name)
-    words = set(text.split()) - GENERIC_WORDS - set(normalise_organisation_name(town).split())
-    words = {word for word in words if len(word) > 2}
-    return words | {"chu"} if UNIVERSITY_HOSPITAL_PATTERN.search(text) else words
+def _get_words(name: str, town: str) -> set[str]:
+    """Return the words of a name, without its town, and with "chu" or "ch" however it spells them."""
+    text = UNIVERSITY_HOSPITAL_PATTERN.sub("chu", normalise_organisation_name(name))
+    words = set(text.replace("centre hospitalier", "ch").split())
+    return words - SMALL_WORDS - set(normalise_organisation_name(town).split())

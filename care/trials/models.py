@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, timedelta
 from typing import Any, ClassVar, Self
 
@@ -181,6 +182,10 @@ class Trial(models.Model):
         """What the trial is about, as opposed to its criteria."""
         parts = (*self.numbers, self.full_title, self.sponsor, self.conditions, self.treatments, self.summary)
         return " ".join(parts)
+
+    @property
+    def bulleted_criteria(self) -> str:
+        return re.sub(r"(?m)^( *)[*-] ", r"\1• ", self.criteria)
 
     @property
     def numbers(self) -> list[str]:

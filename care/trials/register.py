@@ -11,6 +11,7 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import lru_cache
 from typing import Any
 
 from django.conf import settings
@@ -22,6 +23,7 @@ from association.organisations.towns import (
     find_town,
     get_department_towns,
     get_official_town_name,
+    normalize_town_name,
     suggest_towns,
 )
 from care.facilities.rules import distance_km
@@ -272,14 +274,25 @@ def _find_regional_town(location: Any, departments: Collection[str]) -> Town | N
     point = location.get("geoPoint")
     if point:
         position = (point["lat"], point["lon"])
-        nearby = [town for town in namesakes if _get_offset(town, position) <= MAX_TOWN_OFFSET_KM]
-        unlisted = None if nearby else _find_town_at(position, departments)
+        for town in namesakes:
+            if _get_offset(town, position) <= MAX_TOWN_OFFSET_KM:
+                return town
+        town = _find_town_at(position, departments)
+    elif has_regional_postcode:
+        town = next(iter(suggest_towns(postcode, ())), None)
     else:
-        nearby = namesakes
-        unlisted = next(iter(suggest_towns(postcode, ())), None) if has_regional_postcode else None
-    if nearby:
-        return nearby[0]
-    return unlisted._replace(name=get_official_town_name("", city)[:100]) if unlisted else None
+        town = _find_largest_namesake(city)
+        return town if town and get_postcode_department(town.postcode) in departments else None
+    return town._replace(name=get_official_town_name("", city)[:100]) if town else None
+
+
+@lru_cache(maxsize=1024)
+def _find_largest_namesake(city: str) -> Town | None:
+    """Return the largest town of France whose name holds this one: « Boulogne » is Boulogne-Billancourt."""
+    name = f" {normalize_town_name(city)} "
+    towns = (town for code in get_department_outlines() for town in get_department_towns(code))
+    namesakes = [town for town in towns if name in f" {town.normalized_name} "]
+    return max(namesakes, key=lambda town: town.population, default=None)
 
 
 def _get_offset(town: Town, position: tuple[float, float]) -> float:

@@ -150,7 +150,7 @@ class SitesForm(NewSiteForm):
     def _build_status_field(self, site: TrialSite) -> forms.ChoiceField:
         choices = list(LOCAL_STATUSES)
         if site.register_status:
-            choices.insert(0, ("", f"Comme le registre : {site.get_register_status_display().lower()}"))
+            choices.insert(0, ("", f"Registre : {site.get_register_status_display().lower()}"))
         if not site.is_from_register:
             choices.append((REMOVE, "Saisi par erreur : le supprimer"))
         initial = site.local_status if site.shows_local_status else ""

@@ -138,6 +138,8 @@ def test_site_is_open_only_if_both_it_and_the_study_are(overall, own, status):
         (RODEZ | {"city": "RODEZ Cedex 9"}, OCCITANIE, "Rodez"),
         (RODEZ | {"zip": "21027"}, OCCITANIE, "Rodez"),
         ({"city": "Rodez"}, OCCITANIE, "Rodez"),
+        ({"city": "Boulogne"}, OCCITANIE, None),
+        ({"city": "Valence"}, OCCITANIE, None),
         (PARIS, OCCITANIE, None),
         (RODEZ | {"country": "Spain"}, OCCITANIE, None),
         ({"city": "Avignon", "geoPoint": {"lat": 43.94834, "lon": 4.80892}}, OCCITANIE, None),
