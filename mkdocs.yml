@@ -43,6 +43,7 @@ nav:
       - docs/customisation.md
       - docs/work-accounts.md
       - docs/card-payments.md
+      - docs/clinical-trials.md
       - docs/hosting.md
       - docs/performance.md
   - Security and compliance:

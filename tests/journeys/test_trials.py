@@ -53,7 +53,7 @@ def switch_register_on(manager, assert_accessible) -> None:
     open_trials(manager)
     manager.click("Ouvrir le registre")
     manager.click("Choisir la région")
-    manager.get_field("Région").select_option(label="Occitanie")
+    manager.page.get_by_role("combobox", name="Région").select_option(label="Occitanie")
     manager.submit("Enregistrer")
     manager.submit("Activer et lire le registre")
     manager.sees("2 essais ajoutés")

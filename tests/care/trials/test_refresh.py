@@ -13,6 +13,7 @@ from tests.care.factories import create_facility, days_from_today, get_tumour_si
 from tests.care.trials.factories import PARIS, RODEZ, build_location, build_record, create_trial, load
 from tests.care.trials.fake_register import serve_register
 from tests.clock import advance_clock
+from tests.concurrency import run_race, without_locks
 from tests.public_site import make_territory
 
 pytestmark = pytest.mark.django_db
@@ -184,3 +185,17 @@ def test_failed_or_partial_answer_changes_nothing(server, fault, settings):
     assert list(Trial.objects.values_list("title", "checked_on")) == [("Before", today())]
     assert state.trials_error
     assert (state.trials_read_at, refresh.is_reading(state)) == (None, False)
+
+
+@pytest.mark.postgresql
+@pytest.mark.django_db(transaction=True)
+def test_two_simultaneous_readings_create_a_trial_once():
+    DirectorySettings.load()
+
+    def race(number):
+        return run_race(*[lambda: load(build_record(number))] * 2, before=[(refresh, "lock_trial_list")])
+
+    assert race(1) == ["done", "done"]
+    assert Trial.objects.count() == 1
+    with without_locks():
+        assert race(2) != ["done", "done"]
