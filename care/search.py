@@ -111,7 +111,7 @@ def trial_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             *dict.fromkeys(site.town for site in trial.sites.all()),
             trial.summary,
             trial.treatments,
-            f"Cités dans les critères : {acronyms}" if acronyms else "",
+            f"Cités dans les critères : {acronyms}" if acronyms else "",
         )
         yield registry.Entry(
             trial.pk,

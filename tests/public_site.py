@@ -168,7 +168,7 @@ def make_territory():
     """Set the network's region to Occitanie and return two of its departments."""
     haute_garonne = Department.objects.get(code="31")
     gard = Department.objects.get(code="30")
-    TerritorySettings.objects.create(region=haute_garonne.region)
+    TerritorySettings.objects.update_or_create(defaults={"region": haute_garonne.region})
     return haute_garonne, gard
 
 

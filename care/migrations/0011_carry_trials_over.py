@@ -1,4 +1,4 @@
-"""Turn the care services of kind « essais » into trials. Those that share a number become its sites.
+"""Turn the care services of kind « essais » into trials. Those that share a number become its sites.
 
 The former entries are closed and unlisted, but kept: the authority's decisions refer to them.
 """
@@ -10,7 +10,7 @@ from association.organisations.towns import find_town, get_official_town_name
 from care.trials import rules
 
 PENDING_STATES = ("proposed", "checked", "sent")
-NOTE = "Cet essai est désormais dans l’onglet « Essais cliniques »."
+NOTE = "Cet essai est désormais dans l’onglet « Essais cliniques »."
 
 
 def read_numbers(service):

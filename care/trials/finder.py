@@ -43,7 +43,7 @@ class Choice:
 ADULT = Choice("adulte", "Adulte")
 CHILD = Choice("enfant", "Enfant")
 PHASES = tuple(Choice(phase, f"Phase {phase}") for phase in ("I", "II", "III", "IV"))
-RADII = tuple(Choice(str(km), f"Moins de {km} km") for km in (30, 60, 100, 150))
+RADII = tuple(Choice(str(km), f"Moins de {km} km") for km in (30, 60, 100, 150))
 
 
 def get_distance(origin: Position | None, position: Position | None) -> float | None:

@@ -146,7 +146,7 @@ class TrialReader(LineReader):
             numbers = [values[name] for name in Trial.NUMBER_FIELDS if name in values]
             line_result.title = values.get("title", " ".join(numbers))[:250]
             if not (numbers or line_result.is_rejected):
-                line_result.add_error("Indiquez un numéro : NCT, EU CT ou autre.", "Numéro NCT")
+                line_result.add_error("Indiquez un numéro : NCT, EU CT ou autre.", "Numéro NCT")
             facility = matcher.find(cells, line_result)
             if facility and numbers:
                 line_result.keys = [f"trial:{numbers[0]}:{facility.pk}"]
@@ -191,7 +191,7 @@ class TrialsFormat(ImportFormat):
     description = (
         "Une ligne par essai et par centre, dont l’établissement est déjà enregistré. Un nouvel essai est "
         "publié si sa ligne donne ses localisations. Un fichier de ClinicalTrials.gov se dépose sur l’écran "
-        "« Registre » de la liste des essais."
+        "« Registre » de la liste des essais."
     )
     icon = "doc-full"
     model = Trial
@@ -249,7 +249,7 @@ class TrialsFormat(ImportFormat):
             effect.object_id: effect for effect in sorted(effects, key=lambda effect: effect.written_at)
         }
         return [
-            f"Ligne {effect.row.line} : l’essai a été modifié depuis. Corrigez-le sur sa fiche."
+            f"Ligne {effect.row.line} : l’essai a été modifié depuis. Corrigez-le sur sa fiche."
             for pk, effect in last_effects.items()
             if pk not in trials or trials[pk].updated_at > effect.written_at
         ]

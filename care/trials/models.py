@@ -158,7 +158,7 @@ class Trial(models.Model):
         if not (self.for_adults or self.for_children):
             raise ValidationError({"for_adults": "Cochez les adultes, les enfants, ou les deux."})
         if twin := self.find_twin():
-            raise ValidationError(f"Ce numéro est déjà celui de « {twin} » : cherchez-le dans la liste.")
+            raise ValidationError(f"Ce numéro est déjà celui de « {twin} » : cherchez-le dans la liste.")
 
     def find_twin(self) -> Trial | None:
         """Return another trial that has one of these numbers, unless their NCT numbers tell them apart."""
@@ -227,11 +227,11 @@ class Trial(models.Model):
         """A French sentence if the data is too old to be trusted, otherwise ""."""
         max_age = MAX_READING_AGE if self.is_from_register else MAX_STAFF_CHECK_AGE
         if self.checked_on < today() - max_age:
-            return f"Information ancienne : pas de vérification depuis le {french_date(self.checked_on)}."
+            return f"Information ancienne : pas de vérification depuis le {french_date(self.checked_on)}."
         updated_on = self.register_updated_on or date.max
         if updated_on < today() - MAX_SPONSOR_UPDATE_AGE:
             return (
-                f"Information ancienne : le promoteur ne l’a pas revue depuis le {french_date(updated_on)}."
+                f"Information ancienne : le promoteur ne l’a pas revue depuis le {french_date(updated_on)}."
             )
         return ""
 

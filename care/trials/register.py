@@ -1,6 +1,6 @@
 """The reader of ClinicalTrials.gov's JSON, and the client of its API.
 
-Source: « ClinicalTrials.gov REST API » 2.0.5 (ctg-oas-v2.yaml), operation `listStudies`, schema `Study`.
+Source: « ClinicalTrials.gov REST API » 2.0.5 (ctg-oas-v2.yaml), operation `listStudies`, schema `Study`.
 """
 
 from __future__ import annotations
@@ -211,7 +211,7 @@ def _translate_age(age: str) -> str:
 
 
 def _remove_markdown_escapes(text: str) -> str:
-    """Return a `markup` field as plain text, with its indentation. The register writes « \\< » for « < »."""
+    """Return a `markup` field as plain text, with its indentation. The register writes « \\< » for « < »."""
     lines = re.sub(r"\\([^\w\s]|_)", r"\1", text).splitlines()
     indented = [" " * (len(line) - len(line.lstrip(" "))) + normalize_multiline(line) for line in lines]
     return "\n".join(line for line in indented if line.strip())
@@ -288,7 +288,7 @@ def _find_regional_town(location: Any, departments: Collection[str]) -> Town | N
 
 @lru_cache(maxsize=1024)
 def _find_largest_namesake(city: str) -> Town | None:
-    """Return the largest town of France whose name holds this one: « Boulogne » is Boulogne-Billancourt."""
+    """Return the largest town of France whose name holds this one: « Boulogne » is Boulogne-Billancourt."""
     name = f" {normalize_town_name(city)} "
     towns = (town for code in get_department_outlines() for town in get_department_towns(code))
     namesakes = [town for town in towns if name in f" {town.normalized_name} "]
@@ -327,7 +327,7 @@ def read_file(content: bytes, departments: Collection[str]) -> list[Study]:
         if document.get("nextPageToken") or document.get("totalCount", len(records)) != len(records):
             raise BusinessRuleError(
                 "Ce fichier ne contient qu’une page des résultats. Sur le site du registre, utilisez le "
-                "bouton « Download », qui les donne tous."
+                "bouton « Download », qui les donne tous."
             )
     if not records:
         raise BusinessRuleError("Ce fichier ne contient aucun essai.")

@@ -39,7 +39,7 @@ def clean_nct_number(text: str) -> str:
     """Return a ClinicalTrials.gov number such as "NCT01234567", or raise ValueError in French."""
     number = "".join(text.split()).upper()
     if not NCT_NUMBER_PATTERN.fullmatch(number):
-        raise ValueError("Un numéro NCT a huit chiffres : NCT01234567.")
+        raise ValueError("Un numéro NCT a huit chiffres : NCT01234567.")
     return number
 
 
@@ -47,7 +47,7 @@ def clean_eu_number(text: str) -> str:
     """Return an EU CT or EudraCT number such as "2024-512345-12-00", or raise ValueError in French."""
     number = re.sub("[‐‑–]", "-", "".join(text.split()))
     if not EU_NUMBER_PATTERN.fullmatch(number):
-        raise ValueError("Un numéro EU CT s’écrit ainsi : 2024-512345-12-00.")
+        raise ValueError("Un numéro EU CT s’écrit ainsi : 2024-512345-12-00.")
     return number
 
 
@@ -77,7 +77,7 @@ def get_refreshed_status(*, shown: str, local: str, old: str, new: str) -> str:
 
 # The names of sites.
 
-#: A sponsor's own number for a site: « ( Site 3105) », « /ID# 251234 », « - 0012 ».
+#: A sponsor's own number for a site: « ( Site 3105) », « /ID# 251234 », « - 0012 ».
 SITE_NUMBER_PATTERN = re.compile(r"\(\s*site[^)]*\)|/\s*ID#.*|[\s_-]+(site\s*)?#?[A-Z]{0,3}\d{3,}\s*$", re.I)
 #: What sponsors write when they do not name a site.
 UNNAMED_SITE_PATTERN = re.compile(
@@ -148,7 +148,7 @@ def is_about_cancer(texts: Iterable[str]) -> bool:
 def propose_organs(conditions: Sequence[str], title: str) -> list[str]:
     """Return the codes of the tumour sites that a trial's conditions or title name, for staff to confirm.
 
-    A trial in « solid tumors » whose conditions name organs is proposed for those organs only.
+    A trial in « solid tumors » whose conditions name organs is proposed for those organs only.
     """
     text = fold_text(" ; ".join([*conditions, title]))
     codes = [code for code, pattern in ORGAN_PATTERNS.items() if re.search(pattern, text)]
@@ -161,9 +161,9 @@ def propose_organs(conditions: Sequence[str], title: str) -> list[str]:
 
 #: Spellings that would pass for a gene: the filtration rate of the kidneys, and the verb.
 FALSE_MARKERS_PATTERN = re.compile(r"\b(eGFR|met)\b")
-#: A gene with the letter that says « germline » or « mutated »: « gBRCA », « EGFRm ».
+#: A gene with the letter that says « germline » or « mutated »: « gBRCA », « EGFRm ».
 MARKER_PATTERN = re.compile(r"[A-Z]{3,}[0-9]*")
-#: A shorter word must be whole, so that « ALK » does not find « alkaline ».
+#: A shorter word must be whole, so that « ALK » does not find « alkaline ».
 MIN_PREFIX_LENGTH = 5
 MAX_SEARCH_WORDS = 8
 MAX_EXCERPT_LENGTH = 220
@@ -177,7 +177,7 @@ EXCLUSION_HEADING_PATTERN = re.compile(
 def index_words(text: str) -> str:
     """Return the distinct words of a text in lower case, each between spaces, as the finder compares them.
 
-    « HER-2 » also gives "her2", and « gBRCA1 » also gives "brca1" and "brca".
+    « HER-2 » also gives "her2", and « gBRCA1 » also gives "brca1" and "brca".
     """
     text = FALSE_MARKERS_PATTERN.sub(" ", text)
     text = fold_text(" ".join([text, *MARKER_PATTERN.findall(text)]))

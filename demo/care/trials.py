@@ -27,8 +27,8 @@ SUBJECTS = (
 STAGES = (("stade avancé", Phase.TWO), ("après la chirurgie", Phase.THREE), ("en rechute", Phase.ONE_TWO))
 STATUSES = (*[Recruitment.OPEN] * 4, Recruitment.SOON, Recruitment.OPEN, Recruitment.CLOSED)
 CRITERIA = (
-    "Critères d’inclusion (inventés) :\n* {marker}\n* État général conservé\n"
-    "Critères d’exclusion :\n* Traitement antérieur par la molécule étudiée"
+    "Critères d’inclusion (inventés) :\n* {marker}\n* État général conservé\n"
+    "Critères d’exclusion :\n* Traitement antérieur par la molécule étudiée"
 )
 
 
@@ -45,8 +45,8 @@ def create_trials() -> None:
         is_new = number > len(wanted) - 2
         trial = Trial.objects.create(
             other_number=f"FICTIF-{number:03}",
-            title=f"Essai fictif OCC-{number} : {cancer}, {stage}",
-            summary="Cet essai est inventé pour la démonstration : ne pas l’utiliser pour soigner.",
+            title=f"Essai fictif OCC-{number} : {cancer}, {stage}",
+            summary="Cet essai est inventé pour la démonstration : ne pas l’utiliser pour soigner.",
             sponsor="Promoteur fictif",
             phase=phase,
             for_adults=code != "pediatrie",

@@ -1,6 +1,7 @@
 """The trials of a region, from the register to a consultation and to their closure, from the empty site."""
 
 import pytest
+from django_tasks_db.models import DBTaskResult
 
 from care.trials.services import refresh
 from tests.browser.conftest import NARROW
@@ -56,6 +57,8 @@ def switch_register_on(manager, assert_accessible) -> None:
     manager.page.get_by_role("combobox", name="Région").select_option(label="Occitanie")
     manager.submit("Enregistrer")
     manager.submit("Activer et lire le registre")
+    manager.sees("Lecture en cours")
+    DBTaskResult.objects.get(task_path__endswith="read_trial_register_now").task.call()
     manager.sees("2 essais ajoutés")
     assert_accessible(manager.page)
 

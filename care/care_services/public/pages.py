@@ -178,7 +178,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         context = {
             "search": search,
             "page_obj": page_obj,
-            "results": search.load_results(page_obj.object_list),
+            "results": search.load_results(list(page_obj)),
             "open_count": open_count,
             "other_count": len(ranks) - open_count,
             "breadcrumbs": self.get_breadcrumbs_to(request, "Essais cliniques"),

@@ -38,7 +38,7 @@ class PhoneField(forms.CharField):
         super().__init__(label="Téléphone public de l’équipe", required=False, **options)
 
     def clean(self, value: Any) -> str:
-        return TrialSite._meta.get_field("phone").clean(super().clean(value), None)
+        return TrialSite._meta.get_field("phone").clean(super().clean(value), None) or ""
 
 
 class NewSiteForm(forms.Form):
@@ -71,7 +71,7 @@ class NewSiteForm(forms.Form):
         elif data.get("site_name") or data.get("site_town"):
             town = parse_town_query(data.get("site_town", ""), department_codes())
             if town is None:
-                self.add_error("site_town", "Cette commune n’est pas reconnue : écrivez son code postal.")
+                self.add_error("site_town", "Cette commune n’est pas reconnue : écrivez son code postal.")
             else:
                 self.new_site = sites.build_site_in_town(data.get("site_name", ""), town)
         elif data.get("site_phone"):
@@ -96,7 +96,7 @@ class TrialForm(forms.ModelForm):
             "summary": forms.Textarea({"rows": 3}),
             "treatments": forms.TextInput,
         }
-        help_texts = {"tumour_sites": "« Polyvalente » le propose pour toutes les tumeurs solides."}
+        help_texts = {"tumour_sites": "« Polyvalente » le propose pour toutes les tumeurs solides."}
 
     def __init__(self, *args: Any, for_user: object = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -121,7 +121,7 @@ def build_facility_field(site: TrialSite, facilities: FacilityChoices) -> forms.
     """Return the list in which staff choose the facility that a site's name stands for."""
     choices = [
         (UNDECIDED, "À décider plus tard"),
-        (NO_FACILITY, "Aucun : afficher ce nom"),
+        (NO_FACILITY, "Aucun : afficher ce nom"),
         *facilities.get_groups(site),
     ]
     initial = str(site.organisation_id or NO_FACILITY) if site.is_matched else UNDECIDED
@@ -150,7 +150,7 @@ class SitesForm(NewSiteForm):
     def _build_status_field(self, site: TrialSite) -> forms.ChoiceField:
         choices = list(LOCAL_STATUSES)
         if site.register_status:
-            choices.insert(0, ("", f"Registre : {site.get_register_status_display().lower()}"))
+            choices.insert(0, ("", f"Registre : {site.get_register_status_display().lower()}"))
         if not site.is_from_register:
             choices.append((REMOVE, "Saisi par erreur : le supprimer"))
         initial = site.local_status if site.shows_local_status else ""
@@ -172,7 +172,7 @@ class SitesForm(NewSiteForm):
         data = super().clean()
         if len(self.removed_ids) == len(self.sites) and self.new_site is None:
             raise forms.ValidationError(
-                "Un essai a au moins un centre : ajoutez le bon, ou utilisez « Retirer du site »."
+                "Un essai a au moins un centre : ajoutez le bon, ou utilisez « Retirer du site »."
             )
         return data
 
@@ -292,7 +292,7 @@ class ConfirmTrialsForm(forms.Form):
 class RegisterFileForm(forms.Form):
     file = forms.FileField(
         label="Fichier JSON du registre",
-        help_text=f"{MAX_FILE_MEGABYTES} Mo au plus.",
+        help_text=f"{MAX_FILE_MEGABYTES} Mo au plus.",
         error_messages={"required": "Choisissez un fichier.", "empty": "Ce fichier est vide."},
         widget=forms.FileInput({"accept": ".json"}),
     )
@@ -301,7 +301,7 @@ class RegisterFileForm(forms.Form):
         file = self.cleaned_data["file"]
         if file.size > MAX_FILE_MEGABYTES * 1024 * 1024:
             raise forms.ValidationError(
-                f"Ce fichier dépasse {MAX_FILE_MEGABYTES} Mo : cherchez ville par ville, et déposez les "
+                f"Ce fichier dépasse {MAX_FILE_MEGABYTES} Mo : cherchez ville par ville, et déposez les "
                 "fichiers l’un après l’autre."
             )
         return file

@@ -57,7 +57,7 @@ class RegisterView(ActionView):
 
     def perform(self, data: dict[str, Any]) -> None:
         result = refresh.load_file(content=data["file"].read(), user=self.request.user)
-        self.success_message = f"fichier chargé : {result}."
+        self.success_message = f"fichier chargé : {result}."
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         settings = get_directory_settings()

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 import django_filters
-from django.db.models import Prefetch, QuerySet
+from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.html import format_html
@@ -82,7 +82,7 @@ class PublishView(TransitionView):
         return record.state == Trial.State.TO_CONFIRM
 
     def get_consequences(self) -> list[str]:
-        return [f"L’essai paraît sur le site, pour ces localisations : {format_organs(self.object)}."]
+        return [f"L’essai paraît sur le site, pour ces localisations : {format_organs(self.object)}."]
 
 
 class HideView(TransitionView):
@@ -143,7 +143,7 @@ def describe_site(site: TrialSite) -> str:
 class TrialDetailView(RecordInspectView):
     def get_summary(self) -> str:
         trial = self.object
-        return f"{trial.get_state_display()} · {trial.status.label} dans la région · Source : {trial.source}"
+        return f"{trial.get_state_display()} · {trial.status.label} dans la région · Source : {trial.source}"
 
     def get_notices(self) -> list[Notice]:
         trial = self.object
@@ -151,7 +151,7 @@ class TrialDetailView(RecordInspectView):
         if trial.age_warning and trial.status != Recruitment.CLOSED:
             notices.append(Notice(trial.age_warning))
         if not trial.tumour_sites.all():
-            notices.append(Notice("Choisissez ses localisations, avec « Modifier », avant de le publier."))
+            notices.append(Notice("Choisissez ses localisations, avec « Modifier », avant de le publier."))
         return notices
 
     @property
@@ -213,7 +213,7 @@ class TrialIndexView(RecordIndexView):
         return notices
 
     def get_missing_page_notice(self) -> Notice:
-        text = "Les essais paraissent dans la rubrique « Trouver de l’aide », qui n’est pas en ligne."
+        text = "Les essais paraissent dans la rubrique « Trouver de l’aide », qui n’est pas en ligne."
         if self.request.user.has_perm("pages.view_theme"):
             return Notice(text, button=("Rubriques du site", reverse("site_sections:index")))
         return Notice(f"{text} Demandez à la communication de la publier.")
@@ -289,8 +289,7 @@ class TrialViewSet(RecordViewSet):
     )
 
     def get_queryset(self, request: HttpRequest) -> QuerySet:
-        site_rows = Prefetch("sites", TrialSite.objects.select_related("organisation"))
-        return Trial.objects.prefetch_related(site_rows, "tumour_sites")
+        return Trial.objects.prefetch_related("sites__organisation", "tumour_sites")
 
     def get_form_class(self, for_update: bool = False) -> type[TrialForm]:
         return TrialForm

@@ -34,7 +34,7 @@ logger = logging.getLogger(__name__)
 READING_INTERVAL = timedelta(days=7)
 #: After this, a reading is taken for lost, and another may be asked for.
 MAX_READING_DURATION = timedelta(minutes=15)
-NO_REGION_MESSAGE = "Choisissez d’abord la région du réseau : les essais sont cherchés dans ses départements."
+NO_REGION_MESSAGE = "Choisissez d’abord la région du réseau : les essais sont cherchés dans ses départements."
 
 
 @dataclass

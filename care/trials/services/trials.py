@@ -29,7 +29,7 @@ def create_trial(
     """
     lock_trial_list()
     if twin := trial.find_twin():
-        raise BusinessRuleError(f"Cet essai est déjà enregistré : « {twin} ».")
+        raise BusinessRuleError(f"Cet essai est déjà enregistré : « {twin} ».")
     trial.state = Trial.State.PUBLISHED
     trial.save()
     trial.tumour_sites.set(tumour_sites)
@@ -44,7 +44,7 @@ def check_can_publish(trial: Trial) -> None:
     if trial.state == Trial.State.PUBLISHED:
         raise BusinessRuleError("Cet essai est déjà publié.")
     if not trial.tumour_sites.all():
-        raise BusinessRuleError("Choisissez d’abord ses localisations, avec « Modifier ».")
+        raise BusinessRuleError("Choisissez d’abord ses localisations, avec « Modifier ».")
 
 
 @transaction.atomic
