@@ -10,6 +10,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from operator import attrgetter
+from typing import Any
 
 from django.db.models import Exists, OuterRef, Prefetch, Q
 
@@ -21,6 +22,7 @@ from care.trials import rules
 from care.trials.models import Trial, TrialQuerySet, TrialSite
 from care.trials.rules import Recruitment
 from cms.core import shared_cache
+from cms.core.dated import today
 from cms.core.query_filters import get_chosen
 
 MAX_QUERY_LENGTH = 100
@@ -231,15 +233,8 @@ class NearbyTrials:
     first: list[SiteResult]
 
 
-def get_nearby_trials(
-    tumour_sites: Sequence[TumourSite], *, origin: Position | None, for_children: bool | None
-) -> NearbyTrials:
-    """Return the open trials for any of these organs, the nearest first, in one query.
-
-    Args:
-        tumour_sites: If there is none, every trial counts.
-        for_children: True for the trials that take children, False for those that take adults, None for all.
-    """
+def _load_open_sites(tumour_sites: Sequence[TumourSite], for_children: bool | None) -> list[Any]:
+    """Return the open sites for `get_nearby_trials()`, each with `names_organ`, its trial and its facility."""
     public = Trial.objects.public()
     trials = public.none() if tumour_sites else public
     for tumour_site in tumour_sites:
@@ -250,6 +245,20 @@ def get_nearby_trials(
     sites = sites.defer("trial__criteria", "trial__search_text").annotate(
         names_organ=_names_tumour_sites(tumour_sites)
     )
+    return list(sites)
+
+
+def get_nearby_trials(
+    tumour_sites: Sequence[TumourSite], *, origin: Position | None, for_children: bool | None
+) -> NearbyTrials:
+    """Return the open trials for any of these organs, the nearest first, in one query.
+
+    Args:
+        tumour_sites: If there is none, every trial counts.
+        for_children: True for the trials that take children, False for those that take adults, None for all.
+    """
+    key = f"care.open_trials.{today()}.{[site.pk for site in tumour_sites]}.{for_children}"
+    sites = shared_cache.cached(key, lambda: _load_open_sites(tumour_sites, for_children), copy=False)
     ranked = []
     for site in sites:
         distance = get_distance(origin, site.map_position)

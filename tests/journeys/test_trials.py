@@ -31,11 +31,12 @@ def test_trials_from_the_register_to_a_consultation(
         switch_register_on(administrator, assert_accessible)
         confirm_trials(administrator, assert_accessible)
         add_local_knowledge(administrator, assert_accessible)
-        assert administrator.form_count <= 10
+        publish_help_page(administrator)
+        assert administrator.form_count <= 9
 
         doctor.open(f"{live_server.url}/aide/essais/")
         doctor.submit("Chercher", {"Commune": "Millau", "Mot des critères": "egfr"})
-        for text in ("1 essai ouvert", SUMMARY, "Documented EGFR mutation", "à 50 km", "05 36 49 00 01"):
+        for text in ("1 essai ouvert", SUMMARY, "Documented EGFR mutation", "à 53 km", "05 36 49 00 01"):
             doctor.sees(text)
         assert_accessible(doctor.page, fits=True)
 
@@ -83,3 +84,12 @@ def add_local_knowledge(manager, assert_accessible) -> None:
     manager.get_field("Recrutement").select_option(label="Ouvert")
     assert_accessible(manager.page)
     manager.submit("Enregistrer", {"Téléphone public de l’équipe": "0536490001"})
+
+
+def publish_help_page(manager) -> None:
+    open_trials(manager)
+    manager.click("Créer la rubrique")
+    manager.submit("Créer les rubriques cochées")
+    open_trials(manager)
+    manager.click("Ouvrir la page")
+    manager.submit("Publier", within="body")

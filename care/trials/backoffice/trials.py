@@ -34,6 +34,7 @@ from cms.backoffice.views.inspection import CollapsedTableSection, Notice, Recor
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count, french_date
+from cms.site.pages.backoffice import can_create_sections
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -214,8 +215,11 @@ class TrialIndexView(RecordIndexView):
 
     def get_missing_page_notice(self) -> Notice:
         text = "Les essais paraissent dans la rubrique « Trouver de l’aide », qui n’est pas en ligne."
-        if self.request.user.has_perm("pages.view_theme"):
-            return Notice(text, button=("Rubriques du site", reverse("site_sections:index")))
+        page = HelpPage.objects.first()
+        if page and page.permissions_for_user(self.request.user).can_edit():
+            return Notice(text, button=("Ouvrir la page", reverse("wagtailadmin_pages:edit", args=[page.pk])))
+        if page is None and can_create_sections(self.request.user):
+            return Notice(text, button=("Créer la rubrique", reverse("site_sections:index")))
         return Notice(f"{text} Demandez à la communication de la publier.")
 
 

@@ -15,11 +15,13 @@ from care.models import (
     DeclaredActivity,
     ErrorReport,
     RegionalNeed,
+    Trial,
     TumorBoard,
     ValidationBatch,
 )
 from cms.site.pages.models import HomePage
 from tests.care import factories as care_factories
+from tests.care.trials.factories import create_trial
 
 
 def populate(canary):
@@ -49,12 +51,13 @@ def populate(canary):
 
 
 def create_services(hospital, secrets, canary):
-    """Create a care service with a pending change, a private practitioner and a need."""
+    """Create a care service with a pending change, a private practitioner, a need and a trial."""
     care_service = care_factories.create_service(organisation=hospital, **secrets)
     changes.propose(entry=care_service, values={"hours": canary}, checked=False)
     links.renew_contact_link(care_factories.create_private_practice().contact_email)
     RegionalNeed.objects.create(topic="visio", title=canary, organisation=hospital)
     DccDeployment.objects.create(organisation=hospital, stage="prevu")
+    create_trial(canary, facility=hospital, state=Trial.State.TO_CONFIRM)
 
 
 def get_service():
