@@ -9,8 +9,8 @@ sessions divided by its time at 400, and `ratio_to_bare` compares it with the mi
 
 Care services are then measured at 100 and BENCH_SERVICES (500): search near a town, list, map and open data.
 
-Clinical trials are measured at 100 and BENCH_TRIALS (1,000), each with three sites and 4 kB of criteria. They are
-loaded as a file of the register, then refreshed from it. `trial_queries` is the most that a search makes.
+Clinical trials are measured at 100 and BENCH_TRIALS (1,000), each with three sites and 4 kB of criteria.
+They are loaded from a file of the register, then refreshed. `trial_queries` is the most that a search makes.
 """
 
 import time

@@ -234,7 +234,7 @@ class NearbyTrials:
 
 
 def _load_open_sites(tumour_sites: Sequence[TumourSite], for_children: bool | None) -> list[Any]:
-    """Return the open sites for `get_nearby_trials()`, each with `names_organ`, its trial and its facility."""
+    """Return the open sites for `get_nearby_trials()`, with `names_organ`, their trial and facility."""
     public = Trial.objects.public()
     trials = public.none() if tumour_sites else public
     for tumour_site in tumour_sites:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from django.db.models import TextChoices
 
-from cms.core.cleaners import fold_text
+from cms.core.words import normalize_word
 
 
 class Recruitment(TextChoices):
@@ -89,12 +89,12 @@ UNNAMED_SITE_PATTERN = re.compile(
 def clean_site_name(name: str) -> str:
     """Return the name of a site without its number in the trial, or "" if the sponsor does not name it."""
     cleaned = " ".join(SITE_NUMBER_PATTERN.sub("", name).split()).strip(" ,;-")
-    return "" if UNNAMED_SITE_PATTERN.search(fold_text(cleaned)) else cleaned
+    return "" if UNNAMED_SITE_PATTERN.search(normalize_word(cleaned)) else cleaned
 
 
 def get_site_key(name: str, town: str) -> str:
     """Return what two spellings of a site's name in one town have in common, such as "chu/albi"."""
-    parts = (" ".join(re.findall(r"[a-z0-9]+", fold_text(text))) for text in (name, town))
+    parts = (" ".join(re.findall(r"[a-z0-9]+", normalize_word(text))) for text in (name, town))
     return "/".join(parts)
 
 
@@ -142,7 +142,7 @@ CANCER_PATTERN = re.compile(
 
 def is_about_cancer(texts: Iterable[str]) -> bool:
     """Return whether one of the conditions or titles of a study names a cancer."""
-    return any(CANCER_PATTERN.search(fold_text(text)) for text in texts)
+    return any(CANCER_PATTERN.search(normalize_word(text)) for text in texts)
 
 
 def propose_organs(conditions: Sequence[str], title: str) -> list[str]:
@@ -150,7 +150,7 @@ def propose_organs(conditions: Sequence[str], title: str) -> list[str]:
 
     A trial in « solid tumors » whose conditions name organs is proposed for those organs only.
     """
-    text = fold_text(" ; ".join([*conditions, title]))
+    text = normalize_word(" ; ".join([*conditions, title]))
     codes = [code for code, pattern in ORGAN_PATTERNS.items() if re.search(pattern, text)]
     organs = [code for code in codes if code != ANY_SOLID_TUMOUR]
     has_solid_organ = bool(set(organs) - {HAEMATOLOGY, PAEDIATRICS})
@@ -180,7 +180,7 @@ def index_words(text: str) -> str:
     « HER-2 » also gives "her2", and « gBRCA1 » also gives "brca1" and "brca".
     """
     text = FALSE_MARKERS_PATTERN.sub(" ", text)
-    text = fold_text(" ".join([text, *MARKER_PATTERN.findall(text)]))
+    text = normalize_word(" ".join([text, *MARKER_PATTERN.findall(text)]))
     words = re.findall(r"[a-z0-9]+", text)
     words += [word.replace("-", "") for word in re.findall(r"[a-z0-9]+(?:-[a-z0-9]+)+", text)]
     words += [first + second for first, second in re.findall(r"(?=\b([a-z]+)-([a-z]?[0-9]+))", text)]
@@ -205,7 +205,7 @@ def get_word_place(search_text: str, patterns: Sequence[str]) -> int:
 
 def get_search_patterns(query: str) -> list[str]:
     """Return, for each word of a query, the text that `index_words()` must contain."""
-    text = re.sub(r"(?<=[a-z0-9])-(?=[a-z]?[0-9])", "", fold_text(query))
+    text = re.sub(r"(?<=[a-z0-9])-(?=[a-z]?[0-9])", "", normalize_word(query))
     words = [word for word in re.findall(r"[a-z0-9]+", text) if len(word) > 1]
     return [f" {word} " if len(word) < MIN_PREFIX_LENGTH else f" {word}" for word in words[:MAX_SEARCH_WORDS]]
 
