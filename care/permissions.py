@@ -14,7 +14,9 @@ grant(
     "care.view_errorreport",
     "care.answer_errorreport",
     # Directory managers import licences, add the organisation that runs a service, and record closures.
-    # They may not change an organisation, which would open the notes and the letters of members.
+    # They may not edit an organisation, which would open the notes and the letters of members. But
+    # change_treatmentlicence also opens the import of the FINESS+ structures, which creates organisations and
+    # rewrites their names, addresses and other details from the national register.
     *(f"organisations.{verb}_organisation" for verb in ("add", "close", "view")),
     *(f"organisations.{verb}_canceractivity" for verb in ("add", "change", "view")),
     "organisations.change_treatmentlicence",
