@@ -191,7 +191,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
                 table | {"cells": [table["headings"], *table["rows"]], "curves": get_curves(table)}
                 for table in chapter["tables"]
             ]
-            chapters.append((chapter, tables, get_figure_table(chapter, edition.year)))
+            chapters.append((chapter, tables, get_figure_table(chapter, edition.content)))
         context = {
             "edition": edition,
             "content": edition.content,

@@ -63,6 +63,11 @@ def get_figures_by_code(content: dict) -> dict[str, dict]:
     return {figure["code"]: figure for figure in figures}
 
 
+def _is_before_version_1_2(content: dict) -> bool:
+    """Return whether an edition was validated with its definitions and its « non comparable » cells."""
+    return "other_figures" not in content
+
+
 def _describe_compared_values(figure: dict) -> str:
     """Return « 618 contre 603 », or "" if the change comes from the two yearly totals."""
     if not figure["like_for_like"]:
@@ -99,13 +104,14 @@ def get_reading_notes(content: dict) -> list[str]:
     return notes
 
 
-def get_figure_table(chapter: dict, year: int) -> dict:
+def get_figure_table(chapter: dict, content: dict) -> dict:
     """Return the figures of a chapter as a table. The lines of a cell after the first are notes.
 
     Where the totals cover different periods or structures, the two values compared come between them and the
     change. What these cover is said once, under the table, and so is each source that get_coverage_table()
     does not give.
     """
+    year = content["year"]
     rows = []
     unknown = [item for item in chapter["figures"] if not (item["value"] or item["before"])]
     marks: dict[str, str] = {}
@@ -124,14 +130,16 @@ def get_figure_table(chapter: dict, year: int) -> dict:
             _, _, basis = figure["like_for_like"]
             mark = marks.setdefault(basis, f"({len(marks) + 1})")
             compared += f" {mark}"
-        has_change = figure["change"] and not figure["change"].startswith(NOT_COMPARABLE)
+        change = figure["change"]
+        if change.startswith(NOT_COMPARABLE) and not _is_before_version_1_2(content):
+            change = ""
         rows.append(
             [
                 figure["label"],
                 _join(mark_partial(figure), *notes) if figure["value"] else UNKNOWN,
                 mark_partial(figure, "before") or UNKNOWN,
                 compared,
-                figure["change"] if has_change else UNKNOWN,
+                change or UNKNOWN,
             ]
         )
     sentences = []
@@ -252,13 +260,22 @@ def _make_closing_blocks(content: dict, approval: str) -> Iterator[Block]:
 
 
 def _make_annex_blocks(content: dict, outlines: dict[str, list]) -> Iterator[Block]:
+    has_definitions = _is_before_version_1_2(content)
     yield Block("page_break")
-    yield Block("heading", "Annexe : tableaux")
+    yield Block("heading", "Annexe 1 : tableaux" if has_definitions else "Annexe : tableaux")
     yield Block("note", LEGEND)
     for chapter in content["chapters"]:
-        for table in (get_figure_table(chapter, content["year"]), *chapter["tables"]):
+        for table in (get_figure_table(chapter, content), *chapter["tables"]):
             if table["display"] == "table" and (table["rows"] or table["note"]):
                 yield from _make_table_blocks(table, outlines)
+    definitions = [
+        (figure["label"], figure["definition"])
+        for figure in get_figures_by_code(content).values()
+        if figure["value"] or figure["before"]
+    ]
+    if has_definitions and definitions:
+        yield Block("heading", "Annexe 2 : définitions")
+        yield Block("table", rows=[("Indicateur", "Définition"), *definitions])
 
 
 def build_document(content: dict, reference: str, approval: str = "") -> BlockDocument:

@@ -299,6 +299,20 @@ def test_edition_of_version_1_0_is_still_shown_with_its_terms():
     assert "30 sur 40" in get_page_text(Client(), f"{url}?tableaux=1")
 
 
+@pytest.mark.parametrize("is_former", [True, False])
+def test_edition_of_version_1_1_keeps_its_definitions_and_its_incomparable_cells(is_former):
+    observatory_factories.create_indicator_value("annonce.acces", 2026, 30, 40)
+    content = observatory_factories.create_published_report(2026).content
+    figure = rendering.get_figures_by_code(content)["annonce.acces"]
+    figure["change"] = "non comparable"
+    if is_former:
+        del content["other_figures"]
+    blocks = rendering.build_document(content, "Version 1").blocks
+    cells = [cell for block in blocks if block.kind == "table" for row in block.rows for cell in row]
+    assert ("non comparable" in cells) is is_former
+    assert (figure["definition"] in cells) is is_former
+
+
 def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(manager_client):
     chapter = observatory_factories.create_report(2026).chapters.get(topic="information")
     opened = read_form(manager_client.get(chapter.get_backoffice_url())) | {"illustrations-count": 0}

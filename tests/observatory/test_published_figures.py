@@ -89,7 +89,7 @@ def test_report_prints_coverage_and_compared_values_in_text_pdf_and_csv():
     assert "24 843* Dossiers présentés en RCP provisoire, +1,4 %** (23 322 contre 23 000)" in words
     assert "* Chiffre partiel : voir le tableau" in words
     (chapter,) = [chapter for chapter in data["chapters"] if chapter["key"] == "organisation"]
-    table = rendering.get_figure_table(chapter, 2026)
+    table = rendering.get_figure_table(chapter, data)
     assert table["headings"][3:] == ["Valeurs comparées", "Évolution"]
     assert ["26 000*", "23 322 contre 23 000 (1)", "+1,4 %"] in [
         [normalise_spaces(cell) for cell in row[2:]] for row in table["rows"]
@@ -313,7 +313,8 @@ def test_year_before_a_register_began_is_a_dash_and_a_later_empty_year_is_zero()
         "0",
     ]
     chapter = {"title": "Qualité", "figures": [get_printed_fields("audits.nombre", 2025)]}
-    assert rendering.get_figure_table(chapter, 2025)["rows"][0][1:] == ["1", "–", "–"]
+    content = {"year": 2025, "other_figures": []}
+    assert rendering.get_figure_table(chapter, content)["rows"][0][1:] == ["1", "–", "–"]
 
 
 def test_activity_by_centre_states_its_coverage_and_masks_small_counts():
