@@ -27,9 +27,9 @@ from observatory.models import Extract
 from observatory.uploads import quality, regional, services, views
 
 DIFFERENCES_NOTICE = (
-    "Le décompte d’un 3C diffère de l’export régional, dont les chiffres sont retenus. Si le 3C a raison, "
-    "faites compléter le DCC, ou saisissez le bon nombre dans « Transmettre l’activité des RCP », comme "
-    "correction de l’export."
+    "Le décompte d’un 3C diffère de l’export régional, dont les chiffres sont retenus, sauf remarque. Si "
+    "le 3C a raison, faites compléter le DCC, ou saisissez le bon nombre dans « Transmettre l’activité des "
+    "RCP », comme correction de l’export. Vous serez prévenu si un nouvel export remplace cette correction."
 )
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections import Counter, defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from itertools import pairwise
@@ -23,9 +23,11 @@ from observatory.uploads import regional
 from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
 from observatory.uploads.rules.regional import (
     MAX_MOVE,
+    Cause,
     Difference,
     ListedMeeting,
     Period,
+    compare_with_total,
     find_difference,
     is_in_export,
 )
@@ -180,12 +182,25 @@ class ImportPlan:
         self._left_out: dict[int, list[tuple[date, date]]] = defaultdict(list)
         #: The rows of a 3C that are not counted because the regional export has them, by board id.
         self._exported_rows: dict[int, list[ListedMeeting]] = defaultdict(list)
+        #: The rows of the export that are not counted because a longer total has them, by board id.
+        self._rows_in_totals: dict[int, list[ListedMeeting]] = defaultdict(list)
         self.meetings = self._read()
+        #: What the file gives, whatever the answers about moved meetings.
+        self._as_read = sorted(self.meetings.items()), dict(self.ends)
         self.boards = {board for board, _, _ in self.meetings} | choices.idle_board_ids
         #: The meetings that may have changed date, by the name of their question.
         self.moved = self._find_moved()
-        self._moved_keys = {_get_key(move.stored): name for name, move in self.moved.items()}
-        moved_from = [move.stored.on for name, move in self.moved.items() if choices.moves.get(name)]
+        #: The new day of each stored meeting that the uploader says has moved.
+        self._confirmed_moves = {
+            _get_key(move.stored): move.day for name, move in self.moved.items() if choices.moves.get(name)
+        }
+        self._moved_keys: dict[MeetingKey, str] = {}
+        for name, move in self.moved.items():
+            if choices.is_regional or not move.stored.extract.is_regional:
+                self._moved_keys[_get_key(move.stored)] = name
+            elif choices.moves.get(name):
+                self._leave_to_export(move.stored.board_id, move.day)
+        moved_from = [day for board, day, rank in self._moved_keys if self._is_moved((board, day, rank))]
         #: The days that the import changes: the chosen ones, and those that meetings are moved from.
         self.days = sorted([choices.first_on, choices.last_on, *moved_from])
         self.fortnights = rules.get_overlapping_fortnights(self.days[0], self.days[-1])
@@ -222,10 +237,18 @@ class ImportPlan:
 
     def _is_in_longer_total(self, meeting: ListedMeeting) -> bool:
         """Return whether a row is part of a total from the other source that exceeds the chosen dates."""
-        others = (other.meeting for other in self._other_counts[meeting.board_id])
-        return meeting.overlaps(
-            (total.day, total.until) for total in others if total.until and not self._is_within_dates(total)
-        )
+        totals = self._list_longer_totals(meeting.board_id)
+        return meeting.overlaps((total.day, total.last_on) for total in totals)
+
+    def _list_longer_totals(self, board: int) -> list[ListedMeeting]:
+        others = (other.meeting for other in self._other_counts[board])
+        return [total for total in others if total.until and not self._is_within_dates(total)]
+
+    def _leave_to_export(self, board: int, day: date) -> None:
+        """Count the export's meeting instead of the one that a 3C says is the same, on another day."""
+        if counts := self.meetings.pop((board, day, 0), None):
+            del self.ends[board, day, 0]
+            self._exported_rows[board].append(ListedMeeting(board, day, None, counts.cases))
 
     @cached_property
     def _new_meetings(self) -> dict[int, list[ListedMeeting]]:
@@ -251,52 +274,95 @@ class ImportPlan:
 
     @cached_property
     def differences(self) -> list[Difference]:
-        """The boards for which the regional export and the 3C disagree, over the dates that both cover."""
+        """The figures of the regional export and of a 3C that disagree, and cannot both be counted."""
+        compare = self._compare_export if self.choices.is_regional else self._compare_own_rows
         differences = []
         for board, others in sorted(self._other_counts.items()):
-            if self.choices.is_regional:
-                replaced = [other for other in others if other.key in self._superseded]
-                own = [other.meeting for other in replaced]
-                own_periods = {other.period for other in replaced}
-                exported = self._new_meetings[board]
+            differences += filter(None, compare(board, others))
+        return differences + self._replaced_corrections
+
+    def _compare_export(self, board: int, others: list[OtherCount]) -> Iterator[Difference | None]:
+        """Compare the file's rows of a board with the stored counts of its 3C."""
+        for total in self._list_longer_totals(board):
+            yield compare_with_total(total, self._rows_in_totals[board], Cause.TOTAL_KEPT)
+        moves = self._confirmed_moves
+        replaced = [other for other in others if other.key in self._superseded or other.key in moves]
+        periods = {other.period for other in replaced}
+        periods |= {(moves[other.key], moves[other.key]) for other in replaced if other.key in moves}
+        exported = [meeting for meeting in self._new_meetings[board] if meeting.overlaps(periods)]
+        yield find_difference([other.meeting for other in replaced], exported)
+
+    def _compare_own_rows(self, board: int, others: list[OtherCount]) -> Iterator[Difference | None]:
+        """Compare a 3C's rows of a board with the stored counts of the regional export."""
+        own = []
+        long_periods = []
+        for row in self._exported_rows[board]:
+            if row.exceeds(self._export_periods[board]):
+                long_periods.append((row.day, row.last_on))
+                yield compare_with_total(row, (other.meeting for other in others), Cause.TOTAL_LEFT_OUT)
             else:
-                own = self._exported_rows[board]
-                own_periods = {(self.choices.first_on, self.choices.last_on)}
-                exported = [other.meeting for other in others]
-            compared = [meeting for meeting in exported if meeting.overlaps(own_periods)]
-            if own and (difference := find_difference(own, compared)):
-                differences.append(difference)
+                own.append(row)
+        chosen = [(self.choices.first_on, self.choices.last_on)]
+        exported = [
+            other.meeting
+            for other in others
+            if other.meeting.overlaps(chosen) or other.key in self._confirmed_moves
+        ]
+        if own:
+            yield find_difference(own, [row for row in exported if not row.overlaps(long_periods)])
+
+    @cached_property
+    def _replaced_corrections(self) -> list[Difference]:
+        """The corrections of an earlier export to which the file gives another number of cases."""
+        if not self.choices.is_regional:
+            return []
+        differences = []
+        for row in regional.list_corrections(self.choices.first_on, self.choices.last_on):
+            counts = self.meetings.get(_get_key(row))
+            if counts and row.cases is not None and counts.cases != row.cases:
+                days = row.on, row.until or row.on
+                differences.append(
+                    Difference(row.board_id, *days, counts.cases or 0, row.cases, Cause.CORRECTION_REPLACED)
+                )
         return differences
 
     @cached_property
     def new_differences(self) -> list[Difference]:
-        """The differences that no earlier import has reported."""
+        """The differences that no earlier import has reported. A replaced correction is always new."""
         if not self.differences:
             return []
         known = regional.list_recorded_differences(self.choices.first_on, self.choices.last_on)
-        return [difference for difference in self.differences if difference not in known]
+        return [
+            difference
+            for difference in self.differences
+            if difference not in known or difference.cause == Cause.CORRECTION_REPLACED
+        ]
 
     def _find_moved(self) -> dict[str, PossibleMove]:
         """Find the stored meetings that have the counts of a new one, at most MAX_MOVE away.
 
         A new meeting on the board's usual day only follows the stored one, unless the file omits that one.
+        Less than a week apart, a 3C's meeting and the export's may be the same even if their counts differ.
         """
         days = self.choices.first_on - MAX_MOVE, self.choices.last_on + MAX_MOVE
         rows = MeetingCount.objects.current().filter(board__in=self.boards, on__range=days, until=None)
-        stored = {_get_key(row): row for row in rows[:MAX_COMPARED_MEETINGS]}
+        stored = {_get_key(row): row for row in rows.select_related("extract")[:MAX_COMPARED_MEETINGS]}
+        repeated = {(row.board_id, row.day) for rows in self._exported_rows.values() for row in rows}
         moved = {}
         for stored_key, row in stored.items():
             if not row.cases or stored_key in self.meetings or stored_key in self._superseded:
                 continue
+            if (row.board_id, row.on) in repeated:
+                continue
+            is_other_source = row.extract.is_regional != self.choices.is_regional
             for shift in range(-MAX_MOVE.days, MAX_MOVE.days + 1):
                 day = row.on + timedelta(days=shift)
                 key = (row.board_id, day, 0)
                 is_new_meeting = key in self.meetings and key not in stored and not self.ends[key]
-                if (
-                    is_new_meeting
-                    and self.meetings[key].cases
-                    and _are_compatible(row.counts, self.meetings[key])
-                ):
+                if not is_new_meeting or not self.meetings[key].cases:
+                    continue
+                may_differ = is_other_source and abs(shift) < WEEK.days
+                if may_differ or _are_compatible(row.counts, self.meetings[key]):
                     moved[f"moved_{row.pk}"] = PossibleMove(row, day)
         return {name: move for name, move in moved.items() if not self._is_next_meeting(move)}
 
@@ -347,7 +413,8 @@ class ImportPlan:
                 self._left_out[row.board].append((row.day, last_on))
                 warnings = []
             elif self._is_in_longer_total(listed):
-                warnings = ["déjà compté dans un total de son 3C, qui dépasse la période choisie"]
+                self._rows_in_totals[row.board].append(listed)
+                warnings = ["non compté, car un total de son 3C couvre ce jour et dépasse la période choisie"]
             elif ranks[key] >= MAX_DAILY_MEETINGS:
                 warnings = [f"plus de {MAX_DAILY_MEETINGS} séances d’une RCP en un jour, non compté"]
             else:
@@ -531,9 +598,9 @@ class ImportPlan:
 
         It ignores `is_removing` and `moves`, because the preview lists what they delete.
         """
-        options = self.choices.first_on, self.choices.last_on, sorted(self.choices.idle_board_ids), self.ends
+        options = self.choices.first_on, self.choices.last_on, sorted(self.choices.idle_board_ids)
         replaced = sorted(stored.pk for stored in self._covered.values())
-        state = (sorted(self.meetings.items()), options, replaced, self.choices.is_regional)
+        state = (self._as_read, options, replaced, self.choices.is_regional)
         return hashlib.sha256(repr(state).encode()).hexdigest()
 
     @cached_property

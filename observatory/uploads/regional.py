@@ -11,10 +11,21 @@ from django.db.models import Max, Q
 from care.models import TumorBoard
 from cms.core.dated import today
 from observatory.activity import rules
-from observatory.models import Extract, FortnightTotal
-from observatory.uploads.rules.regional import Difference, Period
+from observatory.models import Extract, FortnightTotal, MeetingCount
+from observatory.uploads.rules.regional import Cause, Difference, Period
 
-DIFFERENCE_HEADINGS = ["RCP", "Dates", "Export régional", "Décompte du 3C"]
+DIFFERENCE_HEADINGS = ["RCP", "Dates", "Export régional", "Décompte du 3C", "Remarque"]
+REMARKS: dict[str, str] = {
+    Cause.TOTAL_LEFT_OUT: (
+        "Le total du 3C dépasse les dates de l’export et n’est pas compté : les autres jours restent à "
+        "exporter du DCC, ou à transmettre séance par séance."
+    ),
+    Cause.TOTAL_KEPT: (
+        "Le total du 3C dépasse les dates de l’export et reste compté à sa place, jusqu’à un export qui "
+        "couvre toutes ces dates."
+    ),
+    Cause.CORRECTION_REPLACED: "Cet export remplace le nombre corrigé après un premier écart.",
+}
 #: A board is left to the regional export if one of this many earlier fortnights came from it.
 EXPORT_MEMORY_FORTNIGHTS = 2
 #: An export that stops on the last Friday of a fortnight covers it.
@@ -64,6 +75,31 @@ def list_recorded_differences(first_on: date, last_on: date) -> list[Difference]
     return [difference for extract in extracts for difference in extract.get_differences()]
 
 
+def list_corrections(first_on: date, last_on: date) -> list[MeetingCount]:
+    """Return the regional counts of a period that were entered after a difference about them.
+
+    Those of an export that itself replaced a correction are not corrections.
+    """
+    disputed = defaultdict(list)
+    restored = set()
+    for extract in Extract.objects.with_differences().overlapping(first_on, last_on):
+        for difference in extract.get_differences():
+            if difference.cause == Cause.CORRECTION_REPLACED:
+                restored.add((extract.pk, difference.board_id, difference.first_on))
+            else:
+                disputed[difference.board_id].append((extract.pk, difference))
+    rows = MeetingCount.objects.overlapping(first_on, last_on).filter(
+        board__in=disputed, extract__is_regional=True
+    )
+    corrections = []
+    for row in rows:
+        earlier = (difference for pk, difference in disputed[row.board_id] if pk < row.extract_id)
+        is_disputed = any(difference.first_on <= row.on <= difference.last_on for difference in earlier)
+        if is_disputed and (row.extract_id, row.board_id, row.on) not in restored:
+            corrections.append(row)
+    return corrections
+
+
 def build_difference_rows(differences: Iterable[Difference]) -> list[list]:
     """Return a table row for each difference, with one cell per item of DIFFERENCE_HEADINGS."""
     differences = list(differences)
@@ -75,6 +111,7 @@ def build_difference_rows(differences: Iterable[Difference]) -> list[list]:
             _format_days(difference.first_on, difference.last_on),
             difference.regional_cases,
             difference.own_cases,
+            REMARKS.get(difference.cause, ""),
         ]
         for difference in differences
     ]

@@ -1,5 +1,6 @@
 """Tests of the regional export of the DCC: its task, and how it meets the counts of a 3C."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -12,7 +13,9 @@ from observatory.activity import rules
 from observatory.activity.services import get_boards_to_submit, get_late_own_boards
 from observatory.models import Extract, FortnightTotal
 from observatory.uploads import regional, services
-from observatory.uploads.rules.regional import Difference
+from observatory.uploads.plans import ImportOptions, ImportPlan
+from observatory.uploads.rules.regional import Cause, Difference
+from observatory.uploads.rules.rows import CountsRow
 from tests.care import factories as care_factories
 from tests.cms.backoffice.helpers import get_html
 from tests.factories import today
@@ -114,10 +117,78 @@ def test_monthly_total_of_a_centre_neither_blocks_the_export_nor_adds_to_it(mana
         manager_client, send(manager_client, [["01/01/2027", "RCP digestive", 80, None]], until=january(31))
     )
     preview = send(manager_client, [["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP sein", 9, 4]])
-    assert "déjà compté dans un total de son 3C" in get_html(preview)
+    assert "reste compté à sa place" in get_html(preview)
     confirm(manager_client, preview)
     assert known() == [(1, 80), (21, 9)]
     assert Extract.objects.first().is_regional
+
+
+def record_total(board, first, last, cases):
+    row = CountsRow(board.pk, january(first), {"cases": cases}, until=january(last))
+    services.import_counts(rows=[row], choices=ImportOptions(january(first), january(last)))
+
+
+def test_total_that_exceeds_the_export_is_reported_as_left_out(board):
+    record(board, {12: 18}, last=17, is_regional=True)
+    record_total(board, 4, 24, 60)
+    assert known() == [(12, 18)]
+    assert not FortnightTotal.objects.delivered().exists()
+    assert get_differences() == [Difference(board.pk, january(4), january(24), 18, 60, Cause.TOTAL_LEFT_OUT)]
+
+
+def test_total_that_several_exports_cover_is_compared_like_meetings(board):
+    record(board, {12: 18}, last=15, is_regional=True)
+    record(board, {19: 15}, first=18, last=22, is_regional=True)
+    record_total(board, 11, 24, 35)
+    assert get_differences() == [Difference(board.pk, january(11), january(24), 33, 35)]
+
+
+def test_total_that_exceeds_the_export_is_counted_if_it_has_none_of_its_meetings(board):
+    record(board, EXPORTED, is_regional=True)
+    record_total(board, 4, 11, 30)
+    assert (known(), get_differences()) == ([(4, 30), (12, 18), (19, 15)], [])
+
+
+def test_total_that_hides_an_exported_meeting_is_reported_until_an_export_covers_it(board):
+    record_total(board, 4, 17, 5)
+    record(board, {12: 40, 19: 15}, is_regional=True)
+    assert known() == [(4, 5), (19, 15)]
+    assert get_differences() == [Difference(board.pk, january(4), january(17), 40, 5, Cause.TOTAL_KEPT)]
+    record(board, {12: 40, 19: 15}, first=4, is_regional=True)
+    assert known() == [(12, 40), (19, 15)]
+
+
+def test_export_that_replaces_a_correction_is_reported_each_time(board):
+    record(board, EXPORTED, is_regional=True)
+    record(board, {12: 25, 19: 15})
+    replaced = Difference(board.pk, january(12), january(12), 18, 25, Cause.CORRECTION_REPLACED)
+    for late_cases in (16, 17):
+        assert not record(board, {12: 25}, first=12, last=12, is_regional=True).differences
+        export = record(board, {12: 18, 19: late_cases}, is_regional=True)
+        assert export.get_differences() == [replaced]
+
+
+@pytest.mark.parametrize("is_export_first", [True, False])
+@pytest.mark.parametrize("is_moved", [True, False])
+@pytest.mark.parametrize(("day", "cases", "days"), [(18, 18, (18, 24)), (11, 20, (11, 17))])
+def test_meeting_dated_just_outside_the_export_is_asked_about(
+    board, is_export_first, is_moved, day, cases, days
+):
+    files = [(14, 18, (12, 17), True), (day, cases, days, False)]
+    if not is_export_first:
+        files.reverse()
+    for on, count, (first, last), is_regional in files:
+        rows = [CountsRow(board.pk, january(on), {"cases": count})]
+        options = ImportOptions(january(first), january(last), is_regional=is_regional)
+        preview = ImportPlan(rows, options)
+        answers = replace(options, moves=dict.fromkeys(preview.moved, is_moved))
+        services.import_counts(rows=rows, choices=answers, displayed_version=preview.fingerprint)
+    assert preview.has_open_questions
+    assert known() == ([(14, 18)] if is_moved else sorted([(14, 18), (day, cases)]))
+    if is_moved and cases != 18:
+        assert get_differences() == [Difference(board.pk, january(11), january(14), 18, 20)]
+    else:
+        assert get_differences() == []
 
 
 def test_export_does_not_mark_idle_a_board_that_its_centre_submits(manager_client, board):
