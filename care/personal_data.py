@@ -215,7 +215,7 @@ declare_table(
     purpose=PROCESSING_PURPOSE,
     retention="Tant que la fiche de l’essai existe",
     erasure=Erasure.ANONYMISE,
-    texts=("title", "sponsor", "summary", "criteria", "search_text"),
+    texts=("title", "acronym", "sponsor", "conditions", "treatments", "summary", "criteria", "search_text"),
     export_columns={"Essai": "title"},
 )
 declare_table(

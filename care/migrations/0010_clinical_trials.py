@@ -57,6 +57,7 @@ class Migration(migrations.Migration):
                 ('criteria', models.TextField(blank=True, max_length=30000, verbose_name='critères d’inclusion et d’exclusion')),
                 ('summary', models.TextField(blank=True, help_text='En français, pour les patients.', max_length=400, verbose_name='en deux phrases')),
                 ('state', models.CharField(choices=[('to-confirm', 'À confirmer'), ('published', 'Publié'), ('hidden', 'Non publié')], default='to-confirm', max_length=10, verbose_name='publication')),
+                ('register_status', models.CharField(blank=True, editable=False, max_length=30)),
                 ('register_updated_on', models.DateField(editable=False, null=True, verbose_name='mis à jour par le promoteur le')),
                 ('checked_on', models.DateField(default=cms.core.dated.today, editable=False, verbose_name='vérifié le')),
                 ('search_text', models.TextField(default='', editable=False)),

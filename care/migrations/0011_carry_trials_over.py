@@ -19,7 +19,9 @@ def read_numbers(service):
     eu_number = rules.EU_NUMBER_PATTERN.search(text)
     if nct_number or eu_number:
         return {"nct_number": nct_number[0] if nct_number else "", "eu_number": eu_number[0] if eu_number else ""}
-    return {"other_number": service.trial_number.strip() or f"S{service.pk:05d}"}
+    # The number was free text: « en cours » identifies nothing.
+    is_number = any(character.isdigit() for character in text)
+    return {"other_number": service.trial_number.strip() if is_number else f"S{service.pk:05d}"}
 
 
 def get_status(service, today):
@@ -57,31 +59,51 @@ def add_site(trial, service, status):
     site.save()
 
 
+def add_to_trial(trial, service, today):
+    trial.summary = trial.summary or service.summary
+    trial.criteria = trial.criteria or service.criteria
+    trial.phase = trial.phase or service.trial_phase
+    trial.checked_on = min(trial.checked_on, service.confirmed_on or service.changed_on)
+    heading = " ".join([trial.nct_number, trial.eu_number, trial.other_number, trial.title, trial.summary])
+    trial.search_text = rules.build_search_text(heading, trial.criteria)
+    trial.save()
+    trial.tumour_sites.add(*service.sites.all())
+    codes = set(trial.tumour_sites.values_list("code", flat=True))
+    trial.for_children = bool(codes & {"pediatrie", "aja"})
+    trial.for_adults = codes != {"pediatrie"}
+    trial.save()
+    add_site(trial, service, get_status(service, today))
+
+
+def retire(service, today):
+    notes = [NOTE, service.notes]
+    if service.closed_on and service.closed_on > today:
+        notes.append(f"Sa fermeture était prévue le {service.closed_on:%d/%m/%Y}.")
+    service.changes.filter(state__in=PENDING_STATES).delete()
+    service.kind = "recours"
+    service.recourse_type = "essai"
+    service.closed_on = min(service.closed_on or today, today)
+    service.validated_on = None
+    service.is_provisional = False
+    service.notes = "\n".join(filter(None, notes))
+    service.save()
+
+
 def carry_trials_over(apps, schema_editor):
     Trial = apps.get_model("care", "Trial")
     Redirect = apps.get_model("wagtailredirects", "Redirect")
     help_page = apps.get_model("care", "HelpPage").objects.first()
     today = timezone.localdate()
     trials = {}
-    for service in apps.get_model("care", "CareService").objects.filter(kind="essais").order_by("pk"):
+    services = apps.get_model("care", "CareService").objects.filter(kind="essais")
+    for service in sorted(services, key=lambda service: (service.validated_on is None, service.pk)):
         numbers = read_numbers(service)
+        state = "published" if service.validated_on else "to-confirm"
         key = next(filter(None, numbers.values()))
-        checked_on = service.confirmed_on or service.changed_on
-        trial = trials.setdefault(key, Trial(**numbers, title=service.title, checked_on=checked_on))
-        trial.summary = trial.summary or service.summary
-        trial.criteria = trial.criteria or service.criteria
-        trial.phase = trial.phase or service.trial_phase
-        trial.for_children = trial.for_children or service.sites.filter(code__in=("pediatrie", "aja")).exists()
-        trial.checked_on = min(trial.checked_on, checked_on)
-        if service.validated_on:
-            trial.state = "published"
-        heading = " ".join([trial.nct_number, trial.eu_number, trial.other_number, trial.title, trial.summary])
-        trial.search_text = rules.build_search_text(heading, trial.criteria)
-        trial.save()
-        trial.tumour_sites.add(*service.sites.all())
-        trial.for_adults = trial.tumour_sites.exclude(code="pediatrie").exists() or not trial.for_children
-        trial.save()
-        add_site(trial, service, get_status(service, today))
+        trial = trials.setdefault(key, Trial(**numbers, title=service.title, state=state, checked_on=today))
+        # A draft adds nothing to a trial that is already public.
+        if trial.state == state:
+            add_to_trial(trial, service, today)
         if help_page and service.validated_on:
             page_url = "/" + help_page.url_path.split("/", 2)[2]
             Redirect.objects.get_or_create(
@@ -89,14 +111,7 @@ def carry_trials_over(apps, schema_editor):
                 site=None,
                 defaults={"redirect_link": f"{page_url}essais/{trial.pk}/", "automatically_created": True},
             )
-        service.changes.filter(state__in=PENDING_STATES).delete()
-        service.kind = "recours"
-        service.recourse_type = "essai"
-        service.closed_on = min(service.closed_on or today, today)
-        service.validated_on = None
-        service.is_provisional = False
-        service.notes = f"{NOTE}\n{service.notes}".strip()
-        service.save()
+        retire(service, today)
     apps.get_model("care", "CrisisDirectory").objects.filter(kind="essais").delete()
 
 

@@ -81,7 +81,7 @@ class TrialResult:
 
     trial: Trial
     sites: list[SiteResult]
-    excerpt: rules.Excerpt | None = None
+    excerpt: rules.Criterion | None = None
 
     @property
     def first_sites(self) -> list[SiteResult]:

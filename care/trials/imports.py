@@ -37,15 +37,21 @@ TRIAL_FIELDS = (*Trial.NUMBER_FIELDS, "title", "acronym", "phase", "sponsor", "s
 #: What undoing an import restores.
 RESTORED_TRIAL_FIELDS = (*TRIAL_FIELDS, "for_adults", "for_children", "checked_on")
 RESTORED_SITE_FIELDS = ("status", "local_status", "local_status_on", "phone")
+UNTITLED = "Essai sans titre"
 PHASE_SYNONYMS = {
-    f"{prefix}{digits}": phase
+    f"{prefix}{digits}{letter}": phase
     for phase, number in zip(Phase.values, ("1", "1/2", "2", "2/3", "3", "4"), strict=True)
     for prefix in ("", "phase ")
     for digits in (number, phase)
+    for letter in ("", "a", "b")
 }
 STATUS_SYNONYMS = {
     "oui": Recruitment.OPEN,
     "en cours": Recruitment.OPEN,
+    "en cours d’inclusion": Recruitment.OPEN,
+    "ouvert aux inclusions": Recruitment.OPEN,
+    "clos aux inclusions": Recruitment.CLOSED,
+    "fermé aux inclusions": Recruitment.CLOSED,
     "à venir": Recruitment.SOON,
     "non": Recruitment.CLOSED,
     "clos": Recruitment.CLOSED,
@@ -59,6 +65,18 @@ class Audience(TextChoices):
     ADULTS = "adults", "Adultes"
     CHILDREN = "children", "Enfants"
     BOTH = "both", "Enfants et adultes"
+
+
+class OrgansCellWidget(MultipleLookupCellWidget):
+    """Tumour sites, by their label or by the name of an organ or a cancer: « Poumon » or « CBNPC »."""
+
+    def clean(self, value: str, row: object = None, **kwargs: object) -> list[int]:
+        return super().clean(value.replace(",", ";"), row, **kwargs)
+
+    def _require_pk(self, value: str) -> int:
+        codes = rules.propose_organs([value], "")
+        is_organ = len(codes) == 1 and self.find(value) is None and self.find(codes[0]) is not None
+        return super()._require_pk(codes[0] if is_organ else value)
 
 
 IMPORT_COLUMNS = {
@@ -81,7 +99,7 @@ IMPORT_COLUMNS = {
     "acronym": Column("Nom court", widget=TextCellWidget(40), aliases=("acronyme",)),
     "tumour_sites": Column(
         "Localisations",
-        widget=MultipleLookupCellWidget(TumourSite, ("code", "label"), ask_if_unknown=True),
+        widget=OrgansCellWidget(TumourSite, ("code", "label"), ask_if_unknown=True),
         essential=True,
         help="Sans localisation, celles que le titre nomme sont proposées, et l’essai reste à confirmer.",
         example="Thorax",
@@ -89,7 +107,9 @@ IMPORT_COLUMNS = {
     ),
     "phase": Column("Phase", widget=ChoiceCellWidget(Phase, synonyms=PHASE_SYNONYMS), essential=False),
     "audience": Column(
-        "Public", widget=ChoiceCellWidget(Audience, ask_if_unknown=True), help="Par défaut, Adultes."
+        "Public",
+        widget=ChoiceCellWidget(Audience, ask_if_unknown=True),
+        help="Par défaut, Adultes, sauf si le titre ou la localisation parle d’enfants.",
     ),
     "sponsor": Column("Promoteur", widget=TextCellWidget(200)),
     "summary": Column("En deux phrases", widget=MultilineTextCellWidget(400), aliases=("résumé",)),
@@ -110,18 +130,21 @@ IMPORT_COLUMNS = {
     ),
     "phone": Column("Téléphone public", widget=ValidatedCellWidget(clean_phone_with_extension)),
 }
+IMPORT_COLUMNS["organisation"].aliases = (*IMPORT_COLUMNS["organisation"].aliases, "centre")
 TrialResource = type("TrialResource", (resources.Resource,), dict(IMPORT_COLUMNS))
 
 
-def find_trial(trials: Sequence[Trial], values: dict[str, Any]) -> Trial | None:
-    """Return the trial that has one of these numbers. Two trials with different NCT numbers are never one."""
+def find_trials(trials: Sequence[Trial], values: dict[str, Any]) -> list[Trial]:
+    """Return the trials that have the most reliable of these numbers. Substudies share their EU number."""
     nct_number = values.get("nct_number")
     candidates = [trial for trial in trials if not nct_number or trial.nct_number in ("", nct_number)]
-    for name in Trial.NUMBER_FIELDS:
-        for trial in candidates:
-            if values.get(name) and getattr(trial, name) == values[name]:
-                return trial
-    return None
+    eu_root = rules.get_eu_root(values.get("eu_number", ""))
+    matches = (
+        [trial for trial in candidates if nct_number and trial.nct_number],
+        [trial for trial in candidates if eu_root and rules.get_eu_root(trial.eu_number) == eu_root],
+        [trial for trial in candidates if trial.other_number == values.get("other_number")],
+    )
+    return next(filter(None, matches), [])
 
 
 def get_current_values(trial: Trial, site: TrialSite | None) -> dict[str, Any]:
@@ -135,6 +158,16 @@ def get_current_values(trial: Trial, site: TrialSite | None) -> dict[str, Any]:
 
 
 class TrialReader(LineReader):
+    def add_audience(self, line_result: LineResult, values: dict[str, Any]) -> None:
+        """Set the audience of a new trial whose line does not give it, if it is about children."""
+        organs = self.columns["tumour_sites"].display(values.get("tumour_sites"))
+        is_for_children = rules.PAEDIATRICS in rules.propose_organs([organs], values.get("title", ""))
+        if is_for_children and "audience" not in values:
+            values["audience"] = Audience.CHILDREN
+            line_result.add_warning(
+                "Essai lu comme réservé aux enfants : sinon, ajoutez une colonne « Public »."
+            )
+
     def compare(self, line_results: list[LineResult], cells_list: list[dict]) -> None:
         matcher = OrganisationMatcher(cells_list, self.columns)
         trials = list(Trial.objects.defer("search_text").prefetch_related("sites", "tumour_sites"))
@@ -150,7 +183,12 @@ class TrialReader(LineReader):
             facility = matcher.find(cells, line_result)
             if facility and numbers:
                 line_result.keys = [f"trial:{numbers[0]}:{facility.pk}"]
-                self.compare_one(line_result, values, find_trial(trials, values), facility)
+                matches = find_trials(trials, values)
+                if len(matches) > 1:
+                    line_result.add_error(
+                        "Plusieurs essais ont ce numéro : donnez le numéro NCT.", "Numéro NCT"
+                    )
+                self.compare_one(line_result, values, next(iter(matches), None), facility)
 
     def compare_one(
         self, line_result: LineResult, values: dict[str, Any], trial: Trial | None, facility: Organisation
@@ -162,8 +200,13 @@ class TrialReader(LineReader):
         )
         if site is None and "local_status" not in values:
             line_result.add_error("Indiquez si ce centre recrute.", "Recrutement")
+        is_stopped = site is not None and site.register_status in rules.STOPPED
+        if is_stopped and values.get("local_status") in (Recruitment.OPEN, Recruitment.SOON):
+            line_result.add_warning("Selon le registre, ce centre ne recrute plus : vérifiez.", "Recrutement")
+        if trial is None:
+            self.add_audience(line_result, values)
         if trial is None and "title" not in values:
-            line_result.add_error("Indiquez le titre de l’essai.", "Titre")
+            line_result.add_message(INFO, "Si aucune ligne ne donne son titre, l’essai restera à confirmer.")
         if trial and trial.is_from_register and values.keys() & {"title", "criteria", "phase"}:
             line_result.add_message(INFO, "Le titre, la phase et les critères restent ceux du registre.")
         if trial and trial.is_from_register:
@@ -190,8 +233,8 @@ class TrialsFormat(ImportFormat):
     label = "Essais cliniques"
     description = (
         "Une ligne par essai et par centre, dont l’établissement est déjà enregistré. Un nouvel essai est "
-        "publié si sa ligne donne ses localisations. Un fichier de ClinicalTrials.gov se dépose sur l’écran "
-        "« Registre » de la liste des essais."
+        "publié si sa première ligne donne son titre et ses localisations. Un fichier de "
+        "ClinicalTrials.gov se dépose sur l’écran « Registre » de la liste des essais."
     )
     icon = "doc-full"
     model = Trial
@@ -217,7 +260,14 @@ class TrialsFormat(ImportFormat):
     def find_stale_rows(self, batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow]:
         sites.lock_trial_list()
         sites.lock_trials({row.object_id for row in rows if row.object_id})
-        return find_stale_rows(batch, rows)
+        # An earlier chunk of this file may have written the same trial, for another of its sites.
+        written_ids = ImportEffect.objects.filter(row__batch=batch).values("object_id")
+        written = list(Trial.objects.filter(pk__in=written_ids).only(*Trial.NUMBER_FIELDS))
+        written_pks = {trial.pk for trial in written}
+        others = [
+            row for row in rows if row.object_id not in written_pks and not find_trials(written, row.values)
+        ]
+        return find_stale_rows(batch, others)
 
     def write(self, rows: list[ImportRow], audit_builder: ImportAuditBuilder) -> WrittenRows:
         """Write row after row, as a new trial may have several. An effect holds the trial before its row."""
@@ -228,11 +278,12 @@ class TrialsFormat(ImportFormat):
         for row in rows:
             values = {name: new for name, (_, new) in row.changes.items()} if row.object_id else row.values
             trial = next((trial for trial in trials if trial.pk == row.object_id), None)
-            trial = trial or find_trial(trials, row.values)
+            trial = trial or next(iter(find_trials(trials, row.values)), None)
             before = _take_snapshot(trial) if trial else None
             if trial is None:
+                is_complete = {"title", "tumour_sites"} <= values.keys()
                 trial = Trial(
-                    state=Trial.State.PUBLISHED if "tumour_sites" in values else Trial.State.TO_CONFIRM
+                    title=UNTITLED, state=Trial.State.PUBLISHED if is_complete else Trial.State.TO_CONFIRM
                 )
                 trials.append(trial)
             _write_trial(trial, values)

@@ -8,7 +8,7 @@ from typing import Any, ClassVar, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Q
+from django.db.models import F, Q
 from django.urls import reverse
 from django.utils.text import Truncator
 
@@ -47,9 +47,10 @@ class TrialQuerySet(models.QuerySet):
         return self.filter(pk__in=TrialSite.objects.exclude(status=Recruitment.CLOSED).values("trial"))
 
     def to_check(self) -> Self:
-        """Select the public trials that staff keep by hand, and have not checked for MAX_STAFF_CHECK_AGE."""
-        trials = self.public().unfinished()
-        return trials.filter(register_updated_on=None, checked_on__lt=today() - MAX_STAFF_CHECK_AGE)
+        """Select the public trials of which something that staff said is older than MAX_STAFF_CHECK_AGE."""
+        is_old = Q(register_updated_on=None, checked_on__lt=today() - MAX_STAFF_CHECK_AGE)
+        has_old_site = Q(pk__in=TrialSite.objects.with_old_local_status().values("trial"))
+        return self.public().unfinished().filter(is_old | has_old_site)
 
     def to_read_again(self) -> Self:
         """Select the public trials of the register whose data is older than MAX_READING_AGE."""
@@ -58,17 +59,20 @@ class TrialQuerySet(models.QuerySet):
 
     def for_tumour_site(self, site: TumourSite) -> Self:
         """Select the trials for an organ, including those that take any solid tumour."""
-        if site.code == rules.PAEDIATRICS:
-            return self.filter(for_children=True)
         codes = [site.code]
-        if site.code != rules.HAEMATOLOGY:
+        if site.code not in (rules.HAEMATOLOGY, rules.PAEDIATRICS):
             codes.append(rules.ANY_SOLID_TUMOUR)
         links = Trial.tumour_sites.through.objects.filter(tumoursite__code__in=codes)
-        return self.filter(pk__in=links.values("trial"))
+        condition = Q(pk__in=links.values("trial"))
+        if site.code == rules.PAEDIATRICS:
+            condition |= Q(for_children=True)
+        return self.filter(condition)
 
     def matching(self, text: str) -> Self:
         """Select the trials that hold every word of a text, in their criteria or elsewhere."""
         patterns = rules.get_search_patterns(text)
+        if text.strip() and not patterns:
+            return self.none()
         return self.filter(*(Q(search_text__contains=pattern) for pattern in patterns))
 
 
@@ -78,6 +82,7 @@ class Trial(models.Model):
     The register writes REGISTER_FIELDS once it knows the trial. It never writes the others.
 
     Attributes:
+        register_status: The register's own word for the study as a whole, such as "TERMINATED".
         register_updated_on: When the sponsor last updated the record. It is None until the register is read.
         checked_on: The date of the register's data or, for any other trial, of the last check by staff.
     """
@@ -122,6 +127,7 @@ class Trial(models.Model):
     )
     state = models.CharField("publication", max_length=10, choices=State, default=State.TO_CONFIRM)
 
+    register_status = models.CharField(max_length=30, blank=True, editable=False)
     register_updated_on = models.DateField("mis à jour par le promoteur le", null=True, editable=False)
     checked_on = models.DateField("vérifié le", default=today, editable=False)
     search_text = models.TextField(editable=False, default="")
@@ -151,8 +157,6 @@ class Trial(models.Model):
         super().save(*args, **kwargs)
 
     def clean(self) -> None:
-        if self.is_from_register:
-            return
         if not self.numbers:
             raise ValidationError({"nct_number": "Indiquez au moins un numéro : NCT, EU CT ou autre."})
         if not (self.for_adults or self.for_children):
@@ -166,9 +170,12 @@ class Trial(models.Model):
         for name in self.NUMBER_FIELDS:
             if getattr(self, name):
                 same_number |= Q(**{name: getattr(self, name)})
+        if self.eu_number:
+            same_number |= Q(eu_number__startswith=rules.get_eu_root(self.eu_number))
         others = Trial.objects.filter(same_number).exclude(pk=self.pk)
         if self.nct_number:
-            others = others.filter(nct_number__in=["", self.nct_number])
+            shared_numbers = [self.nct_number] if self.is_from_register else ["", self.nct_number]
+            others = others.filter(nct_number__in=shared_numbers)
         return others.first()
 
     @property
@@ -247,6 +254,11 @@ class TrialSiteQuerySet(models.QuerySet):
     def recruiting(self) -> Self:
         return self.listed().filter(status=Recruitment.OPEN)
 
+    def with_old_local_status(self) -> Self:
+        """Select the sites of `TrialSite.has_old_local_status`."""
+        sites = self.filter(status=F("local_status"), local_status_on__lt=today() - MAX_STAFF_CHECK_AGE)
+        return sites.exclude(status=Recruitment.CLOSED).exclude(status=F("register_status"))
+
     def to_match(self) -> Self:
         """Select the named sites, not closed, about whose facility nobody has decided yet."""
         sites = self.filter(is_matched=False).exclude(name="").exclude(status=Recruitment.CLOSED)
@@ -321,3 +333,10 @@ class TrialSite(models.Model):
     @property
     def shows_local_status(self) -> bool:
         return self.status == self.local_status
+
+    @property
+    def has_old_local_status(self) -> bool:
+        """Whether it is not closed, on the word of staff alone, and that word is over six months old."""
+        if not self.shows_local_status or self.status in (Recruitment.CLOSED, self.register_status):
+            return False
+        return (self.local_status_on or date.min) < today() - MAX_STAFF_CHECK_AGE

@@ -9,7 +9,7 @@ import json
 import math
 import re
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import lru_cache
 from typing import Any
@@ -89,15 +89,19 @@ class Study:
 
     Attributes:
         values: The value of each of Trial.REGISTER_FIELDS.
+        overall_status: The register's own word, which `status` translates.
         read_on: The date of the register's data.
         has_locations: Whether it lists any site, in any country. Sponsors often remove them all at the end.
     """
 
     values: dict[str, Any]
+    eu_numbers: list[str]
+    overall_status: str
     status: Recruitment
     updated_on: date
     read_on: date
-    is_cancer_trial: bool
+    is_about_cancer: bool
+    is_interventional: bool
     organ_codes: list[str]
     has_locations: bool
     locations: list[Location]
@@ -138,10 +142,11 @@ def _read_study(record: Any, departments: Collection[str]) -> Study:
     sponsor = protocol.get("sponsorCollaboratorsModule", {}).get("leadSponsor", {})
     locations = protocol.get("contactsLocationsModule", {}).get("locations", [])
     is_about_cancer = "Neoplasms" in mesh_terms or rules.is_about_cancer([title, *conditions])
+    eu_numbers = _find_eu_numbers(identification)
     return Study(
         values={
             "nct_number": rules.clean_nct_number(identification["nctId"]),
-            "eu_number": _find_eu_number(identification),
+            "eu_number": eu_numbers[0] if eu_numbers else "",
             "acronym": normalize_line(identification.get("acronym", ""))[:40],
             "title": title[:600],
             "sponsor": normalize_line(sponsor.get("name", ""))[:200],
@@ -153,21 +158,24 @@ def _read_study(record: Any, departments: Collection[str]) -> Study:
             "ages": _format_ages(eligibility),
             "criteria": _remove_markdown_escapes(eligibility.get("eligibilityCriteria", "")),
         },
+        eu_numbers=eu_numbers,
+        overall_status=protocol["statusModule"]["overallStatus"][:30],
         status=status,
         updated_on=updated_on,
         read_on=min(date.fromisoformat(data_date) if data_date else updated_on, today()),
-        is_cancer_trial=is_about_cancer and design["studyType"] == "INTERVENTIONAL",
+        is_about_cancer=is_about_cancer,
+        is_interventional=design["studyType"] == "INTERVENTIONAL",
         organ_codes=rules.propose_organs(conditions, title),
         has_locations=bool(locations),
         locations=_read_locations(locations, status, departments),
     )
 
 
-def _find_eu_number(identification: Any) -> str:
-    """Return the EU CT number, or else the EudraCT number. Sponsors file them under any type."""
+def _find_eu_numbers(identification: Any) -> list[str]:
+    """Return the EU CT numbers, then the EudraCT ones. Sponsors file them under any type."""
     identifiers = [identification.get("orgStudyIdInfo", {}), *identification.get("secondaryIdInfos", [])]
     matches = (rules.EU_NUMBER_PATTERN.search(identifier.get("id", "")) for identifier in identifiers)
-    return max((match[0] for match in matches if match), key=len, default="")
+    return sorted((match[0] for match in matches if match), key=len, reverse=True)
 
 
 def _read_years(age: str) -> int | None:
@@ -380,7 +388,7 @@ def _fetch_all_pages(query: dict[str, str], departments: Collection[str]) -> dic
             expected_count = page.get("totalCount", -1)
         for record in page["studies"]:
             study = read_study(record, departments)
-            studies[study.number] = study
+            studies[study.number] = replace(study, read_on=today())
     if len(studies) != expected_count:
         raise BusinessRuleError(INCOMPLETE_MESSAGE)
     return studies

@@ -51,6 +51,11 @@ def clean_eu_number(text: str) -> str:
     return number
 
 
+def get_eu_root(number: str) -> str:
+    """Return an EU number without its fourth part, which counts resubmissions and is often left out."""
+    return "-".join(number.split("-")[:3])
+
+
 def get_best_status(statuses: Iterable[str]) -> Recruitment:
     """Return the recruitment of several sites: open if one of them is. It is unknown if there is none."""
     return Recruitment(min(statuses, key=Recruitment.values.index, default=Recruitment.UNKNOWN))
@@ -70,7 +75,7 @@ def get_refreshed_status(*, shown: str, local: str, old: str, new: str) -> str:
     """
     if new == old:
         return shown
-    if new in STOPPED and local not in STOPPED:
+    if new in STOPPED and local != Recruitment.CLOSED:
         return new
     return local or new or Recruitment.UNKNOWN
 
@@ -108,27 +113,29 @@ PAEDIATRICS = "pediatrie"
 ORGAN_PATTERNS = {
     "digestif": r"colo-?rectal|\bcolon|\brect(al|um)|\banal\b|\banus|gastric|stomach|o?esophag|pancrea|"
     r"hepatocellular|hepatocarcinom|liver (cancer|tumou?r|neoplasm)|biliary|bile duct|cholangio|gallbladder|"
-    r"digestive|gastro-?intestinal|small (bowel|intestin)|\b(m?crc|hcc|pdac)\b",
+    r"\bdigestive|gastro-?intestinal|small (bowel|intestin)|\b(m?crc|hcc|pdac|foie|estomac)\b",
     "gynecologie": r"ovar(y|ian)|endometri(al|um|oid)|cervix|cervical (cancer|carcinom|neoplasm|intraep)|"
-    r"uter(us|ine)|vulva|vagina|fallopian|gyna?ecolog|trophoblast",
+    r"uter(us|ine)|vulva|vagina|fallopian|gyna?ecolog|trophoblast|ovaire|endometre",
     HAEMATOLOGY: r"leuka?emi|leucemi|lymphom(?!a kinase)|"
     r"myelom|myelodyspla|myeloprolif|myelofibros|hodgkin|waldenstr|"
     r"ha?ematolog\w* (malignan|cancer|neoplas)|polycyth|thrombocyth|\b(aml|cll|cml|mds|dlbcl)\b",
     "dermatologie": r"(?<!uveal )(?<!ocular )(?<!non-)\bmelanom|merkel|basal cell carcinom|"
     r"skin (cancer|neopl)|cutaneous squamous",
     "neurologie": r"glioma|glioblastom|astrocytom|meningiom|medulloblastom|ependymom|"
-    r"(brain|central nervous system|cns) (tumou?r|cancer|neoplasm)",
+    r"(brain|central nervous system|cns) (tumou?r|cancer|neoplasm)|cerveau",
     "orl-cmf": r"head (and|&) neck|pharyn|laryn|oral (cavity|cancer|squamous)|salivary|adenoid cystic|"
-    r"sinonasal|\b(hnscc|scchn)\b",
+    r"sinonasal|aerodigestive|tete et cou|\b(hnscc|scchn|orl|vads)\b",
     "sarcome": r"(?<!glio)(?<!carcino)sarcom|\bewing|gastro-?intestinal stromal|\bgist\b|desmoid|chordom",
     "senologie": r"breast|\bsein\b|\btnbc\b",
     "thyroide": r"thyroid",
-    "thorax": r"\blung\b(?! metasta)|poumon|bronch\w+ (cancer|carcinom)|mesotheliom|thym(oma|ic)|\bn?sclc\b",
+    "thorax": r"\blung\b(?! metasta)|poumon|bronch\w+ (cancer|carcinom)|mesotheliom|thym(oma|ic)|"
+    r"\b(n?sclc|cbn?pc)\b",
     "urologie": r"prostat|bladder(?<!gallbladder)|urothelial|renal[ -]cell|"
-    r"(kidney|renal) (cancer|neoplasm|carc)|testi(s|cular)|germ cell|seminom|penile|\b(m?crpc|m?rcc)\b",
+    r"(kidney|renal) (cancer|neoplasm|carc)|testi(s|cular)|germ cell|seminom|penile|"
+    r"\b(m?crpc|m?rcc|rein|vessie)\b",
     "endocrinien-tne": r"neuroendocrine|carcinoid|adrenocortical|pheochromocytom|paragangliom",
     "ophtalmologie": r"uveal|ocular melanom|retinoblastom",
-    PAEDIATRICS: r"neuroblastom|wilms|nephroblastom|hepatoblastom|pa?ediatric|childhood",
+    PAEDIATRICS: r"neuroblastom|wilms|nephroblastom|hepatoblastom|pa?ediatri|childhood|\benfant",
     "primitif-inconnu": r"unknown primary",
     "metastases-osseuses": r"bone metasta",
     "peritoine": r"peritoneal (carcinomatos|metasta|mesotheliom)|pseudomyxom",
@@ -166,18 +173,34 @@ MARKER_PATTERN = re.compile(r"[A-Z]{3,}[0-9]*")
 #: A shorter word must be whole, so that « ALK » does not find « alkaline ».
 MIN_PREFIX_LENGTH = 5
 MAX_SEARCH_WORDS = 8
+#: The beginning of an English word → the French words that find it too.
+FRENCH_WORDS = {
+    "lung": "poumon", "nsclc": "poumon cbnpc", "breast": "sein", "ovar": "ovaire", "liver": "foie",
+    "hepatocellular": "foie", "gastric": "estomac", "colorectal": "colon rectum", "esophag": "oesophage",
+    "pancrea": "pancreas", "kidney": "rein", "bladder": "vessie", "urothelial": "vessie", "brain": "cerveau",
+    "endometri": "endometre", "leuk": "leucemie", "lymphoma": "lymphome", "myeloma": "myelome",
+    "melanoma": "melanome", "sarcoma": "sarcome", "glioblastoma": "glioblastome", "glioma": "gliome",
+    "metastatic": "metastatique", "advanced": "avance", "relapse": "rechute", "recurren": "recidive",
+    "chemotherap": "chimiotherapie", "immunotherap": "immunotherapie", "radiotherap": "radiotherapie",
+}  # fmt: skip
+FRENCH_WORDS_PATTERN = re.compile(rf"\b({'|'.join(FRENCH_WORDS)})")
+#: A criterion that requires the absence of what it names.
+NEGATION_PATTERN = re.compile(r"[\W\d]*((documented |known )?absence|no|without|must not|pas d|sans)\b", re.I)
 MAX_EXCERPT_LENGTH = 220
 EXCLUSION_HEADING_PATTERN = re.compile(
     r"^\W*(\w+ ){0,2}((exclusion|non.?inclusion) criteria|exclusions?\W*$|"
     r"crit[eè]res? d.{1,6}(ex|non.in)clusion)",
-    re.IGNORECASE | re.MULTILINE,
+    re.IGNORECASE,
 )
+#: A trial with several cohorts may give the two lists again for each.
+INCLUSION_HEADING_PATTERN = re.compile(r"\W*(\w+ ){0,2}(inclusion criteria|crit[eè]res? d.inclusion)", re.I)
 
 
 def index_words(text: str) -> str:
     """Return the distinct words of a text in lower case, each between spaces, as the finder compares them.
 
-    « HER-2 » also gives "her2", and « gBRCA1 » also gives "brca1" and "brca".
+    « HER-2 » also gives "her2", « gBRCA1 » "brca1" and "brca", and « V600E » "v600". Common English
+    words give their French.
     """
     text = FALSE_MARKERS_PATTERN.sub(" ", text)
     text = normalize_word(" ".join([text, *MARKER_PATTERN.findall(text)]))
@@ -185,12 +208,19 @@ def index_words(text: str) -> str:
     words += [word.replace("-", "") for word in re.findall(r"[a-z0-9]+(?:-[a-z0-9]+)+", text)]
     words += [first + second for first, second in re.findall(r"(?=\b([a-z]+)-([a-z]?[0-9]+))", text)]
     words += re.findall(r"\b([a-z]{3,})[0-9]", text)
+    words += re.findall(r"\b([a-z][0-9]{2,})[a-z]\b", text)
+    for beginning in FRENCH_WORDS_PATTERN.findall(text):
+        words += FRENCH_WORDS[beginning].split()
     return f" {' '.join(dict.fromkeys(words))} "
 
 
 def build_search_text(heading: str, criteria: str) -> str:
-    """Return the indexed words of a trial on three lines: its heading, then each part of its criteria."""
-    return "\n".join(index_words(text) for text in (heading, *split_criteria(criteria)))
+    """Return the indexed words of a trial on three lines: its heading, what it requires, and the rest."""
+    required: list[str] = []
+    others: list[str] = []
+    for criterion in split_criteria(criteria):
+        (required if criterion.kind == CriterionKind.INCLUSION else others).append(criterion.text)
+    return "\n".join(index_words(text) for text in (heading, " ".join(required), " ".join(others)))
 
 
 def get_word_place(search_text: str, patterns: Sequence[str]) -> int:
@@ -210,33 +240,45 @@ def get_search_patterns(query: str) -> list[str]:
     return [f" {word} " if len(word) < MIN_PREFIX_LENGTH else f" {word}" for word in words[:MAX_SEARCH_WORDS]]
 
 
-def split_criteria(criteria: str) -> tuple[str, str]:
-    """Return the criteria before the heading of the exclusion criteria, and the others, which may be ""."""
-    heading = EXCLUSION_HEADING_PATTERN.search(criteria)
-    position = heading.start() if heading else len(criteria)
-    return criteria[:position], criteria[position:]
+class CriterionKind(TextChoices):
+    INCLUSION = "inclusion", "Dans les critères"
+    NEGATION = "negation", "Critère formulé par la négative"
+    EXCLUSION = "exclusion", "Critère d’exclusion"
 
 
 @dataclass(frozen=True)
-class Excerpt:
-    """The criterion that holds a searched word."""
-
+class Criterion:
     text: str
-    is_exclusion: bool
+    kind: CriterionKind
 
 
-def find_excerpt(criteria: str, patterns: Sequence[str]) -> Excerpt | None:
+def split_criteria(criteria: str) -> list[Criterion]:
+    """Return the lines of a trial's criteria. Those under a heading of exclusion criteria are exclusions."""
+    lines = []
+    is_exclusion = False
+    for line in criteria.splitlines():
+        if EXCLUSION_HEADING_PATTERN.match(line):
+            is_exclusion = True
+        elif INCLUSION_HEADING_PATTERN.match(line):
+            is_exclusion = False
+        if is_exclusion:
+            lines.append(Criterion(line, CriterionKind.EXCLUSION))
+        elif NEGATION_PATTERN.match(line):
+            lines.append(Criterion(line, CriterionKind.NEGATION))
+        else:
+            lines.append(Criterion(line, CriterionKind.INCLUSION))
+    return lines
+
+
+def find_excerpt(criteria: str, patterns: Sequence[str]) -> Criterion | None:
     """Return the first criterion that holds the most of the searched words, or None if none holds any."""
-    inclusion, exclusion = split_criteria(criteria)
-    lines = [(line, False) for line in inclusion.splitlines()]
-    lines += [(line, True) for line in exclusion.splitlines()]
     best = None
     best_count = 0
-    for line, is_exclusion in lines:
-        words = index_words(line)
+    for criterion in split_criteria(criteria):
+        words = index_words(criterion.text)
         count = sum(pattern in words for pattern in patterns)
         if count > best_count:
-            best = Excerpt(_shorten_criterion(line, patterns), is_exclusion)
+            best = Criterion(_shorten_criterion(criterion.text, patterns), criterion.kind)
             best_count = count
     return best
 

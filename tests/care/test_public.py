@@ -311,3 +311,8 @@ def test_finder_says_which_cases_a_board_takes_and_claims_no_order_without_dates
     assert "RCP sans date annoncée" in page and "classées par date" not in page
     care_factories.create_board()
     assert "classées par date" in client.get(FINDER).text
+
+
+def test_board_page_says_when_registration_closed_before_today(client, site, clock):
+    board = care_factories.create_board(schedule="mardi 8 h", cutoff_hours=48)
+    assert client.get(f"/rcp/{board.slug}/").text.count("Inscriptions closes") == 1

@@ -345,6 +345,7 @@ def fill_page_subpath(path, page):
     if isinstance(page, ProjectsPage):
         return steering_data.fill_subpath(path)
     if isinstance(page, HelpPage):
+        path = path.replace("<int:pk>", str(care_data.get_public_trial().pk))
         return path.replace("<slug:slug>", care_data.get_service().slug)
     if isinstance(page, NewsletterIndexPage):
         return path.replace("<slug:slug>", Newsletter.objects.get().slug)

@@ -122,6 +122,7 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "facts": get_board_details(board, professional=professional),
             "hidden_contacts": not professional and has_professional_contacts,
             "situation": situation,
+            "midnight": midnight,
             "sessions": sessions[:MAX_UPCOMING_SESSIONS],
             "breadcrumbs": self.get_breadcrumbs_to(request, board.title),
         }

@@ -16,7 +16,7 @@ from association.organisations.territory import department_codes
 from association.organisations.towns import parse_town_query
 from care.trials.facilities import FacilityChoices, SiteName
 from care.trials.models import Trial, TrialSite
-from care.trials.rules import Recruitment
+from care.trials.rules import PAEDIATRICS, Recruitment
 from care.trials.services import sites
 from cms.backoffice.fields import SearchableCheckboxSelect
 
@@ -101,8 +101,26 @@ class TrialForm(forms.ModelForm):
     def __init__(self, *args: Any, for_user: object = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if self.instance.is_from_register:
-            for name in self.fields.keys() & {*Trial.REGISTER_FIELDS, "other_number"}:
+            for name in self.fields.keys() & {*Trial.REGISTER_FIELDS, "other_number"} - {"nct_number"}:
                 del self.fields[name]
+            self.fields["nct_number"].required = True
+            self.fields[
+                "nct_number"
+            ].help_text = "À changer seulement s’il est faux : la fiche est alors relue dans le registre."
+            self.order_fields(["tumour_sites", "summary"])
+
+    def save(self, commit: bool = True) -> Trial:
+        trial = super().save(commit)
+        if trial.is_from_register and "nct_number" in self.changed_data:
+            sites.detach_from_register(trial=trial)
+        return trial
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        codes = {site.code for site in self.cleaned_data.get("tumour_sites", ())}
+        if PAEDIATRICS in codes and self.cleaned_data.get("for_children") is False:
+            self.add_error("for_children", "Cochez cette case, ou retirez la localisation « Pédiatrie ».")
+        return self.cleaned_data
 
 
 class NewTrialForm(NewSiteForm, TrialForm):
@@ -124,7 +142,9 @@ def build_facility_field(site: TrialSite, facilities: FacilityChoices) -> forms.
         (NO_FACILITY, "Aucun : afficher ce nom"),
         *facilities.get_groups(site),
     ]
-    initial = str(site.organisation_id or NO_FACILITY) if site.is_matched else UNDECIDED
+    initial = (
+        str(site.organisation_id or NO_FACILITY) if site.is_matched or site.organisation_id else UNDECIDED
+    )
     return forms.ChoiceField(label="Établissement", choices=choices, initial=initial, required=False)
 
 
@@ -144,8 +164,7 @@ class SitesForm(NewSiteForm):
         for site in self.sites:
             self.fields[f"status_{site.pk}"] = self._build_status_field(site)
             self.fields[f"phone_{site.pk}"] = PhoneField(initial=site.phone)
-            if site.name:
-                self.fields[f"facility_{site.pk}"] = build_facility_field(site, self.facilities)
+            self.fields[f"facility_{site.pk}"] = build_facility_field(site, self.facilities)
 
     def _build_status_field(self, site: TrialSite) -> forms.ChoiceField:
         choices = list(LOCAL_STATUSES)
@@ -161,7 +180,7 @@ class SitesForm(NewSiteForm):
         rows = []
         for site in self.sites:
             names = (f"{prefix}_{site.pk}" for prefix in ("status", "phone", "facility"))
-            rows.append(SiteRow(site, [self[name] for name in names if name in self.fields]))
+            rows.append(SiteRow(site, [self[name] for name in names]))
         return rows
 
     @property
@@ -178,14 +197,11 @@ class SitesForm(NewSiteForm):
 
     def get_changes(self) -> dict[int, sites.SiteChange]:
         """Return what changed for each site. One that arrived since the form was shown is left as it is."""
-        changes = {}
-        for site in self.sites:
-            status = f"status_{site.pk}"
-            if status not in self.data or site.pk in self.removed_ids:
-                continue
-            local_status = self.cleaned_data[status] if status in self.changed_data else None
-            changes[site.pk] = sites.SiteChange(local_status, self.cleaned_data[f"phone_{site.pk}"])
-        return changes
+        changed = {name: self.cleaned_data[name] for name in self.changed_data if name in self.data}
+        return {
+            site.pk: sites.SiteChange(changed.get(f"status_{site.pk}"), changed.get(f"phone_{site.pk}"))
+            for site in self.sites
+        }
 
     def get_facilities(self) -> dict[str, int | None]:
         """Return TrialSite.key → the id of the facility, or None for none, where the answer changed."""

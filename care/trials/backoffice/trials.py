@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 import django_filters
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.html import format_html
@@ -29,6 +29,7 @@ from care.trials.services import sites, trials
 from cms.backoffice import dashboard
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, status_tag, tone_by
 from cms.backoffice.filters import checkbox_filter
+from cms.backoffice.search import search_words
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
@@ -151,6 +152,11 @@ class TrialDetailView(RecordInspectView):
         notices = []
         if trial.age_warning and trial.status != Recruitment.CLOSED:
             notices.append(Notice(trial.age_warning))
+        if trial.is_from_register and any(site.has_old_local_status for site in trial.sites.all()):
+            button = (UpdateSitesView.label, reverse("trial:centres", args=[trial.pk]))
+            notices.append(
+                Notice("Un recrutement appris sur place a plus de six mois : revérifiez-le.", button=button)
+            )
         if not trial.tumour_sites.all():
             notices.append(Notice("Choisissez ses localisations, avec « Modifier », avant de le publier."))
         return notices
@@ -219,7 +225,13 @@ class TrialIndexView(RecordIndexView):
         if page and page.permissions_for_user(self.request.user).can_edit():
             return Notice(text, button=("Ouvrir la page", reverse("wagtailadmin_pages:edit", args=[page.pk])))
         if page is None and can_create_sections(self.request.user):
-            return Notice(text, button=("Créer la rubrique", reverse("site_sections:index")))
+            return Notice(
+                text,
+                button=(
+                    "Créer la rubrique",
+                    reverse("site_sections:index", query={"rubrique": "care.helppage"}),
+                ),
+            )
         return Notice(f"{text} Demandez à la communication de la publier.")
 
 
@@ -295,6 +307,14 @@ class TrialViewSet(RecordViewSet):
     def get_queryset(self, request: HttpRequest) -> QuerySet:
         return Trial.objects.prefetch_related("sites__organisation", "tumour_sites")
 
+    def search(self, queryset: QuerySet, text: str) -> QuerySet:
+        """Find a trial by its own words, or by the name, the town or the facility of one of its sites."""
+        trial_sites = search_words(
+            TrialSite.objects.all(), ("name", "town", "organisation__search_text"), text
+        )
+        by_words = Trial.objects.matching(text).values("pk")
+        return queryset.filter(Q(pk__in=by_words) | Q(pk__in=trial_sites.values("trial")))
+
     def get_form_class(self, for_update: bool = False) -> type[TrialForm]:
         return TrialForm
 
@@ -322,9 +342,9 @@ def trials_panel(user: User) -> dashboard.DashboardPanel:
         lines.append((f"{format_count(count, 'nom')} de centre à reconnaître", reverse("trial:match")))
     if count := Trial.objects.to_check().count():
         url = reverse("trial:index", query={"to_check": "yes"})
-        lines.append((f"{format_count(count, 'essai saisi')} à revérifier", url))
+        lines.append((f"{format_count(count, 'essai')} à revérifier", url))
     if Trial.objects.to_read_again().exists():
-        lines.append(("Le registre n’a pas été lu depuis un mois", reverse("trial:register")))
+        lines.append(("Des données du registre ont plus d’un mois", reverse("trial:register")))
     return dashboard.DashboardPanel("Essais cliniques", len(lines), reverse("trial:index"), lines)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -47,6 +47,8 @@ class RefreshResult:
     unchanged: int = 0
     older: int = 0
     ignored: int = 0
+    #: The numbers that staff typed, whose study is not about cancer: they are probably mistyped.
+    doubtful_numbers: list[str] = field(default_factory=list)
 
     def __str__(self) -> str:
         parts = [
@@ -62,6 +64,10 @@ class RefreshResult:
                 self.ignored,
                 f"{format_count(self.ignored, 'étude ignorée')} (hors région, hors cancer, fermée ou "
                 "observationnelle)",
+            ),
+            (
+                len(self.doubtful_numbers),
+                f"numéro à vérifier, hors cancer selon le registre : {', '.join(self.doubtful_numbers)}",
             ),
         ]
         return ", ".join(text for count, text in parts if count) or "aucun essai trouvé"
@@ -172,7 +178,9 @@ class TrialWriter:
         trials = list(Trial.objects.select_for_update().order_by("pk").prefetch_related("sites"))
         self.by_nct_number = {trial.nct_number: trial for trial in trials if trial.nct_number}
         self.by_eu_number = {
-            trial.eu_number: trial for trial in trials if trial.eu_number and not trial.nct_number
+            rules.get_eu_root(trial.eu_number): trial
+            for trial in trials
+            if trial.eu_number and not trial.nct_number
         }
         self.facility_ids = dict(TrialSite.objects.filter(is_matched=True).values_list("key", "organisation"))
         self.name_index = OrganisationNameIndex()
@@ -184,15 +192,25 @@ class TrialWriter:
         if study.number in self.seen:
             return
         self.seen.add(study.number)
-        trial = self.by_nct_number.get(study.number) or self.by_eu_number.pop(study.values["eu_number"], None)
+        trial = self.find_trial(study)
         if trial is None and self.is_wanted(study):
             self.create(study)
         elif trial is None:
             self.result.ignored += 1
+        elif not (trial.is_from_register or study.is_about_cancer):
+            self.result.doubtful_numbers.append(study.number)
         elif trial.register_updated_on and study.updated_on < trial.register_updated_on:
             self.result.older += 1
         else:
             self.update(trial, study)
+
+    def find_trial(self, study: Study) -> Trial | None:
+        if study.number in self.by_nct_number:
+            return self.by_nct_number[study.number]
+        for root in map(rules.get_eu_root, study.eu_numbers):
+            if root in self.by_eu_number:
+                return self.by_eu_number.pop(root)
+        return None
 
     def finish(self) -> None:
         absorb_typed_sites(self.written_ids)
@@ -200,10 +218,12 @@ class TrialWriter:
     def is_wanted(self, study: Study) -> bool:
         """Return whether a study that the site does not know recruits in the region, or soon will."""
         has_site = any(location.status not in rules.STOPPED for location in study.locations)
-        return study.is_cancer_trial and has_site and study.status in (Recruitment.OPEN, Recruitment.SOON)
+        is_recruiting = study.status in (Recruitment.OPEN, Recruitment.SOON)
+        return study.is_about_cancer and study.is_interventional and is_recruiting and has_site
 
     def create(self, study: Study) -> None:
         trial = Trial(**study.values, register_updated_on=study.updated_on, checked_on=study.read_on)
+        trial.register_status = study.overall_status
         trial.save()
         trial.tumour_sites.add(*filter(None, map(self.tumour_site_ids.get, study.organ_codes)))
         self.write_sites(trial, [], study)
@@ -225,6 +245,7 @@ class TrialWriter:
             setattr(trial, name, value)
         trial.checked_on = max(trial.checked_on, study.read_on) if trial.is_from_register else study.read_on
         trial.register_updated_on = study.updated_on
+        trial.register_status = study.overall_status
         trial.save()
         self.written_ids.append(trial.pk)
         if not (changes or has_new_statuses):
@@ -244,26 +265,52 @@ class TrialWriter:
         locations = {location.key: location for location in study.locations}
         known_keys = {site.key for site in sites if site.is_from_register}
         new_sites = [self.build_site(trial, locations[key]) for key in locations if key not in known_keys]
+        vanished = [site for site in sites if site.is_from_register and site.key not in locations]
+        new_sites = self.apply_renames(vanished, new_sites)
         remaining = TrialSite.objects.bulk_create(new_sites)
         new_towns = {site.town for site in new_sites}
+        # A study that ends after it stopped recruiting is closed twice, and each time it is news.
+        has_new_stop = study.status in rules.STOPPED and study.overall_status != trial.register_status
         for site in sites:
             location = locations.get(site.key) if site.is_from_register else None
             has_staff_data = bool(site.local_status or site.phone)
-            is_renamed = site.is_from_register and location is None and site.town in new_towns
-            if is_renamed and not has_staff_data:
+            is_replaced = site.is_from_register and location is None and site.town in new_towns
+            if is_replaced and not has_staff_data:
                 site.delete()
                 continue
             status = location.status if location else self.get_unlisted_status(site, study)
             phone = location.phone if location else ""
-            if (status, phone) != (site.register_status, site.register_phone):
+            old_status = "" if has_new_stop else site.register_status
+            if (status, phone) != (old_status, site.register_phone):
                 site.status = rules.get_refreshed_status(
-                    shown=site.status, local=site.local_status, old=site.register_status, new=status
+                    shown=site.status, local=site.local_status, old=old_status, new=status
                 )
                 site.register_status = status
                 site.register_phone = phone
                 site.save()
             remaining.append(site)
         return remaining
+
+    def apply_renames(self, vanished: list[TrialSite], new_sites: list[TrialSite]) -> list[TrialSite]:
+        """Rename a site that leaves a town as another arrives, and return the other new sites.
+
+        It keeps what staff wrote. Its facility stands until the new name is matched.
+        """
+        others = []
+        for new in new_sites:
+            leaving = [site for site in vanished if site.town == new.town]
+            arriving = [site for site in new_sites if site.town == new.town]
+            if len(leaving) != 1 or len(arriving) != 1:
+                others.append(new)
+                continue
+            site = leaving[0]
+            site.name = new.name
+            site.key = new.key
+            site.is_matched = new.is_matched
+            if new.is_matched:
+                site.organisation_id = new.organisation_id
+            site.save()
+        return others
 
     def get_unlisted_status(self, site: TrialSite, study: Study) -> str:
         """Return what the register implies for a site that it does not list, or "" if it implies nothing."""

@@ -77,10 +77,10 @@ def set_local_status(site: TrialSite, status: str) -> None:
 
 @dataclass(frozen=True)
 class SiteChange:
-    """What staff entered for a site. `local_status` is None if unchanged, and "" to follow the register."""
+    """What staff entered for a site. None means unchanged. A status of "" follows the register."""
 
     local_status: str | None
-    phone: str
+    phone: str | None
 
 
 @transaction.atomic
@@ -93,11 +93,11 @@ def update_sites(
     removed_ids: Collection[int],
     user: AbstractUser,
 ) -> None:
-    """Record what staff learned of a trial's sites. For a trial that they keep by hand, it counts as a check.
+    """Record what staff learned of a trial's sites. It counts as a check of all that they had said.
 
     Args:
         changes: By site id.
-        facilities: See `match_sites()`.
+        facilities: See `match_sites()`. That of an unnamed site applies to this trial only.
         new_site: An unsaved site, with its local status. If the trial has it already, that one is updated.
         removed_ids: The sites to delete. Those of the register are never deleted.
     """
@@ -107,10 +107,13 @@ def update_sites(
     trial.sites.filter(pk__in=removed_ids, is_from_register=False).delete()
     sites = list(trial.sites.all())
     for site in sites:
-        change = changes.get(site.pk, SiteChange(None, site.phone))
-        site.phone = change.phone
+        change = changes.get(site.pk, SiteChange(None, None))
+        if change.phone is not None:
+            site.phone = change.phone
         if change.local_status is not None:
             set_local_status(site, change.local_status)
+        elif site.shows_local_status:
+            site.local_status_on = today()
     TrialSite.objects.bulk_update(sites, ["status", "local_status", "local_status_on", "phone"])
     if new_site:
         site = find_same_site(sites, new_site) or new_site
@@ -121,10 +124,33 @@ def update_sites(
     if not trial.is_from_register:
         trial.checked_on = today()
     trial.save()
-    match_sites(facilities=facilities, user=user)
+    # The unnamed sites of a town are different places in each trial.
+    unnamed_keys = {site.key for site in sites if not site.name}
+    for key in unnamed_keys & facilities.keys():
+        trial.sites.filter(key=key).update(organisation=facilities[key])
+    match_sites(facilities={key: facilities[key] for key in facilities.keys() - unnamed_keys}, user=user)
     after = describe_sites(trial)
     logged_changes = {"sites": [before, after]} if after != before else None
     audit.record(trial, "care.update_sites", changes=logged_changes, user=user)
+
+
+@transaction.atomic
+def detach_from_register(*, trial: Trial) -> None:
+    """Forget what the register said of a trial's sites, because its NCT number was wrong.
+
+    A site on which staff wrote something becomes theirs. The next reading fetches the right record.
+    """
+    register_sites = trial.sites.filter(is_from_register=True)
+    register_sites.filter(local_status="", phone="").delete()
+    for site in trial.sites.all():
+        site.is_from_register = False
+        site.register_status = ""
+        site.register_phone = ""
+        set_local_status(site, site.local_status or site.status)
+        site.save()
+    trial.register_status = ""
+    trial.register_updated_on = None
+    trial.save()
 
 
 def describe_site(site: TrialSite) -> str:
@@ -167,7 +193,9 @@ def absorb_typed_sites(trial_ids: Collection[int]) -> None:
         if twin is None:
             continue
         twin.phone = twin.phone or typed.phone
-        if typed.local_status != twin.register_status and not twin.local_status:
+        has_opened = typed.local_status == Recruitment.SOON and twin.register_status == Recruitment.OPEN
+        adds_nothing = has_opened or typed.local_status == twin.register_status
+        if not (adds_nothing or twin.local_status):
             twin.local_status = typed.local_status
             twin.local_status_on = typed.local_status_on
             twin.status = rules.get_refreshed_status(

@@ -136,7 +136,7 @@ def can_create_sections(user: AbstractUser) -> bool:
 
 
 class SiteSectionsForm(forms.Form):
-    """A form to choose which missing site sections to create. All are ticked initially."""
+    """A form to choose which missing site sections to create. `only` names the one to tick, if not all."""
 
     wanted = forms.MultipleChoiceField(
         label="Rubriques à créer",
@@ -144,11 +144,11 @@ class SiteSectionsForm(forms.Form):
         error_messages={"required": "Cochez au moins une rubrique."},
     )
 
-    def __init__(self, missing, *args, **kwargs):
+    def __init__(self, missing, *args, only=None, **kwargs):
         super().__init__(*args, **kwargs)
         self.missing = missing
         self.fields["wanted"].choices = [(section.name, section.title) for section in missing]
-        self.fields["wanted"].initial = [section.name for section in missing]
+        self.fields["wanted"].initial = [only] if only else [section.name for section in missing]
 
     def rows(self) -> list[tuple[site_sections.SiteSection, BoundWidget]]:
         """Return (section, checkbox) for each missing section."""
@@ -185,7 +185,8 @@ class SiteSectionsView(TopLevelPageMixin, TemplateView):
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
-            "form": kwargs.get("form") or SiteSectionsForm(self.missing()),
+            "form": kwargs.get("form")
+            or SiteSectionsForm(self.missing(), only=self.request.GET.get("rubrique")),
             "present": [(section, page) for section, page in self.sections if page],
             "in_menu": self.get_pages_in_menu(),
             "home": site_sections.get_home_page(),

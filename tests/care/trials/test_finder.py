@@ -57,6 +57,7 @@ def test_word_of_the_title_comes_before_inclusion_then_exclusion():
     create_trial("Exclu", criteria="Exclusion criteria:\nEGFR mutation")
     create_trial("Rein", criteria="eGFR > 30")
     assert find(mots="egfr") == ["EGFR", "Inclus", "Exclu"]
+    assert find(mots="β") == []
 
 
 def test_nearby_trials_are_open_public_and_for_that_organ_and_age():

@@ -54,3 +54,19 @@ def test_import_leaves_the_text_of_the_register_and_can_be_undone():
 )
 def test_line_needs_a_number_and_a_status(cells, message):
     assert message in join_row_messages(stage_rows("trials", LINE | cells).rows.get())
+
+
+def test_coordinator_words_are_understood_and_a_child_trial_is_not_for_adults(monkeypatch):
+    monkeypatch.setattr("cms.imports.confirmation.CHUNK_SIZE", 1)
+    line = LINE | {"Localisation": "Poumon, Pédiatrie", "Phase": "IIb", "Statut": "En cours d'inclusion"}
+    second_site = dict.fromkeys(LINE, "") | {
+        "NCT": LINE["NCT"],
+        "Établissement": "Clinique du Causse",
+        "Commune": "Mende",
+        "Statut": "Clos aux inclusions",
+    }
+    run_import("trials", line, second_site)
+    trial = Trial.objects.get()
+    assert (trial.audience, trial.phase) == ("Enfants", "II")
+    assert {organ.code for organ in trial.tumour_sites.all()} == {"thorax", "pediatrie"}
+    assert dict(trial.sites.values_list("town", "status")) == {"Toulouse": "open", "Mende": "closed"}

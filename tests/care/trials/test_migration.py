@@ -13,6 +13,7 @@ pytestmark = [pytest.mark.postgresql, pytest.mark.django_db]
 
 
 def test_services_that_share_a_number_become_one_trial_and_their_links_still_work(client, site):
+    draft = create_entry(CareService, title="Brouillon", validated_on=None)
     first = create_entry(
         CareService, title="Exemple", sites=["thorax"], criteria="EGFR", phone="05 36 49 00 01"
     )
@@ -27,8 +28,9 @@ def test_services_that_share_a_number_become_one_trial_and_their_links_still_wor
         loader.get_migration("care", "0012_remove_trial_fields_of_services").unapply(state, editor)
     services = state.apps.get_model("care", "CareService").objects
     services.filter(pk=first.pk).update(kind="essais", trial_number="NCT 90000001")
+    services.filter(pk=draft.pk).update(kind="essais", trial_number="NCT90000001")
     services.filter(pk=second.pk).update(kind="essais", trial_number="nct90000001", is_recruiting=False)
-    services.filter(pk=unvalidated.pk).update(kind="essais", trial_number="Local-1")
+    services.filter(pk=unvalidated.pk).update(kind="essais", trial_number="en cours")
 
     import_module("care.migrations.0011_carry_trials_over").carry_trials_over(state.apps, None)
 
@@ -37,6 +39,7 @@ def test_services_that_share_a_number_become_one_trial_and_their_links_still_wor
         ("Mende", "closed", ""),
         ("Toulouse", "open", "05 36 49 00 01"),
     ]
-    assert Trial.objects.to_confirm().get().other_number == "Local-1"
+    assert Trial.objects.to_confirm().get().other_number == unvalidated.reference
+    assert trial.title == "Exemple"
     assert not CareService.objects.public().exists()
     assert client.get(f"/aide/{first.slug}/").url == f"/aide/essais/{trial.pk}/"

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from care.models import DirectorySettings, Trial, TrialSite
+from care.trials.backoffice.forms import TrialForm
 from care.trials.facilities import FacilityChoices, get_names_to_match
 from care.trials.services import refresh, sites, trials
 from cms.core.dated import today
@@ -81,6 +82,47 @@ def test_closure_applies_at_once_until_staff_say_otherwise():
     update(site, "open")
     assert load(closed).unchanged == 1
     assert get_statuses() == {"Institut Exemple": "open"}
+    assert load(build_record(1, status="TERMINATED")).closed == 1
+
+
+def test_renamed_site_keeps_what_staff_wrote():
+    load(build_record(1))
+    update(TrialSite.objects.get(), "closed", "05 36 49 00 01")
+    load(build_record(1, build_location("Nouvel Institut")))
+    assert list(TrialSite.objects.values_list("name", "status", "phone")) == [
+        ("Nouvel Institut", "closed", "05 36 49 00 01")
+    ]
+
+
+def test_local_status_that_the_register_does_not_back_grows_old():
+    create_trial(nct_number="NCT90000001")
+    advance_clock(timedelta(days=200))
+    load(build_record(1, build_location(place=PARIS)))
+    site = Trial.objects.to_check().get().sites.get()
+    assert site.has_old_local_status
+    update(site)
+    assert not Trial.objects.to_check().exists()
+
+
+def test_mistyped_number_does_not_replace_a_trial_or_can_be_corrected():
+    trial = create_trial("Mon essai", nct_number="NCT90000001")
+    assert "à vérifier" in str(load(build_record(1, conditions=("Asthma",))))
+    assert Trial.objects.get().title == "Mon essai"
+    load(build_record(1, build_location(place=RODEZ)))
+    data = {"nct_number": "NCT90000002", "tumour_sites": get_tumour_site_ids("thorax")}
+    TrialForm(data, instance=Trial.objects.get()).save()
+    load(build_record(2, title="Right", updated_on=days_from_today(-9)))
+    assert (Trial.objects.get().title, set(trial.sites.values_list("town", flat=True))) == (
+        "Right",
+        {"Toulouse"},
+    )
+
+
+@pytest.mark.parametrize("number", ["2021-000001-11", "2024-500001-12"])
+def test_any_european_number_of_a_record_finds_the_typed_trial(number):
+    create_trial(eu_number=number)
+    load(build_record(1))
+    assert Trial.objects.get().nct_number == "NCT90000001"
 
 
 def test_site_that_leaves_the_record_is_closed_unless_it_was_only_renamed():
@@ -199,3 +241,20 @@ def test_two_simultaneous_readings_create_a_trial_once():
     assert Trial.objects.count() == 1
     with without_locks():
         assert race(2) != ["done", "done"]
+
+
+def test_facility_of_an_unnamed_site_holds_for_that_trial_only():
+    records = [build_record(number, build_location("Research Site")) for number in (1, 2, 3)]
+    load(*records[:2])
+    site = TrialSite.objects.first()
+    facility = create_facility()
+    sites.update_sites(
+        trial=site.trial,
+        changes={},
+        facilities={site.key: facility.pk},
+        new_site=None,
+        removed_ids=[],
+        user=None,
+    )
+    load(*records)
+    assert list(facility.trial_sites.all()) == [site]

@@ -52,6 +52,7 @@ def test_site_name_loses_its_number_in_the_trial(written, name):
         ("Anaplastic Lymphoma Kinase-positive NSCLC", ["thorax"]),
         ("Breast Cancer With Brain Metastases and Lung Metastases", ["senologie"]),
         ("Gallbladder Cancer", ["digestif"]),
+        ("Upper Aerodigestive Tract Carcinoma", ["orl-cmf"]),
         ("Uveal Melanoma", ["ophtalmologie"]),
         ("Advanced Solid Tumors", ["polyvalente"]),
         ("Solid Tumor; Ovarian Carcinosarcoma", ["gynecologie"]),
@@ -76,6 +77,8 @@ def test_organs_are_proposed_from_the_conditions(condition, codes):
         ("pdl1", "PD-L1 expression", True),
         ("BRCA", "gBRCA1/2 variant", True),
         ("métasta", "Metastatic disease", True),
+        ("leucémie", "Acute leukaemia", True),
+        ("V600", "BRAF V600E", True),
         ("KRAS G12C", "KRAS G12D", False),
     ],
 )
@@ -86,9 +89,16 @@ def test_word_is_found_as_a_doctor_means_it(query, criterion, is_found):
 
 def test_excerpt_says_when_it_is_an_exclusion():
     criteria = read().values["criteria"]
-    assert rules.find_excerpt(criteria, [" egfr "]) == rules.Excerpt("Documented EGFR mutation", False)
-    assert rules.find_excerpt(criteria, [" alk "]) == rules.Excerpt("Known ALK fusion", True)
-    assert rules.find_excerpt("Critères de non-inclusion :\n- ALK", [" alk "]).is_exclusion
+    assert rules.find_excerpt(criteria, [" egfr "]) == rules.Criterion(
+        "Documented EGFR mutation", "inclusion"
+    )
+    assert rules.find_excerpt(criteria, [" alk "]) == rules.Criterion("Known ALK fusion", "exclusion")
+    assert rules.find_excerpt("Critères de non-inclusion :\n- ALK", [" alk "]).kind == "exclusion"
+    assert rules.find_excerpt("* Absence of ALK fusion", [" alk "]).kind == "negation"
+    assert (
+        rules.find_excerpt("Exclusion Criteria:\nX\nCohort B inclusion criteria:\nALK", [" alk "]).kind
+        == "inclusion"
+    )
 
 
 def test_record_is_read_whole():

@@ -21,7 +21,15 @@ def test_date_choice_or_yes_no_is_left_out_only_where_empty_means_unknown():
         for column in get_droppable_columns(import_format)
         if isinstance(column.widget, (ChoiceCellWidget, DateCellWidget, YesNoCellWidget))
     }
-    assert names == {"civilité", "genre", "mode d’exercice", "nature", "date de la source", "ref_date"}
+    assert names == {
+        "civilité",
+        "genre",
+        "mode d’exercice",
+        "nature",
+        "date de la source",
+        "ref_date",
+        "phase",
+    }
 
 
 def test_care_service_is_never_imported_without_its_conditions():

@@ -58,6 +58,7 @@ def create_services(hospital, secrets, canary):
     RegionalNeed.objects.create(topic="visio", title=canary, organisation=hospital)
     DccDeployment.objects.create(organisation=hospital, stage="prevu")
     create_trial(canary, facility=hospital, state=Trial.State.TO_CONFIRM)
+    create_trial(facility=hospital)
 
 
 def get_service():
@@ -66,6 +67,10 @@ def get_service():
 
 def get_private_practice():
     return CareService.objects.get(organisation=None)
+
+
+def get_public_trial():
+    return Trial.objects.public().get()
 
 
 def get_board():
@@ -91,6 +96,7 @@ URL_PARAMETERS = {
     ("/annuaires/liste/", "slug"): lambda: get_service().organisation.slug,
     ("/admin/careservice/", "pk"): lambda: get_service().pk,
     ("/admin/careservice/retirer/", "pk"): lambda: get_private_practice().pk,
+    ("/admin/trial/", "pk"): lambda: Trial.objects.to_confirm().get().pk,
     ("/espace/rcp/", "pk"): lambda: get_board().pk,
     ("/espace/rcp/", "action"): lambda: "annuler",
 }

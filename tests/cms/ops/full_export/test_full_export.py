@@ -120,6 +120,7 @@ def test_export_excludes_secret_columns():
         if secret.search(field.name) and field.name not in harmless
     }
     assert field_labels == {
+        "care.trialsite.key",  # The name and the town of a site, in lower case.
         "correspondence.correspondence.key",  # It recognises a repeated submission, and opens nothing.
         "editorial.externalurl.digest",
         "sending.trackedlink.key",
