@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 
 from care.care_services.services.service_contacts import withdraw
 from care.entries.services.changes import make_entry_slug
-from care.models import CareService, Change, Entry
+from care.models import CareService, Change, Entry, Trial
 from cms.privacy.mentions import Mentions
 from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
 
@@ -209,13 +209,25 @@ declare_table(
         "Suite donnée": "answer",
     },
 )
+TRIAL_TEXT_FIELDS = ("title", "acronym", "sponsor", "conditions", "treatments", "summary", "criteria")
+
+
+def erase_from_trials(rows: QuerySet[Trial], subject: Subject) -> None:
+    """Blank the person's name in the texts of trials, and rebuild the words by which they are found."""
+    rows = Trial.objects.filter(pk__in=list(rows.values_list("pk", flat=True)))
+    Mentions(subject).redact_rows(rows, *TRIAL_TEXT_FIELDS)
+    for trial in rows.all():
+        trial.save()
+
+
 declare_table(
     "care.Trial",
     "Essais cliniques dont un texte cite la personne",
     purpose=PROCESSING_PURPOSE,
     retention="Tant que la fiche de l’essai existe",
     erasure=Erasure.ANONYMISE,
-    texts=("title", "acronym", "sponsor", "conditions", "treatments", "summary", "criteria", "search_text"),
+    texts=TRIAL_TEXT_FIELDS,
+    erase=erase_from_trials,
     export_columns={"Essai": "title"},
 )
 declare_table(
