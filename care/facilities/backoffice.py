@@ -105,7 +105,13 @@ class DccViewSet(FacilityRecordViewSet):
     model = DccDeployment
     icon = "desktop"
     add_label = "Suivre un établissement"
-    form_fields = ("organisation", "stage", "in_use_on", "trained_count", "accounts")
+    panels = [
+        FieldPanel("organisation", widget=organisation_chooser.widget_class),
+        FieldPanel("stage"),
+        FieldPanel("in_use_on"),
+        FieldPanel("trained_count"),
+        FieldPanel("accounts"),
+    ]
     list_filter = ("stage",)
     search_fields = ("organisation__search_text",)
     select_related = ("organisation",)
@@ -132,7 +138,7 @@ class DccViewSet(FacilityRecordViewSet):
         ("Personnes formées", "trained_count"),
         ("Comptes ouverts", "accounts"),
     ]
-    sections = [("Déploiement", form_fields)]
+    sections = [("Déploiement", ["organisation", "stage", "in_use_on", "trained_count", "accounts"])]
 
 
 dcc_deployments = DccViewSet()

@@ -18,6 +18,7 @@ from observatory.uploads.rules.counts import Counts
 #: that differ so little are cut to the same length.
 MAX_LENGTH_DIFFERENCE_DAYS = 3
 MAX_CHART_POINTS = 53
+PERIOD_HEADINGS = ("Période étudiée", "Référence")
 WHOLE_FORTNIGHT_MASK = (1 << rules.FORTNIGHT_DAYS) - 1
 
 
@@ -118,7 +119,7 @@ class PeriodComparison:
     A day that a board has not submitted in one period is left out of both, days being paired by their rank.
     A total of several days is compared or left out as a whole.
     Periods of different lengths cannot be paired: their totals become weekly averages, over the boards that
-    submitted both in full.
+    submitted both in full. A period compared with itself gives its own figures, and a chart of one line.
 
     Attributes:
         missing: For each board (by id) that can be compared, a bitmask of the days that are left out.
@@ -195,14 +196,15 @@ class PeriodComparison:
         days = self.periods[0].days
         step = 1 if days < 14 else 7 * ceil(days / 7 / MAX_CHART_POINTS)
         points = defaultdict(list)
-        for period in self.periods:
+        periods = list(dict.fromkeys(self.periods))
+        for period in periods:
             for row in self.get_meetings(period, boards):
                 points[period, (row.on - period.first).days // step].append(row)
-        rows = [["À partir du", "Période étudiée", "Référence"]]
+        rows = [["À partir du", *PERIOD_HEADINGS[: len(periods)]]]
         for rank in range(days // step):
             start_on = self.periods[0].first + timedelta(days=rank * step)
             cells = [french_date(start_on, "d/m/Y")]
-            for period in self.periods:
+            for period in periods:
                 is_whole_point = rank < period.days // step
                 value = measure.compute(points[period, rank]) if is_whole_point else None
                 cells.append(format_value(value))

@@ -84,6 +84,12 @@ def covers_all_working_days(fortnight: int, days: int, department: str | None) -
     return not get_working_days_mask(fortnight, department) & ~days
 
 
+def get_missing_days(fortnight: int, days: int, year: int, department: str | None) -> int:
+    """Return a bitmask of the fortnight's working days in a calendar year that the bitmask `days` lacks."""
+    in_year = get_days_mask(fortnight, date(year, 1, 1), date(year, 12, 31))
+    return get_working_days_mask(fortnight, department) & in_year & ~days
+
+
 def get_reference_fortnight(fortnight: int, excluded: Collection[int]) -> int:
     """Return the same fortnight a year earlier, going back further years while it is excluded."""
     reference = fortnight - FORTNIGHTS_PER_YEAR

@@ -21,7 +21,14 @@ from cms.core.dated import today
 from cms.core.french import format_thousands
 from observatory.activity import rules, services
 from observatory.activity.centres import get_centre_on, load_centre_histories
-from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison, format_value
+from observatory.activity.comparison import (
+    MEASURES,
+    PERIOD_HEADINGS,
+    Measure,
+    PeriodActivity,
+    PeriodComparison,
+    format_value,
+)
 from observatory.activity.series import (
     OTHER_CENTRES_SCOPE_KEY,
     REGION_SCOPE_KEY,
@@ -145,6 +152,11 @@ def get_monitoring_context(day: date) -> dict:
     }
 
 
+def compute_total(measure: Measure, rows: list[Any]) -> float | None:
+    """Compute a measure over the rows of `ActivityView.list_rows()`. A declared gap has no part in a mean."""
+    return measure.compute([row for row in rows if row.board or not measure.is_mean])
+
+
 class ActivityView(reports.ReportView):
     """Two periods compared on every measure, then one measure as a chart and by part of the region."""
 
@@ -192,17 +204,30 @@ class ActivityView(reports.ReportView):
         form.fields["perimetre"].choices = [(REGION_SCOPE_KEY, "Toute la région"), *groups]
         return form
 
+    @cached_property
+    def lacks_reference(self) -> bool:
+        """Whether the scope met in the period, but on none of the compared days of the reference."""
+        period, reference = self.comparison.periods
+        has_met = any(row.meetings for board in self.scope.boards for row in period.meetings[board])
+        had_met = any(row.meetings for row in self.comparison.get_meetings(reference, self.scope.boards))
+        return has_met and not had_met
+
+    @cached_property
+    def shown(self) -> PeriodComparison:
+        """The comparison that the screen draws. Without a reference, it is the period alone."""
+        period, _ = self.comparison.periods
+        return PeriodComparison(period, period) if self.lacks_reference else self.comparison
+
     def build_row(self, scope: BoardScope) -> list[str]:
         """Return the cells of a part of the selected scope, for the selected measure."""
         boards = scope.boards & self.scope.boards
-        compared = self.comparison.compare(self.measure, boards)
-        return [
-            link(scope.label, reverse(self.url_name, query=self.form.data | {"perimetre": scope.key})),
-            compared.change or "–",
-            format_value(compared.now),
-            format_value(compared.before),
-            self.comparison.describe_coverage(compared.boards, boards & self.listed),
-        ]
+        compared = self.shown.compare(self.measure, boards)
+        name = link(scope.label, reverse(self.url_name, query=self.form.data | {"perimetre": scope.key}))
+        now = format_value(compared.now)
+        coverage = self.shown.describe_coverage(compared.boards, boards & self.listed)
+        if self.lacks_reference:
+            return [name, now, coverage]
+        return [name, compared.change or "–", now, format_value(compared.before), coverage]
 
     def get_centre_id(self, row: Any) -> int | None:
         """Return the id of the 3C of a row of `list_rows()`, on the day of the meeting."""
@@ -238,14 +263,14 @@ class ActivityView(reports.ReportView):
         }
 
     def get_context_data(self, **kwargs):
-        comparison = self.comparison
+        comparison = self.shown
         boards = self.scope.boards
-        (period, reference) = comparison.periods
+        period, reference = self.comparison.periods
         compared = comparison.missing.keys() & boards
         results = {key: comparison.compare(measure, boards) for key, measure in MEASURES.items()}
         charted_boards = results[self.form.cleaned_data["mesure"]].boards
         chart = comparison.build_chart(self.measure, charted_boards)
-        headings = ["Période étudiée", "Référence"]
+        headings = PERIOD_HEADINGS[:1] if self.lacks_reference else ("Évolution", *PERIOD_HEADINGS)
         sections = []
         for kind, heading in SCOPE_KINDS.items():
             if self.scope.kind in (kind, "rcp"):
@@ -258,11 +283,12 @@ class ActivityView(reports.ReportView):
                 sections.append(
                     CollapsedTableSection(
                         f"{self.measure.label} : détail par {noun}",
-                        [capfirst(noun), "Évolution", *headings, "Couverture"],
+                        [capfirst(noun), *headings, "Couverture"],
                         [self.build_row(scope) for scope in scopes],
                     )
                 )
-        sections.append(self.build_totals_section(headings))
+        rows_by_period = [self.list_rows(side) for side in self.comparison.periods]
+        sections.append(self.build_totals_section(rows_by_period))
         day = period.last if "au" in self.request.GET else today()
         partial_boards = [board for board in compared if comparison.missing[board] != comparison.surplus]
         unusual_periods = [
@@ -270,10 +296,11 @@ class ActivityView(reports.ReportView):
             for unusual in ExcludedPeriod.with_lockdown()
             if unusual.first_on <= reference.last and reference.first <= unusual.last_on
         ]
-        formatted_results = [
-            (key, MEASURES[key], result, format_value(result.now), format_value(result.before))
-            for key, result in results.items()
-        ]
+        formatted_results = []
+        for key, result in results.items():
+            total = compute_total(MEASURES[key], rows_by_period[0])
+            values = map(format_value, (result.now, result.before, total))
+            formatted_results.append((key, MEASURES[key], result, *values))
         context = super().get_context_data(**kwargs) | {
             "form": self.form,
             "period": period,
@@ -294,18 +321,14 @@ class ActivityView(reports.ReportView):
         )
         return context | monitoring
 
-    def build_totals_section(self, headings: list[str]) -> CollapsedTableSection:
+    def build_totals_section(self, rows_by_period: list[list[Any]]) -> CollapsedTableSection:
         """Build the table of each measure over all that was submitted in each period."""
-        rows_by_period = [self.list_rows(period) for period in self.comparison.periods]
         table_rows = []
         for measure in MEASURES.values():
-            cells = [measure.label]
-            for rows in rows_by_period:
-                counted = [row for row in rows if row.board or not measure.is_mean]
-                cells.append(format_value(measure.compute(counted)))
-            table_rows.append(cells)
+            totals = [format_value(compute_total(measure, rows)) for rows in rows_by_period]
+            table_rows.append([measure.label, *totals])
         return CollapsedTableSection(
-            "Tous les chiffres transmis, comparables ou non", ["Mesure", *headings], table_rows
+            "Tous les chiffres transmis, comparables ou non", ["Mesure", *PERIOD_HEADINGS], table_rows
         )
 
     def get_export_table(self):

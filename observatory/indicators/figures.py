@@ -305,6 +305,22 @@ class IndicatorFigure:
             return reverse(screen, query={"du": f"{self.year}-01-01", "au": f"{self.year}-12-31"})
         return reverse(screen)
 
+    def explain_missing(self) -> str:
+        """Say in French why the figure has no value."""
+        year = self.current.year
+        indicator = self.indicator
+        source = INDICATOR_SOURCES.get(indicator.code)
+        definition = indicator.get_definition(self.year)
+        if year.cached(get_recorded_lines)[indicator.pk].get(None):
+            return f"La saisie faite pour {self.year} ne donne pas de valeur."
+        if source and source.explain:
+            return source.explain(year)
+        if source and definition:
+            return f"Rien à compter pour {self.year} dans « {definition.source} ». Définition : {definition}."
+        if indicator.requested_from:
+            return f"Il se demande par une collecte : aucune réponse validée ne le donne pour {self.year}."
+        return "Le site ne calcule pas ce chiffre : il se saisit chaque année."
+
     def _is_previous_year_partial(self) -> bool:
         """Tell whether the register began during the previous year and its count has more than doubled.
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Count, Q
 from django.utils.functional import cached_property
+from django.utils.text import capfirst
 from wagtail.rich_text import expand_db_html
 
 from association.governance.bodies.signatories import get_signatories
@@ -46,6 +47,8 @@ COMPARED_FIELDS = {"value": "", "before": ", année précédente", "change": ", 
 TOPICS_REQUIRING_TEXT = (Topic.FOREWORD, Topic.EVALUATION)
 #: Leaving out one of these chapters is allowed, with a warning.
 REQUIRED_TOPICS = (Topic.EVALUATION, Topic.FINANCES)
+#: The standard titles of these chapters are numbered.
+AXES = (Topic.ORGANISATION, Topic.QUALITY, Topic.EXPERTISE, Topic.INFORMATION)
 
 
 def is_small_patient_count(indicator: Indicator, value: Value | None) -> bool:
@@ -195,7 +198,28 @@ def _get_president_name() -> str:
 
 
 def _has_content(chapter: dict) -> bool:
-    return any(chapter[name] for name in ("text", "figures", "tables", "highlights"))
+    figures = chapter["figures"]
+    if chapter.get("omits_unknown"):
+        figures = [figure for figure in figures if figure["value"] or figure["before"]]
+    return any((chapter["text"], figures, chapter["tables"], chapter["highlights"]))
+
+
+def _has_body(chapter: dict) -> bool:
+    """Tell whether a chapter prints something before the annex."""
+    illustrations = [table for table in chapter["tables"] if table["display"] != "table"]
+    return any((chapter["text"], illustrations, chapter["highlights"]))
+
+
+def _drop_axis_numbers(chapters: list[dict]) -> None:
+    """Remove « Axe 3 : » from the standard titles, unless the four axes are all printed."""
+    printed = {chapter["key"] for chapter in chapters if _has_body(chapter)}
+    if printed.issuperset(AXES):
+        return
+    standard_titles = {axis.label for axis in AXES}
+    for chapter in chapters:
+        if chapter["title"] in standard_titles:
+            _, _, subject = chapter["title"].partition(":")
+            chapter["title"] = capfirst(subject.strip())
 
 
 @dataclass(frozen=True)
@@ -250,8 +274,10 @@ class EditionContent:
         """Return the complete content, as stored in `Edition.content`, dated `on` or else today."""
         if self.report:
             chapters = [self._serialize_chapter(chapter) for chapter in self.chapters]
+            _drop_axis_numbers(chapters)
         else:
             chapters = [self._serialize_domain(domain) for domain in Indicator.Domain]
+        chapters = [chapter for chapter in chapters if _has_content(chapter)]
         headlines = [figure for figure in self.public if figure.indicator.headline and figure.number]
         headlines = headlines[:MAX_HEADLINES]
         annexes = self.report.annexes.filter(withdrawn=False) if self.report else ()
@@ -263,15 +289,16 @@ class EditionContent:
             "president": _get_president_name(),
             "is_report": bool(self.report),
             "headlines": self._get_serialized(headlines),
-            "chapters": [chapter for chapter in chapters if _has_content(chapter)],
+            "chapters": chapters,
             "other_figures": self._get_other_figures(chapters, headlines),
             "annexes": [{"key": item.pk, "title": item.title, "sha256": item.sha256} for item in annexes],
         }
 
     def _get_other_figures(self, chapters: list[dict], headlines: list[IndicatorFigure]) -> list[dict]:
-        """Return the figures that are still printed although their own chapter is left out."""
+        """Return the figures that are still printed, or exported, although their own chapter is not."""
         topics = {chapter.topic for chapter in self.chapters}
         printed = {figure.indicator.code for figure in headlines}
+        printed |= {figure.indicator.code for figure in self.public if figure.indicator.topic in topics}
         for chapter in self.chapters:
             printed |= reports_rules.find_quoted_codes(chapter.text, self.by_code)
         if Topic.EVALUATION in topics:
@@ -298,6 +325,7 @@ class EditionContent:
             "title": str(chapter),
             "text": self.render_text(chapter.text),
             "figures": self.get_topic_figures(topic),
+            "omits_unknown": True,
             "tables": tables,
             "highlights": [
                 {"title": item.title, "on": french_date(item.on, "j F"), "url": item.url}

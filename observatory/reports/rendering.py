@@ -104,12 +104,21 @@ def get_reading_notes(content: dict) -> list[str]:
     return notes
 
 
+def _drop_column(headings: list[str], rows: list[list[str]], heading: str, blank: str) -> None:
+    """Delete a column if all its cells are `blank`."""
+    column = headings.index(heading)
+    if all(row[column] == blank for row in rows):
+        for row in (headings, *rows):
+            del row[column]
+
+
 def get_figure_table(chapter: dict, content: dict) -> dict:
     """Return the figures of a chapter as a table. The lines of a cell after the first are notes.
 
     Where the totals cover different periods or structures, the two values compared come between them and the
     change. What these cover is said once, under the table, and so is each source that get_coverage_table()
-    does not give.
+    does not give. A report's chapter `omits_unknown` figures and columns, unless it was validated without
+    that key.
     """
     year = content["year"]
     rows = []
@@ -146,14 +155,14 @@ def get_figure_table(chapter: dict, content: dict) -> dict:
     if sources:
         sentences.append(f"{agree(len(sources), 'Source', 'Sources')} : {' ; '.join(sources)}.")
     sentences += [f"{mark} {capfirst(basis)}." for basis, mark in marks.items()]
-    if unknown:
+    if unknown and not chapter.get("omits_unknown"):
         labels = " ; ".join(figure["label"] for figure in unknown)
         sentences.append(f"Non disponible : {labels}.")
     headings = ["Indicateur", str(year), str(year - 1), "Valeurs comparées", "Évolution"]
-    if not marks:
-        column = headings.index("Valeurs comparées")
-        for row in (headings, *rows):
-            del row[column]
+    _drop_column(headings, rows, "Valeurs comparées", blank="")
+    if chapter.get("omits_unknown"):
+        _drop_column(headings, rows, str(year - 1), blank=UNKNOWN)
+        _drop_column(headings, rows, "Évolution", blank=UNKNOWN)
     return {
         "title": chapter["title"],
         "headings": headings,

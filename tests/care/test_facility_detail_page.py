@@ -49,3 +49,12 @@ def test_forms_return_to_the_facility(staff_client):
     added = manager.post(reverse("dccdeployment:add"), data)
     edited = manager.post(reverse("dccdeployment:edit", args=[DccDeployment.objects.get().pk]), data)
     assert added.url == edited.url == f"{hospital.get_backoffice_url()}#onglet-offre-de-soins"
+
+
+def test_forms_do_not_list_every_organisation(staff_client):
+    hospital = care_factories.create_facility(finess="310781406")
+    care_factories.create_facility("Clinique des Monts")
+    manager = staff_client(Role.DIRECTORY_MANAGER)
+    for section in get_sections(manager, hospital).values():
+        _, url = section.add_link
+        assert "Clinique des Monts" not in manager.get(url).text, url

@@ -157,3 +157,16 @@ def test_total_is_compared_only_if_the_period_contains_it(site):
     assert compare(
         "dossiers", (date(2026, 2, 1), date(2026, 2, 28)), (date(2025, 2, 1), date(2025, 2, 28))
     ) == (22, 40, 1)
+
+
+def test_screen_gives_the_total_of_a_year_with_little_or_nothing_to_compare(manager_client):
+    board = observatory_factories.create_board()
+    observatory_factories.record_year_2026({board: 4113})
+    query = {"du": "2026-01-01", "au": "2026-12-31"}
+    page = get_page_text(manager_client, reverse("observatory_activity"), query)
+    assert "Dossiers 4 113" in page
+    assert "Couverture : 100 %" in page
+    assert "08/01/2026 4 113" in page
+    submit(board, JANUARY_2025[0], 1, 10)
+    page = get_page_text(manager_client, reverse("observatory_activity"), query)
+    assert "Sur toute la période : 4 113" in page

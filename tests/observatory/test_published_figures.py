@@ -412,3 +412,23 @@ def test_funders_are_related_to_the_training_budget():
         "Ces financeurs apportent 2 000 €, dont 1 000 € venant d’entreprises. "
         "Le budget des formations, toutes ressources confondues, est de 10 000 €."
     )
+
+
+@pytest.mark.parametrize(
+    ("first", "last", "received"),
+    [
+        (date(2026, 1, 1), date(2026, 12, 31), "27 sur 27"),
+        (date(2026, 1, 5), date(2026, 12, 31), "26 sur 27"),
+        (date(2026, 1, 1), date(2026, 12, 30), "26 sur 27"),
+        (date(2023, 1, 2), date(2023, 12, 31), "26 sur 26"),
+    ],
+)
+def test_coverage_of_a_year_expects_only_its_own_working_days(first, last, received):
+    board = observatory_factories.create_board()
+    observatory_factories.record_extract([(board, date(first.year, 1, 12), 520)], first, last)
+    assert f"Quinzaines reçues : {received}" in get_printed_fields("rcp.dossiers", first.year)["source"]
+
+
+def test_complete_bar_has_no_coverage():
+    observatory_factories.record_year_2026({observatory_factories.create_board(): 520})
+    assert get_board_tables(ReportingYear(2026))[1].rows == [("Plusieurs localisations", 520)]

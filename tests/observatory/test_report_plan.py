@@ -1,6 +1,7 @@
 """Tests of the plan of the yearly report, and of what its first draft covers."""
 
 from datetime import date
+from decimal import Decimal
 
 import pytest
 from django.urls import reverse
@@ -9,8 +10,8 @@ from association.governance.models import Body, Seat
 from care.models import CareService, DccDeployment
 from cms.core.errors import BusinessRuleError
 from cms.core.rich_text import html_to_text
-from observatory.indicators.services import install_default_indicators, snapshot_year_end_values
-from observatory.models import Chapter, Highlight, IndicatorValue
+from observatory.indicators.services import install_default_indicators, set_target, snapshot_year_end_values
+from observatory.models import Chapter, Highlight, Indicator, IndicatorValue
 from observatory.reports import rendering
 from observatory.reports.content import EditionContent
 from observatory.reports.drafts import draft_report
@@ -213,3 +214,58 @@ def test_first_draft_counts_the_published_trials_that_recruit():
     rows = get_printed_chapter("essais")["tables"][0]["rows"]
     assert [normalise_spaces(" ".join(row)) for row in rows] == ["Thorax 2 essais", "Digestif 1 essai"]
     assert get_figure("essais.ouverts").before == ""
+
+
+def test_first_draft_claims_neither_targets_nor_a_page_of_trials_that_do_not_exist():
+    create_trial(facility=care_factories.create_facility())
+    draft_report(year=2026)
+    assert "cibles" not in get_printed_text("evaluation")
+    assert get_printed_text("essais").endswith("dans la région.")
+    set_target(indicator=Indicator.objects.get(code="rcp.quorum"), year=2027, number=Decimal(90))
+    draft_report(year=2027)
+    assert "des cibles en 2027" in get_chapter("evaluation", 2027).text
+
+
+def test_axes_are_numbered_only_if_all_four_are_printed():
+    report = open_report(year=2026)
+    report.chapters.filter(topic__in=("organisation", "expertise", "information")).update(text="<p>Oui.</p>")
+    assert get_printed_chapter("expertise")["title"] == "Expertise et projets"
+    report.chapters.filter(topic="qualite").update(text="<p>Oui.</p>")
+    assert get_printed_chapter("expertise")["title"].startswith("Axe 3")
+
+
+def test_annex_omits_what_is_unknown_unless_the_edition_was_validated_with_it():
+    open_report(year=2026)
+    observatory_factories.create_indicator_value("pps.remis", 2026, 100)
+    content = EditionContent("rapport", 2026).serialize()
+    assert "reseau" not in [chapter["key"] for chapter in content["chapters"]]
+    assert "membres.nombre" in rendering.get_figures_by_code(content)
+    chapter = get_printed_chapter("organisation")
+    table = rendering.get_figure_table(chapter, content)
+    assert (table["headings"], "Non disponible" in table["note"]) == (["Indicateur", "2026"], False)
+    del chapter["omits_unknown"]
+    table = rendering.get_figure_table(chapter, content)
+    assert (table["headings"][2:], "Non disponible" in table["note"]) == (["2025", "Évolution"], True)
+
+
+def test_missing_count_names_the_board_that_lacks_its_column():
+    for title, first_presentations in (("RCP sein", 12), ("RCP urologie", None)):
+        meeting = (observatory_factories.create_board(title), date(2026, 1, 8), 20, first_presentations)
+        observatory_factories.record_extract(
+            [meeting], date(2026, 1, 1), date(2026, 12, 31), ("cases", "first_presentations")
+        )
+    assert "manque pour 1 RCP (RCP urologie," in normalise_spaces(
+        get_figure("rcp.premieres").explain_missing()
+    )
+
+
+def test_editor_says_why_a_figure_is_missing_and_leads_to_its_form(manager_client):
+    observatory_factories.create_board()
+    draft_report(year=2025)
+    page = manager_client.get(get_chapter("annuaires", 2025).get_backoffice_url()).text
+    assert "L’annuaire est compté au 31 décembre 2025" in normalise_spaces(page)
+    url = reverse(
+        "indicator:valeur", args=[Indicator.objects.get(code="rcp.nombre").pk], query={"annee": 2025}
+    )
+    assert url in page
+    assert manager_client.get(url).context["form"]["year"].value() == 2025

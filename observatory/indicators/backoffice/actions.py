@@ -173,7 +173,8 @@ class RecordValueView(TransitionView):
     def get_initial(self):
         definition = self.object.get_definition(get_reporting_year())
         return {
-            "source": definition.source if definition and self.object.code not in INDICATOR_SOURCES else ""
+            "year": get_requested_year(self.request),
+            "source": definition.source if definition and self.object.code not in INDICATOR_SOURCES else "",
         }
 
     def get_consequences(self):

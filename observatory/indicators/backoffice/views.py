@@ -174,9 +174,10 @@ class IndicatorDetailView(RecordInspectView):
         )
 
     def get_notices(self):
-        return (
-            [] if self.object.definitions.all() else [Notice("Cet indicateur n’a pas encore de définition.")]
-        )
+        if not self.object.definitions.all():
+            return [Notice("Cet indicateur n’a pas encore de définition.")]
+        last = self.figures[-1]
+        return [Notice(last.explain_missing())] if last.number is None else []
 
     def by_organisation(self) -> list[CollapsedTableSection]:
         year = self.figures[-1].year

@@ -42,6 +42,7 @@ class IndicatorSource:
         compare: Takes two Years and returns a Comparison of what they have in common, or None.
         counted_in: The code of the indicator that counts the meetings which this figure comes from.
         is_stored: Whether the worker computes it ahead. It must not if it is typed on a page that shows it.
+        explain: Says in French why `read` returns None, where the definition does not tell.
     """
 
     read: Callable
@@ -52,6 +53,7 @@ class IndicatorSource:
     compare: Callable | None = None
     counted_in: str = ""
     is_stored: bool = True
+    explain: Callable[[ReportingYear], str] | None = None
 
 
 def _meeting_source(name: str) -> IndicatorSource:
@@ -61,6 +63,7 @@ def _meeting_source(name: str) -> IndicatorSource:
         partial(boards.get_grouped_totals, name=name),
         boards.get_coverage,
         compare=partial(boards.compare_fortnights, name),
+        explain=partial(boards.explain_missing_total, name),
     )
 
 
@@ -95,8 +98,15 @@ INDICATOR_SOURCES = {
     "groupes.presence": IndicatorSource(
         association_life.get_group_attendance_ratio, "groupmeeting:index", counted_in="groupes.reunions"
     ),
-    "rcp.nombre": IndicatorSource(boards.count_boards, "tumorboard:index"),
-    "rcp.informatisees": IndicatorSource(boards.get_computerised_ratio, "care_gaps", is_dated=False),
+    "rcp.nombre": IndicatorSource(
+        boards.count_boards, "tumorboard:index", explain=care_offer.explain_empty_directory
+    ),
+    "rcp.informatisees": IndicatorSource(
+        boards.get_computerised_ratio,
+        "care_gaps",
+        is_dated=False,
+        explain=boards.explain_missing_computerised_ratio,
+    ),
     "rcp.seances": _meeting_source("meetings"),
     "rcp.dossiers": _meeting_source("cases"),
     "rcp.premieres": _meeting_source("first"),
@@ -105,14 +115,20 @@ INDICATOR_SOURCES = {
     "rcp.quorum": _meeting_source("quorum"),
     "rcp.enregistres": _meeting_source("recorded"),
     "rcp.exhaustivite": IndicatorSource(
-        boards.get_exhaustiveness_ratio, "observatory_activity", coverage=boards.get_coverage, is_dated=False
+        boards.get_exhaustiveness_ratio,
+        "observatory_activity",
+        coverage=boards.get_coverage,
+        is_dated=False,
+        explain=boards.explain_missing_exhaustiveness,
     ),
     "dcc.etablissements": IndicatorSource(
         care_offer.count_dcc_facilities, "dccdeployment:index", is_dated=False
     ),
     "dcc.comptes": IndicatorSource(care_offer.count_dcc_accounts, "dccdeployment:index", is_dated=False),
     "dcc.formes": IndicatorSource(care_offer.count_dcc_trainees, "dccdeployment:index", is_dated=False),
-    "annuaires.services": IndicatorSource(care_offer.count_care_services, "careservice:index"),
+    "annuaires.services": IndicatorSource(
+        care_offer.count_care_services, "careservice:index", explain=care_offer.explain_empty_directory
+    ),
     "referentiels.publies": IndicatorSource(network_output.count_guidelines, "guideline:index"),
     "referentiels.valides": IndicatorSource(network_output.count_validated_guidelines, "guideline:index"),
     "referentiels.en_retard": IndicatorSource(network_output.count_overdue_guidelines, "guideline:index"),

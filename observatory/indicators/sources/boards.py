@@ -6,7 +6,7 @@ from decimal import Decimal
 from typing import Any, NamedTuple, cast
 
 from django.db import models
-from django.db.models import Case, Count, Min, Q, Sum, When
+from django.db.models import Case, Count, F, Min, Q, Sum, When
 from django.db.models.functions import Coalesce
 from django.utils.text import capfirst
 
@@ -44,6 +44,7 @@ DECLARED_GAP_LABEL = "Écart avec les totaux annuels déclarés par les 3C"
 INCIDENCE_CODE = "cancers.incidence"
 #: The board id under which the gap of a declared total is counted.
 NO_BOARD = 0
+MAX_NAMED_BOARDS = 3
 
 
 def _get_board_sums(year: ReportingYear) -> list[dict]:
@@ -83,6 +84,25 @@ def make_region_reader(name: str) -> Callable[[ReportingYear], int | Ratio | Non
     return lambda year: _compute_total(year.cached(_get_board_sums), name)
 
 
+def explain_missing_total(name: str, year: ReportingYear) -> str:
+    """Say why the regional total of a figure is unknown."""
+    rows = year.cached(_get_board_sums)
+    if not rows:
+        return f"Aucune séance de RCP n’a été transmise pour {year.number}."
+    if not any(row[f"with_{name}"] for row in rows):
+        return "Cette colonne manque dans l’activité transmise : transmettez-la de nouveau, avec la colonne."
+    lacking = {row["board"] for row in rows if row[f"with_{name}"] < row["lines"]}
+    named = TumorBoard.objects.filter(pk__in=lacking).select_related("organisation")[:MAX_NAMED_BOARDS]
+    names = [f"{board.title}, {board.organisation}" for board in named]
+    if len(lacking) > MAX_NAMED_BOARDS:
+        names.append("…")
+    listed = " ; ".join(names)
+    return (
+        f"Cette colonne manque pour {len(lacking)} RCP ({listed}), alors qu’il la faut pour "
+        f"{MIN_COVERAGE * 100:.0f} % des séances : transmettez de nouveau cette activité, avec la colonne."
+    )
+
+
 def get_grouped_totals(
     year: ReportingYear, name: str, by: str = "centre", min_share: float = MIN_COVERAGE
 ) -> dict[int, int | Ratio]:
@@ -110,18 +130,25 @@ def get_declared_gaps(year: ReportingYear) -> dict[int, dict[str, int]]:
     return dict(gaps)
 
 
-def _fortnights(year: ReportingYear) -> range:
-    """Return the fortnights that have a day in the year and are over."""
-    numbers = rules.get_overlapping_fortnights(*year.period)
-    return range(numbers[0], min(numbers[-1], rules.get_last_ended_fortnight(today())) + 1)
+def _fortnights(year: ReportingYear) -> list[int]:
+    """Return the fortnights that have a working day in the year and are over."""
+    last_ended = rules.get_last_ended_fortnight(today())
+    return [
+        number
+        for number in rules.get_overlapping_fortnights(*year.period)
+        if number <= last_ended and rules.get_missing_days(number, 0, year.number, None)
+    ]
 
 
 def _get_submitted_totals(year: ReportingYear) -> dict[tuple[int, int], Any]:
-    """Return the totals that were submitted in full, by (board id, fortnight)."""
-    rows = FortnightTotal.objects.delivered().filter(fortnight__in=_fortnights(year))
+    """Return the totals that cover all their working days of the year, by (board id, fortnight)."""
+    rows = FortnightTotal.objects.current().filter(fortnight__in=_fortnights(year))
+    rows = rows.annotate(department=F("board__organisation__department"))
+    fields = ("board", "fortnight", "days", "is_complete", "department", *Counts._fields)
     return {
         (row.board, row.fortnight): row
-        for row in rows.values_list("board", "fortnight", *Counts._fields, named=True)
+        for row in rows.values_list(*fields, named=True)
+        if row.is_complete or not rules.get_missing_days(row.fortnight, row.days, year.number, row.department)
     }
 
 
@@ -225,7 +252,7 @@ def compare_fortnights(
     rows_before = []
     for (board, number), row in year.cached(_get_submitted_totals).items():
         before = earlier.get((board, number - rules.FORTNIGHTS_PER_YEAR))
-        if number not in numbers or before is None:
+        if number not in numbers or before is None or not before.is_complete:
             continue
         if all(None not in (getattr(row, column), getattr(before, column)) for column in columns):
             rows_now.append(row)
@@ -257,6 +284,13 @@ class ActivityRow(NamedTuple):
     coverage: str
     meetings: int | None
     cases: int | str | None
+
+    @property
+    def bar_label(self) -> str:
+        """The name, with the coverage unless it is complete."""
+        if self.coverage == rules.format_coverage(1, 1):
+            return self.name
+        return f"{self.name} (couverture : {self.coverage})"
 
 
 def _build_gap_row(centre: int, gap: dict[str, int]) -> dict:
@@ -344,7 +378,7 @@ def get_board_tables(year: ReportingYear) -> list[ReportTable]:
     }
     by_site = activity["localisation"]
     drawn = [row for row in by_site if isinstance(row.cases, int) and row.name != DECLARED_GAP_LABEL]
-    bars = [(f"{row.name} (couverture : {row.coverage})", row.cases) for row in drawn]
+    bars = [(row.bar_label, row.cases) for row in drawn]
     omitted = " ; ".join(row.name for row in by_site if row not in drawn)
     bars_note = f"Hors graphique : {omitted}." if omitted else ""
     tables.append(
@@ -396,6 +430,22 @@ def get_computerised_ratio(year: ReportingYear) -> Ratio | None:
         return None
     computerised = sum(1 for uses_dcc, _ in boards if uses_dcc)
     return Ratio(computerised, len(boards))
+
+
+def explain_missing_computerised_ratio(year: ReportingYear) -> str:
+    if not year.is_over:
+        return "L’annuaire n’a aucune RCP validée et ouverte."
+    return (
+        "L’annuaire ne garde pas l’historique de ce chiffre. Il est relevé la première semaine de janvier "
+        f"{year.number + 1}, si l’annuaire a alors des RCP validées."
+    )
+
+
+def explain_missing_exhaustiveness(year: ReportingYear) -> str:
+    return (
+        f"Il faut que {year.number} soit finie, que son activité soit transmise avec la colonne des nouveaux "
+        "patients, et que les nouveaux cas de cancer estimés soient saisis."
+    )
 
 
 def get_exhaustiveness_ratio(year: ReportingYear) -> Ratio | None:

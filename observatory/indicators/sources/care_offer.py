@@ -59,6 +59,13 @@ def count_care_services(year: ReportingYear) -> int | None:
     return year.cached(_count_services_by_kind).total() or None
 
 
+def explain_empty_directory(year: ReportingYear) -> str:
+    return (
+        f"L’annuaire est compté au {french_date(year.day)}, et n’avait alors aucune fiche validée et "
+        "ouverte. Celles qui ont été enregistrées depuis ne comptent pas."
+    )
+
+
 def get_care_service_tables(year: ReportingYear) -> list[ReportTable]:
     counts = year.cached(_count_services_by_kind).most_common()
     rows = [(SERVICE_KINDS_BY_CODE[kind].label, count) for kind, count in counts]

@@ -23,6 +23,7 @@ from cms.core.french import format_count, french_date, french_time
 from cms.core.rich_text import html_to_text
 from cms.forms.concurrent_edits import track_edits
 from observatory.indicators.backoffice.actions import year_field
+from observatory.indicators.figures import IndicatorFigure
 from observatory.models import Chapter, Edition, Report
 from observatory.reports import drafts, rendering, rules
 from observatory.reports.backoffice import figure_editor, highlights, plan
@@ -146,6 +147,12 @@ class EditChapterView(ActionView):
         save_chapter(chapter=self.chapter, user=self.request.user, **data)
         return self.chapter
 
+    def get_value_url(self, figure: IndicatorFigure) -> str:
+        """Return the URL of the form that records a figure, or "" if the author may not use it."""
+        if not self.request.user.has_perm("observatory.change_indicator"):
+            return ""
+        return reverse("indicator:valeur", args=[figure.indicator.pk], query={"annee": figure.year})
+
     def get_context_data(self, **kwargs):
         chapter = self.chapter
         content = self.content
@@ -163,6 +170,10 @@ class EditChapterView(ActionView):
             "typed": rules.find_hardcoded_numbers(chapter.text),
             "is_stale": bool(chapter.text) and html_to_text(self.previous_text) == html_to_text(chapter.text),
             "figures": chapter_figures,
+            "missing": [
+                (figure, figure.explain_missing(), self.get_value_url(figure))
+                for figure in drafts.get_missing_figures(chapter, content)
+            ],
             "others": [figure for figure in known if figure not in chapter_figures],
             "highlights": [item for item in content.highlights if item.topic == chapter.topic],
         }
@@ -311,6 +322,11 @@ class ReportDetailView(RecordInspectView):
         note = ", chiffres provisoires" if provisional else ""
         return status_tag(f"Écrit le {french_date(chapter.written_at, 'j F')}{note}", Tone.SUCCESS)
 
+    def count_known_figures(self, chapter: Chapter) -> str:
+        figures = self.content.get_topic_figures(chapter.topic)
+        known = [figure for figure in figures if figure["value"]]
+        return f"{len(known)} sur {len(figures)}" if figures else ""
+
     def get_plan_link(self, chapter: Chapter, label: str) -> str:
         if not self.user_has_permission("change"):
             return ""
@@ -323,7 +339,7 @@ class ReportDetailView(RecordInspectView):
             [
                 link(record, record.get_backoffice_url()),
                 self.get_chapter_status(record),
-                len(content.get_topic_figures(record.topic)),
+                self.count_known_figures(record),
                 record.owner or "",
                 french_date(record.due_on, "j F"),
                 self.get_plan_link(record, "Modifier"),
@@ -355,7 +371,7 @@ class ReportDetailView(RecordInspectView):
         return [
             TableSection(
                 "Chapitres",
-                ["Chapitre", "Statut", "Chiffres", "Confié à", "Échéance", "Titre et place"],
+                ["Chapitre", "Statut", "Chiffres connus", "Confié à", "Échéance", "Titre et place"],
                 [*chapters, *left_out],
                 add_link=("Ajouter un chapitre", reverse("report:add_chapter", args=[self.object.pk])),
             ),
