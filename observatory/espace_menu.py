@@ -12,18 +12,18 @@ from association.people.espace.registry import (
     register_espace_panel,
 )
 from care.espace_menu import can_manage_boards
-from care.models import TumorBoard
 from cms.core.dated import today
 from observatory.activity import rules
 from observatory.activity.services import get_boards_to_submit, get_due_fortnight
 from observatory.espace import get_user_submissions
 from observatory.models import Extract
 from observatory.submissions.services import SubmissionLink
+from observatory.uploads.directory import get_monitored_boards
 
 
 @cached_per_request
 def has_boards(request: HttpRequest) -> bool:
-    return can_manage_boards(request) and TumorBoard.objects.visible_to(request.user).validated().exists()
+    return can_manage_boards(request) and get_monitored_boards().visible_to(request.user).exists()
 
 
 @register_espace_panel(order=37)
@@ -34,7 +34,7 @@ def counts_to_deposit(request: HttpRequest) -> EspacePanel | None:
     ):
         return None
     due = get_due_fortnight()
-    boards = TumorBoard.objects.visible_to(request.user)
+    boards = get_monitored_boards().visible_to(request.user)
     if missing := get_boards_to_submit(due, boards):
         text = f"Les chiffres manquent pour {len(missing)} RCP."
         title = f"Activité des RCP {rules.format_fortnight(due)}"

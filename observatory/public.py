@@ -130,7 +130,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             ]
             for row in bulletin.figures["rows"]
         ]
-        headings = ["Du", "Au", *COLUMN_HEADINGS.values(), "RCP comptées", "RCP de l’annuaire", "Provisoire"]
+        headings = ["Du", "Au", *COLUMN_HEADINGS.values(), "RCP comptées", "RCP suivies", "Provisoire"]
         name = f"activite-des-rcp-{bulletin.published_on:%Y-%m-%d}"
         return exports.spreadsheet_response("csv", name, headings, rows, in_memory=True)
 

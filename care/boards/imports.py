@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection
 
+from django.apps import apps
 from django.db.models import Q
 from django.utils.functional import cached_property
 from import_export import resources
@@ -20,6 +21,7 @@ from care.models import BoardCode, TumorBoard
 from cms.core.cleaners import clean_email, clean_phone_with_extension
 from cms.imports.columns import SKIP_CELL_MARKER, Column, normalise_label
 from cms.imports.formats import INFO
+from cms.imports.models import ImportEffect
 from cms.imports.records import to_json_value
 from cms.imports.widgets import (
     NO_WORDS,
@@ -241,6 +243,18 @@ class BoardsFormat(EntriesFormat):
         return set(
             TumorBoard.objects.filter(pk__in=keys, sessions__is_manual=True).values_list("pk", flat=True)
         )
+
+    def get_undo_blockers(self, effects: list[ImportEffect]) -> list[str]:
+        """Also refuse to delete a board whose activity the observatory has counted."""
+        reasons = super().get_undo_blockers(effects)
+        lines = {effect.object_id: effect.row.line for effect in effects if effect.before is None}
+        counted = apps.get_model("observatory.FortnightTotal").objects.values("board")
+        for board in TumorBoard.objects.filter(pk__in=lines).filter(pk__in=counted).order_by("pk"):
+            reasons.append(
+                f"Ligne {lines[board.pk]} : l’activité de « {board} » est déjà enregistrée. Annulez d’abord "
+                "ses imports d’activité, dans l’observatoire."
+            )
+        return reasons
 
     def exported_values(self, entry: TumorBoard) -> dict[str, object]:
         return super().exported_values(entry) | {"frequency": "", "hour": ""}

@@ -19,6 +19,7 @@ from observatory.activity.centres import CentreHistory, get_centre_on, load_cent
 from observatory.activity.models import ExcludedPeriod
 from observatory.activity.rules import FORTNIGHTS_PER_YEAR, FortnightComparison
 from observatory.configuration import ObservatorySettings
+from observatory.uploads.directory import get_monitored_boards
 from observatory.uploads.models import FortnightTotal
 
 if TYPE_CHECKING:
@@ -95,10 +96,10 @@ def build_scopes(
 
 
 def load_boards() -> dict[int, TumorBoard]:
-    """Return the boards of the directory by id, with what `build_scopes()` reads."""
+    """Return the monitored boards by id, with what `build_scopes()` reads."""
     # Many boards share a facility or a 3C, which a join would load again for each.
     return (
-        TumorBoard.objects.validated()
+        get_monitored_boards()
         .prefetch_related("organisation__department", "centre", Prefetch("sites", to_attr="site_list"))
         .in_bulk()
     )
@@ -206,6 +207,6 @@ class FortnightlySeries:
         return self._verdicts[scope.key]
 
     def count_listed(self, fortnight: int, counted: Collection[int]) -> int:
-        """Count the boards of the directory that were running in a fortnight, or submitted it anyway."""
+        """Count the monitored boards that were running in a fortnight, or submitted it anyway."""
         day = rules.last_day(fortnight)
         return len({key for key, board in self.boards.items() if not board.is_paused(day)} | set(counted))

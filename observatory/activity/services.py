@@ -28,6 +28,7 @@ from observatory.activity.series import (
 from observatory.indicators.small_counts import is_too_small_to_publish
 from observatory.models import Alert, Bulletin, FortnightTotal, ObservatorySettings
 from observatory.notifications import notify_observatory_team
+from observatory.uploads.directory import get_monitored_boards
 from observatory.uploads.regional import get_awaited_board_ids
 
 if TYPE_CHECKING:
@@ -163,7 +164,7 @@ def _describe_public_evolution(compared: FortnightComparison) -> dict | None:
 
 
 def _count_listed(series: FortnightlySeries) -> dict[int, int]:
-    """Map each submitted fortnight to the number of boards that the directory lists for it."""
+    """Map each submitted fortnight to the number of boards that were expected to submit it."""
     delivered = defaultdict(list)
     for fortnight, board in FortnightTotal.objects.delivered().values_list("fortnight", "board"):
         delivered[fortnight].append(board)
@@ -298,7 +299,7 @@ def get_late_boards(fortnight: int) -> list[TumorBoard]:
     delivered = FortnightTotal.objects.delivered()
     earlier = delivered.filter(fortnight__lt=fortnight).values("board")
     done = delivered.filter(fortnight=fortnight).values("board")
-    boards = TumorBoard.objects.public().select_related("organisation", "centre")
+    boards = get_monitored_boards().running().select_related("organisation", "centre")
     late = boards.filter(pk__in=earlier).exclude(pk__in=done)
     return [board for board in late if not board.is_paused(rules.last_day(fortnight))]
 
@@ -309,7 +310,7 @@ def get_submission_status(fortnight: int, boards: BoardQuerySet) -> dict[TumorBo
         FortnightTotal.objects.delivered().filter(fortnight=fortnight).values_list("board", flat=True)
     )
     day = rules.last_day(fortnight)
-    running = boards.public().select_related("organisation", "centre")
+    running = boards.running().select_related("organisation", "centre")
     return {board: board.pk in delivered for board in running if not board.is_paused(day)}
 
 

@@ -9,7 +9,6 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.widgets.button import Button, HeaderButton
 
-from care.models import TumorBoard
 from cms.backoffice import reports
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.transitions import TransitionView
@@ -25,6 +24,7 @@ from observatory.activity.series import RECENT_FORTNIGHT_COUNT
 from observatory.activity.services import get_due_fortnight, get_submission_status
 from observatory.models import Extract
 from observatory.uploads import quality, regional, services, views
+from observatory.uploads.directory import get_monitored_boards
 
 DIFFERENCES_NOTICE = (
     "Le décompte d’un 3C diffère de l’export régional, dont les chiffres sont retenus, sauf remarque. Si "
@@ -182,7 +182,7 @@ class QualityReport(reports.ReportView):
     template_name = "observatory/uploads/backoffice/quality.html"
 
     def get_export_table(self):
-        boards = TumorBoard.objects.validated()
+        boards = get_monitored_boards()
         due = get_due_fortnight()
         delivered = defaultdict(list)
         status = get_submission_status(due, boards)

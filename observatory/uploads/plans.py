@@ -28,7 +28,7 @@ from observatory.uploads.rules.regional import (
     ListedMeeting,
     Period,
     compare_with_total,
-    find_difference,
+    find_differences,
     is_in_export,
 )
 from observatory.uploads.rules.rows import MAX_ROWS, CountsRow
@@ -87,6 +87,7 @@ class StoredMeeting:
     pk: int
     counts: Counts
     is_regional: bool
+    extract_last_on: date
 
 
 @dataclass(frozen=True)
@@ -289,8 +290,31 @@ class ImportPlan:
         replaced = [other for other in others if other.key in self._superseded or other.key in moves]
         periods = {other.period for other in replaced}
         periods |= {(moves[other.key], moves[other.key]) for other in replaced if other.key in moves}
-        exported = [meeting for meeting in self._new_meetings[board] if meeting.overlaps(periods)]
-        yield find_difference([other.meeting for other in replaced], exported)
+        exported = [
+            meeting
+            for meeting in self._new_meetings[board]
+            if meeting.overlaps(periods) and (board, meeting.day) not in self._exported_days
+        ]
+        own = [other.meeting for other in replaced]
+        yield from find_differences(own, exported, self._list_unkept_periods(board))
+
+    @cached_property
+    def _exported_days(self) -> set[tuple[int, date]]:
+        """The (board id, day) that an earlier export gave, and that are already compared with the 3C's."""
+        return {(board, day) for (board, day, _), stored in self._stored.items() if stored.is_regional}
+
+    def _list_unkept_periods(self, board: int) -> list[Period]:
+        """Return the dates on which a 3C's rows gave way to an earlier export, and so are not stored."""
+        left_out = [
+            (difference.first_on, difference.last_on)
+            for difference in self._recorded_differences
+            if difference.board_id == board and difference.cause == Cause.TOTAL_LEFT_OUT
+        ]
+        return self._export_periods[board] + left_out
+
+    @cached_property
+    def _recorded_differences(self) -> set[Difference]:
+        return set(regional.list_recorded_differences(self.choices.first_on, self.choices.last_on))
 
     def _compare_own_rows(self, board: int, others: list[OtherCount]) -> Iterator[Difference | None]:
         """Compare a 3C's rows of a board with the stored counts of the regional export."""
@@ -309,7 +333,7 @@ class ImportPlan:
             if other.meeting.overlaps(chosen) or other.key in self._confirmed_moves
         ]
         if own:
-            yield find_difference(own, [row for row in exported if not row.overlaps(long_periods)])
+            yield from find_differences(own, [row for row in exported if not row.overlaps(long_periods)])
 
     @cached_property
     def _replaced_corrections(self) -> list[Difference]:
@@ -329,13 +353,10 @@ class ImportPlan:
     @cached_property
     def new_differences(self) -> list[Difference]:
         """The differences that no earlier import has reported. A replaced correction is always new."""
-        if not self.differences:
-            return []
-        known = regional.list_recorded_differences(self.choices.first_on, self.choices.last_on)
         return [
             difference
             for difference in self.differences
-            if difference not in known or difference.cause == Cause.CORRECTION_REPLACED
+            if difference not in self._recorded_differences or difference.cause == Cause.CORRECTION_REPLACED
         ]
 
     def _find_moved(self) -> dict[str, PossibleMove]:
@@ -440,15 +461,15 @@ class ImportPlan:
         """The stored meetings of the file's boards, over entire fortnights."""
         days = rules.first_day(self.fortnights[0]), rules.last_day(self.fortnights[-1])
         meetings = MeetingCount.objects.overlapping(*days).filter(board__in=self.boards)
-        columns = ("pk", "board", "on", "rank", "until", "extract__is_regional", *Counts._fields)
-        rows = meetings.values_list(*columns)[: MAX_COMPARED_MEETINGS + 1]
+        columns = ("pk", "board", "on", "rank", "until", "extract__is_regional", "extract__last_on")
+        rows = meetings.values_list(*columns, *Counts._fields)[: MAX_COMPARED_MEETINGS + 1]
         if len(rows) > MAX_COMPARED_MEETINGS:
             raise BusinessRuleError(
                 "Ces dates couvrent trop de séances déjà enregistrées : importez une année à la fois."
             )
         stored = {}
-        for pk, board, day, rank, until, is_regional, *counts in rows:
-            stored[board, day, rank] = StoredMeeting(pk, Counts(*counts), is_regional)
+        for pk, board, day, rank, until, is_regional, extract_last_on, *counts in rows:
+            stored[board, day, rank] = StoredMeeting(pk, Counts(*counts), is_regional, extract_last_on)
             self._stored_ends[board, day, rank] = until
         return stored
 
@@ -729,6 +750,11 @@ class ImportPlan:
                 f"{format_large_count(corrected, 'corrigée', 'corrigées')}, "
                 f"{format_large_count(len(self.removed), 'retirée', 'retirées')}."
             )
+        if later_on := self._get_later_export_end():
+            sentences.append(
+                "Attention : ce fichier modifie des chiffres d’un export qui allait plus loin, jusqu’au "
+                f"{later_on:%d/%m/%Y}. S’il est plus ancien que cet export, ne l’enregistrez pas."
+            )
         partial = Counter(
             number
             for (board, number), total in self.totals.items()
@@ -739,6 +765,15 @@ class ImportPlan:
             "incomplète : elle comptera quand les jours manquants seront transmis."
             for number, count in sorted(partial.items())[-2:]
         ]
+
+    def _get_later_export_end(self) -> date | None:
+        """Return the last day of an export that ends after the file, if the file changes its counts."""
+        ends = [
+            stored.extract_last_on
+            for key, stored in self.before.items()
+            if stored.is_regional and key in self.written and stored.extract_last_on > self.choices.last_on
+        ]
+        return max(ends, default=None)
 
     def _describe_exported_rows(self) -> list[str]:
         count = sum(1 for rows in self._exported_rows.values() if rows)

@@ -6,12 +6,13 @@ from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date, timedelta
 
-from django.db.models import Max, Q
+from django.db.models import Count, Max, Q
 
 from care.models import TumorBoard
 from cms.core.dated import today
 from observatory.activity import rules
 from observatory.models import Extract, FortnightTotal, MeetingCount
+from observatory.uploads.directory import get_monitored_boards
 from observatory.uploads.rules.regional import Cause, Difference, Period
 
 DIFFERENCE_HEADINGS = ["RCP", "Dates", "Export régional", "Décompte du 3C", "Remarque"]
@@ -65,7 +66,8 @@ def get_due_export_period() -> Period | None:
             return None
         first_on = min(first_on, exported_until + timedelta(days=1))
     delivered = FortnightTotal.objects.delivered().filter(fortnight=fortnight).values("board")
-    in_dcc = TumorBoard.objects.public().filter(Q(uses_dcc=True) | Q(pk__in=exports.values("boards")))
+    boards = get_monitored_boards().running()
+    in_dcc = boards.filter(Q(uses_dcc=True) | Q(pk__in=exports.values("boards")))
     return (first_on, last_on) if in_dcc.exclude(pk__in=delivered).exists() else None
 
 
@@ -78,7 +80,8 @@ def list_recorded_differences(first_on: date, last_on: date) -> list[Difference]
 def list_corrections(first_on: date, last_on: date) -> list[MeetingCount]:
     """Return the regional counts of a period that were entered after a difference about them.
 
-    Those of an export that itself replaced a correction are not corrections.
+    A correction gives the 3C's number, or is imported for its board alone: any other count is that of a
+    routine export. Those of an export that itself replaced a correction are not corrections.
     """
     disputed = defaultdict(list)
     restored = set()
@@ -92,16 +95,20 @@ def list_corrections(first_on: date, last_on: date) -> list[MeetingCount]:
         board__in=disputed, extract__is_regional=True
     )
     corrections = []
-    for row in rows:
+    for row in rows.annotate(board_count=Count("extract__boards")):
         earlier = (difference for pk, difference in disputed[row.board_id] if pk < row.extract_id)
-        is_disputed = any(difference.first_on <= row.on <= difference.last_on for difference in earlier)
-        if is_disputed and (row.extract_id, row.board_id, row.on) not in restored:
+        claimed = [item.own_cases for item in earlier if item.first_on <= row.on <= item.last_on]
+        is_correction = row.cases in claimed or (bool(claimed) and row.board_count == 1)
+        if is_correction and (row.extract_id, row.board_id, row.on) not in restored:
             corrections.append(row)
     return corrections
 
 
 def build_difference_rows(differences: Iterable[Difference]) -> list[list]:
-    """Return a table row for each difference, with one cell per item of DIFFERENCE_HEADINGS."""
+    """Return a table row for each difference, with one cell per item of DIFFERENCE_HEADINGS.
+
+    A board may have been deleted since its extract was withdrawn.
+    """
     differences = list(differences)
     board_ids = [difference.board_id for difference in differences]
     boards = TumorBoard.objects.select_related("organisation").in_bulk(board_ids)
@@ -114,6 +121,7 @@ def build_difference_rows(differences: Iterable[Difference]) -> list[list]:
             REMARKS.get(difference.cause, ""),
         ]
         for difference in differences
+        if difference.board_id in boards
     ]
 
 

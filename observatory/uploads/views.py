@@ -33,7 +33,7 @@ from observatory.activity.services import (
     raise_alerts,
 )
 from observatory.uploads import regional, services
-from observatory.uploads.directory import format_board_label, serialize_boards
+from observatory.uploads.directory import format_board_label, get_monitored_boards, serialize_boards
 from observatory.uploads.forms import ImportOptionsForm
 from observatory.uploads.plans import ImportPlan
 from observatory.uploads.rules.rows import MAX_COUNT, MAX_ROWS, CountsRow, dump_rows, load_rows
@@ -69,9 +69,9 @@ class UploadViewMixin:
     url_names: dict[str, str] = {}
 
     def get_allowed_boards(self) -> BoardQuerySet:
-        """Return the boards that the user manages in Mon espace, or all boards in the back office."""
-        boards = TumorBoard.objects.all()
-        return (boards.visible_to(self.request.user) if self.by_directory_contact else boards).validated()
+        """Return the monitored boards that the user manages in Mon espace, or all in the back office."""
+        boards = get_monitored_boards()
+        return boards.visible_to(self.request.user) if self.by_directory_contact else boards
 
     @cached_property
     def boards(self) -> dict[int, TumorBoard]:

@@ -135,10 +135,11 @@ def test_contact_sees_the_submissions_of_their_organisation_and_of_its_sites():
     assert set(get_user_submissions(care_factories.create_secretary(hospital))) == own
 
 
-def test_contact_uploads_for_their_own_validated_boards_and_staff_for_all_validated_boards():
+def test_contact_uploads_for_their_own_monitored_boards_and_staff_for_all_monitored_boards():
     own = care_factories.create_entry()
     other = care_factories.create_entry()
-    care_factories.create_entry(organisation=own.organisation, validated_on=None)
+    proposed = care_factories.create_entry(organisation=own.organisation, validated_on=None)
+    proposed.changes.create(state="proposed")
     request = make_request(care_factories.create_secretary(own.organisation))
     assert set(uploads_espace.UploadCountsView(request=request).get_allowed_boards()) == {own}
     assert set(uploads_views.UploadCountsView(request=request).get_allowed_boards()) == {own, other}

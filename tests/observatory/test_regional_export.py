@@ -81,6 +81,60 @@ def test_export_is_counted_once_and_a_difference_recorded_in_either_order(
         assert get_differences() == []
 
 
+def test_each_meeting_that_differs_is_named_with_its_own_figures(board):
+    record(board, {5: 7, 12: 18, 19: 15, 26: 9}, first=4, last=31, is_regional=True)
+    record(board, {5: 8, 12: 18, 18: 15, 25: 11}, first=4, last=31)
+    assert get_differences() == [
+        Difference(board.pk, january(5), january(5), 7, 8),
+        Difference(board.pk, january(25), january(26), 9, 11),
+    ]
+
+
+@pytest.mark.parametrize("is_export_first", [True, False])
+@pytest.mark.parametrize(
+    ("own", "differences"),
+    [({26: 9}, []), ({25: 9}, []), ({26: 10}, [(26, 26, 9, 10)]), ({25: 4, 26: 9}, [(25, 25, 0, 4)])],
+    ids=str,
+)
+def test_overlapping_export_is_compared_only_with_the_rows_that_were_kept(
+    board, is_export_first, own, differences
+):
+    files = [(EXPORTED, 24, True), (EXPORTED | {14: 3} | own, 31, False)]
+    for cases, last, is_regional in files if is_export_first else reversed(files):
+        record(board, cases, last=last, is_regional=is_regional)
+    export = record(board, EXPORTED | {14: 3, 26: 9}, last=31, is_regional=True)
+    assert export.get_differences() == [
+        Difference(board.pk, january(first), january(last), *cases) for first, last, *cases in differences
+    ]
+
+
+def test_meetings_of_a_total_that_was_left_out_are_not_said_to_be_missing(board):
+    record(board, {5: 18}, first=4, last=10, is_regional=True)
+    rows = [
+        CountsRow(board.pk, january(4), {"cases": 33}, until=january(17)),
+        CountsRow(board.pk, january(18), {"cases": 9}, until=january(31)),
+    ]
+    services.import_counts(rows=rows, choices=ImportOptions(january(4), january(31)))
+    assert not record(board, {5: 18, 12: 15, 19: 9}, first=4, last=31, is_regional=True).differences
+
+
+def test_figure_of_a_routine_export_is_not_taken_for_the_centre_s(board):
+    other = observatory_factories.create_board("RCP sein")
+    record(board, {12: 25})
+    for cases in (18, 20, 25):
+        meetings = [(board, january(12), cases), (other, january(13), 9)]
+        observatory_factories.record_extract(meetings, january(11), january(24), is_regional=True)
+    assert get_differences() == [Difference(board.pk, january(12), january(12), 18, 25)]
+
+
+@pytest.mark.parametrize(("cases", "last", "is_warned"), [(16, 17, True), (16, 24, False), (18, 17, False)])
+def test_export_that_changes_the_figures_of_a_later_one_is_warned_about(board, cases, last, is_warned):
+    record(board, EXPORTED, is_regional=True)
+    rows = [CountsRow(board.pk, january(5), {"cases": 7}), CountsRow(board.pk, january(12), {"cases": cases})]
+    plan = ImportPlan(rows, ImportOptions(january(4), january(last), is_regional=True))
+    assert ("plus loin, jusqu’au 24/01/2027" in " ".join(plan.describe_choice())) == is_warned
+
+
 def test_export_that_repeats_a_count_protects_it_until_withdrawn(board):
     record(board, EXPORTED)
     export = record(board, EXPORTED, is_regional=True)

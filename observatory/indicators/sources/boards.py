@@ -24,6 +24,7 @@ from observatory.indicators.rules import Coverage, Value, YearOnYearComparison
 from observatory.indicators.small_counts import MASKED_LABEL, get_suppressed_cells
 from observatory.indicators.sources.results import Ratio, ReportTable
 from observatory.indicators.sources.year import ReportingYear, get_recorded_lines
+from observatory.uploads.directory import get_monitored_boards
 from observatory.uploads.models import FortnightTotal
 from observatory.uploads.rules.counts import Counts
 
@@ -166,7 +167,7 @@ def count_fortnights(year: ReportingYear) -> dict[tuple[int, int | None], list[b
     counts: dict = {(row["board"], row["centre"]): [] for row in year.cached(_get_board_sums)}
     known = {board for board, _ in (*deliveries, *counts)}
     ends = {number: rules.last_day(number) for number in _fortnights(year)}
-    boards = TumorBoard.objects.validated().select_related("organisation", "centre")
+    boards = get_monitored_boards().select_related("organisation", "centre")
     histories = load_centre_histories(boards)
     has_directory = any(board.opened_on <= year.day for board in boards)
     for board in boards:
@@ -216,7 +217,7 @@ def _describe_coverage(
 
 
 def get_coverage(year: ReportingYear, returned_by: Collection[int] = ()) -> Coverage:
-    """Say how many of the fortnights expected from the boards of the directory a total covers.
+    """Say how many of the fortnights expected from the monitored boards a total covers.
 
     Args:
         returned_by: The 3Cs whose own yearly total replaces the counts of their boards.

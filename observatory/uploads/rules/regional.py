@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from calendar import SATURDAY
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from enum import StrEnum
 from typing import Self
@@ -102,20 +102,72 @@ def compare_with_total(
     return Difference(total.board_id, total.day, total.last_on, regional_cases, own_cases, cause)
 
 
-def find_difference(own: list[ListedMeeting], exported: list[ListedMeeting]) -> Difference | None:
-    """Compare the two counts of one board over the same dates. Return None if their totals agree.
+@dataclass
+class _Span:
+    """Consecutive days, and the cases of each meeting or total that the two sources have on them."""
 
-    The difference leaves out the meetings on which both agree, and the days whose count one does not know.
+    first_on: date
+    last_on: date
+    exported: list[int | None] = field(default_factory=list)
+    own: list[int | None] = field(default_factory=list)
+
+    @property
+    def regional_cases(self) -> int:
+        return sum(filter(None, self.exported))
+
+    @property
+    def own_cases(self) -> int:
+        return sum(filter(None, self.own))
+
+    def extend(self, later: _Span) -> None:
+        self.last_on = max(self.last_on, later.last_on)
+        self.exported += later.exported
+        self.own += later.own
+
+    def is_moved_to(self, later: _Span, shift: int) -> bool:
+        """Return whether each source has only one of two single days, which are `shift` days apart."""
+        are_days = self.first_on == self.last_on and later.first_on == later.last_on
+        if not are_days or (later.first_on - self.first_on).days != shift:
+            return False
+        return not (self.own or later.exported) or not (self.exported or later.own)
+
+
+def _match_days(own: list[ListedMeeting], exported: list[ListedMeeting]) -> list[_Span]:
+    """Group the rows that share a day, then the meetings that the two sources date under a week apart."""
+    rows = [_Span(row.day, row.last_on, own=[row.cases]) for row in own]
+    rows += [_Span(row.day, row.last_on, exported=[row.cases]) for row in exported]
+    spans = sorted(rows, key=lambda span: span.first_on)
+    for shift in range(MAX_MOVE.days):
+        merged: list[_Span] = []
+        for span in spans:
+            if merged and (span.first_on <= merged[-1].last_on or merged[-1].is_moved_to(span, shift)):
+                merged[-1].extend(span)
+            else:
+                merged.append(span)
+        spans = merged
+    return spans
+
+
+def find_differences(
+    own: list[ListedMeeting], exported: list[ListedMeeting], unknown_periods: Sequence[Period] = ()
+) -> list[Difference]:
+    """Compare the two counts of one board over the same dates. Return nothing if their sums agree.
+
+    There is one difference for each meeting or total, unless a source does not know its count.
+
+    Args:
+        unknown_periods: The dates on which the 3C may have given a meeting that `own` lacks.
     """
-    agreed = set(own) & set(exported)
-    unknown_days = {meeting.day for meeting in (*own, *exported) if meeting.cases is None}
-    own = [meeting for meeting in own if meeting not in agreed and meeting.day not in unknown_days]
-    exported = [meeting for meeting in exported if meeting not in agreed and meeting.day not in unknown_days]
-    own_cases = sum(meeting.cases or 0 for meeting in own)
-    regional_cases = sum(meeting.cases or 0 for meeting in exported)
-    if own_cases == regional_cases:
-        return None
-    meetings = [*own, *exported]
-    first_on = min(meeting.day for meeting in meetings)
-    last_on = max(meeting.last_on for meeting in meetings)
-    return Difference(meetings[0].board_id, first_on, last_on, regional_cases, own_cases)
+    spans = []
+    for span in _match_days(own, exported):
+        is_forgotten = not span.own and any(first <= span.first_on <= last for first, last in unknown_periods)
+        if not is_forgotten and None not in span.own + span.exported:
+            spans.append(span)
+    if sum(span.regional_cases for span in spans) == sum(span.own_cases for span in spans):
+        return []
+    board_id = [*own, *exported][0].board_id
+    return [
+        Difference(board_id, span.first_on, span.last_on, span.regional_cases, span.own_cases)
+        for span in spans
+        if span.regional_cases != span.own_cases
+    ]
