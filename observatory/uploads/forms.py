@@ -85,6 +85,9 @@ class ImportOptionsForm(forms.Form):
             # The file covers months rather than fortnights, so the adjacent days belong to another file.
             monday = max(monday, first.replace(day=1))
             sunday = min(sunday, last + relativedelta(day=31))
+        if first.month == 1 and first.day <= 7 and last - first > timedelta(days=60):
+            # Such a file starts with the year, whose first days have no meeting.
+            monday = first.replace(day=1)
         is_regional = self.fields["is_regional"].initial
         known = MeetingCount.objects.filter(board__in=self.present, extract__is_regional=is_regional)
         if not known.overlapping(monday, first - timedelta(days=1)).exists():

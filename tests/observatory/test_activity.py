@@ -242,3 +242,11 @@ def test_counts_up_to_the_eve_of_good_friday_complete_a_fortnight_in_alsace(site
         [(board, date(2026, 3, 26), 12)], date(2026, 3, 23), date(2026, 4, 2)
     )
     assert FortnightTotal.objects.get().is_complete is is_whole
+
+
+@pytest.mark.parametrize(("last_day", "first_day"), [(date(2020, 12, 15), 1), (date(2020, 1, 14), 6)])
+def test_file_of_a_year_is_proposed_from_the_first_of_january(db, last_day, first_day):
+    board = care_factories.create_board()
+    rows = [CountsRow(board.pk, day, {"cases": 5}) for day in (date(2020, 1, 7), last_day)]
+    form = ImportOptionsForm(rows=rows, boards={board.pk: board})
+    assert form.fields["first_on"].initial == date(2020, 1, first_day)
