@@ -36,8 +36,6 @@ from cms.core.errors import BusinessRuleError
 PAGE_SIZE = 100
 TIMEOUT_SECONDS = 60
 CANCER_QUERY = "cancer OR neoplasm OR tumor OR leukemia OR lymphoma OR myeloma OR myelodysplastic"
-#: The register lists the overseas departments under their own name, or under France.
-COUNTRIES = ("France", "French Guiana", "Guadeloupe", "Martinique", "Mayotte", "Reunion", "Réunion")
 #: Beyond this distance from the position that the register gives, a town of the same name is another town.
 MAX_TOWN_OFFSET_KM = 30
 STATUSES = {
@@ -229,7 +227,7 @@ def _read_locations(locations: Any, overall: Recruitment, departments: Collectio
     """Return the sites in these departments. Of two with the same name and town, the more open is kept."""
     by_key: dict[str, Location] = {}
     for item in locations:
-        town = _find_regional_town(item, departments) if item.get("country") in COUNTRIES else None
+        town = _find_regional_town(item, departments) if _may_be_in_france(item, departments) else None
         if town is None:
             continue
         location = Location(
@@ -242,6 +240,12 @@ def _read_locations(locations: Any, overall: Recruitment, departments: Collectio
         if twin is None or rules.get_best_status([twin.status, location.status]) != twin.status:
             by_key[location.key] = location
     return list(by_key.values())
+
+
+def _may_be_in_france(location: Any, departments: Collection[str]) -> bool:
+    """Return whether to look a site up. The register may name an overseas department as a country."""
+    is_overseas = any(code.startswith("97") for code in departments)
+    return location.get("country") == "France" or (is_overseas and "geoPoint" in location)
 
 
 def _get_site_status(own: str | None, overall: Recruitment) -> Recruitment:

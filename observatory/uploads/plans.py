@@ -277,7 +277,7 @@ class ImportPlan:
     def differences(self) -> list[Difference]:
         """The figures of the regional export and of a 3C that disagree, and cannot both be counted."""
         compare = self._compare_export if self.choices.is_regional else self._compare_own_rows
-        differences = []
+        differences: list[Difference] = []
         for board, others in sorted(self._other_counts.items()):
             differences += filter(None, compare(board, others))
         return differences + self._replaced_corrections

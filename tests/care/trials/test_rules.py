@@ -150,6 +150,11 @@ def test_site_is_open_only_if_both_it_and_the_study_are(overall, own, status):
         ({"city": "Rodez"}, OCCITANIE, "Rodez"),
         ({"city": "Boulogne"}, OCCITANIE, None),
         ({"city": "Valence"}, OCCITANIE, None),
+        (
+            {"city": "Saint-Pierre", "country": "Reunion", "geoPoint": {"lat": -21.3393, "lon": 55.4781}},
+            ["974"],
+            "Saint-Pierre",
+        ),
         (PARIS, OCCITANIE, None),
         (RODEZ | {"country": "Spain"}, OCCITANIE, None),
         ({"city": "Avignon", "geoPoint": {"lat": 43.94834, "lon": 4.80892}}, OCCITANIE, None),
