@@ -131,6 +131,7 @@ NEEDS_BY_CODE = {
             "Aider un proche",
             "Du soutien pour vous, mari, femme ou parent : répit, parler aux enfants, deuil",
             ("soutien-proches",),
+            kinds=(COORDINATION,),
             keywords="aidant, entourage, famille, conjoint, époux, épouse, compagnon, père, mère, frère, "
             "sœur, accompagner, soutenir, congé de proche aidant, décès",
         ),

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Prefetch, Q
+from django.db.models import Exists, OuterRef, Prefetch, Q, prefetch_related_objects
 
 from association.organisations.models import TumourSite
 from care.care_services.needs import EVERYDAY_SITE_LABELS
@@ -212,14 +212,16 @@ class TrialSearch(DirectorySearch):
 
     def load_results(self, ranks: Sequence[TrialRank]) -> list[TrialResult]:
         """Return the results for one page of ranks."""
-        trials = get_public_trials().in_bulk([rank.pk for rank in ranks])
+        rows = TrialSite.objects.listed().filter(trial__in=[rank.pk for rank in ranks])
+        sites_by_trial = defaultdict(list)
+        for site in rows.select_related("trial", "organisation").defer("trial__search_text"):
+            sites_by_trial[site.trial_id].append(site)
+        trials = [sites_by_trial[rank.pk][0].trial for rank in ranks if rank.pk in sites_by_trial]
+        prefetch_related_objects(trials, "tumour_sites")
         results = []
-        for trial in filter(None, (trials.get(rank.pk) for rank in ranks)):
-            sites = [
-                site
-                for site in rank_sites(trial.sites.all(), self.origin)
-                if self.is_in_radius(site.distance)
-            ]
+        for trial in trials:
+            ranked_sites = rank_sites(sites_by_trial[trial.pk], self.origin)
+            sites = [result for result in ranked_sites if self.is_in_radius(result.distance)]
             excerpt = rules.find_excerpt(trial.criteria, self.patterns) if self.patterns else None
             results.append(TrialResult(trial, sites, excerpt))
         return results

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -79,10 +80,25 @@ class OrgansCellWidget(MultipleLookupCellWidget):
         return super()._require_pk(codes[0] if is_organ else value)
 
 
+def clean_any_number(text: str) -> str:
+    """Clean a cell of the NCT column, where coordinators also write the other numbers."""
+    if not re.match(r"20[0-9]{2}-", text):
+        return rules.clean_nct_number(text)
+    return "".join(text.split())[:40]
+
+
+def file_number(values: dict[str, Any]) -> None:
+    """Move a number of the NCT column that is not one to its own field."""
+    number = values.get("nct_number", "NCT")
+    if not number.startswith("NCT"):
+        name = "eu_number" if rules.EU_NUMBER_PATTERN.fullmatch(number) else "other_number"
+        values.setdefault(name, values.pop("nct_number"))
+
+
 IMPORT_COLUMNS = {
     "nct_number": Column(
         "Numéro NCT",
-        widget=ValidatedCellWidget(rules.clean_nct_number),
+        widget=ValidatedCellWidget(clean_any_number),
         essential=True,
         help="Un des trois numéros suffit. Avec celui-ci, le registre tient ensuite l’essai à jour.",
         example="NCT01234567",
@@ -176,10 +192,14 @@ class TrialReader(LineReader):
             values = {
                 name: value or "" for name, value in values.items() if value or name in ("summary", "phone")
             }
+            file_number(values)
             numbers = [values[name] for name in Trial.NUMBER_FIELDS if name in values]
             line_result.title = values.get("title", " ".join(numbers))[:250]
             if not (numbers or line_result.is_rejected):
-                line_result.add_error("Indiquez un numéro : NCT, EU CT ou autre.", "Numéro NCT")
+                line_result.add_error(
+                    "Indiquez un numéro : NCT, EU CT ou autre. Répétez-le sur la ligne de chaque centre.",
+                    "Numéro NCT",
+                )
             facility = matcher.find(cells, line_result)
             if facility and numbers:
                 line_result.keys = [f"trial:{numbers[0]}:{facility.pk}"]
@@ -200,9 +220,12 @@ class TrialReader(LineReader):
         )
         if site is None and "local_status" not in values:
             line_result.add_error("Indiquez si ce centre recrute.", "Recrutement")
-        is_stopped = site is not None and site.register_status in rules.STOPPED
-        if is_stopped and values.get("local_status") in (Recruitment.OPEN, Recruitment.SOON):
-            line_result.add_warning("Selon le registre, ce centre ne recrute plus : vérifiez.", "Recrutement")
+        is_reopened = values.get("local_status") in (Recruitment.OPEN, Recruitment.SOON)
+        if site and site.status in rules.STOPPED and is_reopened:
+            line_result.add_warning(
+                "Ce centre est noté fermé ou suspendu : cette ligne le rouvrirait.", "Recrutement"
+            )
+            line_result.is_included = False
         if trial is None:
             self.add_audience(line_result, values)
         if trial is None and "title" not in values:

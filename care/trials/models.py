@@ -162,7 +162,10 @@ class Trial(models.Model):
         if not (self.for_adults or self.for_children):
             raise ValidationError({"for_adults": "Cochez les adultes, les enfants, ou les deux."})
         if twin := self.find_twin():
-            raise ValidationError(f"Ce numéro est déjà celui de « {twin} » : cherchez-le dans la liste.")
+            raise ValidationError(
+                f"Ce numéro est déjà celui de « {twin} » : complétez cet essai-là. "
+                "Un doublon s’écarte avec « Retirer du site »."
+            )
 
     def find_twin(self) -> Trial | None:
         """Return another trial that has one of these numbers, unless their NCT numbers tell them apart."""

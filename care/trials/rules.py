@@ -153,15 +153,9 @@ def is_about_cancer(texts: Iterable[str]) -> bool:
 
 
 def propose_organs(conditions: Sequence[str], title: str) -> list[str]:
-    """Return the codes of the tumour sites that a trial's conditions or title name, for staff to confirm.
-
-    A trial in « solid tumors » whose conditions name organs is proposed for those organs only.
-    """
+    """Return the codes of the tumour sites that a trial's conditions or title name, for staff to confirm."""
     text = normalize_word(" ; ".join([*conditions, title]))
-    codes = [code for code, pattern in ORGAN_PATTERNS.items() if re.search(pattern, text)]
-    organs = [code for code in codes if code != ANY_SOLID_TUMOUR]
-    has_solid_organ = bool(set(organs) - {HAEMATOLOGY, PAEDIATRICS})
-    return organs if has_solid_organ else codes
+    return [code for code, pattern in ORGAN_PATTERNS.items() if re.search(pattern, text)]
 
 
 # The words of a search.
@@ -242,7 +236,7 @@ def get_search_patterns(query: str) -> list[str]:
 
 class CriterionKind(TextChoices):
     INCLUSION = "inclusion", "Dans les critères"
-    NEGATION = "negation", "Critère formulé par la négative"
+    NEGATION = "negation", "Critère qui exige une absence"
     EXCLUSION = "exclusion", "Critère d’exclusion"
 
 

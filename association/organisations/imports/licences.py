@@ -66,8 +66,8 @@ class LicencesFormat(FinessPlusFormat):
         count = get_rows_to_import(batch).filter(Q(changes__has_key="licences") | Q(state=State.NEW)).count()
         review = FileWarning(
             f"Les autorisations changent pour {format_count(count, 'établissement')}, et l’annuaire public "
-            "les affichera aussitôt. Comparez chaque ligne aux décisions de l’ARS, et ignorez celles dont "
-            "vous doutez.",
+            "les affichera aussitôt, pour votre région. Comparez chaque ligne aux décisions de l’ARS, et "
+            "ignorez celles dont vous doutez.",
             "J’ai vérifié ces changements d’autorisation",
         )
         return review if count else None

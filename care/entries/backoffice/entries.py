@@ -63,6 +63,7 @@ class EntryFormMixin:
 
 class CreateEntryView(EntryFormMixin, ActionView):
     permission_required = "add"
+    success_message = "la fiche est créée."
 
     @property
     def label(self):

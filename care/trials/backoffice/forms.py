@@ -126,6 +126,11 @@ class TrialForm(forms.ModelForm):
 class NewTrialForm(NewSiteForm, TrialForm):
     field_order = [*TrialForm.Meta.fields[:7], *NewSiteForm.NEW_SITE_FIELDS]
 
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        # Without a default, a trial for children cannot be published for adults by oversight.
+        self.initial["for_adults"] = False
+
     def clean(self) -> dict[str, Any]:
         super().clean()
         if self.new_site is None and not self.errors.keys() & self.NEW_SITE_FIELDS:

@@ -47,7 +47,7 @@ class RefreshResult:
     unchanged: int = 0
     older: int = 0
     ignored: int = 0
-    #: The numbers that staff typed, whose study is not about cancer: they are probably mistyped.
+    #: The numbers that the register does not know, or not for a cancer: they are probably mistyped.
     doubtful_numbers: list[str] = field(default_factory=list)
 
     def __str__(self) -> str:
@@ -67,7 +67,7 @@ class RefreshResult:
             ),
             (
                 len(self.doubtful_numbers),
-                f"numéro à vérifier, hors cancer selon le registre : {', '.join(self.doubtful_numbers)}",
+                f"numéro à vérifier, inconnu du registre ou hors cancer : {', '.join(self.doubtful_numbers)}",
             ),
         ]
         return ", ".join(text for count, text in parts if count) or "aucun essai trouvé"
@@ -137,16 +137,16 @@ def read_register() -> None:
         return
     followed = Trial.objects.exclude(nct_number="")
     followed = followed.unfinished() | followed.filter(register_updated_on=None)
+    numbers = list(followed.values_list("nct_number", flat=True))
     try:
-        studies = register.fetch_studies(
-            get_departments(), list(followed.values_list("nct_number", flat=True))
-        )
+        studies = register.fetch_studies(get_departments(), numbers)
     except BusinessRuleError as error:
         logger.warning("The trials were not refreshed: %s", error)
         settings.update(trials_requested_at=None, trials_error=str(error))
         return
     with transaction.atomic():
         result = apply_studies(studies=studies, user=None)
+        result.doubtful_numbers += sorted(set(numbers) - {study.number for study in studies})
         settings.update(
             trials_requested_at=None,
             trials_error="",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -17,6 +17,7 @@ from care.trials.models import Trial, TrialSite
 from care.trials.rules import Recruitment
 from cms.core import audit
 from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -59,7 +60,7 @@ def build_site_at_facility(organisation: Organisation) -> TrialSite:
     )
 
 
-def find_same_site(sites: Collection[TrialSite], wanted: TrialSite) -> TrialSite | None:
+def find_same_site(sites: Iterable[TrialSite], wanted: TrialSite) -> TrialSite | None:
     """Return, among the sites of a trial, the one at the same facility or of the same name, if any."""
     for site in sites:
         is_same_facility = wanted.organisation_id and site.organisation_id == wanted.organisation_id
@@ -97,7 +98,7 @@ def update_sites(
 
     Args:
         changes: By site id.
-        facilities: See `match_sites()`. That of an unnamed site applies to this trial only.
+        facilities: See `match_sites()`. That of a typed or unnamed site applies to this trial only.
         new_site: An unsaved site, with its local status. If the trial has it already, that one is updated.
         removed_ids: The sites to delete. Those of the register are never deleted.
     """
@@ -124,14 +125,34 @@ def update_sites(
     if not trial.is_from_register:
         trial.checked_on = today()
     trial.save()
-    # The unnamed sites of a town are different places in each trial.
-    unnamed_keys = {site.key for site in sites if not site.name}
-    for key in unnamed_keys & facilities.keys():
-        trial.sites.filter(key=key).update(organisation=facilities[key])
-    match_sites(facilities={key: facilities[key] for key in facilities.keys() - unnamed_keys}, user=user)
+    shared_keys = {site.key for site in sites if site.is_from_register and site.name}
+    for site in sites:
+        if site.key in facilities and site.key not in shared_keys:
+            _set_own_facility(site, facilities[site.key])
+    match_sites(facilities={key: facilities[key] for key in facilities.keys() & shared_keys}, user=user)
+    absorb_typed_sites([trial.pk])
     after = describe_sites(trial)
     logged_changes = {"sites": [before, after]} if after != before else None
     audit.record(trial, "care.update_sites", changes=logged_changes, user=user)
+
+
+def _set_own_facility(site: TrialSite, facility_id: int | None) -> None:
+    """Change the facility of one site. A site that staff typed also takes its name and its town.
+
+    Raises:
+        BusinessRuleError: Staff already entered a site at that facility.
+    """
+    site.organisation_id = facility_id
+    site.is_matched = not site.is_from_register
+    if site.organisation and not site.is_from_register:
+        moved = build_site_at_facility(site.organisation)
+        if find_same_site(site.trial.sites.filter(is_from_register=False).exclude(pk=site.pk), moved):
+            raise BusinessRuleError(
+                f"« {site.organisation} » est déjà un centre de cet essai : supprimez l’autre."
+            )
+        for name in ("name", "town", "department_code", "latitude", "longitude", "key"):
+            setattr(site, name, getattr(moved, name))
+    site.save()
 
 
 @transaction.atomic

@@ -70,3 +70,10 @@ def test_coordinator_words_are_understood_and_a_child_trial_is_not_for_adults(mo
     assert (trial.audience, trial.phase) == ("Enfants", "II")
     assert {organ.code for organ in trial.tumour_sites.all()} == {"thorax", "pediatrie"}
     assert dict(trial.sites.values_list("town", "status")) == {"Toulouse": "open", "Mende": "closed"}
+
+
+def test_european_number_may_be_in_the_nct_column_and_an_old_file_reopens_nothing():
+    line = LINE | {"NCT": "2024-512345-12-00"}
+    run_import("trials", line | {"Statut": "Fermé"})
+    assert Trial.objects.get().numbers == [Trial.objects.get().eu_number]
+    assert not stage_rows("trials", line).rows.get().is_included

@@ -10,7 +10,7 @@ from care.trials.facilities import FacilityChoices, get_names_to_match
 from care.trials.services import refresh, sites, trials
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from tests.care.factories import create_facility, days_from_today, get_tumour_site_ids
+from tests.care.factories import MENDE, create_facility, days_from_today, get_tumour_site_ids
 from tests.care.trials.factories import PARIS, RODEZ, build_location, build_record, create_trial, load
 from tests.care.trials.fake_register import serve_register
 from tests.clock import advance_clock
@@ -258,3 +258,20 @@ def test_facility_of_an_unnamed_site_holds_for_that_trial_only():
     )
     load(*records)
     assert list(facility.trial_sites.all()) == [site]
+
+
+def test_typed_site_moves_with_its_facility_and_in_that_trial_only():
+    facility = create_facility()
+    trial = create_trial(facility=facility)
+    other = create_trial(facility=facility)
+    facilities = {trial.sites.get().key: create_facility(**MENDE).pk}
+    sites.update_sites(
+        trial=trial, changes={}, facilities=facilities, new_site=None, removed_ids=[], user=None
+    )
+    assert (trial.sites.get().town, other.sites.get().town) == ("Mende", "Toulouse")
+
+
+def test_number_that_the_register_does_not_know_is_reported(server):
+    create_trial(nct_number="NCT90000009")
+    refresh.read_register()
+    assert "NCT90000009" in DirectorySettings.load().trials_result

@@ -55,7 +55,7 @@ def test_site_name_loses_its_number_in_the_trial(written, name):
         ("Upper Aerodigestive Tract Carcinoma", ["orl-cmf"]),
         ("Uveal Melanoma", ["ophtalmologie"]),
         ("Advanced Solid Tumors", ["polyvalente"]),
-        ("Solid Tumor; Ovarian Carcinosarcoma", ["gynecologie"]),
+        ("Solid Tumor; Ovarian Carcinosarcoma", ["gynecologie", "polyvalente"]),
         ("Solid Tumor; Lymphoma", ["hematologie", "polyvalente"]),
         ("Neoplasms", []),
     ],
