@@ -22,7 +22,6 @@ from observatory.models import (
     Collection,
     Cycle,
     Difficulty,
-    Extract,
     FortnightTotal,
     Lesson,
     Sentinel,
@@ -68,7 +67,7 @@ def regional_export_to_import() -> DashboardPanel | None:
 @dashboard.register(permission="observatory.add_extract")
 @dashboard.until_changed
 def differences_to_examine() -> DashboardPanel:
-    extracts = Extract.objects.with_differences().filter(differences_closed_on=None)
+    extracts = regional.get_extracts_to_examine()
     return build_panel("Écarts entre un 3C et l’export régional", extracts, reverse("extract:index"))
 
 

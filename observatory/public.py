@@ -19,11 +19,11 @@ from observatory.configuration import ObservatorySettings
 from observatory.reports.downloads import download_edition_file
 from observatory.reports.models import Edition
 from observatory.reports.rendering import (
-    LEGEND,
     get_coverage_table,
     get_curves,
     get_figure_table,
     get_key_figures,
+    get_legend,
     get_reading_notes,
 )
 from observatory.sentinels.models import Cycle
@@ -199,7 +199,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             "coverage": get_coverage_table(edition.content),
             "key_figures": get_key_figures(edition.content),
             "reading_notes": get_reading_notes(edition.content),
-            "legend": LEGEND,
+            "legend": get_legend(edition.content),
             "later": edition.get_later_editions().published().defer("content").first(),
             "annexes": [
                 (annex["title"], f"annexe-{number}")

@@ -382,7 +382,7 @@ class IndicatorFigure:
         of so small a number would mostly measure its rounding.
         """
         if self.has_series_break:
-            return "rupture de série"
+            return rules.SERIES_BREAK
         if self.comparison is None and self.text and self.before:
             return NOT_COMPARABLE if self.current.year.is_over else f"{NOT_COMPARABLE} (année en cours)"
         unit = self.indicator.unit

@@ -20,6 +20,7 @@ LARGE_CHANGE_RATIO = Decimal("0.3")
 #: No percentage is printed on a smaller base, where a single case weighs more than five points.
 MIN_PERCENT_BASE = 20
 NOT_COMPARABLE = "non comparable"
+SERIES_BREAK = "rupture de série"
 
 
 class Unit(TextChoices):

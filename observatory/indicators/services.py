@@ -153,6 +153,13 @@ def snapshot_year_end_values() -> None:
             )
 
 
+def store_readings(*years: int) -> None:
+    """Compute the readings that the dashboard and the page of a report reuse, ahead of the worker."""
+    indicators = Indicator.objects.prefetch_related("definitions")
+    for year in years:
+        YearMeasurements(year).store(indicators)
+
+
 def store_yearly_values(*conditions: Q) -> None:
     """Compute the indicators again for each year that a report's curves may show, and store what changed.
 

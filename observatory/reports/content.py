@@ -27,11 +27,12 @@ from observatory.indicators.models import Indicator, Topic
 from observatory.indicators.rules import Unit, Value
 from observatory.indicators.small_counts import MASKED_LABEL, get_suppressed_cells, is_too_small_to_publish
 from observatory.indicators.sources import CHAPTER_TABLES
+from observatory.indicators.sources.care_offer import get_trial_warnings
 from observatory.indicators.sources.results import ReportTable
 from observatory.indicators.value_fields import format_plain_number, is_mean
-from observatory.models import Collection, Edition, Highlight, Lesson, Report, Submission
+from observatory.models import Collection, Edition, Highlight, Lesson, ObservatoryPage, Report, Submission
 from observatory.reports import rules as reports_rules
-from observatory.reports.rendering import UNKNOWN, describe_change, get_figures_by_code
+from observatory.reports.rendering import UNKNOWN, build_legend, describe_change, get_figures_by_code
 
 if TYPE_CHECKING:
     from wagtail.blocks import StreamValue
@@ -238,6 +239,7 @@ class EditionContent:
         self.kind = kind
         self.year = year
         self.figures = YearlyFigures(year)
+        self._serialized_chapters: dict[int, dict] = {}
 
     @cached_property
     def public(self) -> list[IndicatorFigure]:
@@ -273,7 +275,7 @@ class EditionContent:
     def serialize(self, on: date | None = None) -> dict:
         """Return the complete content, as stored in `Edition.content`, dated `on` or else today."""
         if self.report:
-            chapters = [self._serialize_chapter(chapter) for chapter in self.chapters]
+            chapters = [self._get_serialized_chapter(chapter) for chapter in self.chapters]
             _drop_axis_numbers(chapters)
         else:
             chapters = [self._serialize_domain(domain) for domain in Indicator.Domain]
@@ -281,7 +283,7 @@ class EditionContent:
         headlines = [figure for figure in self.public if figure.indicator.headline and figure.number]
         headlines = headlines[:MAX_HEADLINES]
         annexes = self.report.annexes.filter(withdrawn=False) if self.report else ()
-        return {
+        content = {
             "title": f"{Edition.Kind(self.kind).label} {self.year}",
             "year": self.year,
             "read_on": french_date(on or today()),
@@ -293,6 +295,7 @@ class EditionContent:
             "other_figures": self._get_other_figures(chapters, headlines),
             "annexes": [{"key": item.pk, "title": item.title, "sha256": item.sha256} for item in annexes],
         }
+        return content | {"legend": build_legend(content)}
 
     def _get_other_figures(self, chapters: list[dict], headlines: list[IndicatorFigure]) -> list[dict]:
         """Return the figures that are still printed, or exported, although their own chapter is not."""
@@ -309,6 +312,12 @@ class EditionContent:
     def render_text(self, text: str) -> str:
         """Return the HTML of a chapter's text, with its figures."""
         return expand_db_html(reports_rules.fill_placeholders(text, self.by_code))
+
+    def _get_serialized_chapter(self, chapter: Chapter) -> dict:
+        """Return a copy of a chapter's content, which is computed once."""
+        if chapter.pk not in self._serialized_chapters:
+            self._serialized_chapters[chapter.pk] = self._serialize_chapter(chapter)
+        return dict(self._serialized_chapters[chapter.pk])
 
     def _serialize_chapter(self, chapter: Chapter) -> dict:
         topic = chapter.topic
@@ -460,9 +469,16 @@ class EditionContent:
         for chapter in self.plan:
             if chapter.topic in REQUIRED_TOPICS and not chapter.is_included:
                 problems.append(EditionProblem(f"Le chapitre « {chapter} » est retiré : il est obligatoire."))
-        return problems + [EditionProblem(text) for text in self._get_general_warnings()]
+        warnings = [*self._get_chapter_warnings(), *self._get_general_warnings()]
+        return problems + [EditionProblem(text) for text in warnings]
 
-    def _get_general_warnings(self) -> Iterator[str]:
+    def _is_dropped_silently(self, chapter: Chapter) -> bool:
+        """Tell whether a chapter prints nothing before the annex, and has no problem of its own to say so."""
+        if chapter.text or chapter.topic in TOPICS_REQUIRING_TEXT or chapter.topic not in Topic.values:
+            return False
+        return not _has_body(self._get_serialized_chapter(chapter))
+
+    def _get_chapter_warnings(self) -> Iterator[str]:
         unread = [
             str(item)
             for item in self.chapters
@@ -470,6 +486,12 @@ class EditionContent:
         ]
         if unread:
             yield f"Textes proposés, encore à relire : {' ; '.join(unread)}."
+        if unprinted := [str(item) for item in self.chapters if self._is_dropped_silently(item)]:
+            yield f"Chapitres sans texte, qui ne seront pas imprimés : {' ; '.join(unprinted)}."
+        if any(item.topic == Topic.TRIALS for item in self.chapters):
+            yield from get_trial_warnings(self.figures.now.year)
+
+    def _get_general_warnings(self) -> Iterator[str]:
         known = [figure for figure in self.by_code.values() if figure["value"]]
         if not known:
             yield "Aucun chiffre n’est connu pour cette année."
@@ -477,6 +499,8 @@ class EditionContent:
             yield "Le bilan financier manque : il est obligatoire."
         if self.report and not self.report.annexes.filter(withdrawn=False).exists():
             yield "Les documents comptables ne sont pas joints : ils sont obligatoires."
+        elif self.report and not ObservatoryPage.address():
+            yield f"Le PDF renvoie au site pour les documents joints. {ObservatoryPage.OFFLINE}"
         waiting = Count("submissions", filter=Q(submissions__state=Submission.State.SUBMITTED))
         for collection in Collection.objects.filter(year=self.year).annotate(waiting=waiting):
             if not collection.closed_on:

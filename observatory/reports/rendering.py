@@ -18,7 +18,8 @@ from cms.documents.html_parts import html_to_parts
 from cms.site.pages.images.share_card import get_logo_png
 from cms.site.pages.models import NetworkSettings
 from observatory.indicators.models import Topic
-from observatory.indicators.rules import NOT_COMPARABLE
+from observatory.indicators.rules import NOT_COMPARABLE, SERIES_BREAK
+from observatory.indicators.small_counts import MASKED_LABEL
 from observatory.reports.rules import mark_partial
 
 UNKNOWN = "–"
@@ -34,10 +35,10 @@ CURVES_NOTE = (
 )
 LEGEND = (
     "Un tiret signale une valeur inconnue, ou deux années qui ne peuvent pas être comparées ; un astérisque, "
-    "un chiffre partiel. « 8 sur 9 » remplace un pourcentage de base inférieure à 20. « Masqué » : moins de "
-    "cinq patients, ou un nombre qui permettrait de les retrouver. « Rupture de série » : la définition de "
-    "l’indicateur a changé."
+    "un chiffre partiel. « 8 sur 9 » remplace un pourcentage de base inférieure à 20."
 )
+MASKED_LEGEND = "« Masqué » : moins de cinq patients, ou un nombre qui permettrait de les retrouver."
+BREAK_LEGEND = "« Rupture de série » : la définition de l’indicateur a changé."
 COLUMN_HEADINGS = [
     "Code",
     "Indicateur",
@@ -102,6 +103,25 @@ def get_reading_notes(content: dict) -> list[str]:
     if any(table["display"] == "curves" for chapter in content["chapters"] for table in chapter["tables"]):
         notes.append(CURVES_NOTE)
     return notes
+
+
+def build_legend(content: dict) -> str:
+    """Return the legend of a new edition. It explains « Masqué » and « Rupture de série » if they occur."""
+    figures = get_figures_by_code(content).values()
+    cells = [figure[name] for figure in figures for name in ("value", "before", "change")]
+    for chapter in content["chapters"]:
+        cells += [cell for table in chapter["tables"] for row in table["rows"] for cell in row]
+    sentences = [LEGEND]
+    if MASKED_LABEL in cells:
+        sentences.append(MASKED_LEGEND)
+    if SERIES_BREAK in cells:
+        sentences.append(BREAK_LEGEND)
+    return " ".join(sentences)
+
+
+def get_legend(content: dict) -> str:
+    """Return the legend of an edition. One that was validated without its own explains everything."""
+    return content.get("legend", f"{LEGEND} {MASKED_LEGEND} {BREAK_LEGEND}")
 
 
 def _drop_column(headings: list[str], rows: list[list[str]], heading: str, blank: str) -> None:
@@ -272,7 +292,7 @@ def _make_annex_blocks(content: dict, outlines: dict[str, list]) -> Iterator[Blo
     has_definitions = _is_before_version_1_2(content)
     yield Block("page_break")
     yield Block("heading", "Annexe 1 : tableaux" if has_definitions else "Annexe : tableaux")
-    yield Block("note", LEGEND)
+    yield Block("note", get_legend(content))
     for chapter in content["chapters"]:
         for table in (get_figure_table(chapter, content), *chapter["tables"]):
             if table["display"] == "table" and (table["rows"] or table["note"]):

@@ -98,8 +98,12 @@ class CloseDifferencesView(TransitionView):
 
 class ExtractDetailView(RecordInspectView):
     def get_notices(self):
-        reason = WithdrawExtractView.get_refusal(self.object)
-        notices = [Notice(reason, "info")] if reason else []
+        notices = []
+        if self.object.withdrawn_on:
+            notices.append(Notice("Cet import est annulé.", "info"))
+        elif later := services.get_later_extract(self.object):
+            text = f"Un import plus récent porte sur les mêmes RCP : « {later} »."
+            notices.append(Notice(text, "info", ("Voir cet import", later.get_backoffice_url())))
         if not CloseDifferencesView.get_refusal(self.object):
             notices.insert(0, Notice(DIFFERENCES_NOTICE, "warning"))
         return notices
@@ -111,7 +115,8 @@ class ExtractDetailView(RecordInspectView):
             [str(board), get_centre_on(histories[board.pk], self.object.last_on) or ""] for board in boards
         ]
         sections = super().get_sections()
-        if differences := regional.build_difference_rows(self.object.get_differences()):
+        remaining = regional.drop_settled(self.object.get_differences())
+        if differences := regional.build_difference_rows(remaining):
             sections.insert(0, TableSection("Écarts, en dossiers", regional.DIFFERENCE_HEADINGS, differences))
         if rows:
             sections.append(CollapsedTableSection(f"{len(rows)} RCP", ["RCP", "3C"], rows))

@@ -71,7 +71,7 @@ class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
         return super().get_context_data(**kwargs) | {
             "is_exported": exports.filter(boards__in=board_ids).exists(),
             "differences": regional.build_difference_rows(
-                difference for difference in differences if difference.board_id in board_ids
+                regional.drop_settled(item for item in differences if item.board_id in board_ids)
             ),
             "due": rules.format_fortnight(due),
             "expected": len(status),

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date, timedelta
+from itertools import chain
 
-from django.db.models import Count, Max, Q
+from django.db.models import Count, Max, Q, QuerySet
 
 from care.models import TumorBoard
 from cms.core.dated import today
@@ -75,6 +76,39 @@ def list_recorded_differences(first_on: date, last_on: date) -> list[Difference]
     """Return the differences that the imports of a period have found, the latest import first."""
     extracts = Extract.objects.with_differences().overlapping(first_on, last_on)
     return [difference for extract in extracts for difference in extract.get_differences()]
+
+
+def drop_settled(differences: Iterable[Difference]) -> list[Difference]:
+    """Leave out the differences on which the regional exports now give the number of the 3C."""
+    differences = list(differences)
+    if not differences:
+        return []
+    first_on = min(difference.first_on for difference in differences)
+    last_on = max(difference.last_on for difference in differences)
+    rows = MeetingCount.objects.overlapping(first_on, last_on).filter(
+        board__in={difference.board_id for difference in differences}, extract__is_regional=True
+    )
+    exported = defaultdict(list)
+    for row in rows:
+        exported[row.board_id].append(row)
+    return [item for item in differences if not _is_settled(item, exported[item.board_id])]
+
+
+def _is_settled(difference: Difference, exported: list[MeetingCount]) -> bool:
+    cases = [
+        row.cases
+        for row in exported
+        if row.on <= difference.last_on and (row.until or row.on) >= difference.first_on
+    ]
+    return None not in cases and sum(filter(None, cases)) == difference.own_cases
+
+
+def get_extracts_to_examine() -> QuerySet[Extract]:
+    """Return the extracts with a difference that staff have not closed, and that no export has settled."""
+    extracts = Extract.objects.with_differences().filter(differences_closed_on=None)
+    recorded = {extract.pk: extract.get_differences() for extract in extracts}
+    remaining = set(drop_settled(chain.from_iterable(recorded.values())))
+    return extracts.filter(pk__in=[pk for pk, items in recorded.items() if remaining.intersection(items)])
 
 
 def list_corrections(first_on: date, last_on: date) -> list[MeetingCount]:

@@ -19,6 +19,7 @@ from observatory.models import (
     ObservatorySettings,
 )
 from observatory.uploads.plans import ImportOptions, ImportPlan
+from observatory.uploads.regional import drop_settled
 from observatory.uploads.rules.rows import CountsRow
 
 if TYPE_CHECKING:
@@ -104,7 +105,7 @@ def _mark_replaced(model: type[MeetingCount | FortnightTotal], keys: list[int], 
 
 
 def check_can_close_differences(extract: Extract) -> None:
-    if not extract.differences or extract.differences_closed_on or extract.withdrawn_on:
+    if extract.differences_closed_on or extract.withdrawn_on or not drop_settled(extract.get_differences()):
         raise BusinessRuleError("Cet import n’a pas d’écart à classer.")
 
 
@@ -119,19 +120,23 @@ def close_differences(*, extract: Extract, user: User | None = None) -> None:
     audit.record(extract, "observatory.close_differences", user=user)
 
 
-def check_can_withdraw(extract: Extract) -> None:
-    """Refuse an extract that is withdrawn, or that a later one overlaps. This makes one query."""
-    if extract.withdrawn_on:
-        raise BusinessRuleError("Cet import est déjà annulé.")
+def get_later_extract(extract: Extract) -> Extract | None:
+    """Return the latest extract that came after this one, on some of its boards and fortnights."""
     span = rules.get_overlapping_fortnights(extract.first_on, extract.last_on)
-    later = Extract.objects.filter(
+    return Extract.objects.filter(
         pk__gt=extract.pk,
         withdrawn_on=None,
         boards__in=extract.boards.all(),
         first_on__lte=rules.last_day(span[-1]),
         last_on__gte=rules.first_day(span[0]),
     ).first()
-    if later:
+
+
+def check_can_withdraw(extract: Extract) -> None:
+    """Refuse an extract that is withdrawn, or that a later one overlaps. This makes one query."""
+    if extract.withdrawn_on:
+        raise BusinessRuleError("Cet import est déjà annulé.")
+    if later := get_later_extract(extract):
         raise BusinessRuleError(
             f"Un import plus récent porte sur les mêmes RCP (« {later} ») : annulez-le d’abord, ou "
             "importez un fichier corrigé."

@@ -118,7 +118,11 @@ def test_report_is_written_frozen_sent_requested_and_read(
     staff.get_by_role("link", name="Revenir au rapport").click()
     assert_accessible(staff, fits=True)
     store_yearly_values()  # As the hourly job does. Curves that change at validation must be read again.
-    for action in ("Valider la version définitive", "Publier", "Envoyer"):
+    staff.get_by_role("link", name="Valider la version définitive", exact=True).first.click()
+    expect(staff.get_by_text("Chapitres sans texte, qui ne seront pas imprimés")).to_be_visible()
+    staff.get_by_label("J’ai lu ces remarques").check()
+    staff.get_by_role("button", name="Valider la version définitive", exact=True).click()
+    for action in ("Publier", "Envoyer"):
         staff.get_by_role("link", name=action, exact=True).first.click()
         staff.get_by_role("button", name=action, exact=True).click()
     expect(staff.get_by_text("les e-mails sont en cours d’envoi")).to_be_visible()

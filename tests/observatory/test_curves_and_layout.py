@@ -183,6 +183,16 @@ def test_dashboard_dates_stored_figures_while_table_and_typed_values_are_current
     assert get_cases() == ("50", ["à l’instant"])
 
 
+def test_report_page_refreshes_its_stored_figures_on_request(manager_client):
+    url = observatory_factories.create_report(2026, "[[rcp.dossiers]] dossiers.").get_backoffice_url()
+    services.store_yearly_values()
+    meetings = [(observatory_factories.create_board(), date(2026, 3, 3), 12)]
+    observatory_factories.record_extract(meetings, date(2026, 2, 1), date(2026, 3, 31))
+    assert f"{url}?actualiser=1" in manager_client.get(url).text
+    response = manager_client.get(url, {"actualiser": 1}, follow=True)
+    assert response.context["view"].content.by_code["rcp.dossiers"]["number"] == "12"
+
+
 def test_report_page_dates_stored_figures_but_counts_the_accounts_at_once(manager_client):
     report = observatory_factories.create_report(2026)
     services.store_yearly_values()

@@ -285,6 +285,30 @@ def test_difference_is_shown_to_the_centre_and_is_a_task_until_closed(manager_cl
     assert known() == [(12, 20), (19, 15)]
 
 
+def test_difference_is_settled_while_a_later_export_gives_the_number_of_the_centre(board):
+    record(board, EXPORTED, is_regional=True)
+    own = record(board, {12: 20, 19: 16})
+    record(board, {12: 20, 19: 15}, is_regional=True)
+    assert regional.drop_settled(own.get_differences()) == [
+        Difference(board.pk, january(19), january(19), 15, 16)
+    ]
+    assert list(regional.get_extracts_to_examine()) == [own]
+    export = record(board, {12: 20, 19: 16}, is_regional=True)
+    assert not regional.get_extracts_to_examine()
+    services.withdraw_extract(extract=export)
+    assert list(regional.get_extracts_to_examine()) == [own]
+
+
+def test_page_of_a_superseded_import_asks_for_nothing(manager_client, board):
+    record(board, {12: 20, 19: 15})
+    export = record(board, EXPORTED, is_regional=True)
+    record(board, {12: 20, 19: 15}, is_regional=True)
+    page = get_html(manager_client.get(export.get_backoffice_url()))
+    assert "Un import plus récent" in page
+    for text in ("annulez-le", "Décompte du 3C", "Classer les écarts"):
+        assert text not in page
+
+
 def test_export_is_due_each_fortnight_from_where_the_last_one_stopped(board):
     ended = rules.get_last_ended_fortnight(today())
     assert regional.get_due_export_period() is None

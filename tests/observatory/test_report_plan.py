@@ -5,13 +5,14 @@ from decimal import Decimal
 
 import pytest
 from django.urls import reverse
+from django.utils.html import escape
 
 from association.governance.models import Body, Seat
-from care.models import CareService, DccDeployment
+from care.models import CareService, DccDeployment, Trial
 from cms.core.errors import BusinessRuleError
 from cms.core.rich_text import html_to_text
 from observatory.indicators.services import install_default_indicators, set_target, snapshot_year_end_values
-from observatory.models import Chapter, Highlight, Indicator, IndicatorValue
+from observatory.models import Annex, Chapter, Highlight, Indicator, IndicatorValue, ObservatoryPage
 from observatory.reports import rendering
 from observatory.reports.content import EditionContent
 from observatory.reports.drafts import draft_report
@@ -264,8 +265,54 @@ def test_editor_says_why_a_figure_is_missing_and_leads_to_its_form(manager_clien
     draft_report(year=2025)
     page = manager_client.get(get_chapter("annuaires", 2025).get_backoffice_url()).text
     assert "L’annuaire est compté au 31 décembre 2025" in normalise_spaces(page)
-    url = reverse(
-        "indicator:valeur", args=[Indicator.objects.get(code="rcp.nombre").pk], query={"annee": 2025}
-    )
-    assert url in page
+    chapter_url = get_chapter("annuaires", 2025).get_backoffice_url()
+    query = {"annee": 2025, "next": chapter_url}
+    url = reverse("indicator:valeur", args=[Indicator.objects.get(code="rcp.nombre").pk], query=query)
+    assert escape(url) in page
     assert manager_client.get(url).context["form"]["year"].value() == 2025
+    data = {"year": 2025, "quarter": 0, "first": "12", "status": IndicatorValue.Status.KNOWN, "source": "3C"}
+    assert manager_client.post(url, data).url == chapter_url
+
+
+def get_remarks():
+    problems = EditionContent("rapport", 2026).get_problems()
+    assert not any(problem.is_blocking for problem in problems)
+    return normalise_spaces(" ".join(problem.text for problem in problems))
+
+
+def test_chapter_that_will_not_be_printed_is_a_warning():
+    open_report(year=2026)
+    title = normalise_spaces(str(get_chapter("annuaires")))
+    assert title in get_remarks().partition("ne seront pas imprimés")[2]
+    Highlight.objects.create(year=2026, topic="annuaires", title="Ouverture", on=date(2026, 5, 4))
+    assert title not in get_remarks()
+
+
+def test_old_data_on_trials_is_a_warning():
+    open_report(year=2026)
+    create_trial()
+    assert "1 essai" not in get_remarks()
+    Trial.objects.update(checked_on=date(2026, 1, 5), register_updated_on=None)
+    assert "1 essai à revérifier" in get_remarks()
+    Trial.objects.update(register_updated_on=date(2026, 1, 5))
+    assert "plus d’un mois pour 1 essai" in get_remarks()
+
+
+def test_annex_to_download_from_an_offline_page_is_a_warning():
+    Annex.objects.create(report=open_report(year=2026), title="Comptes annuels")
+    assert "pas encore en ligne" not in get_remarks()
+    ObservatoryPage.objects.get().unpublish()
+    assert "pas encore en ligne" in get_remarks()
+
+
+def test_legend_explains_only_what_occurs_unless_the_edition_was_validated_without_one():
+    open_report(year=2026)
+    content = EditionContent("rapport", 2026).serialize()
+    assert rendering.get_legend(content) == rendering.LEGEND
+    del content["legend"]
+    assert rendering.get_legend(content).endswith(f"{rendering.MASKED_LEGEND} {rendering.BREAK_LEGEND}")
+    observatory_factories.create_indicator_value("pps.remis", 2026, 3)
+    content = EditionContent("rapport", 2026).serialize()
+    assert rendering.get_legend(content).endswith(rendering.MASKED_LEGEND)
+    rendering.get_figures_by_code(content)["pps.remis"]["change"] = "rupture de série"
+    assert rendering.build_legend(content).endswith(rendering.BREAK_LEGEND)

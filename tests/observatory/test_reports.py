@@ -113,7 +113,7 @@ def test_freezing_rejects_errors_warnings_and_stale_or_unchanged_content(site):
     observatory_factories.create_indicator_value("pps.remis", 2026, 96)
     with pytest.raises(BusinessRuleError, match="signalé"):
         freeze_edition(kind="rapport", year=2026)
-    report.chapters.exclude(text="").update(text="[[pps.remis]] programmes.")
+    report.chapters.update(text="[[pps.remis]] programmes.", written_at=factories.now())
     with pytest.raises(BusinessRuleError, match="vient de changer"):
         freeze_edition(kind="rapport", year=2026, displayed_version="avant")
     edition = freeze_edition(kind="rapport", year=2026)
@@ -129,13 +129,15 @@ def test_freezing_rejects_errors_warnings_and_stale_or_unchanged_content(site):
 def test_correction_after_freezing_proposes_new_edition(manager_client):
     observatory_factories.create_report(2026)
     observatory_factories.create_indicator_value("pps.remis", 2026, 96)
-    first = freeze_edition(kind="rapport", year=2026)
+    first = freeze_edition(kind="rapport", year=2026, accepted=True)
     manager_client.post(reverse("edition:publier", args=[first.pk]))
     observatory_factories.create_indicator_value("pps.remis", 2026, 69)
     assert "remis 96 69" in get_page_text(manager_client, first.get_backoffice_url())
     with pytest.raises(BusinessRuleError, match="corrections apportées"):
-        freeze_edition(kind="rapport", year=2026)
-    set_published(edition=freeze_edition(kind="rapport", year=2026, reason="Les PPS."), published=True)
+        freeze_edition(kind="rapport", year=2026, accepted=True)
+    set_published(
+        edition=freeze_edition(kind="rapport", year=2026, accepted=True, reason="Les PPS."), published=True
+    )
     old = f"/observatoire/rapports/{first.pk}/"
     assert "Corrigé depuis Lire la version 2" in get_page_text(Client(), old)
     assert ";2026;96;" in Client().get(f"{old}csv/").text
@@ -317,10 +319,10 @@ def test_edition_shows_corrected_past_year_and_is_not_superseded_by_draft(manage
     observatory_factories.create_report(2026)
     for year, number in ((2025, 100), (2026, 110)):
         observatory_factories.create_indicator_value("pps.remis", year, number)
-    first = freeze_edition(kind="rapport", year=2026)
+    first = freeze_edition(kind="rapport", year=2026, accepted=True)
     set_published(edition=first, published=True)
     observatory_factories.create_indicator_value("pps.remis", 2025, 200)
-    freeze_edition(kind="rapport", year=2026, reason="2025")
+    freeze_edition(kind="rapport", year=2026, accepted=True, reason="2025")
     page = get_page_text(manager_client, first.get_backoffice_url())
     assert "remis, année précédente 100 200" in page
     assert "Envoyer" in page
@@ -405,7 +407,7 @@ def test_web_edition_has_signature_bars_and_legend(site):
     html = normalise_spaces(Client().get(f"/observatoire/rapports/{edition.pk}/").text)
     assert html.count("Dr Anne Martin, présidence du réseau") == 1
     assert "Personnel : 1 200.</desc>" in html
-    assert "« Rupture de série » : la définition de l’indicateur a changé." in html
+    assert "Un tiret signale une valeur inconnue" in html
 
 
 def test_main_button_of_report_follows_its_latest_edition(manager_client):

@@ -5,6 +5,7 @@ from django.core import signing
 from django.db.models import Q
 from django.http import HttpRequest
 from django.urls import reverse
+from wagtail.admin.utils import get_valid_next_url_from_request
 
 from association.groups.models import GroupMeeting
 from association.organisations.backoffice.organisations import organisation_chooser
@@ -18,7 +19,7 @@ from cms.core.refusals import shows_refusal_on_form
 from cms.security.keys import load_signed_value
 from observatory.indicators import grid, services, value_fields
 from observatory.indicators.sources import INDICATOR_SOURCES
-from observatory.models import Definition, IndicatorValue
+from observatory.models import Definition, Indicator, IndicatorValue
 from observatory.texts import validate_no_patient_data
 
 Status = IndicatorValue.Status
@@ -162,6 +163,9 @@ class RecordValueView(TransitionView):
         services.record_value(indicator=self.object, user=self.request.user, **data)
         services.store_yearly_values(Q(pk=self.object.pk))
         return self.object
+
+    def get_detail_url(self, record: Indicator) -> str:
+        return get_valid_next_url_from_request(self.request) or super().get_detail_url(record)
 
     @classmethod
     def is_next_step(cls, indicator):

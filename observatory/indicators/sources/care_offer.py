@@ -80,6 +80,20 @@ def count_open_trials(year: ReportingYear) -> int | None:
     return published.recruiting().count()
 
 
+def get_trial_warnings(year: ReportingYear) -> list[str]:
+    """Say which of the published trials are counted from old data."""
+    if not _is_recent(year):
+        return []
+    warnings = []
+    if count := Trial.objects.to_read_again().count():
+        warnings.append(f"Les données du registre ont plus d’un mois pour {format_count(count, 'essai')}.")
+    if count := Trial.objects.to_check().count():
+        warnings.append(
+            f"{format_count(count, 'essai')} à revérifier : le dernier contrôle a plus de six mois."
+        )
+    return warnings
+
+
 def get_trial_tables(year: ReportingYear) -> list[ReportTable]:
     if not _is_recent(year):
         return []

@@ -4,7 +4,7 @@ from django import forms
 from django.core.exceptions import BadRequest, PermissionDenied
 from django.db.models import Model, OuterRef, Subquery
 from django.forms import BaseForm
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.generic import View
@@ -24,6 +24,7 @@ from cms.core.rich_text import html_to_text
 from cms.forms.concurrent_edits import track_edits
 from observatory.indicators.backoffice.actions import year_field
 from observatory.indicators.figures import IndicatorFigure
+from observatory.indicators.services import store_readings
 from observatory.models import Chapter, Edition, Report
 from observatory.reports import drafts, rendering, rules
 from observatory.reports.backoffice import figure_editor, highlights, plan
@@ -151,7 +152,8 @@ class EditChapterView(ActionView):
         """Return the URL of the form that records a figure, or "" if the author may not use it."""
         if not self.request.user.has_perm("observatory.change_indicator"):
             return ""
-        return reverse("indicator:valeur", args=[figure.indicator.pk], query={"annee": figure.year})
+        query = {"annee": str(figure.year), "next": self.chapter.get_backoffice_url()}
+        return reverse("indicator:valeur", args=[figure.indicator.pk], query=query)
 
     def get_context_data(self, **kwargs):
         chapter = self.chapter
@@ -234,6 +236,12 @@ class DraftFileView(PermissionCheckedMixin, View):
 
 
 class ReportDetailView(RecordInspectView):
+    def get(self, request, *args, **kwargs):
+        if "actualiser" in request.GET:
+            store_readings(self.object.year, self.object.year - 1)
+            return redirect(request.path)
+        return super().get(request, *args, **kwargs)
+
     @cached_property
     def content(self):
         """The content, with the figures that the worker stored. Drafts and versions compute their own."""
@@ -254,27 +262,29 @@ class ReportDetailView(RecordInspectView):
 
     def get_summary(self):
         chapters = self.content.chapters
-        checked = (
-            f" Textes vérifiés avec les chiffres de {french_time(self.computed_at)}."
-            if self.computed_at
-            else ""
-        )
         if edition := self.edition:
             published = f", publiée le {french_date(edition.published_on)}" if edition.published_on else ""
             return (
                 f"Version {edition.number} validée le {french_date(edition.frozen_on)}{published}. Les "
-                f"chapitres ci-dessous ne servent plus qu’à préparer une correction.{checked}"
+                "chapitres ci-dessous ne servent plus qu’à préparer une correction."
             )
         return (
             f"{format_count(sum(bool(row.text and row.written_at) for row in chapters), 'chapitre écrit')} "
-            f"sur {len(chapters)}. Les chiffres sont mis à jour automatiquement.{checked}"
+            f"sur {len(chapters)}. Les chiffres sont mis à jour automatiquement."
         )
 
     def get_notices(self):
-        return [
+        notices = [
             Notice(f"{problem.chapter} : {problem.text}" if problem.chapter else problem.text)
             for problem in self.content.get_problems()
         ]
+        if self.computed_at:
+            text = (
+                f"Textes vérifiés avec les chiffres de {french_time(self.computed_at)}, recalculés chaque "
+                "heure. Le brouillon et la validation prennent toujours ceux de l’instant."
+            )
+            notices.append(Notice(text, "info", ("Actualiser", f"{self.request.path}?actualiser=1")))
+        return notices
 
     def get_action_buttons(self):
         report = self.object

@@ -32,8 +32,9 @@ if TYPE_CHECKING:
 
 
 def get_content_digest(content: dict) -> str:
-    """Return the SHA-256 of a report's content, ignoring the date on which it was computed."""
-    return hashlib.sha256(json.dumps(content | {"read_on": ""}, sort_keys=True).encode()).hexdigest()
+    """Return the SHA-256 of a report's content, ignoring its legend and the date of its computation."""
+    ignored = {"read_on": "", "legend": ""}
+    return hashlib.sha256(json.dumps(content | ignored, sort_keys=True).encode()).hexdigest()
 
 
 def _save_with_pdf(edition: Edition) -> None:
