@@ -94,7 +94,7 @@ def test_dietetics_search_works_by_keyboard_without_javascript(open_page, hospit
         page.keyboard.press(key)
     page.keyboard.type("Loz")
     page.get_by_role("button", name="Chercher", exact=True).last.press("Enter")
-    expect(page.get_by_role("heading", name=re.compile("1 adresse.*Lozère"))).to_be_visible()
+    expect(page.get_by_role("heading", name=re.compile("1 adresse.*Lozère"))).to_be_focused()
     for _ in range(2):
         page.keyboard.press("Tab")
     expect(page.locator(":focus")).to_have_attribute("href", "tel:+33465710002")
