@@ -17,10 +17,16 @@ from allauth.core.internal.cryptokit import normalize_user_code
 # The pending WebAuthn challenge, which two simultaneous requests must not both use.
 from allauth.mfa.webauthn.internal.auth import get_state
 
+# The steps of allauth's check of an ID token, whose whole allows no difference between two clocks.
+from allauth.socialaccount.internal.jwtkit import fetch_key, lookup_kid_jwk, verify_jti
+
 __all__ = [
     "STATE_SESSION_KEY",
+    "fetch_key",
     "get_state",
     "is_reauthentication_required",
+    "lookup_kid_jwk",
     "normalize_user_code",
     "record_authentication",
+    "verify_jti",
 ]

@@ -41,10 +41,11 @@ class BaseEmailView(EmailView):
             return self.primary_address_taken()
 
 
-class SignatureCheckingAdapter(OpenIDConnectOAuth2Adapter):
-    """allauth's OpenID Connect adapter, which here always verifies the signature of the ID token."""
+class BaseOpenIDAdapter(OpenIDConnectOAuth2Adapter):
+    """allauth's OpenID Connect adapter. A subclass verifies the ID token and returns its claims."""
+
+    def decode_id_token(self, app: SocialApp, id_token: str) -> dict[str, Any]:
+        raise NotImplementedError
 
     def _decode_id_token(self, app: SocialApp, id_token: str) -> dict[str, Any]:
-        # allauth verifies the signature only if it did not fetch the token itself.
-        self.did_fetch_access_token = False
-        return super()._decode_id_token(app, id_token)
+        return self.decode_id_token(app, id_token)

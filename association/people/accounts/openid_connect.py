@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import logging
+import re
 import secrets
+import time
 from typing import TYPE_CHECKING, Any
 
+import jwt
 from allauth.socialaccount.helpers import render_authentication_error
 from allauth.socialaccount.providers.base import ProviderException
 from allauth.socialaccount.providers.base.constants import AuthProcess
@@ -17,20 +21,27 @@ from django.utils.crypto import constant_time_compare
 from requests import RequestException
 
 from association.people.accounts.middleware import get_reauthentication_redirect
-from cms.patches.allauth_overrides import SignatureCheckingAdapter
+from cms.patches.allauth_internals import fetch_key, lookup_kid_jwk, verify_jti
+from cms.patches.allauth_overrides import BaseOpenIDAdapter
 from cms.security import security_log
 from cms.security.models import SecurityEvent
 from cms.security.rate_limits import get_ip_key, is_rate_limited
 
 if TYPE_CHECKING:
-    from allauth.socialaccount.models import SocialLogin
+    from allauth.socialaccount.models import SocialApp, SocialLogin
 
+logger = logging.getLogger(__name__)
 
 #: The discovery document is cached because any anonymous visitor can start a sign-in repeatedly.
 CONFIGURATION_CACHE_SECONDS = 300
+#: How far the provider's clock may be from ours, either way (OpenID Connect Core §2, "exp").
+CLOCK_LEEWAY_SECONDS = 60
+#: A provider's reply may quote a code or a token. No word of an explanation is this long.
+TOKEN_PATTERN = re.compile(r"[\w.~+=-]{32,}")
+MAX_REASON_LENGTH = 400
 
 
-class CheckedOAuth2Adapter(SignatureCheckingAdapter):
+class CheckedOAuth2Adapter(BaseOpenIDAdapter):
     """allauth's OpenID Connect adapter, which here also checks the issuer and the ID token's signature."""
 
     @property
@@ -44,6 +55,40 @@ class CheckedOAuth2Adapter(SignatureCheckingAdapter):
             raise OAuth2Error("This configuration is of another issuer.")
         cache.set(f"openid:{server_url}", config, CONFIGURATION_CACHE_SECONDS)
         return config
+
+    def decode_id_token(self, app: SocialApp, id_token: str) -> dict[str, Any]:
+        """Return the claims of an ID token. allauth would skip its signature, and want both clocks equal.
+
+        Raises:
+            OAuth2Error: The token is invalid, or was already used.
+        """
+        config = self.openid_config
+        try:
+            algorithm, key = fetch_key(id_token, config["jwks_uri"], lookup_kid_jwk)
+            claims = jwt.decode(
+                id_token,
+                key=key,
+                algorithms=[algorithm],
+                issuer=config["issuer"],
+                audience=app.client_id,
+                leeway=CLOCK_LEEWAY_SECONDS,
+                options={"require": ["exp"]},
+            )
+        except (jwt.ImmatureSignatureError, jwt.ExpiredSignatureError) as error:
+            raise OAuth2Error(f"Invalid ID token: {error}. {_compare_clocks(id_token)}") from error
+        except jwt.PyJWTError as error:
+            raise OAuth2Error(f"Invalid ID token: {error}") from error
+        # A used token must be remembered for as long as it is accepted.
+        verify_jti(claims | {"exp": int(claims["exp"]) + CLOCK_LEEWAY_SECONDS})
+        return claims
+
+
+def _compare_clocks(id_token: str) -> str:
+    """Say how far from our clock a token is dated. The provider issued it a moment ago."""
+    issued_at = jwt.decode(id_token, options={"verify_signature": False}).get("iat")
+    if not isinstance(issued_at, int | float):
+        return "Check this server's clock."
+    return f"It is dated {issued_at - time.time():+.0f} s from this server's clock: check that clock."
 
 
 class CheckedProvider(OpenIDConnectProvider):
@@ -111,7 +156,13 @@ def check_nonce(sociallogin: SocialLogin) -> None:
         raise ProviderException("The ID token was not made for this visit.")
 
 
-def log_rejected_login(request: HttpRequest) -> None:
-    """Record a rejected sign-in in the security log, limited per IP address to what the alerts need."""
+def log_failure(reason: str) -> None:
+    """Tell the administrator why a sign-in failed. The log's formatter also masks e-mail addresses."""
+    logger.warning("OpenID sign-in failed: %s", TOKEN_PATTERN.sub("***", reason)[:MAX_REASON_LENGTH])
+
+
+def log_rejected_login(request: HttpRequest, reason: str) -> None:
+    """Log why a sign-in was rejected, and add it to the security log as often as the alerts need."""
+    log_failure(reason)
     if not is_rate_limited(request, "log_refused_credential", key=f"card:{get_ip_key(request)}"):
         security_log.record(SecurityEvent.Kind.ACCESS_REFUSED)

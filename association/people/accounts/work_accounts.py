@@ -24,6 +24,13 @@ from cms.settings.identity import WORK_PROVIDER_ID
 if TYPE_CHECKING:
     from allauth.socialaccount.models import SocialLogin
 
+#: What the log says of each refusal. The page says it in French.
+REFUSAL_REASONS = {
+    "unverified": "The provider sent no verified address (email_verified or xms_edov).",
+    "unknown": "No staff account has this address, or it is linked to another work account.",
+    "closed": "The linked account is closed, or has no role.",
+}
+
 
 class WorkProvider(CheckedProvider):
     def redirect(
@@ -93,6 +100,6 @@ def check_and_link(request: HttpRequest, sociallogin: SocialLogin) -> None:
 
 
 def _refuse(request: HttpRequest, reason: str, email: str) -> NoReturn:
-    log_rejected_login(request)
+    log_rejected_login(request, REFUSAL_REASONS[reason])
     template = "association/people/accounts/work_account_refused.html"
     raise ImmediateHttpResponse(render(request, template, {"reason": reason, "email": email}, status=403))

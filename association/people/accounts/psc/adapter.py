@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import time
 from typing import TYPE_CHECKING, Any, cast
 
@@ -19,7 +18,7 @@ from django.shortcuts import redirect
 from requests import Session
 
 from association.people.accounts import work_accounts
-from association.people.accounts.openid_connect import check_nonce, log_rejected_login
+from association.people.accounts.openid_connect import check_nonce, log_failure, log_rejected_login
 from association.people.accounts.psc.claims import PscIdentity, parse_psc_identity
 from association.people.accounts.psc.provider import ProSanteConnect
 from association.people.models import Person, User
@@ -32,8 +31,6 @@ from cms.settings.identity import PSC_PROVIDER_ID, WORK_PROVIDER_ID
 if TYPE_CHECKING:
     from allauth.socialaccount.models import SocialLogin
     from allauth.socialaccount.providers.base import Provider
-
-logger = logging.getLogger(__name__)
 
 EXISTING_ACCOUNT_MESSAGE = (
     "Un compte à votre nom porte déjà ce numéro RPPS. S’il est à vous, connectez-vous plutôt avec votre mot "
@@ -87,16 +84,18 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         exception: Exception | None = None,
         extra_context: dict | None = None,
     ) -> None:
-        """Log rejected callbacks, but not cancellations or failures to redirect to the provider."""
-        if exception and isinstance(provider, work_accounts.WorkProvider):
-            # The provider's reply tells the administrator what to mend, such as an expired secret.
-            logger.warning("Work account sign-in failed", extra={"fields": {"error": str(exception)[:400]}})
-        if (
-            exception
-            and request.resolver_match
-            and request.resolver_match.url_name == "openid_connect_callback"
-        ):
-            log_rejected_login(request)
+        """Log why a sign-in failed. Only a rejected callback goes to the security log too."""
+        is_callback = request.resolver_match and request.resolver_match.url_name == "openid_connect_callback"
+        if exception and is_callback:
+            log_rejected_login(request, f"{provider.name}: {exception}")
+        elif exception:
+            log_failure(f"{provider.name}: {exception}")
+        elif "state_id" in (extra_context or {}):
+            log_failure(f"{provider.name}: the sign-in is too old, or began in another browser.")
+        else:
+            # The description that comes with this code is free text, which may name the user.
+            code = request.GET.get("error", "")
+            log_failure(f"{provider.name}: it answered {code if code.isidentifier() else 'with no code'}.")
 
     def validate_disconnect(self, account: SocialAccount, accounts: Any) -> None:
         """Keep the link with a work account, or a leaver could remove it and go on with their password."""

@@ -17,6 +17,6 @@ class ProSanteConnect(CheckedProvider):
         try:
             return get_claims_to_store(userinfo)
         except NotAProfessional as error:
-            log_rejected_login(request)
+            log_rejected_login(request, f"{self.name}: the identity is not a health professional's.")
             messages.error(request, str(error))
             raise ImmediateHttpResponse(redirect("account_login")) from None

@@ -1,5 +1,7 @@
 """Tests of Pro Santé Connect sign-in, against a local fake that is as strict as the real service."""
 
+import re
+import time
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
@@ -10,6 +12,7 @@ from allauth.socialaccount.models import SocialAccount
 from cryptography.hazmat.primitives.asymmetric import rsa
 from django.test import Client
 
+from association.people.accounts.openid_connect import log_failure
 from association.people.accounts.psc.adapter import SocialAccountAdapter
 from association.people.models import Person, User
 from association.people.services import own_profile
@@ -372,6 +375,32 @@ class TestTampering:
     ):
         psc_provider.tokens = token
         assert_refused(authorize_at_psc(client), reason)
+
+    @pytest.mark.parametrize(("claim", "seconds"), [("iat", 50), ("nbf", 50), ("exp", -40)])
+    def test_clocks_may_differ_by_a_minute(self, client, psc_provider, failures, claim, seconds):
+        psc_provider.tokens = {claim: int(time.time()) + seconds}
+        assert client.get(authorize_at_psc(client)).status_code == 302
+        assert failures == []
+
+    def test_log_gives_a_larger_difference_between_clocks(self, client, psc_provider, assert_refused, caplog):
+        psc_provider.tokens = {"iat": int(time.time()) + 95}
+        assert_refused(authorize_at_psc(client), "not yet valid")
+        assert re.search(r"OpenID sign-in failed: .* dated \+\d\d s from this server's clock", caplog.text)
+
+    def test_token_just_expired_is_accepted_only_once(self, client, psc_provider, assert_refused):
+        psc_provider.tokens = {"exp": int(time.time()) - 20, "jti": "unique"}
+        first = Client()
+        first.get(authorize_at_psc(first))
+        assert_refused(authorize_at_psc(client), "already used")
+
+    def test_log_has_the_code_of_a_refusal_but_no_free_text_or_token(self, client, caplog):
+        state = parse_qs(urlsplit(authorize_at_psc(client)).query)["state"][0]
+        client.get(
+            f"{LOGIN}callback/", {"state": state, "error": "access_denied", "error_description": "Anne"}
+        )
+        log_failure(f"invalid_grant: {'eyJ0.' * 10} has expired")
+        reasons = [message.rpartition(": ")[2] for message in caplog.messages if "OpenID" in message]
+        assert reasons == ["it answered access_denied.", "*** has expired"]
 
     def test_id_token_signed_with_another_key_is_refused(self, client, psc_provider, assert_refused):
         psc_provider.signing_key = rsa.generate_private_key(public_exponent=65537, key_size=2048)

@@ -131,7 +131,7 @@ def test_provider_that_is_down_gets_a_page_and_a_log_entry(client, site, setting
         "service de connexion de votre employeur ne répond pas"
         in client.post("/compte/oidc/equipe/login/").text
     )
-    assert "Work account sign-in failed" in caplog.text
+    assert "OpenID sign-in failed" in caplog.text
 
 
 @pytest.mark.parametrize(
