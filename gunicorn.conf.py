@@ -3,6 +3,7 @@
 import gc
 import os
 import shutil
+import sys
 import tempfile
 import time
 
@@ -66,3 +67,15 @@ def pre_fork(server: object, worker: object) -> None:
     """Hide the preloaded objects from the garbage collector, which would copy them by writing to them."""
     gc.freeze()
     gc.enable()
+
+
+def post_worker_init(worker: object) -> None:
+    from cms.site.traffic.web_nodes import start_counting  # The site is loaded by now.
+
+    start_counting()
+
+
+def worker_exit(server: object, worker: object) -> None:
+    # gunicorn also calls this in the master, and in a worker that could not load the site.
+    if web_nodes := sys.modules.get("cms.site.traffic.web_nodes"):
+        web_nodes.finish_counting()

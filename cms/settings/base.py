@@ -210,16 +210,18 @@ CACHES = {
     # Image renditions are not cached: their table is prefetched with the images and is as fast as the cache.
     "renditions": {"BACKEND": "django.core.cache.backends.dummy.DummyCache"},
 }
-# Valkey or Redis holds only the versions of the page cache, so the site works without it.
+# Valkey or Redis holds the versions of the page cache, and nothing that the site needs in order to work.
 if _cache_url := env.str("CACHE_URL", default=""):
     CACHES["shared"] = get_shared_cache_config(_cache_url)
+# Only a site of several machines has a use for that cache. They do not see each other's DATA_DIR.
+SEVERAL_MACHINES = "shared" in CACHES
 
 # The page cache for visitors without a session. It is in memory and, with PAGE_FILES, on disk for nginx.
 PAGE_CACHE = env.bool("PAGE_CACHE", default=True)
 PAGE_CACHE_BYTES = env.int("PAGE_CACHE_MB", default=32) * 1024 * 1024
 PAGES_DIR = Path(env.str("PAGES_DIR", default=str(DATA_DIR / "pages")))
 # Several servers share the page cache version through their common cache. Files only suit a single server.
-PAGE_CACHE_STORE = "shared" if "shared" in CACHES else "folder"
+PAGE_CACHE_STORE = "shared" if SEVERAL_MACHINES else "folder"
 PAGE_FILES = env.bool("PAGE_FILES", default=False) and PAGE_CACHE_STORE == "folder"
 # gunicorn.conf.py sets this, so that pages cached before a restart, with other code or data, are discarded.
 PAGE_CACHE_START = env.str("STARTED_AT", default="")

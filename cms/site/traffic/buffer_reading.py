@@ -27,6 +27,8 @@ from cms.site.traffic.models import BufferFile
 CHUNK_BYTES = 256 * 1024
 #: After this delay, the process that wrote a file has moved on to a new one.
 FILE_CLOSED_AFTER = timedelta(days=2)
+#: A file that is not here may be on a machine that is switched off. Without its row, it would count twice.
+ORPHAN_ROW_RETENTION = timedelta(days=366)
 
 VISIT_LINE_PATTERN = re.compile(rb"p ([1-9]\d{0,9}) (\d{4}-\d\d-\d\d)")
 DOWNLOAD_LINE_PATTERN = re.compile(rb"d ([a-z-]{1,20}) ([1-9]\d{0,9}) (\d{4}-\d\d)")
@@ -145,7 +147,7 @@ def _delete_if_old(path: Path) -> None:
 
 
 def delete_orphan_buffer_rows() -> None:
-    """Delete the BufferFile rows whose file is gone, as after a crash between deleting a file and its row."""
+    """Delete the old BufferFile rows whose file is gone, with its machine or in a crash."""
     file_names = {path.name for path in buffer.get_directory().glob(f"*{buffer.EVENTS_SUFFIX}")}
-    cutoff = f"{timezone.localdate() - FILE_CLOSED_AFTER:%Y-%m-%d}"
+    cutoff = f"{timezone.localdate() - ORPHAN_ROW_RETENTION:%Y-%m-%d}"
     BufferFile.objects.filter(name__lte=cutoff).exclude(name__in=file_names).delete()

@@ -3,7 +3,8 @@
 The truncated IP address and the user agent are hashed with a secret monthly salt. The hash updates one
 register of the month's HyperLogLog sketch (rules.py). The IP address, the user agent and the hash are never
 stored. The salt is a file outside the database and its backups, deleted when the month is over. Without it,
-nobody can test whether a given person visited. See docs/privacy.md.
+nobody can test whether a given person visited. Several machines agree on one salt through their shared cache,
+or a visitor would count once on each. See docs/privacy.md.
 """
 
 import fcntl
@@ -13,10 +14,11 @@ import os
 import secrets
 import tempfile
 from contextlib import closing, suppress
-from datetime import date
+from datetime import date, datetime, timedelta
 from pathlib import Path
 
 from django.conf import settings
+from django.core.cache import caches
 from django.db import transaction
 from django.utils import timezone
 
@@ -50,13 +52,38 @@ def _get_salt(month: str) -> bytes:
     with suppress(FileNotFoundError):
         return path.read_bytes()
     destroy_salts(except_month=month)
+    salt = _share_salt(month, secrets.token_bytes(32))
     descriptor, temp_path = tempfile.mkstemp(dir=path.parent, prefix="draft-")
     with os.fdopen(descriptor, "wb") as file:
-        file.write(secrets.token_bytes(32))
+        file.write(salt)
     with suppress(FileExistsError):
         os.link(temp_path, path)
     Path(temp_path).unlink()
     return path.read_bytes()
+
+
+def _share_salt(month: str, salt: bytes) -> bytes:
+    """Offer a salt to the other machines until the month ends, and return the one that was offered first.
+
+    Raises:
+        OSError: The shared cache does not answer.
+    """
+    if not settings.SEVERAL_MACHINES:
+        return salt
+    first_day = timezone.make_aware(datetime.fromisoformat(f"{month}-01"))
+    month_end = (first_day + timedelta(days=31)).replace(day=1)
+    seconds = month_end.timestamp() - timezone.now().timestamp()
+    try:
+        return caches["shared"].get_or_set(f"traffic.salt.{month}", salt, seconds) or salt
+    except Exception as error:  # Redis has its own exceptions, and is not always installed.
+        raise OSError(type(error).__name__) from error
+
+
+def share_current_salt() -> None:
+    """Put this machine's salt back in a shared cache that was restarted, for the machines that join later."""
+    month = f"{timezone.localdate():%Y-%m}"
+    with suppress(OSError):
+        _share_salt(month, (buffer.get_directory() / f"{month}{SALT_SUFFIX}").read_bytes())
 
 
 def destroy_salts(*, except_month: str) -> None:

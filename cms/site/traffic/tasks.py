@@ -11,3 +11,4 @@ def load_traffic_counts() -> None:
     buffer_reading.read_buffer()
     buffer_reading.delete_orphan_buffer_rows()
     monthly_visitors.merge_estimates()
+    monthly_visitors.share_current_salt()

@@ -3,15 +3,19 @@
 import json
 import logging
 import re
+from datetime import timedelta
 
 import pytest
 import time_machine
 from django.apps import apps
 from django.core import serializers
+from django.core.cache import caches
+from django.utils import timezone
 
+from cms.settings.databases import get_shared_cache_config
 from cms.site.traffic import buffer, monthly_visitors, rules
 from cms.site.traffic.figures import get_monthly_totals, get_year_period
-from cms.site.traffic.models import MonthlyVisitors
+from cms.site.traffic.models import MonthlyVisitors, PageVisits
 from cms.site.traffic.tasks import load_traffic_counts
 from tests.cms.site.traffic.conftest import FIREFOX
 
@@ -121,3 +125,38 @@ def test_no_visitor_data_in_database_files_or_logs(site, visit, caplog):
     assert [trace for trace in traces if trace in stored_bytes] == []
     for path in buffer.get_directory().glob("*.events"):
         assert re.fullmatch(rb"(p \d+ \d{4}-\d\d-\d\d\n)+", path.read_bytes())
+
+
+@pytest.fixture
+def move_to(db, settings, tmp_path):
+    """Return a function that makes this process run on one of several machines."""
+    settings.SEVERAL_MACHINES = True
+    shared = {"BACKEND": "django.core.cache.backends.locmem.LocMemCache", "LOCATION": str(tmp_path)}
+    settings.CACHES = settings.CACHES | {"shared": shared}
+    return lambda machine: setattr(settings, "DATA_DIR", tmp_path / machine)
+
+
+def test_visitor_of_several_machines_counts_once_even_after_the_cache_restarts(move_to):
+    for machine in ("web1", "web2", "web3"):
+        move_to(machine)
+        monthly_visitors.count_visitor("203.0.113.7", FIREFOX)
+        caches["shared"].clear()
+        assert estimate() == 1
+
+
+def test_machine_makes_no_salt_of_its_own_while_the_shared_cache_is_down(move_to, settings):
+    move_to("web1")
+    settings.CACHES = settings.CACHES | {"shared": get_shared_cache_config("redis://127.0.0.1:1/0")}
+    monthly_visitors.count_visitor("203.0.113.7", FIREFOX)
+    assert list(buffer.get_directory().iterdir()) == []
+
+
+def test_visit_counts_once_when_its_machine_comes_back_days_later(site, visit, move_to):
+    move_to("web1")
+    visit(site.home)
+    load_traffic_counts()
+    with time_machine.travel(timezone.now() + timedelta(days=5)):
+        for machine in ("worker", "web1"):
+            move_to(machine)
+            load_traffic_counts()
+    assert PageVisits.objects.get().count == 1
