@@ -228,7 +228,11 @@ class QueueSender:
             if isinstance(error, Error) or step not in (self._prepare_envelope, self._compose):
                 raise
             logger.error(
-                "Un e-mail ne peut pas être préparé (%s %s) : %s", self.queue.name, key, describe_error(error)
+                "Un e-mail ne peut pas être préparé (%s %s) : %s",
+                self.queue.name,
+                key,
+                describe_error(error),
+                extra={"cause": error},
             )
             email.smtp.drop()
             self.queue.handle_composition_error(
@@ -286,7 +290,12 @@ def send_until_stopped(queue: MailQueue, stop: threading.Event) -> None:
             pause = min(2 * pause, MAX_PAUSE_SECONDS)
         except Exception as error:  # noqa: BLE001 (nothing would restart this thread)
             # The next sender reads the journal of this one, and settles what it could not record.
-            logger.error("L’envoi des e-mails (%s) a échoué : %s", queue.name, describe_error(error))
+            logger.error(
+                "L’envoi des e-mails a échoué (%s) : %s",
+                queue.name,
+                describe_error(error),
+                extra={"cause": error},
+            )
             connection.close()
             stop.wait(MIN_PAUSE_SECONDS)
     connection.close()

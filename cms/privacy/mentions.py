@@ -196,7 +196,9 @@ class Mentions:
                 with transaction.atomic():
                     count += rows.model._base_manager.filter(pk=row.pk).update(**values)
             except (DataError, IntegrityError):
-                logger.error("La ligne %s de %s n’a pas pu être anonymisée", row.pk, row._meta.label)
+                logger.error(
+                    "Une donnée n’a pas pu être anonymisée (ligne %s de %s)", row.pk, row._meta.label
+                )
         return count
 
 

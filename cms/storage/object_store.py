@@ -37,4 +37,6 @@ class ObjectStore(UniqueFileNames, S3Storage):
         try:
             super().delete(name)
         except S3_ERRORS as error:
-            logger.error("Un fichier n’a pas pu être supprimé (%s)", type(error).__name__)
+            logger.error(
+                "Un fichier n’a pas pu être supprimé (%s)", type(error).__name__, extra={"cause": error}
+            )

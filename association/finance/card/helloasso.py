@@ -81,7 +81,7 @@ def _send(method: str, path: str, **options: Any) -> dict[str, Any]:
         return response.json()
     except requests.RequestException as error:
         logger.error(
-            "HelloAsso ne répond pas, ou refuse les réglages HELLOASSO_… du site : %s %s",
+            "HelloAsso ne répond pas, ou refuse les réglages du site (HELLOASSO_…) : %s %s",
             error,
             _get_explanation(error.response),
         )

@@ -149,5 +149,5 @@ def _run_check(name: str, check: Callable[[], dict]) -> dict:
     try:
         return check() if is_available(check) else {"ok": True}
     except Exception:
-        logger.exception("Le contrôle %s n’a pas pu être fait", name)
+        logger.exception("%s (contrôle interrompu)", PROBLEMS[name], extra={"fields": {"check": name}})
         return {"ok": False}

@@ -85,7 +85,7 @@ def recover_lost_tasks() -> int:
             _recover(task)
         except Exception:
             # The task is left for the next run, so that it does not prevent the recovery of the others.
-            logger.exception("La tâche %s n’a pas pu être reprise", task.pk)
+            logger.exception("Une tâche interrompue n’a pas pu être reprise (%s)", task.pk)
     return len(lost)
 
 

@@ -8,6 +8,9 @@ from django.utils import timezone
 from cms.ops.jobs.models import LastResult, Operation
 from cms.ops.logs import redact_personal_data
 
+#: The health checks that are not named like the operation that they watch.
+HEALTH_CHECK_NAMES = {Operation.OFFSITE_COPY: "offsite"}
+
 
 def record_result(operation: Operation, error: str = "") -> None:
     """Record that an operation has just succeeded or, if `error` is given, why it failed."""
@@ -24,6 +27,8 @@ def recording(operation: Operation) -> Iterator[None]:
         yield
     except Exception as error:
         record_result(operation, str(error) or type(error).__name__)
+        # The alert of this exception then stands for that of the health check, an hour later.
+        vars(error)["health_check"] = HEALTH_CHECK_NAMES.get(operation, operation.value)
         raise
     record_result(operation)
 

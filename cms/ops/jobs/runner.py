@@ -63,7 +63,7 @@ def claim_job(job: registry.JobDefinition, worker: Worker) -> bool:
     unchanged_row = PeriodicJob.objects.filter(pk=job.name, due_at=row.due_at, claimed_by=holder)
     if claimed_by_other and row.last_error == INTERRUPTED_ERROR:
         unchanged_row.update(claimed_by=None, claimed_at=None, due_at=job.get_next_run(now))
-        logger.error("La tâche %s est reportée : son processus s’est encore arrêté", job.name)
+        logger.error("La tâche « %s » est reportée : son processus s’est encore arrêté", job.label)
         return False
     error = INTERRUPTED_ERROR if claimed_by_other else row.last_error
     updated = unchanged_row.update(
@@ -96,7 +96,7 @@ def _run(job: registry.JobDefinition, worker: Worker) -> None:
         job.function()
     except Exception as failure:
         error = describe_error(failure, max_frames=1)[:250]
-        logger.exception("La tâche %s a échoué", job.name, extra={"fields": {"job": job.name}})
+        logger.exception("La tâche « %s » a échoué", job.label, extra={"fields": {"job": job.name}})
         # A connection that this job broke must not make the next job fail.
         if not connection.is_usable():
             connection.close()

@@ -6,9 +6,12 @@ the URL or the data of a request, because any of them may be personal. Its refer
 
 import hashlib
 import logging
+import re
+import secrets
 import socket
 import threading
 import time
+from contextlib import suppress
 from datetime import UTC, datetime
 from email.message import EmailMessage
 from email.policy import SMTP
@@ -19,6 +22,8 @@ from types import ModuleType
 from urllib.parse import urlsplit
 
 from django.conf import settings
+from django.core.cache import caches
+from django.db import connection
 
 from cms.mail.transports import (
     ConnectionInterruptedError,
@@ -28,6 +33,7 @@ from cms.mail.transports import (
     require_envelope_address,
 )
 from cms.ops.logs import describe_error, redact_personal_data, request_reference
+from cms.ops.monitoring.outages import OUTAGE_TITLES, find_outage
 
 logger = logging.getLogger(__name__)
 
@@ -39,6 +45,13 @@ EMAIL_FOOTER = (
     "Cette erreur ne sera plus signalée aujourd’hui."
 )
 TAG_LABELS = {"reference": "Référence", "route": "Page", "job": "Tâche", "check": "Contrôle"}
+#: What a subject says in place of a library's message, by the start of its logger's name.
+LIBRARY_TITLES = {"django.request": "Une page est en erreur", "django_tasks": "Une tâche de fond a échoué"}
+#: A message starts with a French sentence. Its technical details follow a colon or a semicolon, or a bracket.
+DETAILS_PATTERN = re.compile(r"\s[:;(]")
+#: Machines note what they report in both caches, the database's and Redis: either may be what failed.
+CLAIM_CACHES = ("default", "shared")
+CLAIM_SECONDS = 24 * 3600
 
 
 def is_incident(record: logging.LogRecord) -> bool:
@@ -57,8 +70,23 @@ def get_title(record: logging.LogRecord) -> str:
     path = Path(record.pathname)
     if path.is_relative_to(settings.BASE_DIR) and "site-packages" not in path.parts:
         return " ".join(redact_personal_data(record.getMessage()).split())
-    error = get_exception(record)
-    return f"{type(error).__name__ if error else 'Erreur'} dans {record.name}"
+    titles = (title for name, title in LIBRARY_TITLES.items() if record.name.startswith(name))
+    return next(titles, "Une erreur technique est survenue")
+
+
+def get_subject(record: logging.LogRecord) -> str:
+    """Return the failure in plain French: the service that is down, or else the title without its details."""
+    sentence = DETAILS_PATTERN.split(get_title(record))[0][:150]
+    return OUTAGE_TITLES.get(get_failing_part(record), sentence)
+
+
+def get_failing_part(record: logging.LogRecord) -> str:
+    """Return the name of the service or of the health check that an error comes down to, or "".
+
+    A call that keeps an exception's message out of the log gives the exception as `extra={"cause": error}`.
+    """
+    error = get_exception(record) or getattr(record, "cause", None)
+    return find_outage(error) or getattr(record, "fields", {}).get("check", "")
 
 
 def get_tags(record: logging.LogRecord) -> dict[str, str]:
@@ -71,7 +99,9 @@ def get_tags(record: logging.LogRecord) -> dict[str, str]:
 
 
 def get_fingerprint(record: logging.LogRecord) -> str:
-    """Return a hash that the occurrences of one error share, whichever page or row they concern."""
+    """Return a name that the occurrences of one failure share, whichever page or row they concern."""
+    if part := get_failing_part(record):
+        return part
     error = get_exception(record)
     origin = describe_error(error, max_frames=1) if error else None
     parts = (record.name, record.lineno, origin, getattr(record, "fields", None))
@@ -81,7 +111,7 @@ def get_fingerprint(record: logging.LogRecord) -> str:
 class EmailHandler(logging.Handler):
     """A handler that e-mails each error to ADMIN_EMAILS once a day, and at most MAX_EMAILS_PER_DAY in all.
 
-    It uses neither the outbox nor the cache, because the database or the worker may be what failed.
+    It needs neither the outbox nor a cache, because the database or the worker may be what failed.
     """
 
     def __init__(self) -> None:
@@ -122,6 +152,23 @@ def claim_marker(marker: Path) -> bool:
     return True
 
 
+def claim_among_machines(key: str) -> bool:
+    """Return False if another machine has e-mailed an error today. A cache that is down has no say."""
+    token = secrets.token_hex()
+    for alias in CLAIM_CACHES:
+        with suppress(Exception):
+            # add() would also return False if the database can be read but not written.
+            if caches[alias].get_or_set(key, token, CLAIM_SECONDS) != token:
+                return False
+    return True
+
+
+def release_among_machines(key: str) -> None:
+    for alias in CLAIM_CACHES:
+        with suppress(Exception):
+            caches[alias].delete(key)
+
+
 def build_report(record: logging.LogRecord) -> EmailMessage:
     error = get_exception(record)
     details = {
@@ -132,7 +179,7 @@ def build_report(record: logging.LogRecord) -> EmailMessage:
     }
     lines = [f"{name} : {value}" for name, value in details.items()]
     text = "\n".join([f"Le site signale une erreur : {get_title(record)}", "", *lines, "", EMAIL_FOOTER])
-    return build_email(get_title(record)[:150], text, settings.ADMIN_EMAILS)
+    return build_email(get_subject(record), text, settings.ADMIN_EMAILS)
 
 
 def build_email(subject: str, text: str, recipients: list[str]) -> EmailMessage:
@@ -169,11 +216,25 @@ def send_directly(message: EmailMessage, address: str) -> str:
 
 
 def _send_or_release(message: EmailMessage, marker: Path) -> None:
+    """Send a report that no other machine has sent. If it does not leave, let any of them try again."""
+    key = f"reported-errors.{marker.name}"
+    try:
+        if settings.SEVERAL_MACHINES and not claim_among_machines(key):
+            marker.unlink(missing_ok=True)  # The other machine may yet fail to send it.
+        elif not _send_to_administrators(message):
+            marker.unlink(missing_ok=True)
+            if settings.SEVERAL_MACHINES:
+                release_among_machines(key)
+    finally:
+        connection.close()
+
+
+def _send_to_administrators(message: EmailMessage) -> bool:
+    """Return whether the mail server accepted the message for at least one of them."""
     refusals = [send_directly(message, address) for address in settings.ADMIN_EMAILS]
     for refusal in filter(None, refusals):
         logger.warning("An error report could not be e-mailed: %s", refusal)
-    if all(refusals):
-        marker.unlink(missing_ok=True)
+    return not all(refusals)
 
 
 class SentryHandler(logging.Handler):

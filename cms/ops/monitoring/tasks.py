@@ -19,6 +19,8 @@ CATCH_UP_PERIOD = timedelta(minutes=10)
 def report_failing_checks() -> None:
     if Worker.objects.alive().filter(kind=Worker.Kind.WORKER, started_at__gt=Now() - CATCH_UP_PERIOD):
         return
-    for name, result in run_health_checks()["checks"].items():
-        if not result["ok"]:
-            logger.error(PROBLEMS[name], extra={"fields": {"check": name}})
+    failures = [name for name, result in run_health_checks()["checks"].items() if not result["ok"]]
+    if "database" in failures:  # The other checks were not run.
+        failures = ["database"]
+    for name in failures:
+        logger.error(PROBLEMS[name], extra={"fields": {"check": name}})

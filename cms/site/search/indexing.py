@@ -88,7 +88,7 @@ def _refresh_or_remove(source: Source, ids: list[int]) -> Counter[str]:
     with _locked_transaction():
         removed = list(SearchEntry.objects.filter(source=source.name, record_id__in=ids))
         _write([], removed, [])
-    logger.error("Absent de la recherche : %s %s (%s)", source.name, ids[0], error_name)
+    logger.error("Un contenu est absent de la recherche : %s %s (%s)", source.name, ids[0], error_name)
     return Counter(removed=len(removed))
 
 

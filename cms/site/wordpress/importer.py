@@ -101,7 +101,9 @@ class Importer:
             try:
                 step(source)
             except Exception:
-                logger.exception("L’import WordPress %s n’a pas pu reprendre %s", self.batch.pk, source.key)
+                logger.exception(
+                    "L’import WordPress n’a pas pu reprendre un contenu (%s, %s)", self.batch.pk, source.key
+                )
                 self.plan.warn(source, "Une erreur technique a empêché sa reprise : ajoutez-le à la main.")
                 self.load_items()
         for old_path, link in dict(self.get_archive_redirects()).items():

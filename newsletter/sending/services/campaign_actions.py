@@ -184,7 +184,7 @@ def start_due_campaigns(now: datetime | None = None) -> int:
         except BusinessRuleError as error:
             pause_automatically(campaign, Truncator(str(error)).chars(300))
         except Exception:  # The other campaigns must still start.
-            logger.exception("L’envoi programmé %s n’a pas pu démarrer", campaign.pk)
+            logger.exception("Un envoi programmé n’a pas pu démarrer (%s)", campaign.pk)
             pause_automatically(campaign, "Une erreur technique a empêché la publication du numéro.")
     return len(campaigns)
 

@@ -71,7 +71,7 @@ def test_recorded_error_has_location_but_no_personal_data(calls, worker, caplog)
     runner.run_due_jobs(worker)
     error = PeriodicJob.objects.get(pk="b").last_error
     assert re.fullmatch(r"ValueError \(tests/cms/ops/jobs/test_runner\.py:\d+ \w+\)", error)
-    assert "La tâche b a échoué" in caplog.text
+    assert "» a échoué" in caplog.text
 
 
 def test_last_error_is_cleared_when_job_succeeds(calls, worker, monkeypatch):

@@ -6,20 +6,24 @@ import logging
 import threading
 from datetime import timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
-from unittest.mock import patch
+from unittest.mock import Mock, patch
 
 import pytest
+import redis
 import time_machine
+from botocore.exceptions import EndpointConnectionError
 from django.core.management import CommandError, call_command
+from django.db import OperationalError
 from django.utils import timezone
 
 from association.people.declaration_link_views import RequestedDeclarationView
 from benchmarks.serving import free_port
 from cms.ops.jobs import heartbeat
 from cms.ops.jobs.models import Operation, Worker
-from cms.ops.jobs.results import get_last_result
+from cms.ops.jobs.results import get_last_result, recording
 from cms.ops.monitoring.error_reports import MAX_EMAILS_PER_DAY, EmailHandler, SentryHandler
 from cms.ops.monitoring.tasks import report_failing_checks
+from cms.settings.databases import get_shared_cache_config
 
 PRIVATE_VALUES = TOKEN, NAME, COOKIE, IP = "jeton-prive", "Dupont", "biscuit", "203.0.113.7"
 
@@ -47,8 +51,9 @@ def test_broken_page_is_emailed_once_without_personal_data(break_page, inbox, ad
     first = break_page()
     _second = break_page()
     (message,) = inbox.read()
-    assert message["Subject"] == "[testserver] ValueError dans django.request"
-    for expected in (first["X-Request-Reference"], "/declaration/<str:token>/", "test_error_reports.py:"):
+    assert message["Subject"] == "[testserver] Une page est en erreur"
+    reference = first["X-Request-Reference"]
+    for expected in (reference, "/declaration/<str:token>/", "ValueError", "test_error_reports.py:"):
         assert expected in message.get_content()
     assert [value for value in PRIVATE_VALUES if value in message.get_content()] == []
 
@@ -74,6 +79,87 @@ def test_processes_share_daily_limits(inbox):
         clock.shift(timedelta(days=1))
         report(EmailHandler())
         assert len(inbox.read()) == MAX_EMAILS_PER_DAY + 1
+
+
+def log_error(message, error=None, **extra):
+    logging.getLogger("cms").error(message, exc_info=error, extra=extra)
+
+
+def make_database_error(code):
+    error = OperationalError()
+    error.__cause__ = type("DriverError", (Exception,), {"pgcode": code})()
+    return error
+
+
+@pytest.mark.parametrize(
+    ("error", "subject"),
+    [
+        (make_database_error(None), "La base de données ne répond pas"),
+        (make_database_error("57P01"), "La base de données ne répond pas"),
+        (redis.TimeoutError(), "Le cache partagé ne répond pas"),
+        (EndpointConnectionError(endpoint_url="s3"), "Le stockage des fichiers ne répond pas"),
+    ],
+)
+def test_symptoms_of_one_outage_make_one_email(inbox, add_handler, monkeypatch, error, subject):
+    monkeypatch.setattr("cms.ops.monitoring.outages.connection", Mock(vendor="postgresql"))
+    add_handler(EmailHandler())
+    consequence = OSError()
+    consequence.__context__ = error
+    log_error("Une page", consequence)
+    log_error("Une tâche", error, fields={"job": "backup"})
+    log_error("Un envoi", cause=error)
+    log_error("Une requête lente (letter 12)", make_database_error("57014"))
+    subjects = {message["Subject"] for message in inbox.read()}
+    assert (len(inbox), subjects) == (2, {f"[testserver] {subject}", "[testserver] Une requête lente"})
+
+
+def test_failed_job_and_its_health_check_make_one_email(db, inbox, add_handler, settings):
+    add_handler(EmailHandler())
+    settings.NEWSLETTER_BOUNCE_MAILBOX = "imaps://rebonds.invalid"
+    with pytest.raises(OSError, match="refused") as failure, recording(Operation.BOUNCES):
+        raise OSError("refused")
+    log_error("La lecture a échoué", failure.value, fields={"job": "read_bounces"})
+    report_failing_checks()
+    subjects = [message["Subject"] for message in inbox.read()]
+    assert "[testserver] La lecture a échoué" in subjects
+    assert "[testserver] La boîte des rebonds ne peut pas être lue" not in subjects
+
+
+@pytest.fixture
+def report_from(inbox, settings, tmp_path):
+    """Return a function that reports one error from a new machine, while the named caches are down."""
+    settings.SEVERAL_MACHINES = True
+    dead_cache = get_shared_cache_config(f"redis://127.0.0.1:{free_port()}/0")
+    backend = "django.core.cache.backends.locmem.LocMemCache"
+    working = {
+        alias: {"BACKEND": backend, "LOCATION": f"{tmp_path}{alias}"} for alias in ("default", "shared")
+    }
+
+    def report_from(machine, *down):
+        settings.CACHES = settings.CACHES | working | dict.fromkeys(down, dead_cache)
+        settings.DATA_DIR = tmp_path / machine
+        settings.DATA_DIR.mkdir()
+        report(EmailHandler())
+        return len(inbox.read())
+
+    return report_from
+
+
+@pytest.mark.parametrize("down", [[], ["default"], ["shared"]])
+def test_machines_send_one_email_between_them_while_either_cache_answers(report_from, down):
+    assert [report_from("web1", *down), report_from("web2", *down), report_from("worker")] == [1, 1, 1]
+
+
+def test_each_machine_reports_when_both_caches_are_down(report_from):
+    assert [report_from(machine, "default", "shared") for machine in ("web1", "web2")] == [1, 2]
+
+
+def test_report_that_one_machine_could_not_send_is_sent_by_another(report_from, settings):
+    port = settings.SMTP_PORT
+    settings.SMTP_PORT = free_port()
+    assert report_from("web1") == 0
+    settings.SMTP_PORT = port
+    assert report_from("web2") == 1
 
 
 def test_error_is_emailed_later_after_mail_outage(inbox, settings):

@@ -192,7 +192,7 @@ def test_unreadable_page_is_removed_without_blocking_others(site, reindex, caplo
     pages.filter(pk=other.pk).update(summary="Menée par [effacé]")
     reindex()
     assert "Menée par [effacé]" in entries.get().text
-    assert "Absent de la recherche" in caplog.text
+    assert "absent de la recherche" in caplog.text
 
 
 @pytest.mark.parametrize("summary", ["<" * 60 + "a>" * 60, "<&#" + "9" * 5000 + ";"], ids=["tags", "number"])
