@@ -123,10 +123,9 @@ def authority_validation_panel(user: User) -> dashboard.DashboardPanel:
             title, 1, batch.get_backoffice_url(), [(str(batch), batch.get_backoffice_url())]
         )
     waiting = batches.get_next_batch_lines().select_related("entry__organisation")
-    lines = [(str(line), line.entry.get_backoffice_url()) for line in waiting[:MAX_PANEL_LINES]]
-    return dashboard.DashboardPanel(
-        "Modifications à soumettre à l’autorité", waiting.count(), reverse("validationbatch:add"), lines
-    )
+    url = reverse("validationbatch:add")
+    lines = [(str(line), url) for line in waiting[:MAX_PANEL_LINES]]
+    return dashboard.DashboardPanel("Modifications à soumettre à l’autorité", waiting.count(), url, lines)
 
 
 @dashboard.register(permission="care.answer_errorreport")

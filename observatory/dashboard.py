@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -145,9 +146,12 @@ def count_cases(day: date) -> overview.Figure | None:
     now = dict(totals.filter(fortnight=fortnight).values_list("board", "cases"))
     before = dict(totals.filter(fortnight=reference).values_list("board", "cases"))
     comparison = rules.compare_fortnights(fortnight, reference, now, before)
+    period = f"du {rules.first_day(fortnight):%d/%m} au {rules.last_day(fortnight):%d/%m/%Y}"
+    if reference != fortnight - rules.FORTNIGHTS_PER_YEAR:
+        period += f", écart avec {rules.last_day(reference).year}"
     return overview.Figure(
         "Dossiers en RCP",
-        rules.format_fortnight(fortnight),
+        period,
         comparison.common_total,
         comparison.common_total_before,
         reverse(
@@ -159,7 +163,27 @@ def count_cases(day: date) -> overview.Figure | None:
             },
         ),
         f"en {rules.last_day(reference).year}, mêmes RCP",
+        curve=_get_recent_cases(fortnight),
     )
+
+
+def _get_recent_cases(last: int) -> list[int]:
+    """Return the cases of the latest fortnights, over the boards that submitted every one of them.
+
+    The curve goes back as long as such boards are more than half of those that submitted the last one.
+    """
+    totals = FortnightTotal.objects.delivered().exclude(cases=None)
+    recent = totals.filter(fortnight__range=(last - rules.FORTNIGHTS_PER_YEAR, last))
+    cases_by_fortnight: dict[int, dict[int, int]] = defaultdict(dict)
+    for fortnight, board, cases in recent.values_list("fortnight", "board", "cases"):
+        cases_by_fortnight[fortnight][board] = cases or 0
+    boards = set(cases_by_fortnight[last])
+    half = len(boards) / 2
+    first = last
+    while len(common := boards & cases_by_fortnight[first - 1].keys()) > half:
+        boards = common
+        first -= 1
+    return [sum(cases_by_fortnight[number][board] for board in boards) for number in range(first, last + 1)]
 
 
 @overview.register_deadlines(permission="observatory.view_collection")

@@ -6,7 +6,8 @@
 
 The function is called on each display of the dashboard, for the users who are responsible for the permission
 (see `cms.backoffice.roles.get_responsibilities`). When there is nothing to do, it returns None or a panel
-with a count of zero. The home page shows the first `MAX_HOME_PANELS`, and « Toutes les tâches » all of them.
+with a count of zero. The home page shows the first `MAX_HOME_PANELS`, each as one line with one button.
+« Toutes les tâches » shows all of them, with links to their first records.
 """
 
 from __future__ import annotations
@@ -59,6 +60,26 @@ class PanelEntry:
     description: str
     #: The remaining tasks, as (label, URL of the screen where the task is done).
     lines: list[tuple[str, str]]
+    is_urgent: bool = False
+
+    @property
+    def task(self) -> Task:
+        """The item as one line. Its button skips the item's page if a single thing remains to do."""
+        labels = [label for label, _ in self.lines]
+        url = self.lines[0][1] if len(self.lines) == 1 else self.url
+        return Task(self.title, " · ".join([*labels, self.description]), url, is_urgent=self.is_urgent)
+
+
+@dataclass(frozen=True)
+class Task:
+    """One line of the home page, whose button leads to `url`."""
+
+    title: str
+    #: What comes first, such as the oldest record or the next step.
+    detail: str
+    url: str
+    count: int = 1
+    is_urgent: bool = False
 
 
 @dataclass
@@ -82,9 +103,25 @@ class DashboardPanel:
     permission: str = ""
 
     @property
+    def tasks(self) -> list[Task]:
+        """The lines of the home page: one for each entry, or else one that leads to the list.
+
+        The button of a single record skips the list. Of a colleague's entries, only the urgent ones are kept.
+        """
+        if self.entries:
+            return [entry.task for entry in self._home_entries]
+        detail, first_url = self.lines[0] if self.lines else ("", self.url)
+        url = first_url if self.count == 1 else self.url
+        return [Task(self.title, detail, url, self.count, self.is_urgent)]
+
+    @property
     def listed_urls(self) -> list[str]:
-        """The URLs of the records that are listed by name."""
-        return [entry.url for entry in self.entries] or [url for _, url in self.lines]
+        """The URLs of the records that the home page names."""
+        return [entry.url for entry in self._home_entries] or [url for _, url in self.lines[:1]]
+
+    @property
+    def _home_entries(self) -> list[PanelEntry]:
+        return [entry for entry in self.entries if entry.is_urgent or not self.assigned_to]
 
     @property
     def is_truncated(self) -> bool:

@@ -2,7 +2,7 @@
 
 @overview.register_figure(permission="membership.view_membership", order=10)
 def count_members(today):
-    return overview.Figure("Membres", "à ce jour", 412, 398, url)
+    return overview.Figure("Membres", "à ce jour", 412, 398, url, curve=[398, 401, 409, 412])
 
 @overview.register_deadlines(permission="steering.view_call")
 def get_call_deadlines(today):
@@ -11,15 +11,16 @@ def get_call_deadlines(today):
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from dateutil.relativedelta import relativedelta
-from django.db.models import QuerySet
+from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
 
+from cms.core.curve_scale import MIN_SPAN
 from cms.core.french import format_thousands, french_date
 
 if TYPE_CHECKING:
@@ -30,6 +31,11 @@ if TYPE_CHECKING:
 
 MAX_DEADLINES = 5
 ONE_YEAR = relativedelta(years=1)
+#: A curve has one step for each month of the past year.
+CURVE_STEPS = 12
+#: The size of a curve, in the units of its SVG.
+CURVE_WIDTH = 120
+CURVE_HEIGHT = 28
 
 
 @dataclass(frozen=True)
@@ -45,6 +51,8 @@ class Figure:
     #: The list or the report that gives `value` again.
     url: str
     previous_period: str = "un an plus tôt"
+    #: The same count at even intervals, oldest first. With fewer than two values, no curve is drawn.
+    curve: Sequence[int] = ()
 
     @property
     def value_display(self) -> str:
@@ -61,6 +69,22 @@ class Figure:
             return "stable"
         sign = "+" if self.value > self.previous else "−"
         return sign + format_thousands(abs(self.value - self.previous))
+
+    @property
+    def curve_points(self) -> str:
+        """The `points` of the SVG polyline, or an empty string if there is no curve."""
+        if len(self.curve) < 2:
+            return ""
+        lowest = min(self.curve)
+        highest = max(self.curve)
+        middle = (lowest + highest) / 2
+        span = max(highest - lowest, MIN_SPAN * highest) or 1
+        step = CURVE_WIDTH / (len(self.curve) - 1)
+        points = []
+        for rank, count in enumerate(self.curve):
+            y = CURVE_HEIGHT * (0.5 - (count - middle) / span)
+            points.append(f"{rank * step:.0f},{y:.1f}")
+        return " ".join(points)
 
 
 @dataclass(frozen=True)
@@ -106,10 +130,23 @@ def register_deadlines(*, permission: str) -> Callable[[DeadlineSource], Deadlin
     return add
 
 
+def count_each(rows: QuerySet, conditions: Iterable[Q]) -> list[int]:
+    """Return the number of rows that meet each condition, in one query."""
+    counts = {f"count_{rank}": Count("pk", filter=condition) for rank, condition in enumerate(conditions)}
+    return list(rows.aggregate(**counts).values())
+
+
+def get_past_months(today: date) -> list[date]:
+    """Return the days of a curve: this day of each month, from a year ago to today."""
+    return [today - relativedelta(months=months) for months in range(CURVE_STEPS, -1, -1)]
+
+
 def count_last_year(
     label: str, rows: QuerySet, field: str, today: date, url_name: str, **query: str
 ) -> Figure:
     """Build the figure that compares the 365 days up to today with the 365 days before.
+
+    Each point of its curve counts 365 days too, so that the seasons do not show.
 
     Args:
         field: The lookup of the datetime that places a row in a period.
@@ -118,12 +155,11 @@ def count_last_year(
     """
     year = timedelta(days=365)
     since = today - year + timedelta(days=1)
-    value, previous = (
-        rows.filter(**{f"{field}__date__range": period}).count()
-        for period in ((since, today), (since - year, today - year))
-    )
+    shifts = [year * step / CURVE_STEPS for step in range(CURVE_STEPS, -1, -1)]
+    periods = [Q(**{f"{field}__date__range": (since - shift, today - shift)}) for shift in shifts]
+    curve = count_each(rows, periods)
     url = reverse(url_name, query={**query, "since": since.isoformat(), "until": today.isoformat()})
-    return Figure(label, "sur 12 mois", value, previous, url)
+    return Figure(label, "sur 12 mois", curve[-1], curve[0], url, curve=curve)
 
 
 def get_figures(user: AbstractUser, today: date) -> list[tuple[str, Figure]]:

@@ -51,7 +51,7 @@ def test_withdrawn_guideline_is_not_due_for_review(site, editor_client):
 
 
 def test_dashboard_links_to_guidelines_due_for_review(four, editor_client):
-    page = editor_client.get(reverse("wagtailadmin_home")).text
+    page = editor_client.get(reverse("all_tasks")).text
     assert "Référentiels à réviser dans les six mois" in page
     assert f"{LIST}?due=6" in page
     assert f"{LIST}?due=late" in page

@@ -5,7 +5,9 @@ from datetime import date, timedelta
 
 from django.urls import reverse
 
+from observatory.activity import rules
 from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison, format_value
+from observatory.dashboard import count_cases
 from observatory.indicators.sources.boards import compare_fortnights, get_grouped_totals
 from observatory.indicators.sources.year import ReportingYear
 from observatory.uploads.plans import ImportOptions
@@ -170,3 +172,11 @@ def test_screen_gives_the_total_of_a_year_with_little_or_nothing_to_compare(mana
     submit(board, JANUARY_2025[0], 1, 10)
     page = get_page_text(manager_client, reverse("observatory_activity"), query)
     assert "Sur toute la période : 4 113" in page
+
+
+def test_curve_of_the_home_page_follows_the_same_boards_throughout(db):
+    first, second, newcomer = (observatory_factories.create_board() for _ in range(3))
+    observatory_factories.record_fortnights({NOW - 2: {first: 5}})
+    observatory_factories.record_fortnights({NOW - 1: {first: 10, second: 20}})
+    observatory_factories.record_fortnights({NOW: {first: 11, second: 21, newcomer: 500}})
+    assert count_cases(rules.last_day(NOW) + timedelta(days=90)).curve == [30, 32]

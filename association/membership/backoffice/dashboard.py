@@ -6,7 +6,7 @@ from collections.abc import Callable
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 
 from association.finance.journal.closing import get_working_year
@@ -170,18 +170,20 @@ dashboard.register_quick_link(
 
 @overview.register_figure(permission="membership.view_membership", order=10)
 def count_members(today: date) -> overview.Figure:
-    value = Membership.objects.active(today).count()
-    previous = Membership.objects.active(today - overview.ONE_YEAR).count()
+    members = [Q(pk__in=Membership.objects.active(day)) for day in overview.get_past_months(today)]
+    curve = overview.count_each(Membership.objects.all(), members)
     url = reverse("membership:index", query={"status": Status.ACTIVE})
-    return overview.Figure("Membres", "à ce jour", value, previous, url)
+    return overview.Figure("Membres", "à ce jour", curve[-1], curve[0], url, curve=curve)
 
 
 @overview.register_figure(permission="membership.view_due", order=20)
 def count_paid_dues(today: date) -> overview.Figure:
     """Compare the paid dues of a year with those of the year before that were paid by the same date."""
     year = get_working_year(today)
-    value = Due.objects.filter(year=year).in_state(DueState.PAID, on=today).count()
+    dues = Due.objects.filter(year=year)
+    paid = [Q(pk__in=dues.in_state(DueState.PAID, on=day)) for day in overview.get_past_months(today)]
+    curve = overview.count_each(dues, paid)
     previous = Due.objects.filter(year=year - 1).in_state(DueState.PAID, on=today - overview.ONE_YEAR).count()
     query = {"year": year, "state": DueState.PAID}
     url = reverse("due:index", query=query)
-    return overview.Figure("Cotisations payées", f"pour {year}, à ce jour", value, previous, url)
+    return overview.Figure("Cotisations payées", f"pour {year}", curve[-1], previous, url, curve=curve)

@@ -345,7 +345,8 @@ def trials_panel(user: User) -> dashboard.DashboardPanel:
         lines.append((f"{format_count(count, 'essai')} à revérifier", url))
     if Trial.objects.to_read_again().exists():
         lines.append(("Des données du registre ont plus d’un mois", reverse("trial:register")))
-    return dashboard.DashboardPanel("Essais cliniques", len(lines), reverse("trial:index"), lines)
+    first_url = lines[0][1] if lines else ""
+    return dashboard.DashboardPanel("Essais cliniques", len(lines), first_url, lines)
 
 
 @sections.register_section_for("care.view_trial")

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import date
+from itertools import dropwhile
 
 from dateutil.relativedelta import relativedelta
 from django import forms
@@ -189,14 +190,12 @@ class TrafficReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
 @overview.register_figure(permission="traffic.view_pagevisits", order=60)
 def count_visits(today: date) -> overview.Figure:
     """Compare the last full month with the same month a year earlier."""
-    one_month = relativedelta(months=1)
-    month = today.replace(day=1) - one_month
-
-    def count_visits(start):
-        months = figures.get_monthly_totals(figures.MonthRange("", start, start + one_month))
-        return months[0].visits
-
-    value = count_visits(month)
-    previous = count_visits(month - overview.ONE_YEAR)
+    end = today.replace(day=1)
+    month = end - relativedelta(months=1)
+    months = figures.get_monthly_totals(figures.MonthRange("", month - overview.ONE_YEAR, end))
+    visits = [totals.visits for totals in months]
+    # The months before the first count are unknown, not empty.
+    curve = list(dropwhile(lambda count: count == 0, visits))
     period = f"en {french_date(month, 'F Y')}"
-    return overview.Figure("Visites du site", period, value, previous, reverse("traffic_report"))
+    url = reverse("traffic_report")
+    return overview.Figure("Visites du site", period, visits[-1], visits[0], url, curve=curve)

@@ -258,6 +258,39 @@ def test_yearly_figure_compares_two_periods_of_365_days():
         "Comptes", User.objects.all(), "date_joined", timezone.localdate(), "wagtailadmin_home"
     )
     assert (figure.value, figure.previous, figure.change_display) == (2, 3, "−1")
+    assert figure.curve == [3, *[2] * 12]
+
+
+@pytest.mark.parametrize(
+    ("curve", "points"),
+    [
+        ([0, 10, 5], "0,28.0 60,0.0 120,14.0"),
+        ([0, 0], "0,14.0 120,14.0"),
+        ([199, 200], "0,14.9 120,13.1"),  # A slight change stays slight.
+        ([4], ""),
+    ],
+)
+def test_curve_fills_its_box_with_what_is_worth_seeing(curve, points):
+    assert overview.Figure("Membres", "à ce jour", curve[-1], 0, "/", curve=curve).curve_points == points
+
+
+def test_task_is_one_line_whose_button_skips_the_list_of_a_single_record():
+    [several] = dashboard.DashboardPanel("À faire", 2, "/liste", [("un", "/1"), ("deux", "/2")]).tasks
+    [single] = dashboard.DashboardPanel("À faire", 1, "/liste", [("un", "/1")]).tasks
+    assert (several.count, several.detail, several.url) == (2, "un", "/liste")
+    assert single.url == "/1"
+
+
+def test_each_entry_is_a_task_but_a_colleague_only_shows_urgent_ones():
+    late = dashboard.PanelEntry("CA", "/ca", "lundi", [("Convoquer", "/ca/convoquer")], is_urgent=True)
+    ready = dashboard.PanelEntry("AG", "/ag", "mardi", [])
+    panel = dashboard.DashboardPanel("Séances", 2, "/", entries=[late, ready])
+    assert [(task.detail, task.url) for task in panel.tasks] == [
+        ("Convoquer · lundi", "/ca/convoquer"),
+        ("mardi", "/ag"),
+    ]
+    panel.assigned_to = "Secrétariat des instances"
+    assert [task.title for task in panel.tasks] == ["CA"]
 
 
 @pytest.mark.parametrize(

@@ -166,7 +166,7 @@ class TestUncertain:
 
     def test_dashboard_links_to_uncertain_messages(self, administrator, make_message):
         self.uncertain(make_message)
-        page = administrator.get("/admin/").text
+        page = administrator.get("/admin/taches/").text
         assert "E-mails dont l’envoi est à vérifier" in page
         assert "/admin/message/?state=uncertain" in page
 

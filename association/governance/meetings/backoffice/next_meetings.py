@@ -48,24 +48,22 @@ def get_next_meetings_panel(user: User) -> dashboard.DashboardPanel:
         for listed_meeting in upcoming
         if listed_meeting.state == State.DRAFT and _get_deadline(listed_meeting) <= today + URGENT_WITHIN
     ]
+    entries = [_make_entry(meeting, _get_console_links(meeting), is_urgent=True) for meeting in to_hold]
+    for meeting in upcoming[:MAX_UPCOMING_MEETINGS]:
+        entries.append(_make_entry(meeting, _get_task_links(meeting), is_urgent=meeting in late))
     return dashboard.DashboardPanel(
         "Prochaines séances",
         len(to_hold) + len(upcoming),
         reverse("meeting:index", query={"when": "ahead"}),
         is_urgent=bool(to_hold or late),
-        entries=[
-            _make_entry(listed_meeting, _get_console_links(listed_meeting)) for listed_meeting in to_hold
-        ]
-        + [
-            _make_entry(listed_meeting, _get_task_links(listed_meeting))
-            for listed_meeting in upcoming[:MAX_UPCOMING_MEETINGS]
-        ],
+        entries=entries,
     )
 
 
-def _make_entry(meeting: Meeting, links: list[tuple[str, str]]) -> dashboard.PanelEntry:
+def _make_entry(meeting: Meeting, links: list[tuple[str, str]], *, is_urgent: bool) -> dashboard.PanelEntry:
     title = f"{meeting.body.short_name} : {meeting.title}"
-    return dashboard.PanelEntry(title, meeting.get_backoffice_url(), format_meeting_time(meeting), links)
+    url = meeting.get_backoffice_url()
+    return dashboard.PanelEntry(title, url, format_meeting_time(meeting), links, is_urgent)
 
 
 def _get_console_links(meeting: Meeting) -> list[tuple[str, str]]:
@@ -81,7 +79,7 @@ def _get_task_links(meeting: Meeting) -> list[tuple[str, str]]:
     if meeting.is_consultation:
         return [("Suivre la consultation écrite", meeting.get_backoffice_url())]
     if meeting.state == State.DRAFT:
-        return [*_get_agenda_links(meeting), *_get_convocation_links(meeting)]
+        return [*_get_convocation_links(meeting), *_get_agenda_links(meeting)]
     return [*_get_agenda_links(meeting), *_get_newcomer_links(meeting), *_get_attendance_links(meeting)]
 
 
