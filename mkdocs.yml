@@ -44,6 +44,7 @@ nav:
       - docs/work-accounts.md
       - docs/card-payments.md
       - docs/clinical-trials.md
+      - docs/outside-services.md
       - docs/hosting.md
       - docs/performance.md
   - Security and compliance:

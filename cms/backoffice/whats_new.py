@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cache
-from itertools import pairwise, takewhile
+from itertools import takewhile
 
 from django.conf import settings
 from django.contrib.auth import get_user_model
@@ -23,13 +23,30 @@ from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.help import markdown
 
 
+#: The home page leaves out the section that has this title.
+DETAILS_TITLE = "Le détail"
+
+
+@dataclass(frozen=True)
+class Section:
+    """A list of changes, each a sentence or two of HTML. Its title is empty if it has no subheading."""
+
+    title: str
+    changes: tuple[str, ...]
+
+
 @dataclass(frozen=True)
 class Version:
-    """One release: its number, its date, and a sentence or two of HTML for each change."""
+    """One release: its number, its date, and what it changes."""
 
     number: str
     day: date
-    changes: tuple[str, ...]
+    sections: list[Section]
+
+    @property
+    def summary(self) -> list[Section]:
+        """The sections that the home page shows."""
+        return [section for section in self.sections if section.title != DETAILS_TITLE]
 
     @property
     def key(self) -> str:
@@ -40,16 +57,23 @@ class Version:
 def parse_changelog(text: str) -> list[Version]:
     """Parse a changelog into versions, in file order (newest first).
 
-    Each version is a heading such as "## 0.2.0 · 2026-12-21", followed by a bulleted list.
+    Each version is a heading such as "## 0.2.0 · 2026-12-21", followed by bulleted lists, each of which
+    may have a subheading.
     """
-    parsed = []
-    for heading, items in pairwise(SyntaxTreeNode(markdown.parse(text)).children):
-        if heading.tag == "h2":
-            number, day = heading.children[0].content.split(" · ")
-            sources = (node.content for node in items.walk() if node.type == "inline")
+    versions: list[Version] = []
+    title = ""
+    for block in SyntaxTreeNode(markdown.parse(text)).children:
+        if block.tag == "h2":
+            number, day = block.children[0].content.split(" · ")
+            versions.append(Version(number, date.fromisoformat(day), []))
+            title = ""
+        elif block.tag == "h3":
+            title = block.children[0].content
+        elif block.tag == "ul":
+            sources = (node.content for node in block.walk() if node.type == "inline")
             changes = tuple(mark_safe(markdown.renderInline(source)) for source in sources)  # noqa: S308
-            parsed.append(Version(number, date.fromisoformat(day), changes))
-    return parsed
+            versions[-1].sections.append(Section(title, changes))
+    return versions
 
 
 @cache

@@ -10,10 +10,10 @@ from django.conf import settings
 from association.people.models import User
 from cms.backoffice import whats_new
 from cms.backoffice.roles import Role
-from cms.backoffice.whats_new import Version, get_unread_versions, parse_changelog
+from cms.backoffice.whats_new import Section, Version, get_unread_versions, parse_changelog
 from tests.cms.backoffice.helpers import get_html
 
-NEW, LAST, FORMER = (Version(f"1.{minor}", date(2027, minor + 1, 1), ("…",)) for minor in (3, 2, 1))
+NEW, LAST, FORMER = (Version(f"1.{minor}", date(2027, minor + 1, 1), []) for minor in (3, 2, 1))
 KNOWN = [NEW, LAST, FORMER]
 LONG_AGO = date(2026, 1, 1)
 
@@ -21,17 +21,18 @@ LONG_AGO = date(2026, 1, 1)
 def test_the_changelog_begins_with_the_present_version():
     project = tomllib.loads((settings.BASE_DIR / "pyproject.toml").read_text())["project"]
     assert whats_new.load_versions()[0].number == project["version"]
-    assert all(version.changes for version in whats_new.load_versions())
+    assert all(version.summary for version in whats_new.load_versions())
 
 
 def test_changelog_is_parsed_into_versions_and_changes():
-    changelog_text = (
-        "# Titre\n\n## 1.3 · 2027-04-01\n\n- Une\n  suite\n- **Deux**\n\n## 1.2 · 2027-03-01\n\n- Trois\n"
+    new, former = parse_changelog(
+        "# Titre\n\n## 1.3 · 2027-04-01\n\n### Gains\n\n- Une\n  suite\n- **Deux**\n\n"
+        "### Le détail\n\n- Trois\n\n## 1.2 · 2027-03-01\n\n- Quatre\n"
     )
-    assert [(entry.number, entry.changes) for entry in parse_changelog(changelog_text)] == [
-        ("1.3", ("Une\nsuite", "<strong>Deux</strong>")),
-        ("1.2", ("Trois",)),
-    ]
+    gains = Section("Gains", ("Une\nsuite", "<strong>Deux</strong>"))
+    assert new.sections == [gains, Section("Le détail", ("Trois",))]
+    assert new.summary == [gains]
+    assert former.summary == [Section("", ("Quatre",))]
 
 
 @pytest.mark.parametrize(
