@@ -22,7 +22,6 @@ from wagtail.admin.ui.components import Component
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.help import markdown
 
-
 #: The home page leaves out the section that has this title.
 DETAILS_TITLE = "Le détail"
 

@@ -290,7 +290,7 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         items = super().get_breadcrumbs_items()
         index = [item for item in items if item["url"] not in ("", self.get_edit_url())]
-        return [*index, {"url": "", "label": "Fiche"}]
+        return [*index, {"url": "", "label": capfirst(self.object._meta.verbose_name)}]
 
     @property
     def header_buttons(self) -> list[Button]:  # type: ignore[override]

@@ -14,19 +14,22 @@ from playwright.sync_api import Page, sync_playwright
 from association.governance.models import Body, Meeting
 from association.membership.models import Membership
 from cms.site.pages.models import NewsPage
+from demo.cms.site.pages.text import apply_typography
+from demo.training.catalogue_texts import CONGRESS
 from newsletter.issues.models import Newsletter
-from training.catalogue.models import Course
+from training.catalogue.models import CataloguePage, Course, CourseSession
 
 ACCOUNT = "reseau@demo.invalid"
 MANUAL_DIR = settings.BASE_DIR / "static" / "help"
-SITE_SCREENSHOT = settings.BASE_DIR / "docs" / "site.webp"
+README_DIR = settings.BASE_DIR / "docs"
 VIEWPORT = {"width": 1280, "height": 800}
 WEBP_QUALITY = 60
 
 
 def get_back_office_urls() -> dict[str, str]:
     """Return the URL of each screenshot of the back office, by file name."""
-    assembly = Meeting.objects.filter(body__kind=Body.Kind.ASSEMBLY, state="convened").earliest("starts_at")
+    assemblies = Meeting.objects.filter(body__kind=Body.Kind.ASSEMBLY, state="convened")
+    congress = CourseSession.objects.get(course__title=apply_typography(CONGRESS))
     news = NewsPage.objects.live().latest("first_published_at")
     return {
         "home": reverse("wagtailadmin_home"),
@@ -35,12 +38,18 @@ def get_back_office_urls() -> dict[str, str]:
         "newsletter": reverse("newsletter:inspect", args=[Newsletter.objects.earliest("pk").pk]),
         "membership": Membership.objects.earliest("pk").get_backoffice_url(),
         "dues": reverse("due:index"),
-        "meeting": reverse("meeting:inspect", args=[assembly.pk]),
-        "console": reverse("console:console", args=[assembly.pk]),
-        "course": reverse("course:inspect", args=[Course.objects.earliest("pk").pk]),
+        "meeting": assemblies.latest("starts_at").get_backoffice_url(),
+        "console": reverse("console:console", args=[assemblies.earliest("starts_at").pk]),
+        "course": congress.get_backoffice_url(),
         "qualiopi": reverse("training_quality"),
         "activity": reverse("observatory_activity"),
     }
+
+
+def get_public_urls() -> dict[str, str]:
+    """Return the URL of each screenshot of the public site, by file name."""
+    congress = Course.objects.get(title=apply_typography(CONGRESS))
+    return {"site": "/", "congress": f"{CataloguePage.objects.get().url}{congress.slug}/"}
 
 
 def save_screenshot(page: Page, url: str, file: Path) -> None:
@@ -61,6 +70,7 @@ class Command(BaseCommand):
 
     def handle(self, *args, **options):
         # Django refuses queries while Playwright's event loop runs.
+        public_urls = get_public_urls()
         urls = get_back_office_urls()
         # Date inputs follow the language of the browser itself, and the headless shell only has English.
         if not (program := shutil.which("chromium")):
@@ -68,7 +78,8 @@ class Command(BaseCommand):
         with sync_playwright() as playwright:
             browser = playwright.chromium.launch(executable_path=program, env=os.environ | {"LANGUAGE": "fr"})
             page = browser.new_page(base_url=settings.SITE_URL, viewport=VIEWPORT, locale="fr-FR")
-            save_screenshot(page, "/", SITE_SCREENSHOT)
+            for name, url in public_urls.items():
+                save_screenshot(page, url, README_DIR / f"{name}.webp")
             sign_in(page)
             for name, url in urls.items():
                 save_screenshot(page, url, MANUAL_DIR / f"{name}.webp")
