@@ -158,22 +158,3 @@ class Purge(models.Model):
 
     def __str__(self) -> str:
         return f"Purge du {timezone.localdate(self.ran_at):%d/%m/%Y}"
-
-
-class InactivityWarning(models.Model):
-    """A record that a user was warned of the deletion of their inactive account, once per last sign-in."""
-
-    user = models.OneToOneField(
-        settings.AUTH_USER_MODEL, models.CASCADE, related_name="inactivity_warning", verbose_name="compte"
-    )
-    last_seen_at = models.DateTimeField("dernière visite")
-    warned_at = models.DateTimeField("prévenu le")
-
-    class Meta:
-        verbose_name = "avertissement d’inactivité"
-        verbose_name_plural = "avertissements d’inactivité"
-        ordering = ["-warned_at"]
-        default_permissions = ()
-
-    def __str__(self) -> str:
-        return f"Avertissement du {timezone.localdate(self.warned_at):%d/%m/%Y}"

@@ -17,14 +17,6 @@ declare_table(
     account=("user",),
     anonymous_values={"person": None, "user": None, "answer": ""},
 )
-declare_table(
-    "privacy.InactivityWarning",
-    "Date de l’avertissement envoyé pour un compte inutilisé",
-    purpose="Ne pas supprimer un compte sans prévenir",
-    retention="Aussi longtemps que le compte",
-    erasure=Erasure.DELETE,
-    account=("user",),
-)
 declare_no_personal_data(
     "privacy",
     Purge="counts, and the member of staff who ran it",

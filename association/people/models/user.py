@@ -55,6 +55,8 @@ class User(AbstractUser):
     #: History pages show an account's current name, so the name of current or former staff is no longer
     #: synchronised with their Person.
     was_staff = models.BooleanField("a eu un rôle dans l’équipe", default=False, editable=False)
+    #: When the owner was last told that the unused account would be deleted. A later sign-in voids it.
+    inactivity_warned_at = models.DateTimeField("averti de son inactivité le", null=True, editable=False)
 
     # The reverse relations from allauth's models, which mypy cannot infer.
     emailaddress_set: models.Manager[EmailAddress]

@@ -7,14 +7,13 @@ from datetime import datetime, timedelta
 
 from dateutil.relativedelta import relativedelta
 from django.db import transaction
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
 
 from association.people.models import PersonEmail, RoleAssignment, User
 from association.people.services.account_linking import is_rpps_trusted
-from association.privacy.models import InactivityWarning
 from association.privacy.services.erasure import erase_subject
 from association.privacy.services.periods import get_period_lengths
 from cms.core.dated import ends_after_q, today
@@ -28,6 +27,7 @@ WARNING_LEAD_MONTHS = 12
 MIN_NOTICE_PERIOD = timedelta(days=30)
 #: When an account was last used: its last sign-in, or else its creation.
 LAST_SEEN_AT = Coalesce("last_login", "date_joined")
+WARNED_SINCE_LAST_SEEN = Q(inactivity_warned_at__gt=LAST_SEEN_AT)
 
 
 def get_non_staff_accounts() -> QuerySet[User]:
@@ -46,10 +46,7 @@ def get_expired_accounts(cutoff: datetime) -> QuerySet[User]:
 
     Closed accounts need no warning, because their owner cannot keep them by signing in.
     """
-    warned = Q(
-        inactivity_warning__last_seen_at=F("last_seen_at"),
-        inactivity_warning__warned_at__lte=timezone.now() - MIN_NOTICE_PERIOD,
-    )
+    warned = WARNED_SINCE_LAST_SEEN & Q(inactivity_warned_at__lte=timezone.now() - MIN_NOTICE_PERIOD)
     accounts = get_non_staff_accounts().annotate(last_seen_at=LAST_SEEN_AT)
     return accounts.filter(warned | Q(is_active=False), last_seen_at__lt=cutoff)
 
@@ -76,11 +73,8 @@ def warn_inactive_accounts() -> int:
     now = timezone.now()
     length = get_period_lengths()[RETENTION_RULE_CODE]
     since = now - relativedelta(months=max(length - WARNING_LEAD_MONTHS, length // 2, 1))
-    existing_warning = InactivityWarning.objects.filter(
-        user=OuterRef("pk"), last_seen_at=OuterRef("last_seen_at")
-    )
     accounts = get_non_staff_accounts().annotate(last_seen_at=LAST_SEEN_AT)
-    inactive = accounts.filter(~Exists(existing_warning), is_active=True, last_seen_at__lt=since)
+    inactive = accounts.filter(is_active=True, last_seen_at__lt=since).exclude(WARNED_SINCE_LAST_SEEN)
     count = 0
     for user in inactive.order_by("pk"):
         _send_warning(user, user.last_seen_at, now, length)
@@ -90,9 +84,7 @@ def warn_inactive_accounts() -> int:
 
 @transaction.atomic
 def _send_warning(user: User, last_seen_at: datetime, now: datetime, retention_months: int) -> None:
-    InactivityWarning.objects.update_or_create(
-        user=user, defaults={"last_seen_at": last_seen_at, "warned_at": now}
-    )
+    User.objects.filter(pk=user.pk).update(inactivity_warned_at=now)
     queue_email(
         kind="privacy.inactive_account",
         to=user.email,

@@ -53,7 +53,7 @@ def test_export_lists_every_table_with_purpose_and_content(fixture):
     ]
     # Dates, IP addresses and status flags hold no text written by or about the person.
     assert set(tables_without_marker) <= {
-        "people.RoleAssignment", "people.Consent", "people.InterestDeclaration", "privacy.InactivityWarning",
+        "people.RoleAssignment", "people.Consent", "people.InterestDeclaration",
         "sessions.Session", "wagtailcore.PageSubscription", "account.EmailConfirmation",
         "wagtailadmin.EditingSession", "wagtailcore.Page", "mfa.Authenticator", "people.Affiliation",
         "socialaccount.SocialToken", "imports.ImportEffect", "merging.Merge", "merging.PossibleDuplicate",

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from association.people.models import InterestDeclaration, Person, User
 from association.people.services.declarations import declare_interests
-from association.privacy.models import InactivityWarning, Purge
+from association.privacy.models import Purge
 from association.privacy.services import inactivity, periods
 from association.privacy.services.periods import set_retention_period
 from association.privacy.services.purge import get_expired_rows, purge
@@ -86,8 +86,7 @@ def test_account_is_not_deleted_without_warning(clock):
     idle = factories.UserFactory(last_login=timezone.now())
     advance_clock(clock, months=50)
     nightly_purge()
-    assert User.objects.filter(pk=idle.pk).exists()
-    assert InactivityWarning.objects.filter(user=idle).exists()
+    assert User.objects.get(pk=idle.pk).inactivity_warned_at
     advance_clock(clock, days=29)
     nightly_purge()
     assert User.objects.filter(pk=idle.pk).exists()

@@ -80,14 +80,9 @@ def unconfirmed_accounts(bounds):
 def inactive_accounts(bounds):
     notice = timezone.now() - 30 * DAY
 
-    def make_warned(last_login, **warning):
-        user = create_row("people.User", last_login=last_login, date_joined=bounds.expired_at - DAY)
-        create_row(
-            "privacy.InactivityWarning",
-            user=user,
-            **{"last_seen_at": last_login, "warned_at": notice} | warning,
-        )
-        return user
+    def make_warned(last_login, warned_at=notice):
+        dates = {"date_joined": bounds.expired_at - DAY, "inactivity_warned_at": warned_at}
+        return create_row("people.User", last_login=last_login, **dates)
 
     closed = {"date_joined": bounds.expired_at, "is_active": False}
     return Case(
@@ -95,7 +90,7 @@ def inactive_accounts(bounds):
         kept=[
             make_warned(bounds.kept_at),
             make_warned(bounds.expired_at, warned_at=notice + MINUTE),
-            make_warned(bounds.expired_at, last_seen_at=bounds.expired_at - DAY),  # Signed in since.
+            make_warned(bounds.expired_at, warned_at=bounds.expired_at - DAY),  # Signed in since.
             create_row("people.User", date_joined=bounds.expired_at),  # Never warned.
             create_row("people.User", last_login=bounds.kept_at, **closed),
             *make_staff_accounts(**closed),

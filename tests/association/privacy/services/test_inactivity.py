@@ -4,7 +4,6 @@ import pytest
 from dateutil.relativedelta import relativedelta
 from django.utils.formats import date_format
 
-from association.privacy.models import InactivityWarning
 from association.privacy.services import inactivity
 from association.privacy.services.periods import set_retention_period
 from cms.core import audit
@@ -18,10 +17,11 @@ from tests.association.privacy.services.factories import DAY, MINUTE, assert_sto
 def test_warning_is_sent_once_a_year_before_deletion_or_halfway(now, period, months_before_warning):
     set_retention_period(code="people.inactive_accounts", length=period, by=None)
     limit = now - relativedelta(months=months_before_warning)
-    idle, idle_again, warned = (create_row("people.User", last_login=limit - MINUTE) for _ in range(3))
+    idle, idle_again, _ = (
+        create_row("people.User", last_login=limit - MINUTE, inactivity_warned_at=warned_at)
+        for warned_at in (None, limit - DAY, limit + DAY)
+    )
     never_used = create_row("people.User", date_joined=limit - MINUTE)
-    create_row("privacy.InactivityWarning", user=idle_again, last_seen_at=limit - 999 * DAY)
-    create_row("privacy.InactivityWarning", user=warned, last_seen_at=warned.last_login)
     create_row("people.User", last_login=limit + MINUTE, date_joined=limit - MINUTE)
     create_row("people.User", last_login=limit - MINUTE, is_active=False)
     create_row("people.User", last_login=limit - MINUTE, is_superuser=True)
@@ -30,7 +30,6 @@ def test_warning_is_sent_once_a_year_before_deletion_or_halfway(now, period, mon
     assert {message.address for message in Message.objects.all()} == {
         user.email for user in (idle, idle_again, never_used)
     }
-    assert InactivityWarning.objects.count() == 4
 
 
 def test_warning_announces_end_of_period_but_gives_at_least_thirty_days(now):
