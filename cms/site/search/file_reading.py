@@ -3,6 +3,7 @@
 import re
 from io import BytesIO
 from typing import Any
+from zipfile import ZipFile
 
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
@@ -20,6 +21,12 @@ SCANNED_MESSAGE = (
     "Ce document est surtout fait d’images, comme un document scanné : la recherche ne peut pas les lire. "
     "Si vous avez le fichier d’origine, exportez-le de nouveau."
 )
+STRICT_FORMAT_MESSAGE = (
+    "Ce document est au format « Open XML Strict » : la recherche ne trouve que son titre. "
+    "Dans Word, enregistrez-le comme « Document Word », puis remplacez-le."
+)
+#: The relationships of a Strict Open XML file are in this namespace (ISO/IEC 29500-1).
+STRICT_NAMESPACE = b"purl.oclc.org/ooxml"
 #: PDFium writes U+0002 for any hyphen that ends a line, be it that of « contre-indication ».
 HYPHENATION_PATTERN = re.compile(r"\b(\w+)\x02(\w+)")
 #: What follows a digit in a PDF and may be its exponent.
@@ -48,6 +55,8 @@ def read_file(content: bytes, *, is_pdf: bool) -> dict[str, str]:
     try:
         if is_pdf:
             pages = join_hyphenated_words([_read_page(page.get_textpage()) for page in PdfDocument(content)])
+        elif STRICT_NAMESPACE in ZipFile(BytesIO(content)).read("_rels/.rels"):
+            return {"text": "", "problem": STRICT_FORMAT_MESSAGE}
         else:
             pages = [_read_word_file(content)]
     except Exception:  # noqa: BLE001  (each parser has its own errors)

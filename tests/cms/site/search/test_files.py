@@ -1,5 +1,8 @@
 """Tests of the search in the text of documents and in the sections of guidelines."""
 
+from io import BytesIO
+from zipfile import ZipFile
+
 import pytest
 from django.core.files.base import ContentFile
 from django.urls import reverse
@@ -148,6 +151,14 @@ def test_word_text_keeps_doses_and_leaves_out_hidden_and_deleted_text():
 def test_word_text_is_what_its_format_shows(properties, typed, text):
     content = make_docx(f"<w:r><w:t>5</w:t></w:r><w:r><w:rPr>{properties}</w:rPr><w:t>{typed}</w:t></w:r>")
     assert read_file(content, is_pdf=False)["text"] == text
+
+
+def test_word_file_in_the_strict_format_is_not_called_damaged():
+    file = BytesIO()
+    with ZipFile(file, "w") as package:
+        main_part = "http://purl.oclc.org/ooxml/officeDocument/relationships/officeDocument"
+        package.writestr("_rels/.rels", f'<Relationships><Relationship Type="{main_part}"/></Relationships>')
+    assert "Open XML Strict" in read_file(file.getvalue(), is_pdf=False)["problem"]
 
 
 def test_pdf_text_keeps_exponents_and_joins_cut_words():
