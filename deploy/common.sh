@@ -16,6 +16,9 @@ SWITCHING=$ROOT/switching
 SETTINGS=/etc/maillage.env
 SECRETS=/root/maillage-secrets.txt
 NGINX_SITE=/etc/nginx/conf.d/maillage.conf
+# In an nginx that was there before, the site's file is read last, since the first site of a port is its default one.
+SHARED_NGINX_SITE=/etc/nginx/sites-enabled/zz-maillage.conf
+if [ -e "$SHARED_NGINX_SITE" ]; then NGINX_SITE=$SHARED_NGINX_SITE; fi
 OWN_CERTIFICATES=/etc/ssl/maillage
 # In a release, the settings that replace those of $SETTINGS.
 RELEASE_SETTINGS=deploy/release.env
@@ -38,7 +41,9 @@ fail() {
     exit 1
 }
 
-require_root() { [ "$(id -u)" = 0 ] || fail "Lancez cette commande en tant que root, ou avec sudo."; }
+is_root() { [ "$(id -u)" = 0 ]; }
+
+require_root() { is_root || fail "Lancez cette commande en tant que root, ou avec sudo."; }
 
 require_no_interrupted_upgrade() {
     [ ! -e "$SWITCHING" ] || fail "Une mise à jour a été interrompue : lancez « maillage rollback »."
@@ -46,8 +51,9 @@ require_no_interrupted_upgrade() {
 
 # Holds a lock until the script ends, and makes $scratch, a folder that is deleted then.
 begin_exclusive() {
-    exec 9>/run/maillage.lock
+    exec 9>>/run/maillage.lock
     flock --nonblock 9 || fail "Une installation, une mise à jour ou une restauration est déjà en cours."
+    echo $$ >/run/maillage.lock # maillage-former-port.service takes an empty file for that of version 1.0 or 1.1.
     rm -rf /var/tmp/maillage-scratch.* # A script that was killed may have left a decrypted archive.
     scratch=$(mktemp --directory --tmpdir=/var/tmp maillage-scratch.XXXXXX)
     chmod 711 "$scratch"
@@ -188,10 +194,19 @@ install_own_certificate() {
 
 # Usage: request_certificate HOST DOMAINS EMAIL
 request_certificate() {
-    # Debian's default site serves this folder now, and ours does for the renewals.
-    certbot certonly --quiet --non-interactive --agree-tos --email "$3" --keep-until-expiring \
+    local challenge=${NGINX_SITE%.conf}_challenge.conf status=0
+    mkdir -p /var/www/html
+    # The site serves this folder for the renewals. Until then, the name would lead to nginx's default site.
+    if ! grep -qsE "server_name( .*)? $1[ ;]" "${NGINX_SITE%.conf}"*.conf; then
+        echo "server { listen 80; listen [::]:80; server_name $1;
+            location /.well-known/acme-challenge/ { root /var/www/html; } location / { return 404; } }" >"$challenge"
+    fi
+    systemctl reload nginx && certbot certonly --quiet --non-interactive --agree-tos --email "$3" --keep-until-expiring \
         --cert-name "$1" --domains "$2" --webroot --webroot-path /var/www/html \
-        --deploy-hook 'systemctl reload nginx' ||
+        --deploy-hook 'systemctl reload nginx' || status=$?
+    rm -f "$challenge"
+    systemctl reload nginx
+    [ "$status" = 0 ] ||
         fail "Let’s Encrypt n’a pas délivré de certificat. Vérifiez que $1 mène à ce serveur et que le port 80" \
             "est ouvert, ou donnez --certificate et --key, puis relancez la même commande."
 }
@@ -402,6 +417,7 @@ build_release() {
 build_nginx_config() {
     local options
     read -ra options <<<"$(get_setting NGINX_OPTIONS)"
+    if [ "$NGINX_SITE" = "$SHARED_NGINX_SITE" ]; then options+=(--shared); fi
     manage_release "$1" MAINTENANCE=0 nginx_conf "${options[@]}" >"$scratch/site.conf"
     # Even a test gives nginx's temporary folders to the configured user.
     echo "user www-data; events {} http { include $scratch/site.conf; }" >"$scratch/nginx.conf"
@@ -409,16 +425,20 @@ build_nginx_config() {
     cp "$scratch/site.conf" "$1/nginx.conf"
 }
 
+# Prints our file of settings in the PostgreSQL that the installer installed. One that was there before has none.
+list_postgresql_tuning() { compgen -G '/etc/postgresql/*/main/conf.d/maillage.conf' || true; }
+
 # Needs no connection, so that it can replace a file with which PostgreSQL does not start.
 configure_postgresql() {
-    local folder
-    for folder in /etc/postgresql/*/main/conf.d; do
-        if ! cmp --silent "$1/deploy/postgresql.conf" "$folder/maillage.conf"; then
-            cp "$1/deploy/postgresql.conf" "$folder/maillage.conf"
+    local file version
+    for file in $(list_postgresql_tuning); do
+        if ! cmp --silent "$1/deploy/postgresql.conf" "$file"; then
+            cp "$1/deploy/postgresql.conf" "$file"
+            version=$(cut -d/ -f4 <<<"$file")
             # Reading one setting checks them all. Debian's service would wait for ever for a server that cannot start.
-            env --chdir=/ runuser -u postgres -- "/usr/lib/postgresql/$(cut -d/ -f4 <<<"$folder")/bin/postgres" \
-                --config-file="${folder%/*}/postgresql.conf" -C jit >/dev/null || return
-            systemctl restart postgresql
+            env --chdir=/ runuser -u postgres -- "/usr/lib/postgresql/$version/bin/postgres" \
+                --config-file="/etc/postgresql/$version/main/postgresql.conf" -C jit >/dev/null || return
+            systemctl restart "postgresql@$version-main"
         fi
     done
 }
@@ -449,12 +469,15 @@ stop_site() {
 
 has_crashed() { [ "$(systemctl show --value --property NRestarts "$1")" != 0 ] || ! systemctl is-active --quiet "$1"; }
 
+# Asks gunicorn where nginx does: on its socket, or on a port with BIND and in releases before 1.2.
 get_http_status() {
-    local address port
-    address=$(get_setting BIND) port=$(get_setting PORT)
+    local upstream target
+    upstream=$(sed -nE '/^upstream maillage/,/}/s/^ *server (.*);$/\1/p' "$CURRENT/nginx.conf")
+    target=("http://$upstream$1")
+    if [[ $upstream == unix:* ]]; then target=(--unix-socket "${upstream#unix:}" "http://localhost$1"); fi
     curl --silent --noproxy '*' --max-time 60 --output /dev/null --write-out '%{http_code}' \
         --header "Host: $(get_setting ALLOWED_HOSTS | cut -d, -f1)" --header 'X-Forwarded-Proto: https' \
-        --header 'X-Forwarded-For: 127.0.0.1' "http://${address:-127.0.0.1:${port:-8000}}$1"
+        --header 'X-Forwarded-For: 127.0.0.1' "${target[@]}"
 }
 
 wait_for_web() {

@@ -25,8 +25,11 @@ PRIVATE_DIR = DATA_DIR / "private"
 
 DEBUG = False
 # The address that gunicorn listens on, for the nginx configuration. gunicorn.conf.py reads the same
-# variables.
-BIND = env.str("BIND", default=f"127.0.0.1:{env.int('PORT', default=8000)}")
+# variables. On a server made by deploy/install, maillage-web.service gives it a socket.
+if BASE_DIR.is_relative_to(Path("/opt/maillage/releases").resolve()):
+    BIND = env.str("BIND", default="unix:/run/maillage/web.sock")
+else:
+    BIND = env.str("BIND", default=f"127.0.0.1:{env.int('PORT', default=8000)}")
 # Previous keys, newest first. What they signed or encrypted stays readable (docs/runbook.md).
 SECRET_KEY_FALLBACKS = env.list("SECRET_KEY_FALLBACKS", default=[])
 DATA_KEY_FALLBACKS = env.list("DATA_KEY_FALLBACKS", default=[])

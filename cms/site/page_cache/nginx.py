@@ -1,6 +1,8 @@
 """Generation of the nginx configuration from deploy/nginx/maillage.conf and the settings."""
 
 import re
+import shutil
+import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 
@@ -22,6 +24,9 @@ SKIPPED_MIDDLEWARE = (
 #: The page headers that static files (styles, scripts and images) get too.
 STATIC_FILE_HEADERS = ("Content-Security-Policy", "Strict-Transport-Security", "X-Content-Type-Options")
 HTTPS_PART_PATTERN = re.compile(r"^ *# --- HTTPS\n.*?^ *# --- end of HTTPS\n", re.MULTILINE | re.DOTALL)
+SHARED_PART_PATTERN = re.compile(r"^# --- shared\n.*?^# --- end of shared\n", re.MULTILINE | re.DOTALL)
+#: This version of nginx introduced `http2 on`, and warns about `listen … http2`.
+HTTP2_DIRECTIVE_VERSION = (1, 25, 1)
 
 
 def render_nginx_config(
@@ -31,6 +36,7 @@ def render_nginx_config(
     plain: str | None = None,
     front: str | None = None,
     logs: str = "/var/log/nginx",
+    shared: bool = False,
 ) -> str:
     """Return the text of the nginx configuration.
 
@@ -40,17 +46,20 @@ def render_nginx_config(
         plain: An address to listen on without HTTPS, when a reverse proxy in front terminates TLS.
         front: The IP address or network of that proxy. Only its X-Forwarded-For header is trusted.
         logs: The folder of the nginx logs.
+        shared: Whether this nginx serves other sites, whose behaviour must not change.
     """
     hosts = [host for host in settings.ALLOWED_HOSTS if host not in ("*", "[::1]")]
     secure = settings.SITE_URL.startswith("https:")
     headers = get_page_headers(secure=secure, host=hosts[0])
     added_headers = files.get_nginx_headers(headers)
-    # nginx 1.25 prefers `http2 on`, which earlier versions refuse. This form works with all of them.
-    listen = ["listen 443 ssl http2;", "listen [::]:443 ssl http2;"]
     text = NGINX_TEMPLATE_PATH.read_text()
+    if not shared:
+        text = SHARED_PART_PATTERN.sub("", text)
     if plain:
         text = HTTPS_PART_PATTERN.sub("", text)
         listen = [f"listen {plain};"]
+    else:
+        listen = get_https_directives(get_nginx_version(), shared=shared)
     if front:
         listen += [f"set_real_ip_from {front};", "real_ip_header X-Forwarded-For;"]
     values = {
@@ -75,6 +84,26 @@ def render_nginx_config(
     for name, value in values.items():
         text = text.replace(f"@{name}@", value)
     return text
+
+
+def get_nginx_version() -> tuple[int, ...]:
+    """Return the version of this machine's nginx, or an empty tuple if it has none."""
+    program = shutil.which("nginx") or shutil.which("nginx", path="/usr/sbin")
+    if program is None:
+        return ()
+    process = subprocess.run([program, "-v"], capture_output=True, text=True, check=False)  # noqa: S603
+    return tuple(int(number) for number in re.findall(r"\d+", process.stderr)[:3])
+
+
+def get_https_directives(version: tuple[int, ...], *, shared: bool) -> list[str]:
+    """Return the directives that make the site listen on port 443, as this version of nginx writes them."""
+    listen = ["listen 443 ssl;", "listen [::]:443 ssl;"]
+    if version >= HTTP2_DIRECTIVE_VERSION:
+        return [*listen, "http2 on;"]
+    if shared:
+        # The earlier form would turn HTTP/2 on for every site of the port.
+        return listen
+    return ["listen 443 ssl http2;", "listen [::]:443 ssl http2;"]
 
 
 def get_page_headers(*, secure: bool, host: str) -> dict[str, str]:

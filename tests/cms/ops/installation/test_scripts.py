@@ -7,6 +7,7 @@ import pytest
 from django.conf import settings
 
 from cms.ops.backup.services import get_product_version
+from cms.site.page_cache.nginx import render_nginx_config
 
 
 def run(script):
@@ -106,6 +107,20 @@ def test_space_needed_on_one_disk_is_added_up(needs, is_refused):
     process = run(f". deploy/common.sh; get_disk() {{ echo / 100; }}; require_space {needs}")
     assert ("Il faut 101 Mo libres sur le disque /" in process.stderr) == is_refused
     assert process.returncode == is_refused
+
+
+@pytest.mark.parametrize(
+    ("upstream", "target"),
+    [
+        ("unix:/run/maillage/web.sock", "--unix-socket /run/maillage/web.sock http://localhost/page/"),
+        ("127.0.0.1:8000", "127.0.0.1 http://127.0.0.1:8000/page/"),
+    ],
+)
+def test_site_is_awaited_where_the_nginx_configuration_of_its_release_reaches_it(tmp_path, upstream, target):
+    text = render_nginx_config(upstream=upstream, certificates="/etc/certificates")
+    (tmp_path / "nginx.conf").write_text(text)
+    process = run(f'. deploy/common.sh; CURRENT={tmp_path}; curl() {{ echo "$@"; }}; get_http_status /page/')
+    assert process.stdout.strip().endswith(target)
 
 
 def test_mistyped_setting_is_named_and_none_of_the_installer(tmp_path):

@@ -12,7 +12,7 @@ from django.core.management import CommandError, call_command
 
 from benchmarks.serving import free_port
 from cms.site.page_cache.management.commands.nginx_conf import get_upstream_address
-from cms.site.page_cache.nginx import render_nginx_config
+from cms.site.page_cache.nginx import get_https_directives, render_nginx_config
 from tests.cms.site.page_cache import servers
 from tests.cms.site.page_cache.servers import get
 
@@ -35,6 +35,26 @@ def localhost(settings):
 )
 def test_upstream_matches_gunicorn_bind_address(bind, reached):
     assert get_upstream_address(bind) == reached
+
+
+@pytest.mark.parametrize(
+    ("version", "shared", "http2"),
+    [
+        ((1, 22, 1), False, ["listen 443 ssl http2;", "listen [::]:443 ssl http2;"]),
+        ((1, 22, 1), True, []),
+        ((1, 25, 1), False, ["http2 on;"]),
+        ((1, 26, 3), True, ["http2 on;"]),
+    ],
+)
+def test_http2_is_asked_in_the_words_of_the_version_and_never_for_other_sites(version, shared, http2):
+    assert [line for line in get_https_directives(version, shared=shared) if "http2" in line] == http2
+
+
+@pytest.mark.parametrize("shared", [True, False])
+def test_first_server_refuses_unknown_names_only_beside_other_sites(localhost, shared):
+    text = render_nginx_config(upstream="127.0.0.1:8000", certificates="/etc/certificates", shared=shared)
+    first_server = text.split("\nserver {")[1]
+    assert ("ssl_reject_handshake on;" in first_server) == shared
 
 
 @pytest.fixture

@@ -32,8 +32,11 @@ class Command(BaseCommand):
         parser.add_argument(
             "--logs", metavar="FOLDER", default="/var/log/nginx", help="where nginx writes its logs"
         )
+        parser.add_argument(
+            "--shared", action="store_true", help="nginx has other sites: never be its default one"
+        )
 
-    def handle(self, *, upstream, certificates, plain, front, logs, **options):
+    def handle(self, *, upstream, certificates, plain, front, logs, shared, **options):
         if plain and not front and settings.SITE_URL.startswith("https:"):
             raise CommandError(
                 "--plain needs --front, the address of what ends HTTPS: else every visitor would have that "
@@ -41,7 +44,12 @@ class Command(BaseCommand):
             )
         self.stdout.write(
             render_nginx_config(
-                upstream=upstream, certificates=certificates, plain=plain, front=front, logs=logs
+                upstream=upstream,
+                certificates=certificates,
+                plain=plain,
+                front=front,
+                logs=logs,
+                shared=shared,
             )
         )
 
