@@ -35,6 +35,7 @@ nav:
       - docs/glossary.md
   - Operations:
       - docs/installation.md
+      - docs/installer-et-restaurer.md
       - docs/runbook.md
       - docs/email.md
       - docs/backups.md
