@@ -2,6 +2,7 @@
 \getenv password POSTGRES_PASSWORD
 CREATE ROLE maillage LOGIN PASSWORD :'password';
 CREATE DATABASE maillage OWNER maillage;
+CREATE DATABASE maillage_verification OWNER maillage; -- Restores are rehearsed there (docs/backups.md).
 
 -- The site knows that password, so it must not open the superuser's account too.
 ALTER ROLE postgres PASSWORD NULL;

@@ -3,5 +3,5 @@
 The entry points are `services.back_up` and `services.restore`, which `manage.py backup` and `manage.py
 restore` call. An archive cannot be used to sign in: sessions and the bodies of confidential e-mails are
 excluded when it is written (see excluded_data.py). The app also deletes orphan files and adds deployment
-checks.
+checks. `verification` and `key_proof` show that the archives can be restored (docs/backups.md).
 """

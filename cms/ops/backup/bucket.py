@@ -73,6 +73,22 @@ def upload_files(folder: Path) -> None:
             ) from None
 
 
+def list_versioned_files(alias: str) -> list[str]:
+    """Return the names of a storage's files in the bucket.
+
+    Raises:
+        BackupError: The bucket keeps no versions, so its files have no backup.
+    """
+    storage = get_storage(alias)
+    if storage.bucket.Versioning().status != "Enabled":
+        raise BackupError(
+            "Le stockage objet ne conserve pas de versions : ses fichiers n’ont pas de sauvegarde. Voyez "
+            "« Files in an object store » dans docs/hosting.md."
+        )
+    root = f"{storage.location}/"
+    return [s3_object.key.removeprefix(root) for s3_object in storage.bucket.objects.filter(Prefix=root)]
+
+
 def delete_noncurrent_versions(folder: str) -> None:
     """Permanently delete the noncurrent versions in a private folder. Do nothing if there is no bucket."""
     if bucket := get_bucket():

@@ -5,8 +5,8 @@ The site has only the public key, so an attacker who takes over the machine cann
 
 import os
 import tempfile
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import BinaryIO
 
@@ -18,8 +18,8 @@ ENCRYPTED_FILE_SUFFIX = ".age"
 AGE_HEADER = b"age-encryption.org/"
 
 
-def encrypt(path: Path, encrypted_path: Path) -> None:
-    """Encrypt a file for BACKUP_PUBLIC_KEY, into a new file of mode 0600.
+def encrypt(path: Path, encrypted_path: Path, extra_public_keys: Sequence[str] = ()) -> None:
+    """Encrypt a file for BACKUP_PUBLIC_KEY and any extra keys, into a new file of mode 0600.
 
     Raises:
         BackupError: The setting is not an age public key.
@@ -27,15 +27,37 @@ def encrypt(path: Path, encrypted_path: Path) -> None:
     import pyrage
 
     try:
-        recipient = pyrage.x25519.Recipient.from_str(settings.BACKUP_PUBLIC_KEY)
+        public_keys = (settings.BACKUP_PUBLIC_KEY, *extra_public_keys)
+        recipients = [pyrage.x25519.Recipient.from_str(key) for key in public_keys]
     except pyrage.RecipientError:
         raise BackupError(
             "BACKUP_PUBLIC_KEY n’est pas une clé publique d’age (age1…) : la sauvegarde n’a pas été créée."
         ) from None
     with path.open("rb") as source, os.fdopen(_create_private_file(encrypted_path), "wb") as target:
-        pyrage.encrypt_io(source, target, [recipient])
+        pyrage.encrypt_io(source, target, recipients)
         target.flush()
         os.fsync(target.fileno())
+
+
+def create_key(path: Path) -> str:
+    """Write a new private key to a file of mode 0600, and return its public key."""
+    import pyrage
+
+    identity = pyrage.x25519.Identity.generate()
+    with os.fdopen(_create_private_file(path), "w") as file:
+        file.write(str(identity))
+    return str(identity.to_public())
+
+
+def derive_public_keys(secrets: str) -> list[str]:
+    """Return the public key of each valid private key in a text."""
+    import pyrage
+
+    public_keys = []
+    for word in secrets.split():
+        with suppress(pyrage.IdentityError):
+            public_keys.append(str(pyrage.x25519.Identity.from_str(word).to_public()))
+    return public_keys
 
 
 def _create_private_file(path: Path) -> int:

@@ -6,3 +6,7 @@ class BackupError(Exception):
 
     After a failed backup or restore, nothing has changed, or every change has been rolled back.
     """
+
+
+class PostponedError(BackupError):
+    """A verification that lacks something to start. It says nothing about the backups themselves."""

@@ -52,7 +52,7 @@ def find_orphan_files() -> OrphanSearch:
 
     Only the upload folders of file fields are examined, and only the files that are more than a day old.
     """
-    fields = _get_file_fields()
+    fields = get_file_fields()
     old_files = [
         (alias, name)
         for alias, storage_fields in fields.items()
@@ -97,7 +97,7 @@ def _is_still_old(alias: str, name: str) -> bool:
     return storage.exists(name) and storage.get_modified_time(name) < timezone.now() - MIN_ORPHAN_AGE
 
 
-def _get_file_fields() -> dict[str, list[FileField]]:
+def get_file_fields() -> dict[str, list[FileField]]:
     """Return {storage alias: the file fields that use this storage}."""
     fields_by_alias = defaultdict(list)
     for model in apps.get_models():

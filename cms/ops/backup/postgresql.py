@@ -17,7 +17,7 @@ from psycopg2.extensions import cursor as Cursor
 from psycopg2.extensions import make_dsn
 
 from cms.core.french import format_count
-from cms.ops.backup.errors import BackupError
+from cms.ops.backup.errors import BackupError, PostponedError
 from cms.ops.backup.excluded_data import excluded_tables, redactions
 from cms.ops.backup.id_gap import SKIPPED_IDS
 from cms.ops.backup.restored_data import post_restore_statements
@@ -29,6 +29,11 @@ ROWS = "database.rows.sql"
 MEMBERS = (DUMP, ROWS)
 MAX_LOCKS_HINT = (
     "Réglez max_locks_per_transaction = 256 dans postgresql.conf, redémarrez PostgreSQL, et recommencez."
+)
+#: About what a restore holds. The server has room for the product of the two settings.
+MIN_LOCKS = 16_000
+LOCK_COUNT_SQL = (
+    "SELECT current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int"
 )
 TABLE_NAME_PATTERN = re.compile(r"[a-z0-9_]+")
 POSTGRESQL_INSTALL_DIR = Path("/usr/lib/postgresql")
@@ -103,12 +108,11 @@ def find_program(name: str) -> str:
     return str(installed[-1])
 
 
-def _connect() -> closing[Connection]:
+def _connect(**overrides: str) -> closing[Connection]:
     password = connection.settings_dict["PASSWORD"]
+    parameters = get_connection_parameters() | overrides
     try:
-        session = psycopg2.connect(
-            **get_connection_parameters(), **({"password": password} if password else {})
-        )
+        session = psycopg2.connect(**parameters, **({"password": password} if password else {}))
     except psycopg2.OperationalError as error:
         raise BackupError(f"La base ne répond pas : {str(error).strip()}") from None
     return closing(session)
@@ -233,12 +237,73 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
     Raises:
         BackupError: The restore failed, and the database is unchanged.
     """
+    _run_restore_script(folder, tables, get_connection_parameters(), ending=b"COMMIT;\nANALYZE;\n")
+
+
+def get_spare_database_name() -> str:
+    """Return the name of the empty database in which restores are rehearsed (deploy/spare-database.sql)."""
+    return f"{connection.settings_dict['NAME']}_verification"
+
+
+def check_spare_database() -> None:
+    """Check that a restore can be rehearsed with no risk for the site.
+
+    Raises:
+        PostponedError: The spare database does not answer or is an alias of the site's, or the restore could
+            use up the locks that all the server's databases share.
+    """
+    name = get_spare_database_name()
+    with _connect() as session, session.cursor() as cursor:
+        live_name = _read_database_name(session)
+        cursor.execute(LOCK_COUNT_SQL)
+        if cursor.fetchone()[0] < MIN_LOCKS:
+            raise PostponedError(f"PostgreSQL pourrait manquer de verrous. {MAX_LOCKS_HINT}")
+    try:
+        with _connect(dbname=name) as session:
+            is_usable = _read_database_name(session) != live_name
+    except BackupError:
+        is_usable = False
+    if not is_usable:
+        raise PostponedError(
+            f"il faut une base vide nommée {name}, qui appartienne au compte du site. Voyez « The spare "
+            "database » dans docs/backups.md."
+        )
+
+
+def _read_database_name(session: Connection) -> str:
+    with session.cursor() as cursor:
+        cursor.execute("SELECT current_database()")
+        return cursor.fetchone()[0]
+
+
+def rehearse(folder: Path, tables: Mapping[str, list]) -> None:
+    """Run the script of `restore` in the spare database, and roll it back once all checksums have matched.
+
+    Nothing is ever committed, so the spare database stays empty even if this process is killed.
+
+    Raises:
+        BackupError: The restore failed, or its rows differ from `tables`.
+    """
+    parameters = get_connection_parameters() | {"dbname": get_spare_database_name()}
+    # Deferred constraints would otherwise be checked only by a commit.
+    _run_restore_script(folder, tables, parameters, ending=b"SET CONSTRAINTS ALL IMMEDIATE;\nROLLBACK;\n")
+
+
+def measure_bytes() -> int:
+    """Return the size of the database, with its indexes."""
+    with _connect() as session, session.cursor() as cursor:
+        cursor.execute("SELECT pg_database_size(current_database())")
+        return cursor.fetchone()[0]
+
+
+def _run_restore_script(folder: Path, tables: Mapping[str, list], parameters: dict, *, ending: bytes) -> None:
     psql = [
         find_program("psql"),
         "--no-psqlrc",
         "--quiet",
         "--set=ON_ERROR_STOP=1",
-        make_dsn(**get_connection_parameters()),
+        "--set=SHOW_CONTEXT=never",  # The context of an error quotes a row.
+        make_dsn(**parameters),
     ]
     is_complete = False
     with tempfile.TemporaryFile() as error_file:
@@ -252,7 +317,9 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
                 stderr=error_file,
             ) as writer,
         ):
-            is_complete = _write_restore_script(cast(BinaryIO, writer.stdin), folder, tables, error_file)
+            is_complete = _write_restore_script(
+                cast(BinaryIO, writer.stdin), folder, tables, error_file, ending
+            )
         if writer.returncode or not is_complete:
             error_file.seek(0)
             raise build_restore_error(error_file.read().decode(errors="replace"))
@@ -267,11 +334,11 @@ def build_restore_error(message: str) -> BackupError:
 
 
 def _write_restore_script(
-    script: BinaryIO, folder: Path, tables: Mapping[str, list], error_file: BinaryIO
+    script: BinaryIO, folder: Path, tables: Mapping[str, list], error_file: BinaryIO, ending: bytes
 ) -> bool:
     """Write the restore script to the standard input of psql, and return whether it is complete.
 
-    An incomplete script has no COMMIT, so psql leaves the database unchanged.
+    An incomplete script lacks the `ending` of its transaction, so psql leaves the database unchanged.
     """
     script.write(
         b"BEGIN; SET LOCAL lock_timeout = '10s'; SET LOCAL client_min_messages = error;\n"
@@ -290,7 +357,7 @@ def _write_restore_script(
         # The pg_dump script uses qualified table names and empties the search path, which our statements
         # need.
         script.write("".join(["SET LOCAL search_path = public;\n", *post_restore_statements]).encode())
-        script.write(b"COMMIT;\nANALYZE;\n")
+        script.write(ending)
     script.close()
     return is_complete
 

@@ -9,7 +9,7 @@ import shutil
 import subprocess
 import tempfile
 import tomllib
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -31,6 +31,7 @@ from cms.ops.backup.archive import (
     ArchiveReader,
     ArchiveWriter,
     Manifest,
+    delete_stale_working_folders,
     split_member_name,
     staged_archive,
     working_folder,
@@ -102,11 +103,24 @@ def get_engine() -> ModuleType:
     return engines[connection.vendor]
 
 
-def back_up(*, to: Path | str) -> BackupSummary:
+def get_plaintext_folder() -> Path:
+    """Return the parent of the temporary folders that hold unencrypted data."""
+    return Path(settings.DATA_DIR) / "backup-in-clear"
+
+
+def get_backup_folder() -> Path:
+    """Return the folder of the regular backups."""
+    return Path(settings.BACKUP_DIR or settings.DATA_DIR / "backups")
+
+
+def back_up(*, to: Path | str, extra_public_keys: Sequence[str] = ()) -> BackupSummary:
     """Write one archive to a folder. The site can keep running meanwhile.
 
     The database is dumped before the files are copied: a file without a row is harmless, but a row without
     its file is not. The archive is encrypted if BACKUP_PUBLIC_KEY is set.
+
+    Args:
+        extra_public_keys: Other keys for which the archive is then encrypted.
 
     Raises:
         BackupError: The folder is inside a storage, or the dump, the copy or the encryption failed.
@@ -119,6 +133,7 @@ def back_up(*, to: Path | str) -> BackupSummary:
             f"{to} est parmi les fichiers à sauvegarder ({aliases[0]}) : choisissez un autre dossier."
         )
     to.mkdir(mode=0o700, parents=True, exist_ok=True)
+    delete_stale_working_folders(get_plaintext_folder())
     database = get_engine()
     now = timezone.localtime()
     encrypted = bool(settings.BACKUP_PUBLIC_KEY)
@@ -137,7 +152,7 @@ def back_up(*, to: Path | str) -> BackupSummary:
     stem = f"{ARCHIVE_PREFIX}{now:%Y-%m-%d-%H%M%S}-v{manifest.version}-{manifest.commit[:10]}".rstrip("-")
     target = to / f"{stem}{ARCHIVE_SUFFIX}{encryption.ENCRYPTED_FILE_SUFFIX if encrypted else ''}"
     # Plaintext stays in DATA_DIR, because the backup folder may be copied elsewhere at any time.
-    plaintext_folder = working_folder(Path(settings.DATA_DIR) / "backup-in-clear", target)
+    plaintext_folder = working_folder(get_plaintext_folder(), target)
     with staged_archive(target) as staging, plaintext_folder if encrypted else nullcontext(staging) as folder:
         manifest.tables = database.dump(folder)
         writer = ArchiveWriter(folder / "archive.tar", manifest)
@@ -154,7 +169,7 @@ def back_up(*, to: Path | str) -> BackupSummary:
             writer.add(name, path)
         writer.close()
         if encrypted:
-            encryption.encrypt(folder / "archive.tar", staging / "archive.tar")
+            encryption.encrypt(folder / "archive.tar", staging / "archive.tar", extra_public_keys)
     if writer.skipped_count:
         logger.warning(
             "Deleted while the backup was made, and left out of it: %d file(s)", writer.skipped_count
@@ -200,12 +215,35 @@ def restore(*, archive: Path | str, force: bool, key: Path | None = None) -> Bac
             folders = _get_target_folders(reader.manifest)
             _check_empty_or_forced(database, folders, force)
             with (
-                _extract_to_staging(reader, database, folders) as staging,
+                _extract_to_staging(reader, database, folders, settings.DATA_DIR) as staging,
                 storages.swap_files(folders.values()),
             ):
                 bucket.upload_files(staging / FILES_FOLDER)
                 database.restore(staging, reader.manifest.tables)
     return _build_summary(archive, reader.manifest)
+
+
+def rehearse_restore(*, archive: Path, key: Path | None, folder: Path) -> Manifest:
+    """Go through the steps of `restore` with a spare database, and return the archive's manifest.
+
+    The site keeps running, and is not touched. The files are left in `folder`, as files/<storage>/<path>.
+
+    Raises:
+        BackupError: The archive is invalid, or the restored rows differ from those that were backed up.
+    """
+    database = get_engine()
+    with encryption.open_decrypted(archive, key) as file:
+        verify_archive_signature(file)
+        reader = ArchiveReader(file)
+        _check_compatibility(reader.manifest)
+        reader.check_members(database.MEMBERS)
+        folders = {alias: folder / FILES_FOLDER / alias for alias in _get_target_folders(reader.manifest)}
+        with (
+            _extract_to_staging(reader, database, folders, folder) as staging,
+            storages.swap_files(folders.values()),
+        ):
+            database.rehearse(staging, reader.manifest.tables)
+    return reader.manifest
 
 
 @contextmanager
@@ -272,15 +310,15 @@ def _check_empty_or_forced(database: ModuleType, folders: Mapping[str, Path], fo
 
 @contextmanager
 def _extract_to_staging(
-    reader: ArchiveReader, database: ModuleType, folders: Mapping[str, Path]
+    reader: ArchiveReader, database: ModuleType, folders: Mapping[str, Path], parent: Path
 ) -> Iterator[Path]:
     """Extract and verify the archive in staging folders, and yield the one that contains the database.
 
-    It also contains the files of the storages that have no local folder.
+    It is inside `parent`, and also contains the files of the storages that have no local folder.
     """
-    for leftover in settings.DATA_DIR.glob(f"{STAGING_PREFIX}*"):  # Left by a restore that was killed.
+    for leftover in parent.glob(f"{STAGING_PREFIX}*"):  # Left by a restore that was killed.
         shutil.rmtree(leftover)
-    with tempfile.TemporaryDirectory(dir=settings.DATA_DIR, prefix=STAGING_PREFIX) as staging_name:
+    with tempfile.TemporaryDirectory(dir=parent, prefix=STAGING_PREFIX) as staging_name:
         staging = Path(staging_name)
 
         def get_target(name: str) -> Path:

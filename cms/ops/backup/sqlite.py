@@ -85,14 +85,14 @@ def count_tables() -> int:
 
 def check_not_in_use() -> None:
     """Raise BackupError if another process has the database open."""
-    with closing(_connect_exclusively()):
+    with closing(_connect_exclusively(_get_database_path())):
         pass
 
 
-def _connect_exclusively() -> sqlite3.Connection:
+def _connect_exclusively(path: Path) -> sqlite3.Connection:
     """Return a connection with an exclusive lock, or raise BackupError if the database is in use."""
-    _get_database_path().parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    target = sqlite3.connect(_get_database_path(), timeout=2, isolation_level=None)
+    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    target = sqlite3.connect(path, timeout=2, isolation_level=None)
     try:
         target.execute("PRAGMA locking_mode=EXCLUSIVE")
         target.execute("BEGIN EXCLUSIVE")
@@ -123,7 +123,35 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
     Raises:
         BackupError: The database is in use or the copy failed. The database is unchanged.
     """
-    with closing(sqlite3.connect(folder / COPY)) as source, closing(_connect_exclusively()) as target:
+    _restore_to(_get_database_path(), folder)
+
+
+def rehearse(folder: Path, tables: Mapping[str, list]) -> None:
+    """Restore the verified copy into a spare file of the same folder.
+
+    Raises:
+        BackupError: The copy failed, or the spare file does not hold the same rows.
+    """
+    spare = folder / "spare.sqlite3"
+    _restore_to(spare, folder)
+    # The copy matched `tables`, and has since received the updates that follow a restore.
+    if get_table_checksums(spare) != get_table_checksums(folder / COPY):
+        raise BackupError("La base restaurée diffère de celle de l’archive.")
+
+
+def check_spare_database() -> None:
+    """Do nothing: a spare file needs no preparation."""
+
+
+def measure_bytes() -> int:
+    """Return the size of the database, with the changes that are still in its write-ahead log."""
+    with closing(sqlite3.connect(_get_database_path())) as database:
+        query = "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size"
+        return database.execute(query).fetchone()[0]
+
+
+def _restore_to(path: Path, folder: Path) -> None:
+    with closing(sqlite3.connect(folder / COPY)) as source, closing(_connect_exclusively(path)) as target:
         try:
             source.executescript(ADVANCE_SEQUENCES_SQL + "".join(post_restore_statements))
             source.backup(target)

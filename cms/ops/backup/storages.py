@@ -14,7 +14,7 @@ Each change of state is a single rename, so a restore that is killed at any poin
 import os
 import shutil
 from collections.abc import Collection, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -57,6 +57,15 @@ def count_files(folder: Path) -> int:
         for directory in (folder, folder / LEAVING_FOLDER, folder / FORMER_FOLDER)
         for _ in list_files(directory)
     )
+
+
+def measure_bytes(folder: Path) -> int:
+    """Return the total size of a folder's files. Those that are deleted meanwhile are left out."""
+    total = 0
+    for path in list_files(folder):
+        with suppress(FileNotFoundError):
+            total += (folder / path).stat().st_size
+    return total
 
 
 def roll_back_swap(folder: Path) -> None:

@@ -1,17 +1,28 @@
-"""Periodic jobs: the nightly backup, if BACKUP_DIR is set, and the deletion of orphan files."""
+"""Periodic jobs: the nightly backup and its verification, and the deletion of orphan files."""
 
+from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
 
 from django.conf import settings
 from django.utils import timezone
 
-from cms.ops.backup import offsite, orphan_files
+from cms.ops.backup import offsite, orphan_files, verification
 from cms.ops.backup.archive import ARCHIVE_PREFIX
+from cms.ops.backup.errors import BackupError
+from cms.ops.backup.health_checks import measure_backup_disk
 from cms.ops.backup.services import back_up, list_archives, prune_archives
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.registry import periodic
-from cms.ops.jobs.results import get_last_result, recording
+from cms.ops.jobs.results import get_last_result, record_result, recording
+
+
+def back_up_and_verify() -> None:
+    """Back up, then verify a restore if that is due. One that fails is tried again the next night."""
+    daily_backup()
+    if verification.is_due():
+        with suppress(BackupError):  # Somebody is running it by hand.
+            verification.verify_restore()
 
 
 def daily_backup() -> None:
@@ -48,6 +59,13 @@ def _find_archive_to_retry() -> Path | None:
     return None
 
 
+def record_backup_disk() -> None:
+    """Record the measure for the web processes, which may not look at the backup folder."""
+    measure = measure_backup_disk()
+    error = "" if measure["ok"] else measure["detail"]
+    record_result(Operation.BACKUP_DISK, error, summary=measure["detail"])
+
+
 @periodic("remove_orphan_files", label="Effacement des fichiers orphelins", cron="0 4 * * *")
 def remove_orphan_files() -> None:
     orphan_files.delete_orphan_files()
@@ -55,4 +73,9 @@ def remove_orphan_files() -> None:
 
 # The job is registered only if it has a folder. Otherwise its empty runs would be mistaken for backups.
 if settings.BACKUP_DIR:
-    periodic("backup", label="Sauvegarde de la base et des fichiers", cron="30 3 * * *")(daily_backup)
+    nightly = periodic(
+        "backup", label="Sauvegarde de la base et des fichiers", cron="30 3 * * *", is_long=True
+    )
+    nightly(back_up_and_verify)
+    hourly = periodic("measure_backup_disk", label="Mesure du disque des sauvegardes", cron="10 * * * *")
+    hourly(record_backup_disk)

@@ -1,32 +1,33 @@
 """Health checks of the installation, which tell whether it needs attention.
 
 A check is read-only and returns a dict with an "ok" key and its measurements. It may add "advice", a French
-sentence for administrators. /health/ shows the results to users who have the permission, and only the overall
-status to anybody else. `manage.py health` and the alerts name each problem in French.
+sentence for administrators, and "detail", which completes the name of its problem. /health/ shows the results
+to users who have the permission, and only the overall status to anybody else.
+
+A check fails only if something is broken. What remains to be done is in `cms.ops.monitoring.site_state`.
 """
 
 import logging
-import shutil
 from collections.abc import Callable
+from contextlib import ExitStack, suppress
 from datetime import timedelta
 
-from django.conf import settings
 from django.core.cache import caches
-from django.db import connection
+from django.db import DatabaseError, connection
 from django.db.migrations.executor import MigrationExecutor
 from django.db.models.functions import Now
 from django.utils import timezone
 
 from cms.core.modules import is_available
+from cms.ops.jobs.disks import measure_site_disks
 from cms.ops.jobs.late_jobs import get_late_job_names
 from cms.ops.jobs.models import HEARTBEAT_TIMEOUT, Worker
+from cms.ops.jobs.results import preloaded_results
 
 logger = logging.getLogger(__name__)
 
 # Cron starts every minute and runs for about a second. This delay lets it miss one run.
 MAX_CRON_HEARTBEAT_AGE = timedelta(seconds=150)
-# The disk must have a tenth of its size free, or this many bytes if that is less.
-SUFFICIENT_FREE_BYTES = 2 * 1024**3
 
 _migrated = False
 
@@ -107,12 +108,18 @@ def check_jobs() -> dict:
 
 
 def check_disk() -> dict:
-    directory = settings.DATA_DIR
-    while not directory.exists():
-        directory = directory.parent
-    usage = shutil.disk_usage(directory)
-    min_free_bytes = min(usage.total // 10, SUFFICIENT_FREE_BYTES)
-    return {"ok": usage.free >= min_free_bytes, "free_percent": round(100 * usage.free / usage.total)}
+    disks = measure_site_disks()
+    full_disks = [disk for disk in disks if disk.spare_bytes < 0]
+    return {
+        "ok": not full_disks,
+        "free_percent": min(round(100 * disk.free_bytes / disk.total_bytes) for disk in disks),
+        "detail": ", ".join(str(disk) for disk in full_disks or disks),
+    }
+
+
+def describe_problem(name: str, result: dict) -> str:
+    """Return what the failure of a check means, with its detail if it has one."""
+    return f"{PROBLEMS[name]} : {result['detail']}" if result.get("detail") else PROBLEMS[name]
 
 
 def run_health_checks() -> dict:
@@ -128,8 +135,12 @@ def run_health_checks() -> dict:
         "jobs": check_jobs,
         **_registered_checks,
     }
-    for name, check in database_checks.items():
-        results[name] = _run_check(name, check) if results["database"]["ok"] else {"ok": False}
+    with ExitStack() as stack:
+        if results["database"]["ok"]:
+            with suppress(DatabaseError):  # A migration is pending, which its own check reports.
+                stack.enter_context(preloaded_results())
+        for name, check in database_checks.items():
+            results[name] = _run_check(name, check) if results["database"]["ok"] else {"ok": False}
     return {"ok": all(result["ok"] for result in results.values()), "checks": results}
 
 

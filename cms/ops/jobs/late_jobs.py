@@ -13,6 +13,7 @@ from cms.ops.jobs.models import PeriodicJob, Worker
 GRACE_PERIOD = timedelta(minutes=5)
 # A job that has been running for this long is considered stuck, even if its worker is alive.
 STUCK_AFTER = timedelta(hours=1)
+LONG_JOB_STUCK_AFTER = timedelta(hours=6)
 
 
 def get_job_states() -> dict[str, PeriodicJob]:
@@ -23,7 +24,8 @@ def get_job_states() -> dict[str, PeriodicJob]:
 def is_late(job_state: PeriodicJob, *, now: datetime, alive_worker_ids: Collection[UUID]) -> bool:
     """Return whether a job is overdue or, if a live worker is running it, stuck."""
     if job_state.claimed_by in alive_worker_ids:
-        return now - job_state.claimed_at > STUCK_AFTER
+        max_duration = LONG_JOB_STUCK_AFTER if registry.is_long(job_state.name) else STUCK_AFTER
+        return now - job_state.claimed_at > max_duration
     return now - job_state.due_at > GRACE_PERIOD
 
 

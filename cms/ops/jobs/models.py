@@ -97,18 +97,35 @@ class Operation(models.TextChoices):
     BOUNCES = "bounces", "Traitement des rebonds"
     BACKUP = "backup", "Sauvegarde"
     OFFSITE_COPY = "offsite_copy", "Copie hors site"
+    RESTORE = "restore", "Restauration"
+    KEYS = "keys", "Clés de restauration"
+    BACKUP_DISK = "backup_disk", "Disque des sauvegardes"
+    CERTIFICATE = "certificate", "Certificat https"
 
 
-#: One missed backup is only a delay. After two, backups are no longer considered daily.
-MAX_RESULT_AGES = {Operation.BACKUP: timedelta(days=2), Operation.OFFSITE_COPY: timedelta(days=2)}
+#: How long a success counts. One missed backup is only a delay: after two, backups are no longer daily.
+MAX_RESULT_AGES = {
+    Operation.BACKUP: timedelta(days=2),
+    Operation.OFFSITE_COPY: timedelta(days=2),
+    Operation.RESTORE: timedelta(days=35),
+    Operation.KEYS: timedelta(days=365),
+    Operation.CERTIFICATE: timedelta(days=2),
+}
 
 
 class LastResult(models.Model):
-    """How the last attempt at an operation ended. An operation that was never tried has no row."""
+    """How the last attempt at an operation ended. An operation that was never tried has no row.
+
+    Attributes:
+        summary: What a success observed, in French.
+        settings_digest: A hash of the settings that were tried. With others, the result proves nothing.
+    """
 
     operation = models.CharField("opération", max_length=20, choices=Operation, primary_key=True)
     finished_at = models.DateTimeField("date")
     error = models.TextField("erreur", blank=True)
+    summary = models.TextField("résumé", blank=True, default="")
+    settings_digest = models.CharField("empreinte des réglages", max_length=64, blank=True, default="")
 
     class Meta:
         verbose_name = "dernier résultat"
@@ -122,10 +139,15 @@ class LastResult(models.Model):
         return f"échec le {moment}" if self.error else f"dernière réussite le {moment}"
 
     @property
-    def is_working(self) -> bool:
-        """Whether the last attempt succeeded, and recently if the operation is a daily one."""
+    def is_recent(self) -> bool:
+        """Whether the operation was tried, and recently enough if it must be repeated."""
         max_age = MAX_RESULT_AGES.get(Operation(self.operation), timedelta.max)
-        return bool(self.finished_at) and not self.error and timezone.now() - self.finished_at < max_age
+        return bool(self.finished_at) and timezone.now() - self.finished_at < max_age
+
+    @property
+    def is_working(self) -> bool:
+        """Whether the last attempt is recent, and succeeded."""
+        return self.is_recent and not self.error
 
     @property
     def is_failing(self) -> bool:

@@ -20,6 +20,7 @@ class JobDefinition:
     label: str
     cron: str
     function: Callable[[], object]
+    is_long: bool = False
 
     def get_next_run(self, after: datetime) -> datetime:
         """Return the first scheduled time after the given one, in UTC."""
@@ -36,7 +37,7 @@ class JobDefinition:
 _jobs: dict[str, JobDefinition] = {}
 
 
-def periodic(name: str, *, label: str, cron: str) -> Callable[[Callable], Callable]:
+def periodic(name: str, *, label: str, cron: str, is_long: bool = False) -> Callable[[Callable], Callable]:
     """Register the decorated function, which takes no argument, as a periodic job.
 
     A run that was missed while the worker was stopped takes place once, when it starts. The function must be
@@ -46,6 +47,7 @@ def periodic(name: str, *, label: str, cron: str) -> Callable[[Callable], Callab
         name: The stable key under which the runs are recorded.
         label: The French name shown in the back office.
         cron: A crontab expression, in the network's time zone.
+        is_long: The job may last hours on a large site, so no ordinary job must wait for it.
 
     Raises:
         CronSimError: The expression is invalid.
@@ -56,17 +58,23 @@ def periodic(name: str, *, label: str, cron: str) -> Callable[[Callable], Callab
     def register(function):
         if name in _jobs:
             raise ValueError(f"two periodic jobs are named {name}")
-        _jobs[name] = JobDefinition(name, label, cron, function)
+        _jobs[name] = JobDefinition(name, label, cron, function, is_long)
         return function
 
     return register
 
 
-def split_by_frequency() -> list[list[JobDefinition]]:
-    """Split the jobs into those that run several times an hour and the others, which may take long."""
+def split_by_thread() -> list[list[JobDefinition]]:
+    """Split the jobs into those that run several times an hour, the long ones, and the others."""
     frequent = [job for job in get_jobs() if job.is_frequent]
-    others = [job for job in get_jobs() if not job.is_frequent]
-    return [frequent, others]
+    long_jobs = [job for job in get_jobs() if job.is_long]
+    others = [job for job in get_jobs() if not job.is_frequent and not job.is_long]
+    return [jobs for jobs in (frequent, long_jobs, others) if jobs]
+
+
+def is_long(name: str) -> bool:
+    """Return whether the registered job of this name may last hours."""
+    return _jobs[name].is_long
 
 
 def get_jobs() -> list[JobDefinition]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 
 from django.utils import timezone
 
@@ -11,12 +12,25 @@ from cms.ops.logs import redact_personal_data
 #: The health checks that are not named like the operation that they watch.
 HEALTH_CHECK_NAMES = {Operation.OFFSITE_COPY: "offsite"}
 
+_preloaded: ContextVar[dict[str, LastResult] | None] = ContextVar("preloaded_results", default=None)
 
-def record_result(operation: Operation, error: str = "") -> None:
+
+def record_result(
+    operation: Operation, error: str = "", *, summary: str = "", settings_digest: str = ""
+) -> None:
     """Record that an operation has just succeeded or, if `error` is given, why it failed."""
-    result = LastResult(operation=operation, finished_at=timezone.now(), error=redact_personal_data(error))
+    result = LastResult(
+        operation=operation,
+        finished_at=timezone.now(),
+        error=redact_personal_data(error),
+        summary=summary,
+        settings_digest=settings_digest,
+    )
     LastResult.objects.bulk_create(
-        [result], update_conflicts=True, unique_fields=["operation"], update_fields=["finished_at", "error"]
+        [result],
+        update_conflicts=True,
+        unique_fields=["operation"],
+        update_fields=["finished_at", "error", "summary", "settings_digest"],
     )
 
 
@@ -33,6 +47,20 @@ def recording(operation: Operation) -> Iterator[None]:
     record_result(operation)
 
 
+@contextmanager
+def preloaded_results() -> Iterator[None]:
+    """Read all the results in one query, for a block or a decorated function that records none."""
+    results = _preloaded.get()
+    token = _preloaded.set(LastResult.objects.in_bulk() if results is None else results)
+    try:
+        yield
+    finally:
+        _preloaded.reset(token)
+
+
 def get_last_result(operation: Operation) -> LastResult:
     """Return the last result of an operation. If it was never tried, the result has no `finished_at`."""
-    return LastResult.objects.filter(operation=operation).first() or LastResult(operation=operation)
+    results = _preloaded.get()
+    if results is None:
+        results = LastResult.objects.in_bulk([operation.value])
+    return results.get(operation.value) or LastResult(operation=operation)

@@ -14,7 +14,7 @@ from django_tasks_db.management.commands import db_worker
 from cms.ops.jobs.heartbeat import registered_worker
 from cms.ops.jobs.models import Worker
 from cms.ops.jobs.recovery import TASK_BACKEND_ALIAS, recover_if_database_failed, recover_lost_tasks
-from cms.ops.jobs.registry import SCHEDULER_INTERVAL, split_by_frequency
+from cms.ops.jobs.registry import SCHEDULER_INTERVAL, split_by_thread
 from cms.ops.jobs.runner import run_due_jobs
 
 logger = logging.getLogger(__name__)
@@ -92,13 +92,13 @@ def _sleep_unless_stopped(queue: QueueWorker, seconds: int) -> None:
 
 @contextmanager
 def _scheduler_threads(worker: Worker) -> Iterator[None]:
-    """Run the periodic jobs during the block, in two threads so that long jobs do not delay frequent ones."""
+    """Run the periodic jobs during the block, in threads, so that long jobs do not delay the others."""
     stop = threading.Event()
     threads = [
         threading.Thread(
             target=_run_scheduler_loop, args=(worker, jobs, stop), name="periodic-jobs", daemon=True
         )
-        for jobs in split_by_frequency()
+        for jobs in split_by_thread()
     ]
     for thread in threads:
         thread.start()

@@ -15,7 +15,7 @@ from django.utils import timezone
 from django.utils.crypto import get_random_string
 
 from benchmarks.serving import free_port
-from cms.ops.backup import health_checks, offsite, tasks
+from cms.ops.backup import health_checks, offsite, tasks, verification
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.management.commands import backup
 from cms.ops.jobs.models import Operation
@@ -100,6 +100,10 @@ def test_latest_archives_are_kept_off_site_and_can_be_downloaded(remote, request
     assert unrelated.name in offsite._get_remote_folder().list_names()
     (downloaded,) = run_command("offsite_backups", archives[1].name)
     assert Path(downloaded).read_bytes() == archives[1].read_bytes()
+    verification._compare_offsite_copy(settings.DATA_DIR)
+    Path(downloaded).write_bytes(b"another")
+    with pytest.raises(BackupError, match="diffère"):
+        verification._compare_offsite_copy(settings.DATA_DIR)
     with pytest.raises(CommandError, match="n’existe pas"):
         run_command("offsite_backups", archives[0].name)
 

@@ -19,6 +19,7 @@ from cms.ops.backup.management.commands import backup
 from cms.ops.jobs.models import LastResult, Operation
 from cms.ops.jobs.results import get_last_result, record_result
 from tests.cms.backoffice.helpers import get_html
+from tests.cms.ops.monitoring.helpers import set_free_space
 
 
 @pytest.fixture
@@ -129,6 +130,21 @@ def test_administrator_is_warned_without_daily_backup(settings, staff_client):
     settings.BACKUP_DIR = "/backups"
     assert not warned()
     assert "Sauvegardes à rétablir" in get_html(administrator.get("/admin/"))
+
+
+@pytest.mark.django_db
+def test_full_backup_disk_is_named_once_even_to_a_process_that_cannot_see_it(settings, tmp_path, monkeypatch):
+    settings.BACKUP_DIR = str(tmp_path)
+    set_free_space(monkeypatch, 1)
+    assert health_checks.check_backup_disk()["ok"]  # It is the disk of the data, which has its own check.
+    monkeypatch.setattr(health_checks, "measure_site_disks", list)
+    tasks.record_backup_disk()
+    set_free_space(monkeypatch, 20)
+    assert health_checks.check_backup_disk()["ok"]
+    monkeypatch.setattr(os, "access", lambda path, mode: False)
+    result = health_checks.check_backup_disk()
+    assert not result["ok"]
+    assert f"libres pour les sauvegardes ({tmp_path})" in result["detail"]
 
 
 def test_missing_postgresql_tools_error_names_what_to_install(monkeypatch, tmp_path):

@@ -9,7 +9,13 @@ from django.db import DatabaseError
 
 from cms.ops.backup import offsite
 from cms.ops.backup.errors import BackupError
-from cms.ops.backup.services import DEMONSTRATION_MESSAGE, BackupSummary, back_up, prune_archives
+from cms.ops.backup.services import (
+    DEMONSTRATION_MESSAGE,
+    BackupSummary,
+    back_up,
+    get_backup_folder,
+    prune_archives,
+)
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import recording
 
@@ -45,7 +51,7 @@ class Command(BaseCommand):
 
     def back_up_and_prune(self) -> BackupSummary:
         """Make the regular backup. Its result is recorded, so that a daily backup by cron counts too."""
-        folder = settings.BACKUP_DIR or settings.DATA_DIR / "backups"
+        folder = get_backup_folder()
         with recording(Operation.BACKUP):
             outcome = back_up(to=folder)
             prune_archives(folder=folder, number=settings.BACKUP_KEEP)

@@ -1,0 +1,47 @@
+"""The yearly proof that somebody holds the keys without which no archive can be restored."""
+
+import hashlib
+from collections.abc import Collection
+
+from django.conf import settings
+
+from cms.ops.jobs.models import LastResult, Operation
+from cms.ops.jobs.results import get_last_result, record_result
+from cms.security.keys import get_hash_key
+
+
+def get_settings_digest() -> str:
+    """Return a hash of the keys, after whose change the proof must be given again."""
+    keys = (settings.BACKUP_PUBLIC_KEY, settings.SECRET_KEY, settings.DATA_KEY, get_hash_key())
+    return hashlib.sha256(" ".join(keys).encode()).hexdigest()
+
+
+def is_proven(result: LastResult) -> bool:
+    """Return whether a result is a success of the last twelve months, with the present keys."""
+    return result.is_working and result.settings_digest == get_settings_digest()
+
+
+def verify_keys(*, secrets: str, public_keys: Collection[str]) -> LastResult:
+    """Check that a copy of the secrets file would restore today's archive. Record the result and return it.
+
+    Args:
+        secrets: The text of the copy.
+        public_keys: The public keys that were derived from its private keys.
+    """
+    needed = {"SECRET_KEY": settings.SECRET_KEY, "DATA_KEY": settings.DATA_KEY}
+    if get_hash_key() != settings.DATA_KEY:
+        needed["DATA_KEY_FALLBACKS"] = get_hash_key()
+    faults = []
+    if missing := [name for name, key in needed.items() if key not in secrets]:
+        faults.append(
+            f"Cette copie n’a pas la valeur actuelle de : {', '.join(missing)}. Complétez vos copies avec "
+            "les réglages du serveur, puis recommencez."
+        )
+    if settings.BACKUP_PUBLIC_KEY and settings.BACKUP_PUBLIC_KEY not in public_keys:
+        faults.append(
+            "Cette copie n’a pas la clé privée (AGE-SECRET-KEY-…) de BACKUP_PUBLIC_KEY : elle ne déchiffre "
+            "pas les sauvegardes. Essayez une autre copie, ou suivez "
+            "« If a key is lost » dans docs/runbook.md."
+        )
+    record_result(Operation.KEYS, " ".join(faults), settings_digest=get_settings_digest())
+    return get_last_result(Operation.KEYS)
