@@ -27,6 +27,7 @@ from demo.association.organisations import care_statuses, organisations, real_fa
 from demo.association.people import declarations, people, staff
 from demo.association.people.staff import ACCOUNTS
 from demo.care import care_services, trials, tumor_boards
+from demo.cms import backups
 from demo.cms.site import traffic
 from demo.cms.site.editorial import crisis, moderation
 from demo.cms.site.pages import (
@@ -130,6 +131,7 @@ def _create_data(begin):
     init_site()
     for module in Module:
         ModuleSwitch.objects.update_or_create(module=module, defaults={"is_enabled": True})
+    backups.record_verified_restore()
     accounts = staff.create_staff_accounts()
     secretary = accounts["adhesions@demo.invalid"]
     officer = accounts["communication@demo.invalid"]

@@ -19,11 +19,10 @@ from typing import TYPE_CHECKING
 from django.conf import settings
 from django.urls import reverse
 
-from cms.backoffice import launch_checklist
 from cms.backoffice.screens import has_permission
 from cms.core.modules import ModuleSwitch, is_available
-from cms.ops.jobs.models import Operation
-from cms.ops.jobs.results import get_last_result
+from cms.ops.jobs.health import run_health_checks
+from cms.ops.monitoring.site_state import get_state_lines, is_public
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -83,13 +82,17 @@ class StepStatus:
 def get_steps(user: User) -> list[StepStatus]:
     """Return the steps in order, each with whether it is done.
 
-    The list is empty once all the steps are done, or if the user lacks the permission for any of them.
+    The list is empty once all the steps are done, or if the user lacks the permission for any of them. On a
+    site that is public, hosting alone does not keep it open: the tasks of the home page take over.
     """
     available = [step for step in _steps if is_available(step.is_done)]
     if not all(has_permission(user, step.permission) for step in available):
         return []
-    steps = [StepStatus(step, step.is_done()) for step in sorted(available, key=lambda step: step.rank)]
-    return [] if all(status.is_done for status in steps) else steps
+    steps = [StepStatus(step, step.is_done()) for step in available if step.is_done is not is_site_online]
+    if all(status.is_done for status in steps) and (settings.DEMO or is_public()):
+        return []
+    steps += [StepStatus(step, step.is_done()) for step in available if step.is_done is is_site_online]
+    return sorted(steps, key=lambda status: status.step.rank)
 
 
 def is_dismissed_by(user: User) -> bool:
@@ -115,20 +118,9 @@ def has_chosen_modules() -> bool:
     "launch_checklist",
     rank=5,
     permission="jobs.view_periodicjob",
-    description="Demandez un serveur dès maintenant, avec le message proposé. Vous pouvez continuer en "
-    "attendant : vos données y seront transférées.",
+    description="Serveur, e-mails, sauvegardes : demandez ce qui manque, avec le message proposé. Vous "
+    "pouvez continuer en attendant : vos données seront conservées.",
 )
 def is_site_online() -> bool:
-    return settings.DEMO or (launch_checklist.is_public() and get_last_result(Operation.MAIL).is_working)
-
-
-# This step is registered here because cms.ops.backup must not import the back office.
-@register(
-    "Sauvegarder chaque nuit",
-    "launch_checklist",
-    rank=100,
-    permission="jobs.view_periodicjob",
-    description="En cas de panne ou d’erreur, vous perdrez au plus une journée de travail.",
-)
-def has_daily_backup() -> bool:
-    return settings.DEMO or get_last_result(Operation.BACKUP).is_working
+    """The step is done only if every line of its page is in order."""
+    return is_public() and all(line.is_ok for line in get_state_lines(run_health_checks()["checks"]))

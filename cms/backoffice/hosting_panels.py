@@ -1,4 +1,4 @@
-"""Dashboard panels that warn administrators when e-mails do not leave, or when backups are not made."""
+"""Dashboard panels that warn administrators about e-mails, backups and the certificate."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from django.urls import reverse
 
 from cms.backoffice import dashboard
 from cms.mail.refusals import describe_outage
-from cms.ops.backup.health_checks import check_backup, check_offsite_copy
-from cms.ops.jobs.health import PROBLEMS
+from cms.ops.backup.health_checks import check_backup
+from cms.ops.monitoring.site_state import get_backup_lines, get_certificate_lines
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -24,17 +24,28 @@ def mail_outage_panel(user: AbstractUser) -> dashboard.DashboardPanel | None:
 
 @dashboard.register(permission="jobs.view_periodicjob", priority=dashboard.Priority.HIGH)
 def daily_backup_panel(user: AbstractUser) -> dashboard.DashboardPanel | None:
-    backup = check_backup()
-    if "advice" in backup and not settings.DEMO:
+    """Build the one task about backups, from the worst of their lines."""
+    if settings.DEMO:
+        return None
+    if "advice" in check_backup():
         return _make_panel(
             "Sauvegarde quotidienne à configurer", "Aucune sauvegarde automatique : voir la marche à suivre"
         )
-    for name, check in (("backup", backup), ("offsite", check_offsite_copy())):
-        if not check["ok"]:
-            return _make_panel("Sauvegardes à rétablir", PROBLEMS[name])
+    line = max(get_backup_lines(), key=lambda line: line.level)
+    if line.is_ok:
+        return None
+    title = "Sauvegardes à rétablir" if line.has_failed else "Sauvegardes à compléter"
+    return _make_panel(title, f"{line.title} : {line.status}", is_urgent=line.has_failed)
+
+
+@dashboard.register(permission="jobs.view_periodicjob", priority=dashboard.Priority.HIGH)
+def certificate_panel(user: AbstractUser) -> dashboard.DashboardPanel | None:
+    for line in get_certificate_lines():
+        if not line.is_ok:
+            return _make_panel("Certificat du site à renouveler", f"{line.title} : {line.status}")
     return None
 
 
-def _make_panel(title: str, text: str) -> dashboard.DashboardPanel:
+def _make_panel(title: str, text: str, *, is_urgent: bool = True) -> dashboard.DashboardPanel:
     url = reverse("launch_checklist")
-    return dashboard.DashboardPanel(title, 1, url, [(text, url)], is_urgent=True)
+    return dashboard.DashboardPanel(title, 1, url, [(text, url)], is_urgent=is_urgent)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from cms.backoffice.launch_checklist import get_page_title
 from cms.backoffice.screens import Screen, Section, Subject, make_settings_screen
 from cms.imports.formats import get_allowed_formats
 from cms.mail.openings import can_edit_openings
@@ -72,7 +73,12 @@ SETTINGS = Section(
     Subject(
         Screen("Tâches de fond", "jobs_report", "jobs.view_periodicjob", "sauvegardes"),
         Screen("Journal de sécurité", "securityevent:index", "security.view_securityevent", "connexions"),
-        Screen("Mettre le site en ligne", "launch_checklist", "jobs.view_periodicjob", "hébergement"),
+        Screen(
+            get_page_title(),
+            "launch_checklist",
+            "jobs.view_periodicjob",
+            "hébergement état sauvegardes restauration certificat",
+        ),
         label="Maintenance",
     ),
     Subject(

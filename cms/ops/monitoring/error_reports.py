@@ -221,7 +221,7 @@ def _send_or_release(message: EmailMessage, marker: Path) -> None:
     try:
         if settings.SEVERAL_MACHINES and not claim_among_machines(key):
             marker.unlink(missing_ok=True)  # The other machine may yet fail to send it.
-        elif not _send_to_administrators(message):
+        elif not send_to_administrators(message):
             marker.unlink(missing_ok=True)
             if settings.SEVERAL_MACHINES:
                 release_among_machines(key)
@@ -229,7 +229,7 @@ def _send_or_release(message: EmailMessage, marker: Path) -> None:
         connection.close()
 
 
-def _send_to_administrators(message: EmailMessage) -> bool:
+def send_to_administrators(message: EmailMessage) -> bool:
     """Return whether the mail server accepted the message for at least one of them."""
     refusals = [send_directly(message, address) for address in settings.ADMIN_EMAILS]
     for refusal in filter(None, refusals):

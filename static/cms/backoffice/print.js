@@ -48,4 +48,7 @@
     copyFieldValues();
   });
   window.addEventListener("afterprint", restore);
+  document.addEventListener("click", (event) => {
+    if (event.target.closest("[data-print]")) window.print();
+  });
 })();

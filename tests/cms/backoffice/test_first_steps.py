@@ -31,7 +31,6 @@ IN_ORDER = [
     "Présenter le réseau sur la page d’accueil",
     "Publier une première formation",
     "Publier les mentions légales",
-    "Sauvegarder chaque nuit",
     "Inviter un deuxième administrateur",
 ]
 

@@ -1,7 +1,9 @@
 """The health check detects each failing component and shows anonymous users only the overall status."""
 
+import re
 import shutil
 from datetime import timedelta
+from pathlib import Path
 
 import pytest
 from django.core.cache import cache
@@ -9,7 +11,7 @@ from django.core.management import call_command
 from django.db import DatabaseError, connection
 from django.utils import timezone
 
-from cms.ops.jobs import health, heartbeat, runner
+from cms.ops.jobs import disks, health, heartbeat, registry, runner
 from cms.ops.jobs.models import Operation, PeriodicJob, Worker
 from cms.ops.jobs.results import record_result
 from tests.association.people.accounts.helpers import activate_totp, sign_in, sign_in_with_totp
@@ -62,18 +64,19 @@ def test_health_check_detects_database_outage(client, worker, monkeypatch, caplo
     assert health.run_health_checks()["checks"]["database"] == {"ok": False}
 
 
-def test_health_command_prints_last_results_and_fails_only_if_somebody_must_act(worker, capsys):
+def test_health_command_prints_last_results_and_tells_failures_from_things_to_do(worker, capsys):
     record_result(Operation.BACKUP)
-    call_command("health")
+    with pytest.raises(SystemExit, match="2"):
+        call_command("health")
     output = capsys.readouterr().out
-    assert "Sauvegarde : dernière réussite le" in output
-    assert "Copie hors site : AUCUNE" in output
+    assert "En ordre    Sauvegarde : dernière réussite le" in output
+    assert "À FAIRE     Copie hors site : aucune" in output
     record_result(Operation.MAIL, "535 5.7.3 Authentication unsuccessful")
     heartbeat.unregister_worker(worker)
     with pytest.raises(SystemExit, match="1"):
         call_command("health")
     output = capsys.readouterr().out
-    for expected in ("535 5.7.3", "Des e-mails ne partent pas", "tâches de fond est arrêté"):
+    for expected in ("535 5.7.3", "des e-mails ne partent pas", "tâches de fond est arrêté"):
         assert expected in output
 
 
@@ -81,7 +84,10 @@ def test_health_command_names_only_the_database_when_it_is_down(monkeypatch, cap
     monkeypatch.setattr(health, "check_database", lambda: {"ok": False})
     with pytest.raises(SystemExit, match="1"):
         call_command("health")
-    assert capsys.readouterr().out == "À CORRIGER : La base de données ne répond pas.\n"
+    assert (
+        capsys.readouterr().out
+        == "À CORRIGER  La base de données ne répond pas\nBilan : 1 point à traiter.\n"
+    )
 
 
 def test_health_check_detects_pending_migration(client, worker, monkeypatch):
@@ -137,6 +143,25 @@ def test_running_job_is_reported_only_after_an_hour(client, worker):
     assert failing(client) == set()
     job.update(claimed_at=timezone.now() - timedelta(minutes=61))
     assert failing(client) == {"jobs"}
+
+
+def test_long_job_has_its_own_thread_and_may_run_for_hours(worker, monkeypatch):
+    job = registry.JobDefinition("backup", "Sauvegarde", "30 3 * * *", print, is_long=True)
+    monkeypatch.setitem(registry._jobs, job.name, job)
+    assert [job] in registry.split_by_thread()
+    started = timezone.now() - timedelta(hours=5)
+    PeriodicJob.objects.create(name=job.name, due_at=started, claimed_by=worker.pk, claimed_at=started)
+    assert health.check_jobs()["ok"]
+    PeriodicJob.objects.update(claimed_at=started - timedelta(hours=2))
+    assert health.check_jobs()["late"] == ["backup"]
+
+
+def test_full_disk_of_the_database_is_named_with_its_free_space(monkeypatch):
+    full = disks.Disk("PostgreSQL", Path("/var/lib/postgresql"), -1, total_bytes=10**10, free_bytes=10**8)
+    monkeypatch.setattr(disks, "measure_database_disk", lambda: full)
+    result = health.check_disk()
+    assert not result["ok"]
+    assert re.search(r"95\S*\sMi?o libres pour PostgreSQL \(/var/lib/postgresql\)", result["detail"])
 
 
 def test_job_removed_from_code_is_not_reported_late(client, worker):
