@@ -117,6 +117,9 @@ def main() -> int:
     done, skipped = (sum((Counter(row[key]) for row in results), Counter()) for key in STEP_OUTCOMES)
     for step, count in sorted(skipped.items()):
         print(f"Ordinary step skipped {count} times out of {count + done[step]}: {step}")
+    always_skipped = sorted(step for step in skipped if not done[step])
+    if always_skipped:
+        print(f"Skipped every time, so not tested: {', '.join(always_skipped)}")
     for kind in sorted(violations):
         seeds = ", ".join(str(result["seed"]) for result in results if kind in result["violations"])
         print(f"Violation (seed {seeds}): {kind}")
@@ -128,6 +131,7 @@ def main() -> int:
         "violations": len(violations),
         "ordinary_steps": done.total(),
         "ordinary_steps_skipped": skipped.total(),
+        "ordinary_steps_always_skipped": always_skipped,
         "database": options.database,
         "months": options.months,
         "digests": [result["digest"] for result in results],

@@ -28,6 +28,7 @@ from cms.ops.jobs.worker import QueueWorker
 
 #: These jobs read whole tables, and would take half of the drill's time. They run once a month.
 SLOW_JOBS = {
+    "editorial.read_links",
     "home_overviews",
     "merging.scan",
     "observatory.curves",
@@ -36,6 +37,9 @@ SLOW_JOBS = {
     "rebuild_search",
     "report_health",
 }
+#: The jobs that send reminders run at this hour, or every hour.
+MORNING_HOUR = 8
+MORNING_SCHEDULES = (f"0 {MORNING_HOUR}", "0 * ")
 
 
 @dataclass
@@ -104,6 +108,11 @@ class Background:
         later |= set() if with_slow_jobs else SLOW_JOBS
         run_due_jobs(self.worker, [job for job in registry.get_jobs() if job.name not in later])
         self.has_run = True
+
+    def run_morning_jobs(self) -> None:
+        """Run the jobs that send reminders, on a day when nothing else happens."""
+        jobs = [job for job in registry.get_jobs() if job.cron.startswith(MORNING_SCHEDULES)]
+        run_due_jobs(self.worker, jobs)
 
     def run_tasks_and_send(self) -> None:
         if DBTaskResult.objects.ready().exists():

@@ -156,6 +156,7 @@ class Browser:
         self.client.handler, self.last_seen_at = self.drill.handler, self.drill.now
         if data is not None:
             self.drill.posted_at.append(self.drill.now)
+            self.drill.first_posts.setdefault(url, self.drill.now)
         with observe() as observation:
             response = self.client.get(url) if data is None else self.client.post(url, self._prepare(data))
             page = Page(url, response, observation)

@@ -21,7 +21,7 @@ from django.utils import timezone
 from association.people.models import Person, User
 from association.people.services import staff
 from association.people.services.public_profiles import confirm_identity
-from benchmarks.years_drill.background import Background, ErrorLog, Mail, format_error, locate
+from benchmarks.years_drill.background import MORNING_HOUR, Background, ErrorLog, Mail, format_error, locate
 from benchmarks.years_drill.browser import PASSWORD, Browser
 from benchmarks.years_drill.kinds import SUPERUSER, find_kinds
 from benchmarks.years_drill.pages import Refused
@@ -48,6 +48,7 @@ class Drill:
         month: The number of the current month, from 1.
         mailbox: What the sender has handed to the mail server, oldest first.
         posted_at: When each form was sent, oldest first. The clock stands still during a request.
+        first_posts: When a form was first sent to each URL.
         notes: What events and checks need to remember, under keys of their own.
         listeners: Functions that are called with "before_backup" and "after_restore".
         explorers: Functions that try the actions of a page, given its URL. The random actions add theirs.
@@ -68,6 +69,7 @@ class Drill:
         self.month = 1
         self.mailbox: list[Mail] = []
         self.posted_at: list[datetime] = []
+        self.first_posts: dict[str, datetime] = {}
         self.notes: dict[str, Any] = {}
         self.listeners: list[Callable[[str], object]] = []
         self.explorers: list[Callable[[str], object]] = []
@@ -110,9 +112,21 @@ class Drill:
         self.clock.shift(seconds)
 
     def wait(self, duration: timedelta) -> None:
-        """Move the clock, then run what has become due."""
-        self.clock.shift(duration)
+        """Move the clock, then run what has become due.
+
+        It stops on each morning in between, so that no reminder is late and comes close to the next one.
+        """
+        end = timezone.now() + duration
+        while (morning := self._get_next_morning()).date() < timezone.localdate(end):
+            self.clock.shift(morning - timezone.now())
+            self.background.run_morning_jobs()
+            self.send_mail()
+        self.clock.shift(end - timezone.now())
         self.run_jobs()
+
+    def _get_next_morning(self) -> datetime:
+        day = self.today if self.now.hour < MORNING_HOUR else self.today + timedelta(days=1)
+        return timezone.make_aware(datetime.combine(day, time_of_day(MORNING_HOUR)))
 
     def run_jobs(self, *, with_slow_jobs: bool = False) -> None:
         """Run each periodic job that is due, once, then the tasks and the mail sender."""

@@ -36,6 +36,10 @@ class Memory:
         secrets: Words that were typed only in private places, such as internal notes.
         identifiers: The last names and e-mail addresses that each person has had, by person ID.
         retyped: What staff must type in « Effacer des historiques » after an erasure, by person ID.
+        assistants: The addresses of the members' correspondents, who neither vote nor sign.
+        attachments: The file that staff attached to a message, by its subject.
+        followers: The ID of the page that a reader follows, and since when, by address.
+        cited_documents: The ID of the only page that cites a document, by the ID of that document.
     """
 
     bank: list[BankOperation] = field(default_factory=list)
@@ -45,6 +49,10 @@ class Memory:
     secrets: list[str] = field(default_factory=list)
     identifiers: dict[int, set[str]] = field(default_factory=dict)
     retyped: dict[int, list[dict[str, str]]] = field(default_factory=dict)
+    assistants: set[str] = field(default_factory=set)
+    attachments: dict[str, bytes] = field(default_factory=dict)
+    followers: dict[str, tuple[int, datetime]] = field(default_factory=dict)
+    cited_documents: dict[int, int] = field(default_factory=dict)
 
 
 def get_memory(drill: Drill) -> Memory:

@@ -72,6 +72,7 @@ def _plan_year(drill: Drill, year: int) -> None:
     plan_step(drill, pick(3), network.open_representative_account)
     plan_step(drill, pick(drill.random.randint(4, 11)), network.visit_espace)
     plan_step(drill, pick(9), network.rename_member)
+    plan_step(drill, pick(drill.random.randint(2, 11)), network.write_to_members)
 
     for month, kind in (
         (2, Body.Kind.EXECUTIVE_BOARD),
@@ -90,5 +91,6 @@ def _plan_year(drill: Drill, year: int) -> None:
         plan_step(drill, day - timedelta(days=1), newsletters.subscribe)
         plan_step(drill, day, newsletters.send_issue)
         plan_step(drill, day + timedelta(days=1), newsletters.opt_out)
-    for month in (3, 6, 9, 12):
+    for month in (3, 6, 12):
         plan_step(drill, pick(month, 24, 28), observatory.upload_counts)
+    plan_step(drill, pick(9, 24, 28), observatory.upload_regional_export)

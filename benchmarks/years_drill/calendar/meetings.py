@@ -9,7 +9,16 @@ from association.governance.models import AgendaItem, Ballot, Body, Meeting, Par
 from association.governance.votes.backoffice.item_texts import BlanksForm
 from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.calendar.network import get_representatives, give_address
-from benchmarks.years_drill.calendar.steps import at, choose, find_links, plan_step, press, take_step, url
+from benchmarks.years_drill.calendar.steps import (
+    at,
+    choose,
+    find_link,
+    find_links,
+    plan_step,
+    press,
+    take_step,
+    url,
+)
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory, make_secret
@@ -19,6 +28,7 @@ from cms.backoffice.roles import Role
 HOUR = 18
 BOARD_SEATS = 5
 OFFICERS = ("president", "secretary", "treasurer")
+DELEGATE_PATH = "/seances/delegue/"
 
 
 def _get_secretary(drill: Drill) -> Browser:
@@ -61,7 +71,7 @@ def prepare_meeting(drill: Drill, kind: str, day: date) -> Meeting:
     return meeting
 
 
-def _draft_minutes(drill: Drill, meeting: Meeting) -> None:
+def draft_minutes(drill: Drill, meeting: Meeting) -> None:
     _get_secretary(drill).submit(url("meeting:proces-verbal", meeting))
     plan_step(drill, drill.today + timedelta(days=drill.random.randint(1, 3)), sign_minutes, meeting)
 
@@ -107,7 +117,7 @@ def hold_board_meeting(drill: Drill, meeting: Meeting) -> None:
     page = secretary.submit(page, dict.fromkeys(notes[-1:], make_secret(drill)), button="Lever la séance")
     if page.url.startswith(url("console:close_meeting", meeting)):
         press(secretary, page.url, {"lever": "1"})
-    _draft_minutes(drill, meeting)
+    draft_minutes(drill, meeting)
 
 
 # The general assembly.
@@ -123,7 +133,7 @@ def convene_assembly(drill: Drill, day: date) -> None:
     take_step(drill, prepare_election, meeting)
     since = drill.now
     _get_secretary(drill).submit(url("meeting:convoquer", meeting))
-    links = _match_convocations(drill, meeting, since)
+    links = match_convocations(drill, meeting, since)
     plan_step(drill, day - timedelta(days=5), answer_convocations, links)
     plan_step(drill, at(day, HOUR), hold_assembly, meeting, links)
 
@@ -152,7 +162,7 @@ def prepare_election(drill: Drill, meeting: Meeting) -> None:
         secretary.submit(page, values)
 
 
-def _match_convocations(drill: Drill, meeting: Meeting, since: datetime) -> dict[Participant, str]:
+def match_convocations(drill: Drill, meeting: Meeting, since: datetime) -> dict[Participant, str]:
     """Return the link that each voting member received."""
     links = find_links(drill, "/seances/", since=since)
     members = meeting.participants.filter(no_vote_reason="", person__isnull=False).order_by("pk")
@@ -160,7 +170,7 @@ def _match_convocations(drill: Drill, meeting: Meeting, since: datetime) -> dict
 
 
 def answer_convocations(drill: Drill, links: dict[Participant, str]) -> None:
-    """Have the members answer: the last three stay away, and two of them give a proxy if they can."""
+    """Have the members answer. The last three stay away: two give a proxy, and one sends a delegate."""
     members = list(links)
     coming = members[:-3]
     giving = members[-3:-1]
@@ -168,8 +178,19 @@ def answer_convocations(drill: Drill, links: dict[Participant, str]) -> None:
     for giver in giving:
         if colleagues := [member for member in coming if member.college_id == giver.college_id]:
             answers[giver] = {"kind": "proxy", "holder": drill.random.choice(colleagues)}
-    for member in members:
+    for member in members[:-1]:
         take_step(drill, answer_convocation, links[member], answers.get(member, {"kind": "absent"}))
+    for member in members[-1:]:
+        take_step(drill, send_delegate, member, links)
+
+
+def send_delegate(drill: Drill, member: Participant, links: dict[Participant, str]) -> None:
+    """Announce a delegate, whose own link replaces that of the member in `links`."""
+    since = drill.now
+    first_name, last_name, email = drill.values.person()
+    delegate = {"delegate_name": f"{first_name} {last_name}", "delegate_email": email}
+    drill.visitor().submit(links[member], delegate, button="Annoncer cette personne")
+    links[member] = find_link(drill, DELEGATE_PATH, since=since, to=email)
 
 
 def answer_convocation(drill: Drill, link: str, answer: dict) -> None:
@@ -181,7 +202,7 @@ def answer_convocation(drill: Drill, link: str, answer: dict) -> None:
 def hold_assembly(drill: Drill, meeting: Meeting, links: dict[Participant, str]) -> None:
     """Check the members in, have them vote on their phones, and close the meeting."""
     secretary = _get_secretary(drill)
-    present = list(links)[:-3]
+    present = list(links)[:-3] + [member for member in links if links[member].startswith(DELEGATE_PATH)]
     secretary.get(url("console:console", meeting))
     for member in present:
         take_step(drill, check_in, member)
@@ -199,7 +220,7 @@ def close_assembly(drill: Drill, meeting: Meeting) -> None:
     slots = meeting.items.filter(kind="patients", notes="")
     speakers = {f"parole-{item.pk}": "Personne n’a demandé la parole." for item in slots}
     press(secretary, url("console:close_meeting", meeting), {"lever": "1"} | speakers)
-    _draft_minutes(drill, meeting)
+    draft_minutes(drill, meeting)
 
 
 def check_in(drill: Drill, member: Participant) -> None:

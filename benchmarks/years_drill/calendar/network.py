@@ -13,7 +13,7 @@ from benchmarks.years_drill.calendar.steps import choose, find_link, press, url
 from benchmarks.years_drill.checks.erasure import remember_people
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
-from benchmarks.years_drill.memory import make_secret
+from benchmarks.years_drill.memory import get_memory, make_secret
 from cms.backoffice.roles import Role
 
 COLLEGES = {"hopitaux": "Hôpitaux", "cliniques": "Cliniques"}
@@ -72,13 +72,16 @@ def adopt_founding_texts(drill: Drill) -> None:
 
 
 def admit_member(drill: Drill) -> None:
-    """Record a facility, admit it, have it sign, and name its representative."""
+    """Record a facility and its correspondent, admit it, have it sign, and name its representative."""
     secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     name = f"Clinique {drill.values.last_name()}"
     college = choose(drill, College.objects.filter(slug__in=COLLEGES).order_by("pk"), "college")
     address = {"street": "2 rue Neuve", "postcode": "21000", "city": "Dijon", "notes": make_secret(drill)}
     billing = {"siret": drill.values.siret(), "sector": "private"}
-    secretary.submit(url("organisation:add"), {"name": name, "kind": "legal_entity"} | address | billing)
+    form = secretary.get(url("organisation:add")).form(field="name")
+    form.add_row("contacts")
+    contact = {"contacts-0-role": "correspondent", "contacts-0-email": invent_assistant(drill)}
+    secretary.submit(form, {"name": name, "kind": "legal_entity"} | address | billing | contact)
     organisation = Organisation.objects.get(name=name)
     secretary.submit(
         url("membership:add"),
@@ -94,6 +97,25 @@ def admit_member(drill: Drill) -> None:
     secretary.submit(url("person:affilier", person), {"organisation": organisation, "function": "Direction"})
     mandate = {"organisation": organisation, "person": person, "kind": "holder", "start_on": drill.today}
     secretary.submit(url("representative:add"), mandate)
+
+
+def invent_assistant(drill: Drill) -> str:
+    """Return the address of a member's correspondent."""
+    email = drill.values.email()
+    get_memory(drill).assistants.add(email)
+    return email
+
+
+def write_to_members(drill: Drill) -> None:
+    """Send a file to the representatives, with their correspondents and somebody else in copy."""
+    subject = drill.values.sentence()
+    file = drill.values.pdf()
+    get_memory(drill).attachments[subject] = file.content
+    message = {"subject": subject, "attachments": file, "copies": drill.values.email()}
+    secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
+    page = secretary.submit(url("membership:write"), message, button="Envoyer")
+    if not page.has_acted:
+        secretary.submit(page, button="Envoyer")
 
 
 def create_person(drill: Drill) -> Person:
@@ -138,8 +160,10 @@ def open_representative_account(drill: Drill) -> None:
 
 
 def sign_in_to_espace(drill: Drill) -> Browser:
-    """Return the browser of a professional who has an account."""
+    """Return the browser of a representative who has an account. If none is left, another opens one."""
     users = User.objects.filter(is_active=True, person__in=get_representatives()).order_by("pk")
+    if not users.exists():
+        open_representative_account(drill)
     return drill.as_user(choose(drill, users, "professional with an account"))
 
 

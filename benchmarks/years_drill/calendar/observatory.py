@@ -5,13 +5,14 @@ from datetime import timedelta
 
 from association.membership.models import Membership
 from association.organisations.models import TumourSite
-from benchmarks.years_drill.calendar.steps import choose, press, url
+from benchmarks.years_drill.calendar.steps import choose, expect, press, take_step, url
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.pages import Refused
 from care.models import TumorBoard, ValidationBatch
 from cms.backoffice.roles import Role
 from observatory.reports.models import Edition, Report
+from observatory.uploads.models import MeetingCount
 
 AUTHORITY = "direction@ars.invalid"
 BOARD_COUNT = 2
@@ -40,8 +41,8 @@ def validate_directories(drill: Drill) -> None:
         manager.submit(url("validationbatch:reponse", batch), {"on": drill.today})
 
 
-def upload_counts(drill: Drill) -> None:
-    """Send the counts of the last weeks' meetings, as the page does once it has read a file."""
+def upload_counts(drill: Drill, *, is_regional: bool = False) -> list[dict]:
+    """Send and return the counts of the last weeks' meetings, as the page does once it has read a file."""
     last = drill.today - timedelta(days=(drill.today.weekday() - THURSDAY - 1) % 7 + 1)
     rows = [
         {"line": 1, "board": board.pk, "day": str(last - timedelta(weeks=week)), "until": None}
@@ -52,14 +53,49 @@ def upload_counts(drill: Drill) -> None:
     manager = drill.as_role(Role.OBSERVATORY_MANAGER)
     manager.get(url("extract:deposit"))
     preview = press(manager, url("extract:deposit"), {"counts": json.dumps(rows)})
-    manager.submit(preview.form(field="displayed_version"), {"is_unusual_confirmed": True}, fill=False)
+    options = {"is_unusual_confirmed": True, "is_regional": is_regional}
+    manager.submit(preview.form(field="displayed_version"), options, fill=False)
+    return rows
+
+
+def upload_regional_export(drill: Drill) -> None:
+    """Send the regional export of the DCC, before or after the 3Cs' counts of the same days. It prevails."""
+    uploads = {
+        is_regional: upload_counts(drill, is_regional=is_regional)
+        for is_regional in drill.random.sample([True, False], 2)
+    }
+    for row in uploads[True]:
+        counts = MeetingCount.objects.filter(board=row["board"], on=row["day"], replaced_by=None)
+        cases = list(counts.filter(extract__withdrawn_on=None).values_list("cases", flat=True))
+        expect(drill, cases == [row["cases"]], "regional export is not counted", f"{row}, counted: {cases}")
+
+
+def draft_report(drill: Drill, year: int) -> None:
+    """Create a report, which must start from the plan of the last one, and give it a chapter of its own."""
+    manager = drill.as_role(Role.NETWORK_ADMINISTRATOR)
+    former = Report.objects.filter(year=year - 1).first()
+    manager.submit(url("report:add"), {"year": year})
+    report = Report.objects.get(year=year)
+    if former:
+        before, after = _get_own_chapters(former), _get_own_chapters(report)
+        expect(drill, before == after, "report forgets its plan", f"{before} in {year - 1}, then {after}.")
+    title = drill.values.title()
+    manager.submit(url("report:add_chapter", report), {"title": title})
+    chapter = report.chapters.get(title=title)
+    manager.submit(url("report:chapter", chapter), {"text": drill.values.sentence()})
+    manager.submit(url("report:arrange_chapter", chapter), {"title": drill.values.title(), "after": ""})
+
+
+def _get_own_chapters(report: Report) -> list[str]:
+    chapters = report.chapters.filter(topic__startswith="libre", is_included=True)
+    return list(chapters.order_by("position").values_list("title", flat=True))
 
 
 def publish_report(drill: Drill, year: int) -> None:
     """Freeze the report of a year as it stands, publish it, and send it to the members and the authority."""
     manager = drill.as_role(Role.NETWORK_ADMINISTRATOR)
     if not Report.objects.filter(year=year).exists():
-        manager.submit(url("report:add"), {"year": year})
+        take_step(drill, draft_report, year)
     freeze = url("edition:freeze", "rapport", year)
     values = {"accepted": True, "reason": "Chiffres complétés"}
     try:

@@ -28,6 +28,12 @@ def take_step(drill: Drill, step: Callable[..., object], *arguments: object) -> 
     outcome[step.__name__] += 1
 
 
+def expect(drill: Drill, holds: object, kind: str, detail: str) -> None:
+    """Report a violation unless something holds that only the step in progress can know."""
+    if not holds:
+        drill.report(kind, detail)
+
+
 def hand_over(drill: Drill, *paths: str) -> None:
     """Let the random actions try what these pages offer. They may leave the records in any state."""
     for path in paths:

@@ -68,16 +68,18 @@ def sign_up_from_espace(drill: Drill, session: CourseSession) -> None:
     sign_in_to_espace(drill).submit(url("session_sign_up", session), {"payer": "employer"})
 
 
-def sign_up_as_guest(drill: Drill, session: CourseSession, links: dict[str, str]) -> None:
+def sign_up_as_guest(
+    drill: Drill, session: CourseSession, links: dict[str, str], choices: dict | None = None
+) -> None:
     """Sign up without an account, and add the page of the registration to `links`, by e-mail address."""
     guest = drill.visitor()
     since = drill.now
     first_name, last_name, email = drill.values.person()
     identity = {"first_name": first_name, "last_name": last_name, "email": email}
     payer = {"organisation": "Cabinet des Lices", "payer": "person", "billed_to": "3 rue Haute\n21000 Dijon"}
-    guest.submit(url("session_sign_up", session), identity | payer)
+    guest.submit(url("session_sign_up", session), identity | payer | (choices or {}))
     link = find_link(drill, "/inscription/confirmer/", since=since, to=email)
-    links[email] = guest.submit(link, button="Confirmer").url
+    links[email] = guest.submit(link).url
 
 
 def pass_seat_on(drill: Drill, session: CourseSession, links: dict[str, str]) -> None:
@@ -99,7 +101,7 @@ def watch_session_start(drill: Drill, session: CourseSession) -> None:
 def record_attendance(drill: Drill, session: CourseSession) -> None:
     """Mark everybody present but the last on the list, issue the certificates, and invoice the seats."""
     manager = _get_manager(drill)
-    form = manager.get(url("registration:roll", session)).form(field="signatory")
+    form = manager.get(url("registration:roll", session)).form(field="present")
     expected = list(get_expected_registrations(session))
     if not expected:
         raise Refused("Nobody is expected.")

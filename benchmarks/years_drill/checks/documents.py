@@ -39,9 +39,16 @@ def list_invoices() -> Iterator[Document]:
 
 
 def list_certificates() -> Iterator[Document]:
-    """Yield the certificates. The warning about a self-declared name goes once it is verified."""
+    """Yield the certificates. The warning about a self-declared name goes once it is verified.
+
+    One that nobody signs is not final: it is stored once its provider has a signatory.
+    """
+    unsigned = Certificate.objects.filter(file="", registration__session__course__provider__signatory="")
+    unsigned_ids = set(unsigned.values_list("pk", flat=True))
     for certificate in Certificate.objects.order_by("pk"):
         url = reverse("registration:certificate", args=[certificate.registration_id])
+        if certificate.pk in unsigned_ids:
+            url = ""
         for is_declared in (True, False):
             is_current = certificate.content["declared"] == is_declared and not certificate.revoked_at
             name = f"{certificate.code}, {'declared' if is_declared else 'verified'} name"

@@ -20,6 +20,7 @@ from benchmarks.years_drill.kinds import SUPERUSER
 from benchmarks.years_drill.memory import get_memory
 from benchmarks.years_drill.pages import Page, contains
 from cms.mail.models import Message, MessageEvent
+from knowledge.models import GuidelinePage, GuidelineVersion
 from newsletter.audiences.models import SubscriptionPreference
 
 #: The same text may come again after this long, as a weekly reminder does.
@@ -31,6 +32,15 @@ NEW_LINK_COUNT = 2
 OLD_LINK_COUNT = 1
 #: What Django signs: a value, perhaps a time, and a signature.
 SIGNED_TOKEN = re.compile(r"(?<=[/=])([\w.-]+):(?:\w+:)?[\w-]{43}")
+#: The views behind the personal links with which a member votes or signs.
+REPRESENTATIVES_LINKS = (
+    "governance_convocation",
+    "governance_link_vote",
+    "governance_approval",
+    "sign_texts",
+)
+#: What the subject says when a followed page has a new version.
+NEW_VERSION = "ce qui a changé"
 
 
 def get_list_id(mail: Mail) -> str:
@@ -106,6 +116,39 @@ def check_opt_outs(drill: Drill) -> None:
                 if not (again.filter(person__emails__address=email) or again.filter(contact__address=email)):
                     detail = f"{email} left at {left_at}, and got « {mail.subject} » at {mail.sent_at}."
                     drill.report("newsletter after opting out", detail)
+
+
+def check_copies(drill: Drill) -> None:
+    """Report a link that votes or signs in the mailbox of a member's correspondent."""
+    for mail in _take_new_mail(drill, "mail checked for copies"):
+        if mail.to in get_memory(drill).assistants:
+            for link in mail.links:
+                if _get_link_kind(link) in REPRESENTATIVES_LINKS:
+                    drill.report("correspondent can vote or sign", f"{mail.to}, « {mail.subject} »: {link}")
+
+
+def check_attachments(drill: Drill) -> None:
+    """Report a message of the staff, or its copy, that arrives without the file that they attached."""
+    for mail in _take_new_mail(drill, "mail checked for attachments"):
+        for subject, content in get_memory(drill).attachments.items():
+            if mail.subject.endswith(subject):
+                files = [part.get_payload(decode=True) for part in mail.message.walk()]
+                if content not in files:
+                    drill.report("attachment is lost", f"{mail.to} got « {mail.subject} » without it.")
+
+
+def check_followers(drill: Drill) -> None:
+    """Report a follower who is not told of each new version once, and one who is told after leaving."""
+    for email, (page_id, since) in get_memory(drill).followers.items():
+        mails = [mail for mail in drill.mailbox if mail.to == email]
+        exits = [link for mail in mails for link in mail.links if _get_link_kind(link) == "unfollow_page"]
+        until = min((drill.first_posts.get(link, drill.now) for link in exits), default=drill.now)
+        versions = GuidelineVersion.objects.filter(page=page_id, published_at__range=(since, until))
+        notices = [mail for mail in mails if contains(mail.subject, NEW_VERSION)]
+        is_public = GuidelinePage.objects.live().public().filter(pk=page_id).exists()
+        if len(notices) > len(versions) or (len(notices) < len(versions) and is_public):
+            detail = f"{email} got {len(notices)} notices for {len(versions)} versions of page {page_id}."
+            drill.report("follower is wrongly told", detail)
 
 
 def _get_link_kind(link: str) -> str:

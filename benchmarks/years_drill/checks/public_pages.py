@@ -7,6 +7,7 @@ from difflib import unified_diff
 from urllib.parse import urlsplit
 
 from django.conf import settings
+from django.db.models import ManyToOneRel, Model
 from django.urls import reverse
 from wagtail.documents import get_document_model
 from wagtail.models import CollectionViewRestriction, Page, PageViewRestriction
@@ -17,6 +18,7 @@ from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory
 from benchmarks.years_drill.pages import get_text
 from cms.site.page_cache.tasks import expire_cached_pages
+from cms.site.pages.models import FileUse
 
 #: The pages that show the most records. They are read every month, with some others of the sitemap.
 MAIN_PAGES = ("/", "/adherents/", "/agenda/", "/formations/", "/instances/", "/rcp/")
@@ -97,6 +99,30 @@ def check_private_files(drill: Drill) -> None:
         page = visitor.get(url)
         if page.status == 200 and not page.is_html:
             drill.report("private file is public", f"A visitor downloads the {name} at {url}")
+
+
+def check_cited_documents(drill: Drill) -> None:
+    """Report a document that a visitor gets although its page is not public, or cannot get although it is."""
+    for document_id, page_id in get_memory(drill).cited_documents.items():
+        document = get_document_model().objects.filter(pk=document_id).first()
+        if document is None or _is_used_by_a_record(document):
+            continue
+        is_public = Page.objects.live().public().filter(pk=page_id).exists()
+        page = drill.visitor().get(document.url)
+        is_served = page.status == 200 and not page.is_html
+        if is_served != is_public:
+            kind = "unused file is public" if is_served else "file of a public page is refused"
+            drill.report(kind, f"{document.url}, which page {page_id} cites")
+
+
+def _is_used_by_a_record(document: Model) -> bool:
+    """Return whether a random action has chosen a document for a record, or given it a public link."""
+    relations = [field for field in document._meta.get_fields(include_hidden=True) if field.one_to_many]
+    return any(
+        relation.related_model._base_manager.filter(**{relation.field.name: document}).exists()
+        for relation in relations
+        if isinstance(relation, ManyToOneRel) and relation.related_model is not FileUse
+    )
 
 
 def check_private_pages(drill: Drill) -> None:

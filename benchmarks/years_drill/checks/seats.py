@@ -1,6 +1,6 @@
-"""No session gives more seats than it has, and no seat or office of a body has two holders."""
+"""No session gives more seats than it has or charges one twice, and no office has two holders."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from datetime import date
 from itertools import combinations
 
@@ -8,7 +8,9 @@ from django.db.models import Count, Q
 
 from association.governance.models import Mandate
 from benchmarks.years_drill.engine import Drill
+from training.billing.models import InvoicedSeat
 from training.catalogue.models import CourseSession
+from training.registration.models import Registration
 
 SEATED_STATES = ("confirmed", "offered", "attended", "absent")
 #: The offices that a network has one of, on either of its boards.
@@ -24,6 +26,29 @@ def check_sessions(drill: Drill) -> None:
             drill.report(
                 "session is oversold", f"Session {session.pk}: {taken} for {session.capacity} seats."
             )
+
+
+def check_tickets(drill: Drill) -> None:
+    """Report a kind of ticket of which a session has sold more than there are."""
+    seated = Registration.objects.filter(state__in=SEATED_STATES, ticket_type__capacity__isnull=False)
+    sold = Counter(
+        seated.order_by("pk").values_list("session", "ticket_type__label", "ticket_type__capacity")
+    )
+    for (session_id, label, capacity), count in sold.items():
+        if count > capacity:
+            drill.report("ticket is oversold", f"Session {session_id}: {count} « {label} » for {capacity}.")
+
+
+def check_charges(drill: Drill) -> None:
+    """Report a registration that two invoices charge, once their credit notes are taken off."""
+    invoices: dict[int, set[str]] = defaultdict(set)
+    for seat in InvoicedSeat.objects.select_related("line__invoice").order_by("pk"):
+        line = seat.line
+        if line.total > sum(credit.total for credit in line.credit_lines.all()):
+            invoices[seat.registration_id].add(line.invoice.number)
+    for registration_id, numbers in invoices.items():
+        if len(numbers) > 1:
+            drill.report("seat is charged twice", f"Registration {registration_id}: {sorted(numbers)}")
 
 
 def check_offices(drill: Drill) -> None:

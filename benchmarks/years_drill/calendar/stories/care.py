@@ -1,5 +1,6 @@
-"""What the field tells the network: the 3Cs' figures, the sentinels' answers, and errors in a directory."""
+"""What the field tells the network: the 3Cs' figures, the sentinels' answers, errors, and a trial."""
 
+import re
 from datetime import timedelta
 
 from association.membership.models import Membership
@@ -10,18 +11,22 @@ from benchmarks.years_drill.calendar.network import (
 )
 from benchmarks.years_drill.calendar.steps import (
     choose,
+    expect,
     find_links,
     hand_over,
+    plan_step,
     url,
 )
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.pages import Refused
 from care.entries.models.contacts import CENTRE_TYPE_CODE
-from care.models import ErrorReport, RegionalNeed, TumorBoard
+from care.models import ErrorReport, RegionalNeed, Trial, TumorBoard
 from cms.backoffice.roles import Role
 from observatory.models import Collection, Cycle, Indicator, Sentinel
 
 SENTINEL_COUNT = 3
+TRIALS_PAGE = "/aide/essais/"
 
 
 def _get_manager(drill: Drill) -> Browser:
@@ -95,3 +100,38 @@ def receive_corrections(drill: Drill) -> None:
     hand_over(
         drill, url("regionalneed:index"), url("regionalneed:inspect", RegionalNeed.objects.latest("pk"))
     )
+
+
+def list_trial(drill: Drill) -> None:
+    """Type in a trial that no register has, with its centre. It recruits for a month."""
+    title = drill.values.title()
+    facility = choose(drill, Membership.objects.active().order_by("pk"), "member").organisation
+    values = {"title": title, "other_number": drill.values.code(), "facility": facility, "for_adults": True}
+    count = _count_open_trials(drill)
+    with watching(drill, TRIALS_PAGE, "/rcp/"):
+        drill.as_role(Role.DIRECTORY_MANAGER).submit(url("trial:add"), values)
+    expect(drill, _count_open_trials(drill) == count + 1, "open trial is not counted", title)
+    plan_step(drill, drill.today + timedelta(days=30), close_trial, Trial.objects.get(title=title))
+
+
+def close_trial(drill: Drill, trial: Trial) -> None:
+    if drill.visitor().get(f"{TRIALS_PAGE}{trial.pk}/").status != 200:
+        raise Refused("The trial was withdrawn.")
+    manager = drill.as_role(Role.DIRECTORY_MANAGER)
+    form = manager.get(url("trial:centres", trial)).form()
+    statuses = [name for name in form.controls if re.fullmatch(r"status_\d+", name)]
+    count = _count_open_trials(drill)
+    was_open = any(form.controls[name].values == ["open"] for name in statuses)
+    with watching(drill, TRIALS_PAGE):
+        manager.submit(form, dict.fromkeys(statuses, "closed"))
+    if was_open:
+        expect(drill, _count_open_trials(drill) == count - 1, "closed trial is counted", trial.title)
+    hand_over(drill, url("trial:inspect", trial), url("trial:index"))
+
+
+def _count_open_trials(drill: Drill) -> int:
+    page = drill.visitor().get(TRIALS_PAGE)
+    if page.status != 200:
+        raise Refused(f"{TRIALS_PAGE} is not published.")
+    found = re.search(r"(\d+) essais? ouvert", page.text)
+    return int(found[1]) if found else 0

@@ -1,5 +1,6 @@
-"""A course that a company funds, and a session whose participants the staff look after."""
+"""A course that a company funds, a session whose participants the staff look after, and a congress."""
 
+import re
 from datetime import date, timedelta
 
 from benchmarks.years_drill.browser import Browser
@@ -9,18 +10,26 @@ from benchmarks.years_drill.calendar.network import (
 from benchmarks.years_drill.calendar.steps import (
     at,
     choose,
+    expect,
     find_link,
     hand_over,
     plan_step,
+    take_step,
     url,
 )
-from benchmarks.years_drill.calendar.training import sign_up_as_guest
+from benchmarks.years_drill.calendar.training import invoice_seats, record_attendance, sign_up_as_guest
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
 from cms.backoffice.roles import Role
-from training.billing.models import BillingDocument
-from training.catalogue.models import CourseSession, Trainer
+from training.billing.models import BillingDocument, InvoicedSeat
+from training.catalogue.models import CourseSession, TicketType, Trainer
 from training.charter.models import FundingCharter
+
+ADDRESS = "3 rue Haute\n21000 Dijon"
+TICKETS: list[dict[str, object]] = [
+    {"label": "Sur place", "price": 80, "capacity": 3},
+    {"label": "À distance", "price": 30, "is_remote": True},
+]
 
 
 def _get_manager(drill: Drill) -> Browser:
@@ -92,7 +101,7 @@ def welcome_participants(drill: Drill) -> None:
     day = drill.today + timedelta(days=10)
     session = _publish(drill, day, {"funding": "none", "price": 60, "capacity": 1})
     for _ in range(3):
-        payer = {"payer": "person", "billed_to": "3 rue Haute\n21000 Dijon"}
+        payer = {"payer": "person", "billed_to": ADDRESS}
         manager.submit(url("registration:sign_up", session), {"person": create_person(drill)} | payer)
     hand_over(drill, url("registration:inspect", session.registrations.latest("pk")))
     manager.submit(url("billingdocument:session", session), {"kind": "quote"}, button="Établir et envoyer")
@@ -111,3 +120,61 @@ def welcome_participants(drill: Drill) -> None:
 
 def open_doors(drill: Drill, session: CourseSession) -> None:
     hand_over(drill, url("coursesession:inspect", session))
+
+
+def hold_congress(drill: Drill) -> None:
+    """Sell tickets, alone and by an order, invoice them, then correct what was invoiced."""
+    manager = _get_manager(drill)
+    day = drill.today + timedelta(days=12)
+    form = manager.get(url("course:publish")).form(field="title")
+    title = drill.values.title()
+    values = {"title": title, "day": day, "start": "09:00", "end": "17:00", "city": "Dijon"}
+    for rank, ticket in enumerate(TICKETS):
+        form.add_row("ticket_types")
+        values |= {f"ticket_types-{rank}-{name}": value for name, value in ticket.items()}
+    with watching(drill, "/formations/"):
+        manager.submit(form, values | {"remote_link": drill.values.url(), "funding": "none"})
+    session = CourseSession.objects.get(course__title=title)
+    on_site, remote = session.course.ticket_types.order_by("sort_order")
+    take_step(drill, order_seats, session, on_site)
+    for ticket_type in (on_site, on_site, remote):  # The second one has to wait.
+        take_step(drill, sign_up_as_guest, session, {}, {"ticket_type": ticket_type})
+    take_step(drill, invoice_seats, session)
+    plan_step(drill, drill.today + timedelta(days=3), correct_bookings, session, remote)
+    plan_step(drill, at(day, 9), welcome_walk_in, session, remote)
+    plan_step(drill, at(day, 18), record_attendance, session)
+
+
+def order_seats(drill: Drill, session: CourseSession, ticket_type: TicketType) -> None:
+    """Have an office order seats for two colleagues, and confirm by the link of its e-mail."""
+    office = drill.visitor()
+    since = drill.now
+    page = office.get(office.get(url("session_sign_up", session)).link("une seule commande"))
+    form = office.submit(page, button="Ajouter une personne", fill=False).form(field="orderer_email")
+    email = drill.values.email()
+    tickets = {name: ticket_type for name in form.controls if name.endswith("ticket_type")}
+    addresses = {name: drill.values.email() for name in form.controls if re.fullmatch(r"(.*-)?email", name)}
+    payer = {"orderer_email": email, "payer": "employer", "other_employer": True, "billed_to": ADDRESS}
+    office.submit(form, tickets | addresses | payer, button="Continuer")
+    link = find_link(drill, "/inscription/commande/", since=since, to=email)
+    office.submit(link, button="Confirmer la commande")
+
+
+def correct_bookings(drill: Drill, session: CourseSession, remote: TicketType) -> None:
+    """Lower an invoiced price, which needs a credit note. Then change a ticket, and add to the order."""
+    manager = _get_manager(drill)
+    confirmed = session.registrations.filter(state="confirmed").order_by("pk")
+    invoiced = InvoicedSeat.objects.filter(registration__in=confirmed, line__credit_lines=None)
+    seat = choose(drill, invoiced.order_by("pk"), "invoiced seat")
+    manager.submit(url("registration:correct", seat.registration_id), {"price": 20})
+    expect(drill, seat.line.credit_lines.exists(), "correction has no credit note", str(seat.line.invoice))
+    ordered = choose(drill, confirmed.exclude(order=None), "ordered seat")
+    manager.submit(url("registration:correct", ordered), {"ticket_type": remote})
+    colleague = dict(zip(("first_name", "last_name", "email"), drill.values.person(), strict=True))
+    manager.submit(url("registration:ajouter-a-la-commande", ordered), colleague | {"ticket_type": remote})
+    hand_over(drill, url("registration:inspect", ordered))
+
+
+def welcome_walk_in(drill: Drill, session: CourseSession, ticket_type: TicketType) -> None:
+    payment = {"ticket_type": ticket_type, "payer": "person", "billed_to": ADDRESS, "means": "cash"}
+    _get_manager(drill).submit(url("registration:walk_in", session), payment)

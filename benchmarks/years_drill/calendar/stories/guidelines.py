@@ -1,7 +1,9 @@
-"""A guideline, from its draft to its publication, its readers' opinions and its revision."""
+"""Guidelines: one from its draft to its revision, and one from Word files, which readers follow."""
 
+import io
 from datetime import timedelta
 
+import docx
 from wagtail.models import Page
 
 from benchmarks.years_drill.browser import Browser
@@ -18,6 +20,8 @@ from benchmarks.years_drill.calendar.steps import (
 )
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.memory import get_memory
+from benchmarks.years_drill.pages import Upload
 from cms.backoffice.roles import Role
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 
@@ -72,3 +76,60 @@ def revise_guideline(drill: Drill, guideline: GuidelineLifecycle) -> None:
         editor.submit(url("guideline:reviser", guideline), {"sentence": drill.values.sentence()})
     editor.submit(url("guideline:demander-relecture", guideline), {"stage": "internal", "person": reviewer})
     hand_over(drill, url("guideline:inspect", guideline), url("guidelinefeedback:index"))
+
+
+def import_guideline(drill: Drill) -> None:
+    """Publish a guideline from a Word file. Two readers follow it."""
+    title = drill.values.title()
+    _get_editor(drill).submit(url("guideline:importer"), {"file": _write_word_file(85), "title": title})
+    guideline = GuidelineLifecycle.objects.get(page__title=title)
+    _publish_validated_version(drill, guideline)
+    leaving, _ = (follow(drill, guideline) for _ in range(2))
+    plan_step(drill, drill.today + timedelta(days=10), change_dose, guideline, 65)
+    plan_step(drill, drill.today + timedelta(days=11), stop_following, leaving)
+    plan_step(drill, drill.today + timedelta(days=20), change_dose, guideline, 75)
+    plan_step(drill, drill.today + timedelta(days=21), correct_typing_error, guideline)
+
+
+def _write_word_file(dose: int) -> Upload:
+    document = docx.Document()
+    document.add_heading("1. Chimiothérapie", level=1)
+    document.add_paragraph(f"Le traitement est donné à {dose} mg/m² tous les quatorze jours.")
+    document.add_heading("2. Surveillance", level=1)
+    document.add_paragraph("Un examen clinique est recomandé.")
+    file = io.BytesIO()
+    document.save(file)
+    return Upload("referentiel.docx", file.getvalue())
+
+
+def _publish_validated_version(drill: Drill, guideline: GuidelineLifecycle) -> None:
+    with watching(drill, "/referentiels/", guideline.page.url):
+        _get_editor(drill).submit(url("guideline:publier-un-pdf", guideline), {"validated_on": drill.today})
+
+
+def follow(drill: Drill, guideline: GuidelineLifecycle) -> str:
+    """Have a new reader follow a guideline, and return their address."""
+    reader = drill.visitor()
+    email = drill.values.email()
+    since = drill.now
+    reader.submit(url("follow_page", guideline.page_id), {"email": email})
+    reader.submit(find_link(drill, "/suivre/confirmer/", since=since, to=email))
+    get_memory(drill).followers[email] = (guideline.page_id, drill.now)
+    return email
+
+
+def stop_following(drill: Drill, email: str) -> None:
+    _, since = get_memory(drill).followers[email]
+    drill.visitor().submit(find_link(drill, "/suivre/stop/", since=since, to=email))
+
+
+def change_dose(drill: Drill, guideline: GuidelineLifecycle, dose: int) -> None:
+    _get_editor(drill).submit(url("guideline:importer-version", guideline), {"file": _write_word_file(dose)})
+    _publish_validated_version(drill, guideline)
+
+
+def correct_typing_error(drill: Drill, guideline: GuidelineLifecycle) -> None:
+    editor = _get_editor(drill)
+    with watching(drill, guideline.page.url):
+        editor.submit(url("guideline:corriger", guideline), {"wrong": "recomandé", "right": "recommandé"})
+    hand_over(drill, url("guideline:inspect", guideline))

@@ -1,18 +1,22 @@
-"""Unusual meetings: one moves and lacks its quorum, one uses the whole console, and one is a group's."""
+"""Unusual meetings: one moves, one uses the whole console, one renews the board, and one is a group's."""
 
+import re
 from datetime import timedelta
 
-from association.governance.models import Body, Meeting, Resolution
+from association.governance.models import Ballot, Body, Meeting, Participant, Resolution
 from association.groups.models import GroupMeeting, WorkingGroup
+from association.membership.models import College
 from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.calendar.meetings import (
     HOUR,
     check_in,
     close_assembly,
+    fill_blanks,
+    match_convocations,
     open_ballot,
     prepare_meeting,
 )
-from benchmarks.years_drill.calendar.network import get_representatives
+from benchmarks.years_drill.calendar.network import COLLEGES, get_representatives
 from benchmarks.years_drill.calendar.steps import (
     at,
     choose,
@@ -22,7 +26,9 @@ from benchmarks.years_drill.calendar.steps import (
     take_step,
     url,
 )
+from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.pages import Page
 from cms.backoffice.roles import Role
 
 
@@ -106,3 +112,69 @@ def convene_group(drill: Drill) -> None:
     meeting = GroupMeeting.objects.filter(group=group).latest("pk")
     secretary.submit(url("groupmeeting:convoquer", meeting))
     plan_step(drill, drill.today + timedelta(days=8), hand_over, url("groupmeeting:inspect", meeting))
+
+
+def renew_board(drill: Drill) -> None:
+    """Give each college a seat on the board, and convene an assembly that fills all the vacant ones."""
+    secretary = _get_secretary(drill)
+    board = choose(drill, Body.objects.in_use().filter(kind=Body.Kind.BOARD).order_by("pk")[:1], "board")
+    colleges = College.objects.filter(slug__in=COLLEGES, in_use=True).order_by("pk")
+    seats = {f"college_{college.pk}": 1 for college in colleges}
+    secretary.submit(url("body:creer-sieges", board), seats | {"start_on": drill.today})
+    day = drill.today + timedelta(days=20)
+    meeting = prepare_meeting(drill, Body.Kind.ASSEMBLY, day)
+    take_step(drill, fill_blanks, meeting)
+    _enter_candidates(drill, secretary.get(url("meeting:election", meeting, instance=board)))
+    since = drill.now
+    secretary.submit(url("meeting:convoquer", meeting))
+    plan_step(drill, at(day, HOUR), elect_board, meeting, match_convocations(drill, meeting, since))
+
+
+def _enter_candidates(drill: Drill, page: Page) -> None:
+    """Tick, for each post that has a seat to fill, somebody who stands for no other."""
+    form = page.form(field="voters")
+    values: dict[str, object] = {}
+    standing: set[str] = set()
+    for name, control in form.controls.items():
+        if name.endswith("-seats") and control.values:
+            prefix = f"{name.removesuffix('seats')}stands_"
+            boxes = {key.removeprefix(prefix): key for key in form.controls if key.startswith(prefix)}
+            chosen = [person for person in boxes if person not in standing][: len(control.values)]
+            standing.update(chosen)
+            values |= {key: person in chosen for person, key in boxes.items()}
+    _get_secretary(drill).submit(form, values)
+
+
+def elect_board(drill: Drill, meeting: Meeting, links: dict[Participant, str]) -> None:
+    """Hold the elections of all the colleges together, then have the new board elect its officers."""
+    secretary = _get_secretary(drill)
+    secretary.get(url("console:console", meeting))
+    for member in links:
+        take_step(drill, check_in, member)
+    _open(drill, meeting)
+    _elect_on_paper(drill, meeting)
+    close_assembly(drill, meeting)
+    take_step(drill, elect_officers, meeting)
+
+
+def elect_officers(drill: Drill, assembly: Meeting) -> None:
+    _enter_candidates(drill, _get_secretary(drill).submit(url("meeting:bureau", assembly)))
+    meeting = Meeting.objects.get(after_assembly=assembly)
+    _open(drill, meeting)
+    _elect_on_paper(drill, meeting)
+    close_assembly(drill, meeting)
+
+
+def _elect_on_paper(drill: Drill, meeting: Meeting) -> None:
+    """Open the elections of a meeting together, enter their counts, and proclaim them."""
+    secretary = _get_secretary(drill)
+    item = choose(drill, meeting.items.filter(kind="election").order_by("pk")[:1], "election")
+    press(secretary, url("console:action", meeting), {"point": item})
+    secretary.submit(url("console:open_vote", meeting, point=item), {"comment": "papier"})
+    ballot = Ballot.objects.filter(resolution__item=item).latest("pk")
+    form = secretary.get(url("console:count", meeting, scrutin=ballot)).form()
+    # One ballot in each box, which names every candidate.
+    counts = [name for name in form.controls if re.fullmatch(r"\d+-\d+-(bulletins|\d+)", name)]
+    secretary.submit(form, dict.fromkeys(counts, 1))
+    with watching(drill, "/instances/"):
+        secretary.submit(url("console:proclaim", meeting, point=item))

@@ -10,6 +10,7 @@ from association.membership.models import (
     ConfirmationCampaign,
     FoundingText,
     Membership,
+    MembershipRules,
     SignatureCampaign,
 )
 from association.merging.models import Merge
@@ -18,6 +19,7 @@ from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.calendar.network import (
     COLLEGES,
     create_person,
+    invent_assistant,
     sign_in_to_espace,
 )
 from benchmarks.years_drill.calendar.steps import (
@@ -183,3 +185,35 @@ def chase_members(drill: Drill) -> None:
         url("signaturecampaign:inspect", signing),
     ]
     plan_step(drill, drill.today + timedelta(days=15), hand_over, *pages)
+
+
+def welcome_hospital(drill: Drill) -> None:
+    """Add a member in one form. Its assistant gives an order number, and its director changes."""
+    secretary = _get_secretary(drill)
+    since = drill.now
+    name = f"Hôpital {drill.values.last_name()}"
+    assistant = invent_assistant(drill)
+    address = {
+        "street": "1 rue des Essais",
+        "postcode": "21000",
+        "city": "Dijon",
+        "siret": drill.values.siret(),
+    }
+    member = {"name": name, "college": _choose_college(drill), "contact_email": assistant}
+    secretary.submit(url("membership:add"), member | address | _invent_director(drill))
+    membership = Membership.objects.get(organisation__name=name)
+    for _ in MembershipRules.current().required_texts:
+        secretary.submit(url("membership:sign", membership), {"signed_on": drill.today})
+    secretary.submit(url("membership:page_link", membership), {"addresses": assistant})
+    link = find_link(drill, "/mon-organisation/", since=since, to=assistant)
+    drill.visitor().submit(link, {"order_number": f"EJ-{drill.values.digits(4)}"})
+    plan_step(drill, drill.today + timedelta(days=20), change_director, membership)
+
+
+def change_director(drill: Drill, membership: Membership) -> None:
+    _get_secretary(drill).submit(url("membership:direction", membership), _invent_director(drill))
+    hand_over(drill, url("membership:inspect", membership))
+
+
+def _invent_director(drill: Drill) -> dict[str, object]:
+    return dict(zip(("first_name", "last_name", "email"), drill.values.person(), strict=True))
