@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 
 Audience = AcknowledgementRound.Audience
 REMINDER_OFFSETS = {"late0": timedelta(0), "late1": timedelta(weeks=1)}
+SUBJECTS = {"": "À lire", "late0": "Rappel", "late1": "Dernier rappel"}
 
 
 class AcknowledgementLink(PersonalLink):
@@ -88,7 +89,7 @@ def _email_pending_readers(round: AcknowledgementRound, occasion: str = "") -> N
         if acknowledgement.address and getattr(acknowledgement, column) in audience_ids:
             send_reminder_email(
                 acknowledgement.address,
-                f"{'Rappel' if occasion else 'À lire'} : {round}",
+                f"{SUBJECTS[occasion]} : {round}",
                 f"Ce texte du réseau vous concerne : « {round} ». Merci de le lire{deadline}, puis de "
                 f"confirmer votre lecture. Ce lien personnel est destiné {elide('à', acknowledgement)}.",
                 key=f"reading:{acknowledgement.pk}:{occasion}",

@@ -27,6 +27,8 @@ from steering.fields import amount_field, format_amount, long_text_field, option
 if TYPE_CHECKING:
     from steering.projects.models import Project
 
+LAST_ALERT_LEVEL = 2
+
 
 class AgreementQuerySet(models.QuerySet):
     def in_force(self) -> Self:
@@ -167,7 +169,7 @@ class Agreement(DetailPageMixin, models.Model):
     @property
     def renewal_alert_level(self) -> int | None:
         """The current alert: 1 from the start of the notice period, 2 from 30 days before the end."""
-        alerts = {1: relativedelta(months=-self.notice_months), 2: relativedelta(days=-30)}
+        alerts = {1: relativedelta(months=-self.notice_months), LAST_ALERT_LEVEL: relativedelta(days=-30)}
         return get_due_reminder(alerts, self.ends_on, today()) if self.ends_on else None
 
     @property

@@ -13,6 +13,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from steering.agreements.models import LAST_ALERT_LEVEL
 from steering.models import Agreement
 from steering.reminders import remind_owner
 from steering.services import lock_record
@@ -109,9 +110,10 @@ def send_agreement_renewal_reminders() -> None:
                 f"« {agreement} » {outcome} {french_date(agreement.ends_on)}. Enregistrez son "
                 "renouvellement ou sa fin."
             )
+            notice = "Dernier rappel. " if agreement.renewal_alert_level == LAST_ALERT_LEVEL else ""
             remind_owner(
                 agreement,
                 f"À renouveler : {agreement}",
-                sentence,
+                notice + sentence,
                 key=f"agreement:{agreement.pk}:{agreement.ends_on}:{agreement.renewal_alert_level}",
             )

@@ -12,7 +12,7 @@ from django.utils.text import slugify
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import french_date
+from cms.core.french import format_count, french_date
 from cms.reminders import get_reminder_number
 from cms.site.pages.models import NewsIndexPage, NewsPage
 from steering.models import PublicationSchedule, WatchItem
@@ -32,12 +32,14 @@ def send_publication_reminders() -> None:
             else "Aucune publication pour l’instant."
         )
         due_on = cast(date, schedule.due_on)  # A schedule that is due has a due date.
-        key = f"schedule:{schedule.pk}:{due_on}:{get_reminder_number(due_on, today(), every_days=7)}"
+        weeks_late = get_reminder_number(due_on, today(), every_days=7)
+        if weeks_late:
+            last += f" La suivante a {format_count(weeks_late, 'semaine')} de retard."
         remind_owner(
             schedule,
             f"À publier : {schedule}",
             f"Une publication est prévue {schedule.frequency_label.lower()} pour « {schedule} ». {last}",
-            key=key,
+            key=f"schedule:{schedule.pk}:{due_on}:{weeks_late}",
         )
 
 

@@ -17,9 +17,10 @@ def send_call_deadline_reminders() -> None:
     for call in Call.objects.to_answer().filter(closes_on__lte=horizon):
         days_left = (call.closes_on - today()).days
         days_before = min(days for days in REMINDER_DAYS_BEFORE_CLOSING if days_left <= days)
+        notice = "Dernier rappel. " if days_before == min(REMINDER_DAYS_BEFORE_CLOSING) else ""
         sentence = (
-            f"L’appel « {call} » ({call.funder}) se termine le {french_date(call.closes_on)}. Aucun dépôt "
-            "n’est enregistré."
+            f"{notice}L’appel « {call} » ({call.funder}) se termine le {french_date(call.closes_on)}. "
+            "Aucun dépôt n’est enregistré."
         )
         remind_owner(
             call, f"À déposer : {call}", sentence, key=f"call:{call.pk}:{call.closes_on}:{days_before}"

@@ -41,6 +41,12 @@ def get_reminders():
     return [(email.address, email.subject.replace("\u00a0", " ")) for email in emails]
 
 
+def find_in_reminders(words):
+    """Return whether the text of each reminder has these words, in creation order."""
+    emails = Message.objects.filter(kind__startswith="steering.").order_by("pk")
+    return [words in " ".join(email.text.split()) for email in emails]
+
+
 def create_public_pages(home, text):
     """Create a public project filled with this text, and return the URLs of the public project pages."""
     create_projects_page(home)

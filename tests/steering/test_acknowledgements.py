@@ -55,7 +55,7 @@ def test_opening_link_does_not_confirm_and_only_unconfirmed_are_reminded(asked, 
         ("ann", "À lire"),
         ("luc", "À lire"),
         ("luc", "Rappel"),
-        ("luc", "Rappel"),
+        ("luc", "Dernier rappel"),
     ]
 
 

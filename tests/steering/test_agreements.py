@@ -45,6 +45,7 @@ def test_expiry_alert_goes_to_owner_then_to_management_if_owner_left(claire, cre
     assert steering_factories.get_reminders() == [
         (recipient, "À renouveler : Label") for recipient in (paul.email, claire.email)
     ]
+    assert steering_factories.find_in_reminders("Dernier rappel") == [False, True]
 
 
 def test_renewal_continues_agreement_and_stops_alerts(director_client):
@@ -120,6 +121,7 @@ def test_unsubmitted_funding_call_gets_two_reminders(claire):
         with travel_days_ahead(days):
             remind()
     assert [subject for _, subject in steering_factories.get_reminders()] == ["À déposer : Innover"] * 2
+    assert steering_factories.find_in_reminders("Dernier rappel") == [False, True]
 
 
 def test_call_outcome_requires_prior_application_and_amount(director_client):

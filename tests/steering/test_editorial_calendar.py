@@ -33,6 +33,7 @@ def test_owner_is_reminded_weekly_until_publication(site, claire, newsletter):
         with travel_days_ahead(days):
             send_publication_reminders()
     assert steering_factories.get_reminders() == [(claire.email, f"À publier : {site.news}")] * 2
+    assert steering_factories.find_in_reminders("1 semaine de retard") == [False, True]
     with travel_days_ahead(32):
         assert len(PublicationSchedule.objects.due()) == 3
         add_news(site, "Du neuf")
