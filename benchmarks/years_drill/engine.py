@@ -40,6 +40,12 @@ def add_months(day: date, count: int) -> date:
     return day.replace(year=year, month=month + 1)
 
 
+def _get_next_morning() -> datetime:
+    now = timezone.localtime()
+    day = now.date() if now.hour < MORNING_HOUR else now.date() + timedelta(days=1)
+    return timezone.make_aware(datetime.combine(day, time_of_day(MORNING_HOUR)))
+
+
 class Drill:
     """One life of the network. The same seed always takes the same steps.
 
@@ -117,16 +123,12 @@ class Drill:
         It stops on each morning in between, so that no reminder is late and comes close to the next one.
         """
         end = timezone.now() + duration
-        while (morning := self._get_next_morning()).date() < timezone.localdate(end):
+        while (morning := _get_next_morning()).date() < timezone.localdate(end):
             self.clock.shift(morning - timezone.now())
             self.background.run_morning_jobs()
             self.send_mail()
         self.clock.shift(end - timezone.now())
         self.run_jobs()
-
-    def _get_next_morning(self) -> datetime:
-        day = self.today if self.now.hour < MORNING_HOUR else self.today + timedelta(days=1)
-        return timezone.make_aware(datetime.combine(day, time_of_day(MORNING_HOUR)))
 
     def run_jobs(self, *, with_slow_jobs: bool = False) -> None:
         """Run each periodic job that is due, once, then the tasks and the mail sender."""

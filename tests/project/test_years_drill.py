@@ -3,14 +3,18 @@
 import json
 import logging
 import subprocess
+from datetime import UTC, datetime, timedelta
 from unittest.mock import Mock
 
 import pytest
+import time_machine
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 
 from benchmarks.years_drill.background import Background, ErrorLog
 from benchmarks.years_drill.browser import Browser
+from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.kinds import find_kinds
 from cms.backoffice.roles import Role
 from cms.backoffice.viewsets import RecordViewSet
@@ -46,6 +50,18 @@ def test_short_seed_finds_no_violation(tmp_path):
     figures = json.loads(output.splitlines()[-1])
     assert (process.returncode, figures["violations"]) == (0, 0), output
     assert figures["actions"] >= figures["action_kinds"] >= 10
+
+
+def test_clock_stops_on_each_morning_of_a_jump():
+    drill = Mock()
+    start = datetime(2029, 3, 23, 16, tzinfo=UTC)  # The clocks change two days later.
+    mornings = []
+    drill.background.run_morning_jobs.side_effect = lambda: mornings.append(f"{timezone.localtime():%d %H}")
+    with time_machine.travel(start, tick=False) as drill.clock:
+        Drill.wait(drill, timedelta(days=4))
+        assert timezone.now() == start + timedelta(days=4)
+    assert mornings == ["24 08", "25 08", "26 08"]
+    drill.run_jobs.assert_called_once()
 
 
 def test_server_error_is_a_violation(violations, monkeypatch, caplog):

@@ -24,6 +24,8 @@ EXPECTED = {
     "cancel_payments_without_entry": ["customers' account is wrong"],
     "record_payment_twice": ["payment recorded twice"],
     "oversell": ["session is oversold"],
+    "oversell_ticket": ["ticket is oversold"],
+    "forget_credit_note": ["seat is charged twice"],
     "seat_second_president": ["office has two holders"],
     "reverse_decision": ["decision cannot be recounted"],
     "lose_vote": ["decision cannot be recounted"],
@@ -36,6 +38,10 @@ EXPECTED = {
     "mail_dead_link": ["link fails without saying why: wagtail.admin.views.home.default"],
     "mail_link_to_wrong_role": ["link is refused to its recipient: invoice:index"],
     "mail_link_to_home_page": ["link fails without saying why: wagtail_serve"],
+    "copy_convocation_to_correspondent": ["correspondent can vote or sign"],
+    "lose_attachment": ["attachment is lost"],
+    "tell_former_follower": ["follower is wrongly told"],
+    "publish_version_in_silence": ["follower is wrongly told"],
     "keep_erased_name": [
         "erased person remains in organisations_organisation",
         "erased person remains in the files of oubli",
@@ -47,6 +53,8 @@ EXPECTED = {
     "serve_invoices_to_visitors": ["private file is public"],
     "serve_collection_to_visitors": ["private file is public"],
     "serve_restricted_page_to_visitors": ["restricted page is public"],
+    "serve_file_of_draft_to_visitors": ["unused file is public"],
+    "publish_page_without_its_file": ["file of a public page is refused"],
     "unpublish_behind_the_cache": ["draft is public"],
 }
 

@@ -19,9 +19,10 @@ from django.db.models.fields.files import FieldFile
 from django.http import Http404
 from django.urls import reverse
 from wagtail.contrib.redirects.models import Redirect
+from wagtail.models import Page
 
 from association.finance.journal.models import JournalEntry, JournalLine
-from association.finance.models import BankLine, InvoiceFile, Payment
+from association.finance.models import BankLine, InvoiceFile, InvoiceLine, Payment
 from association.governance.models import Ballot, Body, Meeting, Resolution, Seat
 from association.organisations.models import Organisation
 from association.people.models import User
@@ -29,14 +30,18 @@ from benchmarks.years_drill import calendar
 from benchmarks.years_drill.background import Mail
 from benchmarks.years_drill.calendar import meetings, money, network, newsletters, training
 from benchmarks.years_drill.calendar.steps import plan_step
+from benchmarks.years_drill.calendar.stories import courses, guidelines, pages
 from benchmarks.years_drill.checks import documents, erasure, ledger, mail, public_pages, seats, tasks, votes
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory
 from cms.backoffice import dashboard
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
+from cms.site.pages.models import FileUse
+from knowledge.models import GuidelineVersion
 from newsletter.audiences.models import SubscriptionPreference
-from training.catalogue.models import CourseSession
+from training.billing.models import InvoicedSeat
+from training.catalogue.models import CourseSession, TicketType
 from training.registration.backoffice.attendance_views import CertificateDownloadView
 from training.registration.models import Certificate
 
@@ -49,7 +54,11 @@ def plan_short_life(drill: Drill) -> None:
     calendar.plan_founding(drill, member_count=2)
     for step in (money.call_dues, newsletters.send_issue, newsletters.opt_out):
         plan_step(drill, drill.start, step)
+    plan_step(drill, drill.start, network.write_to_members)
+    plan_step(drill, drill.start, pages.draft_news_with_document)
+    plan_step(drill, drill.start, guidelines.import_guideline)
     plan_step(drill, drill.start, money.import_statement, 1)
+    plan_step(drill, drill.start + timedelta(days=12), courses.hold_congress)
     plan_step(drill, drill.start, money.export_journal, drill.start)
     plan_step(drill, drill.start, training.publish_course, day, 0, 2)
     meetings.plan_board_meeting(drill, Body.Kind.EXECUTIVE_BOARD, day)
@@ -118,6 +127,17 @@ def lose_bank_line(drill):
 def oversell(drill):
     CourseSession.objects.update(capacity=1)
     return seats.check_sessions
+
+
+def oversell_ticket(drill):
+    TicketType.objects.update(capacity=1)
+    return seats.check_tickets
+
+
+def forget_credit_note(drill):
+    corrected = InvoicedSeat.objects.values("line")
+    InvoiceLine.objects.filter(credited_line__in=corrected).update(credited_line=None)
+    return seats.check_charges
 
 
 def seat_second_president(drill):
@@ -194,6 +214,31 @@ def _mail_link(drill: Drill, path: str, to: str = "lecteur@sante.invalid") -> Ch
     return mail.check_links
 
 
+def copy_convocation_to_correspondent(drill):
+    link = reverse("governance_convocation", args=["jeton"])
+    _mail_link(drill, link, min(get_memory(drill).assistants))
+    return mail.check_copies
+
+
+def lose_attachment(drill):
+    send_mail(min(get_memory(drill).attachments), "Voici le fichier.", None, ["lecteur@sante.invalid"])
+    drill.send_mail()
+    return mail.check_attachments
+
+
+def tell_former_follower(drill):
+    first_follower = next(iter(get_memory(drill).followers))
+    send_mail("Côlon : ce qui a changé", "Version 3", None, [first_follower])
+    drill.send_mail()
+    return mail.check_followers
+
+
+def publish_version_in_silence(drill):
+    get_memory(drill).followers.pop(next(iter(get_memory(drill).followers)))  # That of the last fault.
+    GuidelineVersion.objects.update(published_at=drill.now)
+    return mail.check_followers
+
+
 def mail_dead_link(drill):
     return _mail_link(drill, "/admin/ancienne-page/")
 
@@ -257,6 +302,17 @@ def serve_collection_to_visitors(drill):
     return public_pages.check_private_files
 
 
+def serve_file_of_draft_to_visitors(drill):
+    _let_visitors_in()
+    return public_pages.check_cited_documents
+
+
+def publish_page_without_its_file(drill):
+    Page.objects.filter(pk__in=get_memory(drill).cited_documents.values()).update(live=True)
+    FileUse.objects.all().delete()
+    return public_pages.check_cited_documents
+
+
 def serve_restricted_page_to_visitors(drill):
     _let_visitors_in()
     return public_pages.check_private_pages
@@ -271,13 +327,14 @@ def unpublish_behind_the_cache(drill):
 FAULTS = (
     *(alter_invoice, alter_certificate, alter_minutes, reword_exported_entry, forget_signature),
     *(lose_certificates, unbalance_entry, cancel_payments_without_entry, lose_bank_line),
-    *(record_payment_twice, oversell, seat_second_president),
+    *(record_payment_twice, oversell, oversell_ticket, forget_credit_note, seat_second_president),
     *(reverse_decision, lose_vote, elect_winner, elect_loser_too, elect_nobody),
     *(send_invoices_again, send_link_twice_after_unrelated_action, forget_opt_out),
     *(mail_dead_link, mail_link_to_wrong_role, mail_link_to_home_page, keep_erased_name, add_dead_end_task),
+    *(copy_convocation_to_correspondent, lose_attachment, tell_former_follower, publish_version_in_silence),
     *(write_behind_the_cache, lose_record_during_check, publish_internal_note),
     *(serve_invoices_to_visitors, serve_collection_to_visitors, serve_restricted_page_to_visitors),
-    unpublish_behind_the_cache,
+    *(serve_file_of_draft_to_visitors, publish_page_without_its_file, unpublish_behind_the_cache),
 )
 
 
