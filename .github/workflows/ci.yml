@@ -1,4 +1,5 @@
-# The four parts of .ci/run, side by side. The script installs what each one needs.
+# The four parts of .ci/run, side by side, and the container. The script installs what each part needs.
+# No part reads the history, so a shallow clone is enough.
 name: CI
 
 on:
@@ -24,8 +25,10 @@ jobs:
     container:
       image: debian:12
       # The crash tests kill processes, whose children somebody must reap.
-      options: --init
-    timeout-minutes: ${{ matrix.part == 'release' && 60 || 35 }}
+      # PostgreSQL and Chromium need more shared memory than Docker's 64 MB.
+      options: --init --shm-size=1g
+    # On two cores the longest ordinary part takes 17 minutes, twice that on a slow machine, plus its installation.
+    timeout-minutes: ${{ matrix.part == 'release' && 120 || 60 }}
     env:
       LANG: C.UTF-8
     steps:
@@ -34,7 +37,18 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - name: Let root use Git in a folder that belongs to the runner's account
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - run: .ci/run ${{ matrix.part }}
+
+  container:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: .ci/test-container
