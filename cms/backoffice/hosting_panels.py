@@ -1,4 +1,4 @@
-"""Dashboard panels that warn administrators about e-mails, backups and the certificate."""
+"""Dashboard panels that warn administrators about e-mails, backups, the certificate and new versions."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from cms.backoffice import dashboard
 from cms.mail.refusals import describe_outage
 from cms.ops.backup.health_checks import check_backup
 from cms.ops.monitoring.site_state import get_backup_lines, get_certificate_lines
+from cms.ops.monitoring.updates import get_update_status
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -44,6 +45,12 @@ def certificate_panel(user: AbstractUser) -> dashboard.DashboardPanel | None:
         if not line.is_ok:
             return _make_panel("Certificat du site à renouveler", f"{line.title} : {line.status}")
     return None
+
+
+@dashboard.register(permission="jobs.view_periodicjob", priority=dashboard.Priority.HIGH)
+def update_panel(user: AbstractUser) -> dashboard.DashboardPanel | None:
+    update = get_update_status()
+    return _make_panel(update.title, str(update), is_urgent=update.has_security_fix) if update.title else None
 
 
 def _make_panel(title: str, text: str, *, is_urgent: bool = True) -> dashboard.DashboardPanel:

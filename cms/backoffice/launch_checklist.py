@@ -10,7 +10,7 @@ from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.ops.backup.services import get_product_version
 from cms.ops.jobs.health import run_health_checks
 from cms.ops.jobs.models import PeriodicJob
-from cms.ops.monitoring.site_state import get_state_lines, is_public
+from cms.ops.monitoring.site_state import get_state_lines, get_update_note, is_public
 
 
 def get_page_title() -> str:
@@ -33,6 +33,7 @@ class LaunchChecklistView(PermissionCheckedMixin, TopLevelPageMixin, TemplateVie
             lines=lines,
             unmet=[line for line in lines if not line.is_ok],
             is_public=is_public(),
+            update_note=get_update_note(),
             now=timezone.now(),
             version=get_product_version(),
             **kwargs,

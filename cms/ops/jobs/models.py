@@ -101,6 +101,7 @@ class Operation(models.TextChoices):
     KEYS = "keys", "Clés de restauration"
     BACKUP_DISK = "backup_disk", "Disque des sauvegardes"
     CERTIFICATE = "certificate", "Certificat https"
+    UPDATE_CHECK = "update_check", "Mises à jour"
 
 
 #: How long a success counts. One missed backup is only a delay: after two, backups are no longer daily.
@@ -119,6 +120,7 @@ class LastResult(models.Model):
     Attributes:
         summary: What a success observed, in French.
         settings_digest: A hash of the settings that were tried. With others, the result proves nothing.
+        details: What the operation found, as JSON without personal data.
     """
 
     operation = models.CharField("opération", max_length=20, choices=Operation, primary_key=True)
@@ -126,6 +128,7 @@ class LastResult(models.Model):
     error = models.TextField("erreur", blank=True)
     summary = models.TextField("résumé", blank=True, default="")
     settings_digest = models.CharField("empreinte des réglages", max_length=64, blank=True, default="")
+    details = models.JSONField("détails", default=dict, blank=True)
 
     class Meta:
         verbose_name = "dernier résultat"

@@ -16,7 +16,12 @@ _preloaded: ContextVar[dict[str, LastResult] | None] = ContextVar("preloaded_res
 
 
 def record_result(
-    operation: Operation, error: str = "", *, summary: str = "", settings_digest: str = ""
+    operation: Operation,
+    error: str = "",
+    *,
+    summary: str = "",
+    settings_digest: str = "",
+    details: dict | None = None,
 ) -> None:
     """Record that an operation has just succeeded or, if `error` is given, why it failed."""
     result = LastResult(
@@ -25,12 +30,13 @@ def record_result(
         error=redact_personal_data(error),
         summary=summary,
         settings_digest=settings_digest,
+        details=details or {},
     )
     LastResult.objects.bulk_create(
         [result],
         update_conflicts=True,
         unique_fields=["operation"],
-        update_fields=["finished_at", "error", "summary", "settings_digest"],
+        update_fields=["finished_at", "error", "summary", "settings_digest", "details"],
     )
 
 

@@ -1,6 +1,7 @@
 """The state of the site, line by line. Its page, `manage.py health` and every summary read these lines.
 
-A line is in order, is a thing to do, or is a failure. Only a health check makes it a failure.
+A line is in order, is a thing to do, or is a failure. A failure is that of a health check, or a missing
+security fix.
 """
 
 from collections.abc import Iterable
@@ -16,6 +17,7 @@ from cms.ops.backup.health_checks import check_backup, check_offsite_copy
 from cms.ops.jobs import health
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import get_last_result, preloaded_results
+from cms.ops.monitoring.updates import get_update_status
 
 #: The health checks that have a line of their own. Any other is shown only when it fails.
 CHECKS_WITH_LINE = ("mail", "backup", "offsite", "restore", "worker", "disk", "backup_disk")
@@ -77,6 +79,7 @@ def get_state_lines(checks: dict[str, dict]) -> list[StateLine]:
         *get_backup_lines(),
         _get_worker_line(checks["worker"]),
         _get_disk_line(checks["disk"], checks["backup_disk"]),
+        *_get_update_lines(),
     ]
     for name, result in checks.items():
         if not result["ok"] and name not in CHECKS_WITH_LINE:
@@ -123,6 +126,19 @@ def get_certificate_lines() -> list[StateLine]:
         reminder_key=result.error,
     )
     return [line]
+
+
+def get_update_note() -> str:
+    """Return why the site cannot know of new versions, if nobody can mend that. It then has no line."""
+    return "" if _get_update_lines() else f"{get_update_status()}."
+
+
+def _get_update_lines() -> list[StateLine]:
+    update = get_update_status()
+    if not update.title and not update.is_up_to_date:
+        return []
+    level = _get_level(is_done=update.is_up_to_date, has_failed=update.has_security_fix)
+    return [StateLine(Operation.UPDATE_CHECK.label, level, str(update), update.instructions)]
 
 
 def _get_level(*, is_done: bool, has_failed: bool = False) -> Level:

@@ -6,7 +6,7 @@ from django.core.management.base import BaseCommand, CommandParser
 
 from cms.core.french import format_count
 from cms.ops.jobs.health import describe_problem, run_health_checks
-from cms.ops.monitoring.site_state import Level, StateLine, get_state_lines, get_worst_level
+from cms.ops.monitoring.site_state import Level, StateLine, get_state_lines, get_update_note, get_worst_level
 
 EXIT_CODES = {Level.FAILURE: 1, Level.TO_DO: 2}
 
@@ -38,6 +38,8 @@ class Command(BaseCommand):
     def get_lines(self) -> list[StateLine]:
         checks = run_health_checks()["checks"]
         if checks["database"]["ok"] and checks["migrations"]["ok"]:
+            if note := get_update_note():
+                self.stdout.write(note)
             return get_state_lines(checks)
         # The other checks fail because of this one, except that a full disk may be its cause.
         blocking = "migrations" if checks["database"]["ok"] else "database"
