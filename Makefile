@@ -151,7 +151,7 @@ test-mutants: $(VENV)/.dev ## Count the one-line bugs, of 60 drawn at random, th
 
 .PHONY: test-install
 test-install: $(VENV)/.dev ## Install, upgrade, roll back, rename and restore on bare Debian machines; needs root, takes about a quarter of an hour
-	shellcheck --external-sources deploy/install deploy/maillage deploy/common.sh
+	shellcheck --external-sources deploy/install deploy/maillage deploy/node deploy/common.sh deploy/updates.sh
 	.ci/test-install $(ARGS)
 
 .PHONY: test-next

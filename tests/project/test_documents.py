@@ -24,7 +24,7 @@ DOCUMENTS = {
 #: gunicorn and pytest set these variables themselves.
 INTERNAL_VARIABLES = {"STARTED_AT", "PROMETHEUS_MULTIPROC_DIR", "PYTEST_XDIST_WORKER"}
 #: boto3 and the scripts of deploy/ read these variables.
-EXTERNAL_VARIABLES = {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "NGINX_OPTIONS"}
+EXTERNAL_VARIABLES = {"AWS_ACCESS_KEY_ID", "AWS_CA_BUNDLE", "AWS_SECRET_ACCESS_KEY", "NGINX_OPTIONS"}
 
 
 def find_references(pattern):

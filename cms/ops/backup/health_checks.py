@@ -33,9 +33,12 @@ def check_backup() -> dict:
     return result if settings.BACKUP_DIR or last.is_working else result | {"advice": NO_BACKUP_ADVICE}
 
 
-@health.register("offsite", problem="La dernière copie hors site a échoué, ou date de plus de deux jours")
+@health.register("offsite", problem="La copie hors site manque, a échoué ou date de plus de deux jours")
 def check_offsite_copy() -> dict:
-    return {"ok": not (settings.BACKUP_OFFSITE_URL and get_last_result(Operation.OFFSITE_COPY).is_failing)}
+    """Several machines require the copy: each archive is otherwise on the disk of one of their workers."""
+    if not settings.BACKUP_OFFSITE_URL:
+        return {"ok": not settings.SEVERAL_MACHINES}
+    return {"ok": not get_last_result(Operation.OFFSITE_COPY).is_failing}
 
 
 @health.register("restore", problem="La dernière vérification de la restauration a échoué")

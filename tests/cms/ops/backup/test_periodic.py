@@ -177,3 +177,9 @@ def test_file_swap_is_rolled_back_on_error(tmp_path):
     assert (tmp_path / "former.txt").read_text() == "former"
     assert not (tmp_path / "new.txt").exists()
     assert not (tmp_path / ".former").exists()
+
+
+@pytest.mark.parametrize("has_several_machines", [False, True])
+def test_only_several_machines_fail_without_an_offsite_copy(settings, has_several_machines):
+    settings.SEVERAL_MACHINES = has_several_machines
+    assert health_checks.check_offsite_copy()["ok"] != has_several_machines

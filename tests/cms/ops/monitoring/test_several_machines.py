@@ -15,14 +15,18 @@ from urllib.parse import urlencode
 import pytest
 from django.contrib.auth.hashers import PBKDF2PasswordHasher
 from django.core.files.base import ContentFile
+from django.urls import reverse
+from pyrage import x25519
 from wagtail.documents import get_document_model
 
 from benchmarks.serving import free_port
 from cms.ops.jobs.models import Worker
 from cms.settings.databases import get_shared_cache_config
 from cms.site.page_cache import versions
+from cms.site.traffic.models import MonthlyVisitors, PageVisits
 from tests import scratch
 from tests.cms.site.page_cache import servers
+from tests.cms.site.traffic.conftest import FIREFOX
 from tests.factories import UserFactory
 from tests.project.test_serving import PASSWORD, wait_until
 from tests.project.test_settings import GOOD
@@ -75,7 +79,7 @@ def cluster(s3, inbox, settings, tmp_path):
     cache_port = free_port()
     node_ports = [free_port(), free_port()]
     cache_url = f"redis://127.0.0.1:{cache_port}/0"
-    bucket = s3.create_bucket(Bucket="cluster").name
+    bucket = s3.create_bucket(Bucket=f"cluster-{port}").name
     endpoint = s3.meta.client.meta.endpoint_url
     options = {"bucket_name": bucket, "endpoint_url": endpoint, "location": "media"}
     options |= {"access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
@@ -88,6 +92,8 @@ def cluster(s3, inbox, settings, tmp_path):
         "WEB_CONCURRENCY": "1",
         "CHECK_EXTERNAL_LINKS": "0",
         "CACHE_URL": cache_url,
+        "BACKUP_OFFSITE_URL": f"s3+{endpoint}/{bucket}/backups",
+        "BACKUP_PUBLIC_KEY": str(x25519.Identity.generate().to_public()),
         "S3_BUCKET": bucket,
         "S3_ENDPOINT_URL": endpoint,
         "AWS_ACCESS_KEY_ID": ACCESS_KEY,
@@ -180,8 +186,20 @@ def test_site_survives_loss_of_worker_cache_and_one_node(site, cluster, inbox):
     assert wait_until(versions.get_current_version) != version
     assert all("Pendant la panne" in request(port).text for port in cluster.ports)
 
+    assert sum("cache" in message["Subject"] for message in inbox) == 1
+
     # With the cache and one node dead, every visitor is still served.
     os.kill(cluster.cache.pid, signal.SIGKILL)
     os.killpg(cluster.nodes[0].pid, signal.SIGKILL)
     wait_until(lambda: is_closed(cluster.ports[0]))  # A request sent to a node as it dies is lost.
     assert {request(cluster.port).status for _ in range(6)} == {200}
+
+
+def test_each_node_counts_its_visits_before_it_stops(site, cluster):
+    headers = {"User-Agent": FIREFOX, "Sec-Fetch-Site": "same-origin", "X-Forwarded-For": "203.0.113.7"}
+    for port in cluster.ports:
+        assert request(port, reverse("traffic_beacon"), {"page": site.home.pk}, **headers).status == 204
+    for node in cluster.nodes:
+        node.terminate()
+    wait_until(lambda: PageVisits.objects.filter(count=2).exists())
+    assert wait_until(lambda: MonthlyVisitors.objects.filter(estimate__gt=0).first()).estimate == 1
