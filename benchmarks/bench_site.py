@@ -8,13 +8,14 @@ BENCH_SECONDS (1), or twice that for an uncached page. Compare ratios, not figur
 
 An uncached page reads and renders all its own content at each request. Only what every page shares (the site,
 its settings, menu, footer and sections) and the number of members come from the process cache: after a
-publication, the first request of each process computes these again for all the others.
+publication, the first request of each process computes these again for all the others. A process also keeps
+the HTML of tables and decision trees, which no publication renews unless it changes their text.
 
 The last line is one JSON object: for each page, requests per second (…_rps), p99 in milliseconds (…_p99), the
 queries of a page rendered uncached, and
 
     hello_to_uncached   how many times slower than a bare view (goal: 70 at most for the home page, 40 for the
-                        list of news, an article and the congress)
+                        list of news, an article and the congress, 100 for the long guideline)
     cached_to_hello     the page from memory over a bare view (goal: 0.5 at least)
     proxied_to_nginx    through nginx as shipped over the same HTML as a static file (goal: 0.7 at least)
     served_by_nginx     whether nginx found the page as a file; a search never is one

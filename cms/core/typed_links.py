@@ -24,13 +24,15 @@ ADDRESS_PATTERN = re.compile(
     """,
     re.VERBOSE | re.DOTALL,
 )
+#: Every address has one of these. Most texts have none, and this is much quicker to look for.
+ADDRESS_HINT_PATTERN = re.compile(r"@|://|\.(?:fr|org|com|eu)|\.(?<=[wW]{3}\.)")
 TRAILING_PUNCTUATION = ".,;:!?*"
 OPENING_BRACKETS = {")": "(", "]": "["}
 
 
 def link_addresses(html: str) -> str:
     """Turn the addresses of an HTML text into links. Its words and its existing links do not change."""
-    return ADDRESS_PATTERN.sub(_make_link, html)
+    return ADDRESS_PATTERN.sub(_make_link, html) if ADDRESS_HINT_PATTERN.search(html) else html
 
 
 def _make_link(match: re.Match[str]) -> str:

@@ -1,9 +1,12 @@
 """StreamField blocks of a guideline: sources, clinical situations, decision trees, criteria, attachments."""
 
+from dataclasses import dataclass
+from functools import lru_cache
 from zlib import crc32
 
 from django.db.models import TextChoices
 from django.template.defaultfilters import linebreaksbr
+from django.template.loader import render_to_string
 from django.utils.html import format_html
 from wagtail import blocks
 from wagtail.documents.blocks import DocumentChooserBlock
@@ -61,6 +64,26 @@ class SituationBlock(blocks.StructBlock):
         icon = "clipboard-list"
 
 
+@dataclass(frozen=True)
+class TreeHtml:
+    """A decision tree as the reader steps through it, and as a whole."""
+
+    steps: str
+    whole: str
+
+
+@lru_cache(maxsize=128)
+def _render_outline(title: str, outline: str) -> TreeHtml:
+    """Return the HTML of an outline. It depends only on what was typed, so it outlives the page cache."""
+    root = parse_outline(outline, checks_names=False)
+    checksum = crc32(f"{title}{outline}".encode())
+    context = {"node": root, "tree_id": f"arbre-{checksum:x}"}
+    return TreeHtml(
+        steps=render_to_string("knowledge/guidelines/blocks/tree_step.html", context),
+        whole=render_to_string("knowledge/guidelines/blocks/tree_whole.html", context),
+    )
+
+
 class DecisionTreeBlock(blocks.StructBlock):
     """A tree written as an outline (tree_outline.py), or a picture of a tree with its description."""
 
@@ -92,10 +115,8 @@ class DecisionTreeBlock(blocks.StructBlock):
         template = "knowledge/guidelines/blocks/tree.html"
 
     def get_context(self, value, parent_context=None):
-        root = parse_outline(value["outline"], checks_names=False) if value["outline"] else None
-        is_image_only = bool(value["image"]) and not root
-        checksum = crc32(f"{value['title']}{value['outline']}".encode())
-        context = {"root": root, "is_image_only": is_image_only, "tree_id": f"arbre-{checksum:x}"}
+        tree = _render_outline(value["title"], value["outline"]) if value["outline"] else None
+        context = {"tree": tree, "is_image_only": bool(value["image"]) and not tree}
         return super().get_context(value, parent_context) | context
 
     def get_searchable_content(self, value):

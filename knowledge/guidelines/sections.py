@@ -8,6 +8,7 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
+from functools import lru_cache
 
 from django.utils.html import escape
 from django.utils.text import slugify
@@ -72,7 +73,13 @@ def get_headings(blocks: Iterable[dict]) -> list[Section]:
     """Return the same sections as `get_sections`, without their text, which takes long to extract."""
     texts = (block["value"] or "" for block in blocks if block["type"] in TEXT_BLOCKS)
     headings = "".join(match[0] for text in texts for match in HEADING_PATTERN.finditer(text))
-    return get_sections([{"type": "paragraph", "value": headings}])
+    return list(_read_headings(headings))
+
+
+@lru_cache(maxsize=128)
+def _read_headings(html: str) -> list[Section]:
+    """Return the sections of a text made of headings. All the readers of that text share them."""
+    return get_sections([{"type": "paragraph", "value": html}])
 
 
 def _set_anchors(sections: list[Section]) -> None:

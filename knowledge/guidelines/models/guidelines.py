@@ -35,6 +35,7 @@ from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_reque
 from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS, Passage
 from cms.site.pages.models import Theme, ThemedPage
+from cms.site.pages.models.base import find_large_image
 from cms.site.pages.restrictions.public_documents import get_document_if_unrestricted
 from cms.site.search.document_texts import get_current_texts
 from knowledge import api_fields, search_kinds
@@ -325,7 +326,10 @@ class GuidelinePage(ChangesPageMixin, ThemedPage):
     @path("")
     def read(self, request: HttpRequest) -> HttpResponse:
         preview = getattr(request, "is_preview", False)
-        return self.render(request, context_overrides=public_page.page_context(self, preview=preview))
+        context = public_page.page_context(self, preview=preview)
+        # get_body_image() would load the blocks a second time.
+        share_image = self.metadata_image or find_large_image(context["displayed"].blocks)
+        return self.render(request, context_overrides={**context, "share_image": share_image})
 
     @property
     def has_brief(self) -> bool:

@@ -1,9 +1,11 @@
 """Blocks for key figures and for tables."""
 
 import re
+from functools import lru_cache
 
 from django import forms
-from django.utils.safestring import mark_safe
+from django.template.loader import render_to_string
+from django.utils.safestring import SafeString, mark_safe
 from wagtail import blocks
 from wagtail.admin.compare import BlockComparison, diff_text
 
@@ -151,6 +153,9 @@ class TableBlock(blocks.StructBlock):
             "html": tables.clean_table(value["cells"] or ""),
         }
 
+    def render(self, value, context=None) -> SafeString:
+        return _render_table(value["caption"], value["cells"], value["row_titles"], value["source"])
+
     def get_context(self, value, parent_context=None):
         table = tables.read_table(value["cells"] or "", _format_cell_text)
         cells = [cell for row in table.body for cell in row if cell.html and cell.colspan == 1]
@@ -167,3 +172,11 @@ class TableBlock(blocks.StructBlock):
             "numeric_columns": {cell.column for cell in cells} - text_columns,
             "has_merged_cells": has_merged_cells,
         }
+
+
+@lru_cache(maxsize=512)
+def _render_table(caption: str, cells: str, row_titles: bool, source: str) -> SafeString:
+    """Return the HTML of a table. It depends only on what was typed, so it outlives the page cache."""
+    block = TableBlock()
+    value = {"caption": caption, "cells": cells, "row_titles": row_titles, "source": source}
+    return render_to_string(block.meta.template, block.get_context(value))

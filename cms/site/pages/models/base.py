@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import TYPE_CHECKING, Any, Self
 
@@ -13,7 +13,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from wagtail.actions.publish_page_revision import PublishPagePermissionError
 from wagtail.admin.panels import MultiFieldPanel
-from wagtail.blocks import StructValue
+from wagtail.blocks import BoundBlock, StructValue
 from wagtail.models import Page, PageViewRestriction, Revision
 from wagtail.url_routing import RouteResult
 
@@ -36,6 +36,15 @@ if TYPE_CHECKING:
 
 #: A narrower picture, such as a portrait or a logo, is blurred in a link preview.
 MIN_SHARE_IMAGE_WIDTH = 600
+
+
+def find_large_image(blocks: Iterable[BoundBlock]) -> Image | None:
+    """Return the first picture of these blocks that is large enough for a link preview."""
+    for block in blocks:
+        image = block.value.get("image") if isinstance(block.value, StructValue) else None
+        if image and image.width >= MIN_SHARE_IMAGE_WIDTH:
+            return image
+    return None
 
 
 class BasePage(EditableWhenScheduledMixin, Page):
@@ -191,11 +200,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
 
     def get_body_image(self) -> Image | None:
         """Return the first large picture among the page's blocks, such as that of its banner."""
-        for block in getattr(self, "body", None) or ():
-            image = block.value.get("image") if isinstance(block.value, StructValue) else None
-            if image and image.width >= MIN_SHARE_IMAGE_WIDTH:
-                return image
-        return None
+        return find_large_image(getattr(self, "body", None) or ())
 
     @property
     def language_code(self) -> str:

@@ -93,3 +93,12 @@ def test_comparison_shows_the_changed_dose_in_its_row():
         'FOLFOX [4] | <span class="deletion">85</span><span class="addition">65</span> mg/m²'
     )
     assert "PNN &lt; 10⁹" in lines[3]
+
+
+def test_each_field_of_a_table_changes_what_is_shown():
+    block = TableBlock()
+    table = {"caption": "Doses", "cells": DOSES, "row_titles": True, "source": "INCa"}
+    assert table.keys() == block.child_blocks.keys()
+    changes = [{}, {"caption": "Paliers"}, {"cells": "A\tB"}, {"row_titles": False}, {"source": "HAS"}]
+    pages = {block.render(block.to_python(table | change)) for change in changes}
+    assert len(pages) == len(changes)
