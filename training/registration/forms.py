@@ -1,5 +1,6 @@
 """Registration forms: employer, profession, the course's own questions and accessibility needs."""
 
+from functools import partial
 from typing import Any
 
 from django import forms
@@ -7,6 +8,7 @@ from django.utils.datastructures import MultiValueDict
 
 from association.organisations.models import Organisation
 from association.people.models import Person, Profession
+from cms.core import shared_cache
 from cms.core.cleaners import INVALID_NAME_MESSAGE, canonical_email, is_invalid_name, normalize_line
 from cms.core.dated import active_on_q
 from cms.site.pages.public_forms.form_fields import HoneypotForm
@@ -66,15 +68,23 @@ class CanonicalEmailField(forms.EmailField):
         return canonical_email(super().to_python(value))
 
 
+class ProfessionField(forms.ModelChoiceField):
+    """The choice of a profession in use. The chosen one is read without a query, until the list changes."""
+
+    def __init__(self) -> None:
+        super().__init__(Profession.objects.filter(in_use=True), label="Profession", empty_label="Choisir")
+
+    def to_python(self, value) -> Profession | None:
+        return shared_cache.cached(f"registration.profession.{value!r}", partial(super().to_python, value))
+
+
 class ColleagueForm(forms.Form):
     """The details of a person to register."""
 
     first_name = NameField(label="Prénom", max_length=80)
     last_name = NameField(label="Nom", max_length=80)
     email = CanonicalEmailField(label="Adresse e-mail", max_length=254)
-    profession = forms.ModelChoiceField(
-        label="Profession", queryset=Profession.objects.filter(in_use=True), empty_label="Choisir"
-    )
+    profession = ProfessionField()
 
     @property
     def newcomer(self) -> dict:
@@ -88,9 +98,7 @@ class SignUpForm(QuestionAndPayerFields, ParticipantNeedsForm):
     A person who has no employer on record, or a guest (`person` is None), types their workplace.
     """
 
-    profession = forms.ModelChoiceField(
-        label="Profession", queryset=Profession.objects.filter(in_use=True), empty_label="Choisir"
-    )
+    profession = ProfessionField()
     organisation = WorkplaceField(required=False)
     #: The typed workplace, once cleaned, if it is not a known organisation.
     workplace = ""

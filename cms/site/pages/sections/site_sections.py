@@ -110,7 +110,12 @@ def require_section_access(request: HttpRequest, *models: type[Page]) -> None:
 
     Call it in form views that reveal content from these pages.
     """
-    for page in Page.objects.type(*models).exclude(IsUnrestricted("pk"), live=True):
+
+    def load_closed_pages() -> list[Page]:
+        return list(Page.objects.type(*models).exclude(IsUnrestricted("pk"), live=True))
+
+    labels = ".".join(model._meta.label for model in models)
+    for page in cached(f"closed_sections.{labels}", load_closed_pages):
         if not page.live:
             raise Http404
         if not all(restriction.accept_request(request) for restriction in get_page_restrictions(page)):
