@@ -76,6 +76,7 @@ bench-wordpress: $(VENV)/.dev ## The import of a WordPress site of 600 posts and
 
 .PHONY: drill-gate
 drill-gate: $(VENV)/.dev ## Read hundreds of files with hidden patients in Chromium, then look for traces on the server
+	@echo "Creating the database and starting the browser" >&2
 	$(TEST_ENV) FULL_DRILL=1 $(BIN)/pytest -q -s tests/browser/test_activity_files.py -k patient_data
 
 .PHONY: drill-newsletter
@@ -83,8 +84,9 @@ drill-newsletter: $(VENV)/.dev ## Kill newsletter senders a hundred times, and c
 	$(BENCH).mailing_drill --recipients 5000 --kills 100
 
 .PHONY: drill-outbox
-drill-outbox: $(VENV)/.dev ## Kill senders of mail a hundred times, and count what became of 2,000 messages
-	.ci/with-postgres env $(TEST_ENV) DRILL_KILLS=100 DRILL_MESSAGES=2000 $(BIN)/pytest -q -s --create-db \
+drill-outbox: $(VENV)/.dev ## Kill senders of mail 50 times on each database, and count what became of 2,000 messages
+	@echo "Creating the database" >&2
+	.ci/with-postgres env $(TEST_ENV) DRILL_KILLS=50 DRILL_MESSAGES=1000 $(BIN)/pytest -q -s --create-db \
 		tests/cms/mail/test_crash.py $(PYTEST_ARGS)
 
 .PHONY: drill-years

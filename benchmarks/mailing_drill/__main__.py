@@ -16,6 +16,8 @@ import django
 from django.db import connection
 from django.test.utils import setup_databases, teardown_databases
 
+from benchmarks.measuring import progress
+
 
 def main() -> None:
     parser = argparse.ArgumentParser(description="Kill senders, and check that no e-mail is lost or doubled.")
@@ -32,8 +34,10 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as folder:
         if is_sqlite:
             connection.settings_dict["TEST"]["NAME"] = f"{folder}/exercice.sqlite3"
+        progress("Creating the database")
         old_config = setup_databases(verbosity=0, interactive=False, serialized_aliases=())
         try:
+            progress(f"Preparing {options.recipients} e-mails")
             start_drill_campaign(options.recipients)
             environment = os.environ | {"DATABASE_URL": get_database_url(), "DATA_DIR": folder}
             with CrashDrill(Path(folder), environment) as drill:

@@ -23,6 +23,8 @@ from newsletter.sending.models import Delivery
 #: The maximum time that the mail server takes to accept an e-mail.
 MAX_SERVER_DELAY_SECONDS = 0.02
 TIMEOUT_SECONDS = 300
+#: After the last kill, a line is printed each time that this many e-mails have left.
+PROGRESS_STEP = 200
 
 
 @dataclass(frozen=True)
@@ -105,8 +107,9 @@ class CrashDrill:
             self.kill_one()
             done += 1
             progress(f"{done} of {kills} senders killed, {self.waiting()} e-mails waiting")
-        progress("Sending the remaining e-mails")
-        _wait_until(lambda: not self.waiting())
+        while left := self.waiting():
+            progress(f"Sending the remaining {left} e-mails")
+            _wait_until(lambda left=left: self.waiting() <= max(left - PROGRESS_STEP, 0))
         for process in self.senders:
             _wait_until(lambda pid=process.pid: Worker.objects.using(self.using).filter(pid=pid).exists())
             time.sleep(0.2)  # Give it time to install its signal handler.

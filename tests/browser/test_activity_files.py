@@ -11,6 +11,7 @@ from urllib.parse import parse_qs, unquote_plus
 import pytest
 from playwright.sync_api import expect
 
+from benchmarks.measuring import progress
 from cms.backoffice.roles import Role
 from observatory.activity.rules import first_day, get_fortnight
 from observatory.models import MeetingCount
@@ -441,6 +442,7 @@ def test_patient_data_never_leaves_the_browser(centre, open_page_as_role, caplog
     started_at = Path(settings.DATA_DIR).stat().st_mtime
     attacks = [*islice(files.generate_patient_files(), 0, None, SAMPLE_STEP)]
     for rank, (place, file) in enumerate(attacks):
+        progress(f"File with patients {rank + 1} of {len(attacks)}")
         requests.clear()
         choose(page, *file)
         page.evaluate(ANSWER_ALL, -(rank % 2))
@@ -463,7 +465,8 @@ def test_patient_data_never_leaves_the_browser(centre, open_page_as_role, caplog
     page.reload()
     valid_files = [*islice(files.generate_valid_files(), 0, None, SAMPLE_STEP)]
     misread = []
-    for shape, file, total in valid_files:
+    for number, (shape, file, total) in enumerate(valid_files, start=1):
+        progress(f"Honest file {number} of {len(valid_files)}")
         choose(page, *file)
         hidden_rows = page.locator(".reader__question--open", has_text="masquée")
         if hidden_rows.count():
