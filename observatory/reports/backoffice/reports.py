@@ -1,5 +1,7 @@
 """Back-office views for drafting the yearly report: chapters and their status, finances and annexes."""
 
+from datetime import datetime
+
 from django import forms
 from django.core.exceptions import BadRequest, PermissionDenied
 from django.db.models import Model, OuterRef, Subquery
@@ -19,6 +21,7 @@ from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.editing import RecordEditView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, get_transition_buttons
 from cms.backoffice.viewsets import RecordViewSet
+from cms.core import shared_cache
 from cms.core.french import format_count, french_date, french_time
 from cms.core.rich_text import html_to_text
 from cms.forms.concurrent_edits import track_edits
@@ -245,10 +248,17 @@ class ReportDetailView(RecordInspectView):
     @cached_property
     def content(self):
         """The content, with the figures that the worker stored. Drafts and versions compute their own."""
-        content = EditionContent(Edition.Kind.REPORT, self.object.year)
-        times = [year.reuse_stored() for year in (content.figures.now, content.figures.before)]
+        content, times = self.load_content()
         self.computed_at = min(filter(None, times), default=None)
+        if self.computed_at:
+            key = f"report.figures.{self.object.year}.{times}"
+            content.by_code = shared_cache.cached(key, lambda: self.load_content()[0].by_code)
         return content
+
+    def load_content(self) -> tuple[EditionContent, list[datetime | None]]:
+        """Return a new content, and when the figures of its year and of the previous one were stored."""
+        content = EditionContent(Edition.Kind.REPORT, self.object.year)
+        return content, [year.reuse_stored() for year in (content.figures.now, content.figures.before)]
 
     @cached_property
     def edition(self) -> Edition | None:
