@@ -14,7 +14,8 @@ machine matters little. The bare view returns two words through Django's own mid
 
 median_ms, p95_ms: the median and the 95th percentile of the menu. median_ratio, p95_ratio: the same over the
 bare view. home_to_median (target 2), max_to_median (target 4), slowest: for the menu and its tabs. The
-details and the editors have their own `max_to_median` and `slowest`, over the same median.
+details and the editors have their own `max_to_median` and `slowest`, over the same median (target 3 for
+the details). A detail page is timed as it opens, without the tabs that are loaded when opened.
 """
 
 import gc

@@ -148,7 +148,7 @@ def directory_gaps_panel() -> dashboard.DashboardPanel | None:
     return dashboard.DashboardPanel("Annuaires à compléter", len(gaps), url, lines)
 
 
-@sections.register_section_for("care.view_tumorboard")
+@sections.register_section(tab="Offre de soins", permission="care.view_tumorboard")
 def organisation_boards_section(organisation: Organisation, user: User) -> TableSection | None:
     boards = (
         TumorBoard.objects.involving(organisation).select_related("organisation").prefetch_related("changes")
@@ -157,7 +157,7 @@ def organisation_boards_section(organisation: Organisation, user: User) -> Table
     return TableSection("RCP", ["RCP", "Rythme", "Statut"], rows, tab="Offre de soins") if rows else None
 
 
-@sections.register_section_for("care.view_careservice")
+@sections.register_section(tab="Offre de soins", permission="care.view_careservice")
 def organisation_services_section(organisation: Organisation, user: User) -> TableSection | None:
     services = CareService.objects.filter(organisation=organisation).select_related("organisation")
     rows = [

@@ -18,6 +18,7 @@ from django.test import TestCase, TransactionTestCase
 from hypothesis import HealthCheck, Phase
 from hypothesis import settings as hypothesis_settings
 
+from cms.backoffice.views.inspection import RecordInspectView
 from cms.core import modules, shared_cache
 from cms.ops.installation import snapshot
 from cms.ops.installation.database import without_site_setup
@@ -184,6 +185,19 @@ def disable_modules(db, monkeypatch):
 
     monkeypatch.setattr(modules, "cached", shared_cache.cached)
     return lambda *disabled: set_enabled_modules(enabled=set(modules.Module) - set(disabled))
+
+
+@pytest.fixture
+def deferred_tabs():
+    """Leave the heavy tabs of detail pages to be loaded when they are opened, as on a real site."""
+
+
+@pytest.fixture(autouse=True)
+def _detail_pages_are_whole(request):
+    """Build every tab, or a test that a page hides something would pass without seeing all of it."""
+    is_whole = "deferred_tabs" not in request.fixturenames
+    with patch.object(RecordInspectView, "builds_all_tabs", True) if is_whole else nullcontext():
+        yield
 
 
 @pytest.fixture(autouse=True)

@@ -111,7 +111,7 @@ class CorrespondenceFileView(CorrespondenceView):
 
 
 @person_sections.register_section
-@organisation_sections.register_section
+@organisation_sections.register_section(tab=SUMMARY_TAB)
 def build_correspondence_section(record: Person | Organisation, user: User) -> TableSection | None:
     """Build the section of a record's latest messages and letters that the user may read."""
     rows = _build_rows(record, _get_readable(record, user)[:RECENT_COUNT])
@@ -126,7 +126,7 @@ def build_correspondence_section(record: Person | Organisation, user: User) -> T
 
 
 @person_sections.register_section
-@organisation_sections.register_section
+@organisation_sections.register_section(tab=SUMMARY_TAB)
 def build_older_correspondence_section(record: Person | Organisation, user: User) -> TableSection | None:
     """Build the folded section of the older messages and letters, if there are any."""
     rows = _build_rows(record, _get_readable(record, user)[RECENT_COUNT:])

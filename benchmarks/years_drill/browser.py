@@ -187,6 +187,7 @@ class Browser:
         for _ in range(MAX_REDIRECTS):
             target = urljoin(page.url, page.response.get("Location", "")).removeprefix(settings.SITE_URL)
             if page.status not in (301, 302, 303, 307) or urlsplit(target).netloc:
+                page = self._open_deferred_tabs(page)
                 page.messages = messages
                 return page
             if self._asks_for_password(target):
@@ -195,6 +196,11 @@ class Browser:
                 page = self._request(target)
                 messages += page.messages
         raise Refused(f"{page.url} keeps redirecting")
+
+    def _open_deferred_tabs(self, page: Page) -> Page:
+        """Follow the link to the whole of a detail page, as a reader without JavaScript does."""
+        urls = page.main.xpath(".//@data-deferred-tab") if page.status == 200 else []
+        return self._request(urls[0]) if urls else page
 
     def _asks_for_password(self, url: str) -> bool:
         return bool(self.email) and url.startswith((settings.LOGIN_URL, reverse("account_reauthenticate")))

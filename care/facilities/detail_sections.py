@@ -72,7 +72,7 @@ def _offer_creation_or_hide(
     return section if section.rows or section.add_link else None
 
 
-@sections.register_section_for("care.view_centreattachment")
+@sections.register_section(tab=OFFER_TAB, permission="care.view_centreattachment")
 def build_attachments_section(organisation: Organisation, user: User) -> TableSection | None:
     """List the 3Cs of a facility, or the facilities of a 3C."""
     attachments = CentreAttachment.objects.filter(Q(facility=organisation) | Q(centre=organisation))
@@ -90,7 +90,7 @@ def build_attachments_section(organisation: Organisation, user: User) -> TableSe
     return _offer_creation_or_hide(section, "centreattachment", "Rattacher à un 3C", organisation, user)
 
 
-@sections.register_section_for("care.view_associatedsite")
+@sections.register_section(tab=OFFER_TAB, permission="care.view_associatedsite")
 def build_associated_sites_section(organisation: Organisation, user: User) -> TableSection | None:
     """List the agreements in which the organisation is the associated site or the licensed facility."""
     sites = AssociatedSite.objects.filter(Q(organisation=organisation) | Q(partner=organisation))
@@ -109,7 +109,7 @@ def build_associated_sites_section(organisation: Organisation, user: User) -> Ta
     return _offer_creation_or_hide(section, "associatedsite", "Ajouter un site associé", organisation, user)
 
 
-@sections.register_section_for("care.view_declaredactivity")
+@sections.register_section(tab=OFFER_TAB, permission="care.view_declaredactivity")
 def build_declared_activity_section(organisation: Organisation, user: User) -> TableSection | None:
     activities = DeclaredActivity.objects.filter(organisation=organisation).select_related("activity")
     rows = [
@@ -126,7 +126,7 @@ def build_declared_activity_section(organisation: Organisation, user: User) -> T
     return _offer_creation_or_hide(section, "declaredactivity", "Ajouter une activité", organisation, user)
 
 
-@sections.register_section_for("care.view_dccdeployment")
+@sections.register_section(tab=OFFER_TAB, permission="care.view_dccdeployment")
 def build_dcc_section(organisation: Organisation, user: User) -> TableSection | None:
     rows = [
         [

@@ -378,11 +378,9 @@ class CollectionViewSet(RecordViewSet):
         return Collection.objects.annotate(**counts).order_by("-year", "-pk")
 
 
-@sections.register_section
+@sections.register_section(tab="Offre de soins", permission="observatory.change_collection")
 def get_submissions_section(organisation: Organisation, user: User) -> TableSection | None:
     """List an organisation's submissions on its detail page."""
-    if not user.has_perm("observatory.change_collection"):
-        return None
     rows = [
         [
             link(submission.collection, submission.get_backoffice_url()),

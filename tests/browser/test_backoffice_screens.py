@@ -54,12 +54,17 @@ def test_member_screens_are_accessible(open_page_as_role, records, find_defects_
 
 
 def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(
-    open_page_as_role, records, assert_accessible
+    open_page_as_role, records, assert_accessible, deferred_tabs
 ):
     page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR, unfolded=False)
     page.goto(records["member"].get_backoffice_url())
     summary, dues = (page.get_by_role("heading", name=name) for name in ("Identité", "Cotisations"))
     expect(dues).to_be_hidden()
+    placeholders = page.locator("[data-deferred-tab]")
+    assert placeholders.count() > 0
+    page.pdf()
+    assert placeholders.count() == 0, "printing loads every tab"
+    page.reload()
     page.get_by_role("tab", name="Résumé").press("ArrowRight")
     expect(page.get_by_role("tab", name="Représentants")).to_be_focused()
     expect(summary).to_be_hidden()
@@ -67,6 +72,7 @@ def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(
     page.get_by_role("tab", name="Cotisations").click()
     page.wait_for_url("**/*#onglet-cotisations-et-factures")
     page.reload()
+    expect(placeholders).to_have_count(0)
     expect(dues).to_be_visible()
     expect(summary).to_be_hidden()
     assert_accessible(page, fits=True)

@@ -74,10 +74,8 @@ class AccountView(RecordInspectView):
         return [build_account_section(self.object, self.request.user)]
 
 
-@organisation_sections.register_section
+@organisation_sections.register_section(tab=ACCOUNT_TAB, permission="finance.view_invoice")
 def organisation_account(organisation: Organisation, user: User) -> TableSection | None:
-    if not user.has_perm("finance.view_invoice"):
-        return None
     return build_account_section(Customer("", organisation=organisation), user, ACCOUNT_TAB)
 
 

@@ -45,14 +45,12 @@ def build_person_groups_section(person: Person, user: User) -> TableSection | No
     return TableSection("Groupes", headings, cells, "Dans aucun groupe.", tab="Rôles")
 
 
-@organisation_sections.register_section
+@organisation_sections.register_section(tab="Participation", permission=VIEW_PERMISSION)
 def build_organisation_groups_section(organisation: Organisation, user: User) -> TableSection | None:
     """Build the section that lists the current group roles held on behalf of an organisation.
 
     A role that names no organisation counts for that of the person's main affiliation.
     """
-    if not user.has_perm(VIEW_PERMISSION):
-        return None
     rows = (
         GroupRole.objects.active()
         .with_represented_organisation()

@@ -14,11 +14,13 @@ from wagtail.permissions import policy_registry
 
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
 from association.correspondence.letter_views import LETTER_VIEWS
+from association.finance.backoffice.accounts import ACCOUNT_TAB
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
 from association.membership.backoffice.member_list import VIEW_DUES_PERMISSION, get_visible_invoices
 from association.membership.backoffice.membership_actions import AddMemberView
 from association.membership.backoffice.memberships import (
+    MEMBERSHIP_TAB,
     SECTION_ACTIONS,
     STATUS_TONES,
     build_membership_sections,
@@ -55,9 +57,11 @@ from cms.backoffice.mail.sections import build_messages_section
 from cms.backoffice.search import Number
 from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import (
+    DeferredSections,
     FieldsSection,
     TableSection,
     build_action_button,
+    build_deferred,
     get_transition_buttons,
 )
 from cms.core.french import euros, format_start_date
@@ -185,18 +189,27 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         if user.has_perm(VIEW_PERMISSION):
             sections.append(build_representatives_section(organisation, self.representatives, user))
         if user.has_perm("people.view_person"):
-            sections.append(build_people_section(organisation))
+            sections.append(
+                DeferredSections(REPRESENTATIVES_TAB, lambda: [build_people_section(organisation)])
+            )
         notes = []
         if self.user_has_permission("change"):
-            sections.append(self.build_messages_section())
+            sections.append(DeferredSections(REPRESENTATIVES_TAB, lambda: [self.build_messages_section()]))
             notes = [build_notes_section(organisation)]
         if self.membership:
-            sections += build_membership_sections(self.memberships, user, self.history_link)
-            if user.has_perm("membership.view_confirmation"):
-                sections.append(build_confirmations_section(organisation))
+            sections.append(DeferredSections(MEMBERSHIP_TAB, self.build_membership_tab))
             if user.has_perm(VIEW_DUES_PERMISSION):
-                sections.append(dues_section(self.memberships))
-        return [*sections, *super().get_sections(), *notes]
+                sections.append(DeferredSections(ACCOUNT_TAB, lambda: [dues_section(self.memberships)]))
+        sections += [*super().get_sections(), *notes]
+        # Most tabs of another organisation would be empty, and only building them tells which.
+        return sections if self.memberships else build_deferred(sections)
+
+    def build_membership_tab(self) -> list:
+        user = self.request.user
+        sections = build_membership_sections(self.memberships, user, self.history_link)
+        if user.has_perm("membership.view_confirmation"):
+            sections.append(build_confirmations_section(self.object))
+        return sections
 
     def contacts_section(self) -> TableSection:
         """Show the contacts of a member even if it has none, with the way to add them."""

@@ -349,7 +349,7 @@ def trials_panel(user: User) -> dashboard.DashboardPanel:
     return dashboard.DashboardPanel("Essais cliniques", len(lines), first_url, lines)
 
 
-@sections.register_section_for("care.view_trial")
+@sections.register_section(tab="Offre de soins", permission="care.view_trial")
 def organisation_trials_section(organisation: Organisation, user: User) -> TableSection | None:
     trial_sites = organisation.trial_sites.select_related("trial").order_by("-trial")
     rows = [

@@ -12,6 +12,7 @@ from django.contrib.admin.utils import quote, unquote
 from django.db.models import Model, QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.template.response import TemplateResponse
 from django.urls import reverse
 from django.utils.text import capfirst, slugify
 from wagtail.admin import messages
@@ -36,6 +37,8 @@ if TYPE_CHECKING:
 SUMMARY_TAB = "Résumé"
 #: A page that would have fewer tabs than this shows all its sections at once.
 MIN_TAB_COUNT = 3
+#: The query parameter that asks for a detail page with all its tabs built.
+ALL_TABS_PARAMETER = "onglets"
 
 
 @dataclass
@@ -122,6 +125,32 @@ class TimelineSection:
 
 
 @dataclass
+class DeferredSections:
+    """Sections that take long to build. Their tab is loaded when it is opened (deferred-tabs.js).
+
+    Attributes:
+        tab: The label of the tab, which the sections must name too.
+        build: Returns the sections.
+    """
+
+    tab: str
+    build: Callable[[], Iterable[object]]
+    heading = ""
+
+
+def build_deferred(sections: Iterable[object]) -> list:
+    """Return the sections, with the deferred ones built in their place."""
+    built: list[object] = []
+    for section in sections:
+        built += section.build() if isinstance(section, DeferredSections) else [section]
+    return built
+
+
+def _drop_empty(sections: Iterable[object]) -> list:
+    return [section for section in sections if not isinstance(section, FieldsSection) or section.rows]
+
+
+@dataclass
 class Tab:
     """A tab of a detail page, and the sections that it holds."""
 
@@ -132,6 +161,10 @@ class Tab:
     def id(self) -> str:
         """The URL fragment that opens the tab."""
         return f"onglet-{slugify(self.label)}"
+
+    @property
+    def is_deferred(self) -> bool:
+        return any(isinstance(section, DeferredSections) for section in self.sections)
 
 
 def build_tabs(sections: Sequence[object]) -> list[Tab]:
@@ -272,7 +305,19 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):
         if self.successor is not None:
             messages.info(request, "La fiche demandée a été fusionnée avec celle-ci.")
             return redirect(self.inspect_url)
+        if self.builds_all_tabs and request.headers.get("X-Requested-With") == "XMLHttpRequest":
+            return self.render_deferred_tabs()
         return super().get(request, *args, **kwargs)
+
+    def render_deferred_tabs(self) -> HttpResponse:
+        """Answer deferred-tabs.js with the panels that the page left out."""
+        deferred = [tab for tab in build_tabs(_drop_empty(self.get_sections())) if tab.is_deferred]
+        tabs = [Tab(tab.label, _drop_empty(build_deferred(tab.sections))) for tab in deferred]
+        return TemplateResponse(self.request, "cms/backoffice/tab_panels.html", {"tabs": tabs})
+
+    @property
+    def builds_all_tabs(self) -> bool:
+        return ALL_TABS_PARAMETER in self.request.GET
 
     @property
     def inspect_url(self) -> str:
@@ -324,7 +369,7 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):
         """Return the messages to show at the top of the page."""
         return []
 
-    def get_sections(self) -> list[FieldsSection | TableSection | TimelineSection]:
+    def get_sections(self) -> list[FieldsSection | TableSection | TimelineSection | DeferredSections]:
         """Return the sections of the page in display order. By default they come from `viewset.sections`."""
         return [self.build_fields_section(heading, names) for heading, names in self.viewset.sections]
 
@@ -362,11 +407,9 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
-        sections = [
-            section
-            for section in self.get_sections()
-            if not isinstance(section, FieldsSection) or section.rows
-        ]
+        sections = _drop_empty(self.get_sections())
+        if self.builds_all_tabs or not build_tabs(sections):
+            sections = _drop_empty(build_deferred(sections))
         header_actions = [_convert_button(button) for button in self.header_buttons]
         more_actions = map(_convert_button, self.get_header_more_buttons())
         return context | {
@@ -374,6 +417,7 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):
             "notices": self.get_notices(),
             "sections": sections,
             "tabs": build_tabs(sections),
+            "all_tabs_url": f"{self.request.path}?{ALL_TABS_PARAMETER}=tous",
             "summary": self.get_summary(),
         }
 

@@ -114,12 +114,32 @@ def test_page_has_at_most_six_tabs_and_eight_actions_in_its_menu(client, status)
 
 def test_sections_of_other_apps_are_in_the_six_tabs():
     """Most of them are shown only when they have rows, so their source is read instead."""
-    for build_section, _ in sections._sections:
-        module = inspect.getmodule(build_section)
-        source = inspect.getsource(build_section)
-        names = re.findall(r'tab=("[^"]+"|[\w.]+)', source) or re.findall(r"\w+_TAB", source)
+    for extra in sections._sections:
+        module = inspect.getmodule(extra.function)
+        body = inspect.getsource(extra.function).partition("def ")[2]
+        names = re.findall(r'tab=("[^"]+"|[\w.]+)', body) or re.findall(r"\w+_TAB", body)
         labels = {name.strip('"') if '"' in name else attrgetter(name)(module) for name in names}
-        assert labels and labels <= set(TABS), build_section
+        assert labels == {extra.tab}, extra.function
+        assert extra.tab in TABS
+
+
+def test_heavy_tabs_are_built_on_request_with_or_without_script(client, deferred_tabs):
+    organisation = create_called_due(amount="500.00").membership.organisation
+    invoice = make_invoice(organisation=organisation)
+    url = organisation.get_backoffice_url()
+    client.force_login(factories.UserFactory(is_superuser=True))
+    page = client.get(url)
+    assert [tab.label for tab in page.context["tabs"]] == TABS
+    assert invoice.number not in page.text
+    assert f'href="{url}?onglets=tous#onglet-cotisations-et-factures"' in page.text
+
+    whole = client.get(url, {"onglets": "tous"})
+    assert invoice.number in whole.text
+    assert "data-deferred-tab" not in whole.text
+
+    panels = client.get(url, {"onglets": "tous"}, headers={"X-Requested-With": "XMLHttpRequest"})
+    assert invoice.number in panels.text
+    assert [tab.label for tab in panels.context["tabs"]] == TABS[1:]
 
 
 def test_summary_shows_the_sum_owed_and_how_to_reach_the_representative(staff_client):

@@ -15,11 +15,11 @@ from association.finance.rules import InvoiceState
 from cms.backoffice.bars import BarPart, BarsSection, SummaryBar
 from cms.backoffice.display import Tone, link, link_to_record
 from cms.backoffice.link_permissions import link_if_allowed
-from cms.backoffice.views.inspection import FieldsSection, Notice, TableSection
+from cms.backoffice.views.inspection import DeferredSections, FieldsSection, Notice, TableSection
 from cms.core.french import ZERO_EUROS, elide, euros, format_count
 from cms.core.modules import is_available
 from training.billing.backoffice.prerequisites import list_invoicing_prerequisites
-from training.billing.models import Fee
+from training.billing.models import Fee, InvoicedSeat
 from training.billing.services.card_credits import (
     get_checkouts,
     get_credit_held_for_claims,
@@ -66,8 +66,10 @@ class SalesPart(DetailPart):
         super().__init__(record, user)
         can_manage = user.has_perm("billing.manage_billingdocument")
         self.payers = get_session_payers(record) if can_manage else []
-        self.invoices = list(get_session_invoices(record)) if can_manage and is_available(Fee) else []
-        self.outdated_lines = get_outdated_invoice_lines(record) if can_manage else []
+        # The queries of balances take long to build, even if they find nothing.
+        is_invoiced = can_manage and InvoicedSeat.objects.filter(registration__session=record).exists()
+        self.invoices = list(get_session_invoices(record)) if is_invoiced and is_available(Fee) else []
+        self.outdated_lines = get_outdated_invoice_lines(record) if is_invoiced else []
 
     def notices(self):
         incomplete_count = sum(len(payer.fees) for payer in self.payers if payer.missing_details_message)
@@ -121,9 +123,7 @@ class SalesPart(DetailPart):
 
     def _sum_to_invoice(self) -> Decimal:
         """Add up the seats that are owed, and the confirmed ones that are invoiced after the session."""
-        owed_ids = set(
-            fees_to_invoice().filter(registration__session=self.record.pk).values_list("pk", flat=True)
-        )
+        owed_ids = set(fees_to_invoice(self.record).values_list("pk", flat=True))
         total = ZERO_EUROS
         for payer in self.payers:
             for fee in payer.fees:
@@ -167,7 +167,10 @@ class SalesPart(DetailPart):
         ]
         sales = self.amounts["paid"] + self.amounts["invoiced"] + self.amounts["to_invoice"]
         bar = SummaryBar(f"Places vendues : {euros(sales)}", parts)
-        return [BarsSection("Paiements", [bar]), self._build_payers_table(), self._build_invoices_table()]
+        tables = DeferredSections(
+            BILLING_TAB, lambda: [self._build_payers_table(), self._build_invoices_table()]
+        )
+        return [BarsSection("Paiements", [bar]), tables]
 
     def _build_payers_table(self) -> TableSection:
         rows = [[str(payer), len(payer.fees), euros(payer.total)] for payer in self.payers]
@@ -223,7 +226,7 @@ def get_billing_statuses(session: CourseSession) -> dict[int, str]:
     if invoices := get_session_invoices(session).in_bulk():
         # Those that a credit note has not cancelled get the state of their invoice below.
         invoiced = session.registrations.filter(invoiced_seats__isnull=False)
-        settled = invoiced.exclude(fee__in=fees_to_invoice().filter(registration__session=session))
+        settled = invoiced.exclude(fee__in=fees_to_invoice(session))
         statuses |= dict.fromkeys(
             settled.values_list("pk", flat=True), "Rien à payer, facture annulée par un avoir"
         )

@@ -39,7 +39,7 @@ class OrganisationProofView(PermissionCheckedMixin, View):
         return get_proof_response(request, proof=proof, key=f"user:{request.user.pk}")
 
 
-@sections.register_section_for("billing.manage_billingdocument")
+@sections.register_section(tab=ATTENDANCE_TAB, permission="billing.manage_billingdocument")
 def build_proof_section(organisation: Organisation, user: User) -> TableSection | None:
     url = reverse("billingdocument:proof", args=[organisation.pk])
     rows = []

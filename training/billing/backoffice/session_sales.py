@@ -144,7 +144,7 @@ class SessionSalesView(ActionView):
         Payers that staff must check are not preselected, nor are those whose invoice a credit note settled.
         Nothing is preselected if documents were issued outside the site.
         """
-        owed = set(fees_to_invoice().filter(registration__session=self.session))
+        owed = set(fees_to_invoice(self.session))
         if self.external_documents:
             return {}
         for kind, _ in reversed(get_issuable_kind_choices(self.payers)):
@@ -179,7 +179,7 @@ class SessionSalesView(ActionView):
 
     def describe_payers_left(self) -> str:
         """Return a French sentence that names the payers who are still to invoice, or an empty string."""
-        owed = set(fees_to_invoice().filter(registration__session=self.session))
+        owed = set(fees_to_invoice(self.session))
         names = [str(payer) for payer in get_session_payers(self.session) if owed.intersection(payer.fees)]
         if len(names) > MAX_PAYERS_LEFT:
             return f"Il reste {len(names)} payeurs à facturer."

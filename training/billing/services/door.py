@@ -63,7 +63,7 @@ def get_payment_statuses(session: CourseSession) -> dict[int, PaymentStatus]:
     lines = InvoiceLine.objects.uncredited().filter(seat__registration__session=session)
     invoice_ids = dict(lines.values_list("seat__registration", "invoice"))
     invoices = Invoice.objects.filter(pk__in=lines.values("invoice")).with_balance().in_bulk()
-    to_invoice = set(fees_to_invoice().filter(registration__session=session).values_list("pk", flat=True))
+    to_invoice = set(fees_to_invoice(session).values_list("pk", flat=True))
     is_billed_elsewhere = session.signed_documents.filter(kind=SignedDocumentKind.INVOICES).exists()
     statuses = {}
     for fee in fees:

@@ -218,15 +218,20 @@ def correct_fee(*, fee: Fee, user: User | None = None, **values: object) -> Fee:
     return fee
 
 
-def fees_to_invoice() -> QuerySet[Fee]:
+def fees_to_invoice(session: CourseSession | None = None) -> QuerySet[Fee]:
     """Return the fees that are owed and still have to be invoiced.
 
     A credited fee counts as settled unless the amount due or the type of payer has changed since the invoice.
     Sessions whose invoices were issued outside the site and attached are excluded.
+
+    Args:
+        session: Keep only its fees, which spares reading the credited seats of all the others.
     """
     invoiced = InvoiceLine.objects.uncredited().filter(seat__registration=OuterRef("registration"))
     owed = Fee.objects.filter(~Exists(invoiced), OWED_FEES, price__gt=0, registration__person__isnull=False)
     owed = owed.exclude(registration__session__signed_documents__kind=SignedDocumentKind.INVOICES)
+    if session is not None:
+        owed = owed.filter(registration__session=session)
     credited = InvoicedSeat.objects.filter(registration__fee__in=owed, is_corrected=False).select_related(
         "line", "registration__fee"
     )

@@ -21,6 +21,7 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import (
     SUMMARY_TAB,
     ActionButton,
+    DeferredSections,
     FieldsSection,
     Notice,
     RecordInspectView,
@@ -42,7 +43,12 @@ from training.catalogue.backoffice.detail_parts import (
     DetailPartsMixin,
 )
 from training.catalogue.backoffice.event_scope import EventScopeViewSet
-from training.catalogue.backoffice.event_sections import get_content_sections, get_price_sections
+from training.catalogue.backoffice.event_sections import (
+    CONTENT_TAB,
+    PRICES_TAB,
+    get_content_sections,
+    get_price_sections,
+)
 from training.catalogue.backoffice.session_form import EDIT_HANDLER
 from training.catalogue.backoffice.session_status import render_session_status
 from training.catalogue.backoffice.session_steps import SessionSteps
@@ -319,8 +325,10 @@ class SessionInspectView(DetailPartsMixin, BaseSessionInspectView):
             return [*tasks, *bars, *others]
         course = self.object.course
         details = [
-            *get_content_sections(course, can_change=self.can_edit_event),
-            *get_price_sections(course, can_change=self.can_edit_event),
+            DeferredSections(
+                CONTENT_TAB, lambda: get_content_sections(course, can_change=self.can_edit_event)
+            ),
+            DeferredSections(PRICES_TAB, lambda: get_price_sections(course, can_change=self.can_edit_event)),
         ]
         funding = self.funding.sections()
         checklists = [section for section in funding if getattr(section, "tab", "") == SUMMARY_TAB]

@@ -132,6 +132,6 @@ def get_pending_closing_tasks(session: CourseSession) -> list[SessionTask]:
         tasks.append(SessionTask("Clôturer les présences et délivrer les certificats", "registration:roll"))
     if is_signed_sheet_missing(session, session.slots.select_related("signature")):
         tasks.append(SessionTask("Joindre la feuille de présence signée", "registration:add_document"))
-    if is_available(fees_to_invoice) and fees_to_invoice().filter(registration__session=session).exists():
+    if is_available(fees_to_invoice) and fees_to_invoice(session).exists():
         tasks.append(SessionTask("Facturer les places", "billingdocument:session"))
     return tasks

@@ -25,10 +25,8 @@ activities.register("training", "Dernière formation", "Aucune formation suivie"
 )
 
 
-@sections.register_section
+@sections.register_section(tab=activities.ATTENDANCE_TAB, permission=VIEW_PERMISSION)
 def build_sessions_section(organisation: Organisation, user: User) -> TableSection | None:
-    if not user.has_perm(VIEW_PERMISSION):
-        return None
     latest = count_by_session(get_present_marks(organisation.pk), MAX_SESSIONS_SHOWN)
     rows = [
         [link_to_record(session, str(session.course)), french_date(day), count]

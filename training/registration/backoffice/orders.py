@@ -4,12 +4,13 @@ from itertools import groupby
 from typing import cast
 
 from django import forms
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
 from cms.backoffice.display import link
 from cms.backoffice.transitions import TransitionView
-from cms.backoffice.views.inspection import Notice, TableSection
+from cms.backoffice.views.inspection import DeferredSections, Notice, TableSection
 from cms.core.errors import BusinessRuleError
 from cms.core.french import euros
 from training.catalogue.backoffice.detail_parts import DetailPart
@@ -22,6 +23,7 @@ from training.registration.services import order_amendments, order_claims
 
 #: Anybody can place orders, which must not bury the page of the session.
 MAX_CLAIM_NOTICES = 5
+ORDERS_TAB = "Commandes"
 
 
 def make_notify_field() -> forms.BooleanField:
@@ -202,10 +204,13 @@ class OrdersPart(DetailPart):
         if not self.can_change:
             return []
         lines = self.record.registrations.not_withdrawn().filter(order__isnull=False, person__isnull=False)
+        return [DeferredSections(ORDERS_TAB, lambda: [self.build_table(lines)])] if lines.exists() else []
+
+    def build_table(self, lines: QuerySet[Registration]) -> TableSection:
         lines = lines.select_related("order", "organisation", "fee").order_by("order", "pk")
         rows = [self.get_row(list(group)) for _, group in groupby(lines, key=lambda line: line.order_id)]
         headings = ["Commande", "Établissement", "Personnes", "Total", "Modifier"]
-        return [TableSection("Commandes", headings, rows)] if rows else []
+        return TableSection("Commandes", headings, rows, tab=ORDERS_TAB)
 
     def get_row(self, lines: list[Registration]) -> list[object]:
         first = max(lines, key=lambda line: bool(line.agreed_price))

@@ -4,7 +4,7 @@ from django.urls import reverse
 
 from cms.backoffice.bars import BarPart, BarsSection, SummaryBar
 from cms.backoffice.display import Tone, link
-from cms.backoffice.views.inspection import TableSection
+from cms.backoffice.views.inspection import DeferredSections, TableSection
 from training.billing.backoffice.detail_sections import get_billing_statuses
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.event_access import MANAGE_EVENTS
@@ -40,7 +40,7 @@ class ParticipantsPart(DetailPart):
     def sections(self) -> list:
         sections: list = [BarsSection("Places", self._build_bars())]
         if self._can("view"):
-            sections.append(self._build_table())
+            sections.append(DeferredSections(PARTICIPANTS_TAB, lambda: [self._build_table()]))
         return sections
 
     def _build_bars(self) -> list[SummaryBar]:

@@ -133,11 +133,9 @@ def build_person_section(person: Person, user: User) -> TableSection | None:
     return TableSection("Mandats dans les instances", headings, cells, "Dans aucune instance.", tab="Rôles")
 
 
-@organisation_sections.register_section
+@organisation_sections.register_section(tab="Participation", permission=VIEW_PERMISSION)
 def build_organisation_section(organisation: Organisation, user: User) -> TableSection | None:
     """Build the section that lists the mandates held today on behalf of an organisation."""
-    if not user.has_perm(VIEW_PERMISSION):
-        return None
     rows = organisation.mandates.active().select_related("seat__body", "person")
     cells = [
         [

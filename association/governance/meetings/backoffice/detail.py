@@ -43,6 +43,7 @@ from association.meetings.schedule import format_meeting_place, format_meeting_t
 from cms.backoffice.display import Tone, display_value, link_to_record, status_tag
 from cms.backoffice.steps import get_next_step
 from cms.backoffice.views.inspection import (
+    DeferredSections,
     Notice,
     RecordInspectView,
     TableSection,
@@ -236,14 +237,12 @@ class MeetingInspectView(RecordInspectView):
                 ],
             ),
             self.agenda(),
-            *self.decisions(),
         ]
         if self.object.opened_at:
-            sections.append(self.quorum_records())
-        sections.append(roll.listing())
-        if roll.proxies:
-            sections.append(roll.proxies_listing())
-        return [*sections, *roll.evidence()]
+            sections.append(DeferredSections("Décisions", lambda: [*self.decisions(), self.quorum_records()]))
+        else:
+            sections += self.decisions()
+        return [*sections, DeferredSections("Participants", roll.listings), *roll.evidence()]
 
     def agenda(self) -> TableSection:
         parts = get_agenda_parts(self.object, with_documents=True)

@@ -28,10 +28,8 @@ def get_attended_meetings(organisation_id: OuterRef) -> QuerySet[Participant]:
     return get_participations(organisation_id).filter(was_present=True)
 
 
-@sections.register_section
+@sections.register_section(tab=activities.ATTENDANCE_TAB, permission=VIEW_PERMISSION)
 def build_meetings_section(organisation: Organisation, user: User) -> TableSection | None:
-    if not user.has_perm(VIEW_PERMISSION):
-        return None
     participations = get_participations(organisation.pk).select_related("meeting__body").order_by("-day")
     rows = [
         [link_to_record(row.meeting, str(row.meeting.body)), french_date(row.day), format_attendance(row)]

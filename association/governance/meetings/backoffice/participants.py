@@ -16,7 +16,7 @@ from association.governance.meetings.services.meeting_emails import get_meeting_
 from association.governance.models import Answer, Meeting, Participant, Proxy
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.mail.undelivered import add_undelivered_tag, with_email_state
-from cms.backoffice.views.inspection import SUMMARY_TAB, CollapsedTableSection, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, CollapsedTableSection, DeferredSections, TableSection
 from cms.core.french import elide
 from cms.mail import kinds
 from cms.mail.models import Message, State
@@ -72,6 +72,9 @@ class ParticipantSections:
         """Return the display names by participant id."""
         return {participant.pk: format_participant(participant) for participant in self.lines}
 
+    def listings(self) -> list[TableSection]:
+        return [self.listing(), self.proxies_listing()] if self.proxies else [self.listing()]
+
     def listing(self) -> TableSection:
         can_record = self.meeting.state == Meeting.State.CONVENED and self.user.has_perm(
             "governance.change_meeting"
@@ -125,12 +128,12 @@ class ParticipantSections:
             elide("de", participant),
         )
 
-    def evidence(self) -> list[TableSection | CollapsedTableSection]:
+    def evidence(self) -> list[TableSection | DeferredSections]:
         """Return the e-mails that need checking, then collapsed sections with all the answers and e-mails."""
-        if not (self.answers or self.messages):
+        if not (self.messages or Answer.objects.filter(participant__meeting=self.meeting).exists()):
             return []
         to_check = [message for message in self.messages if message.state in STATES_TO_CHECK]
-        sections = []
+        sections: list[TableSection] = []
         if to_check:
             sections.append(
                 TableSection(
@@ -139,26 +142,28 @@ class ParticipantSections:
             )
         return [
             *sections,
-            CollapsedTableSection(
-                f"Historique des réponses ({len(self.answers)})",
-                ["Date", "Membre", "Réponse", "Origine"],
-                [
-                    [
-                        _format_datetime(answer.answered_at),
-                        self.named[answer.participant_id],
-                        _format_answer(answer),
-                        _format_source(answer, answer.answered_by),
-                    ]
-                    for answer in self.answers
-                ],
-                tab="Participants",
-            ),
-            CollapsedTableSection(
-                f"Historique des e-mails ({len(self.messages)})",
-                *self.messages_table(self.messages),
-                tab="E-mails",
-            ),
+            DeferredSections("Participants", lambda: [self.answers_history()]),
+            DeferredSections("E-mails", lambda: [self.messages_history()]),
         ]
+
+    def answers_history(self) -> CollapsedTableSection:
+        rows = [
+            [
+                _format_datetime(answer.answered_at),
+                self.named[answer.participant_id],
+                _format_answer(answer),
+                _format_source(answer, answer.answered_by),
+            ]
+            for answer in self.answers
+        ]
+        heading = f"Historique des réponses ({len(rows)})"
+        return CollapsedTableSection(
+            heading, ["Date", "Membre", "Réponse", "Origine"], rows, tab="Participants"
+        )
+
+    def messages_history(self) -> CollapsedTableSection:
+        heading = f"Historique des e-mails ({len(self.messages)})"
+        return CollapsedTableSection(heading, *self.messages_table(self.messages), tab="E-mails")
 
     def messages_table(self, messages: Iterable[Message]) -> tuple[list[str], list[list[str]]]:
         can_view_messages = self.user.has_perm("outbox.view_message")
