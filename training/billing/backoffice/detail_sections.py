@@ -62,6 +62,8 @@ class PricePart(DetailPart):
 class SalesPart(DetailPart):
     """The billing part of a session's detail page, empty without fees or the billing permission."""
 
+    record: CourseSession
+
     def __init__(self, record, user):
         super().__init__(record, user)
         can_manage = user.has_perm("billing.manage_billingdocument")
