@@ -27,6 +27,7 @@ LOADED_BY_CONVENTION = [
     "cms.ops.installation.postgresql",
     "cms.ops.installation.sqlite",
     "cms.settings.*",
+    "cms.site.traffic.web_nodes",  # gunicorn.conf.py imports it.
     "cms.wsgi",
 ]
 QUOTED_DOTTED_PATH = re.compile(rf"""["']((?:{"|".join(PACKAGES)})(?:\.\w+)+)["']""")
