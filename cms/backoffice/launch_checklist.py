@@ -23,9 +23,9 @@ class LaunchChecklistView(PermissionCheckedMixin, TopLevelPageMixin, TemplateVie
     template_name = "cms/backoffice/launch_checklist.html"
     header_icon = "site"
 
-    @property
-    def page_title(self) -> str:
-        return get_page_title()
+    def setup(self, request, *args, **kwargs):
+        super().setup(request, *args, **kwargs)
+        self.page_title = get_page_title()
 
     def get_context_data(self, **kwargs):
         lines = get_state_lines(run_health_checks()["checks"])
