@@ -19,6 +19,7 @@ from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from cms.backoffice import dashboard, first_steps, overview, roles
 from cms.core import precomputed
 from cms.core.french import french_date, french_time
+from cms.ops.monitoring import site_state
 
 #: The panels of Wagtail that are kept for those who write pages. Its panel of pages to review is never kept,
 #: because it repeats a task.
@@ -76,6 +77,12 @@ class TodayPanel(Component):
         """The names of Wagtail's own panels that the user needs."""
         return PAGE_EDITOR_PANELS if "wagtailcore.add_page" in self.own_permissions else ()
 
+    def get_recovery_summary(self) -> site_state.StateLine | None:
+        """Return whether the site can be recovered, once it is on a server, for those who watch over it."""
+        if site_state.is_public() and self.user.has_perm("jobs.view_periodicjob"):
+            return site_state.get_recovery_summary()
+        return None
+
     def get_context_data(self, parent_context):
         groups = [group.name for group in self.user.groups.all()]
         is_administrator = self.user.is_superuser or roles.Role.NETWORK_ADMINISTRATOR.label in groups
@@ -101,6 +108,7 @@ class TodayPanel(Component):
             "first_name": self.user.first_name,
             "day": french_date(today, "l j F Y"),
             "roles": role_names,
+            "recovery": self.get_recovery_summary(),
             "steps": steps,
             "steps_done": len(done_steps),
             "steps_dismissible_id": first_steps.DISMISSIBLE_ID,

@@ -251,6 +251,14 @@ def test_unfinished_checklist_stays_current_after_the_worker_ran(client, disable
     assert client.get("/admin/").context["steps_done"] == done + 1
 
 
+def test_director_of_a_live_site_reads_whether_it_can_be_recovered(staff_client, settings):
+    director = staff_client(Role.NETWORK_ADMINISTRATOR)
+    assert "Restauration" not in home(director)
+    settings.SITE_URL = "https://reseau.example"
+    assert "Restauration non vérifiée" in home(director)
+    assert "Restauration" not in home(staff_client(Role.ACCOUNTANT))
+
+
 def test_yearly_figure_compares_two_periods_of_365_days():
     for days in (0, 364, 365, 729, 729, 730):
         UserFactory(date_joined=timezone.localtime().replace(hour=12) - timedelta(days=days))
