@@ -69,7 +69,7 @@ def format_figures(figures):
             yield f"  {name:26} " + "   ".join(f"{label} {figure}" for label, figure in value.items())
 
 
-def _load_snapshot(connection: object, **kwargs: object) -> None:
+def load_snapshot(connection: object, **kwargs: object) -> None:
     """Fill the scratch database as soon as Django opens it, so that `migrate` has little left to do."""
     from django.db import DEFAULT_DB_ALIAS, connections
     from django.db.backends.signals import connection_created
@@ -77,7 +77,7 @@ def _load_snapshot(connection: object, **kwargs: object) -> None:
     from cms.ops.installation import snapshot
 
     if connection is connections[DEFAULT_DB_ALIAS]:
-        connection_created.disconnect(_load_snapshot)
+        connection_created.disconnect(load_snapshot)
         snapshot.load_if_empty()
 
 
@@ -102,7 +102,7 @@ def scratch_database(*, serving=False):
 
     if serving:
         setup_test_environment()
-    connection_created.connect(_load_snapshot)
+    connection_created.connect(load_snapshot)
     old = setup_databases(verbosity=0, interactive=False, serialized_aliases=())
     name = connection.settings_dict["NAME"]
     server = os.environ["DATABASE_URL"]
