@@ -70,9 +70,12 @@ def pre_fork(server: object, worker: object) -> None:
 
 
 def post_worker_init(worker: object) -> None:
-    from cms.site.traffic.web_nodes import start_counting  # The site is loaded by now.
+    from django.apps import apps  # The application is loaded by now.
 
-    start_counting()
+    if apps.is_installed("cms.site.traffic"):  # The bare view of the benchmarks is served without the site.
+        from cms.site.traffic.web_nodes import start_counting
+
+        start_counting()
 
 
 def worker_exit(server: object, worker: object) -> None:
