@@ -111,7 +111,10 @@ require_space() {
 # Settings
 
 # Prints the NAME=value lines of a file without their quotes. The file is never run as shell code.
-read_settings() { sed -nE "s/^([A-Z0-9_]+)=(\"(.*)\"|'(.*)'|(.*))\$/\1=\3\4\5/p" "$1"; }
+# It may have been saved on Windows.
+read_settings() { sed -nE "s/\r\$//; s/^([A-Z0-9_]+)=(\"(.*)\"|'(.*)'|(.*))\$/\1=\3\4\5/p" "$1"; }
+
+read_private_keys() { tr -d '\r' | grep -xE 'AGE-SECRET-KEY-[0-9A-Z]+'; }
 
 get_setting() { read_settings "${2:-$SETTINGS}" | sed -n "s/^$1=//p" | tail -n 1; }
 
@@ -192,9 +195,24 @@ install_own_certificate() {
         set_setting NGINX_OPTIONS "${options:+$options }--certificates=$OWN_CERTIFICATES"
 }
 
+# Usage: has_shared_certificate HOST DOMAINS
+# Succeeds if certbot keeps, under the site's name, a certificate that also covers a name of another site.
+has_shared_certificate() {
+    local file=/etc/letsencrypt/live/$1/cert.pem others
+    [ -e "$file" ] || return 1
+    others=$(openssl x509 -in "$file" -noout -ext subjectAltName | grep -oP 'DNS:\K[^,]+' | grep -vxF "${2//,/$'\n'}")
+    [ -n "$others" ]
+}
+
 # Usage: request_certificate HOST DOMAINS EMAIL
 request_certificate() {
     local challenge=${NGINX_SITE%.conf}_challenge.conf status=0
+    # certbot would drop the other names without asking.
+    if has_shared_certificate "$1" "$2"; then
+        warn "Le certificat de $1 sert aussi à d’autres noms : il est gardé tel quel. Vérifiez qu’il se renouvelle encore," \
+            "avec « certbot renew --dry-run », et que nginx est alors rechargé."
+        return
+    fi
     mkdir -p /var/www/html
     # The site serves this folder for the renewals. Until then, the name would lead to nginx's default site.
     if ! grep -qsE "server_name( .*)? $1[ ;]" "${NGINX_SITE%.conf}"*.conf; then
@@ -511,7 +529,7 @@ stage_archive() {
     if [[ $1 == *.age ]]; then
         grep -qs '^AGE-SECRET-KEY-' "$2" ||
             fail "Cette archive est chiffrée : donnez le fichier maillage-secrets.txt avec --secrets FICHIER."
-        age --decrypt --identity <(grep '^AGE-SECRET-KEY-' "$2") <"$1" >"$scratch/archive" ||
+        age --decrypt --identity <(read_private_keys <"$2") <"$1" >"$scratch/archive" ||
             fail "Cette archive est endommagée, ou a été chiffrée pour une autre clé que celle de $2."
     else
         cat "$1" >"$scratch/archive"

@@ -50,13 +50,13 @@ def create_key(path: Path) -> str:
 
 
 def derive_public_keys(secrets: str) -> list[str]:
-    """Return the public key of each valid private key in a text."""
+    """Return the public key of each valid private key that has a line of its own in a text."""
     import pyrage
 
     public_keys = []
-    for word in secrets.split():
+    for line in secrets.splitlines():
         with suppress(pyrage.IdentityError):
-            public_keys.append(str(pyrage.x25519.Identity.from_str(word).to_public()))
+            public_keys.append(str(pyrage.x25519.Identity.from_str(line).to_public()))
     return public_keys
 
 

@@ -1,6 +1,7 @@
 """The yearly proof that somebody holds the keys without which no archive can be restored."""
 
 import hashlib
+import re
 from collections.abc import Collection
 
 from django.conf import settings
@@ -8,6 +9,9 @@ from django.conf import settings
 from cms.ops.jobs.models import LastResult, Operation
 from cms.ops.jobs.results import get_last_result, record_result
 from cms.security.keys import get_hash_key
+
+#: A line of the secrets file, as `read_settings` of deploy/common.sh reads it for a restore.
+SETTING_PATTERN = re.compile(r"""([A-Z0-9_]+)=(["']?)(.*)\2""")
 
 
 def get_settings_digest() -> str:
@@ -28,11 +32,8 @@ def verify_keys(*, secrets: str, public_keys: Collection[str]) -> LastResult:
         secrets: The text of the copy.
         public_keys: The public keys that were derived from its private keys.
     """
-    needed = {"SECRET_KEY": settings.SECRET_KEY, "DATA_KEY": settings.DATA_KEY}
-    if get_hash_key() != settings.DATA_KEY:
-        needed["DATA_KEY_FALLBACKS"] = get_hash_key()
     faults = []
-    if missing := [name for name, key in needed.items() if key not in secrets]:
+    if missing := _list_missing_keys(secrets):
         faults.append(
             f"Cette copie n’a pas la valeur actuelle de : {', '.join(missing)}. Complétez vos copies avec "
             "les réglages du serveur, puis recommencez."
@@ -45,3 +46,13 @@ def verify_keys(*, secrets: str, public_keys: Collection[str]) -> LastResult:
         )
     record_result(Operation.KEYS, " ".join(faults), settings_digest=get_settings_digest())
     return get_last_result(Operation.KEYS)
+
+
+def _list_missing_keys(secrets: str) -> list[str]:
+    """Return the names of the settings for which a restore would not find the right key in this text."""
+    matches = map(SETTING_PATTERN.fullmatch, secrets.splitlines())
+    copy = {match[1]: match[3] for match in matches if match}
+    missing = [name for name in ("SECRET_KEY", "DATA_KEY") if copy.get(name) != getattr(settings, name)]
+    if get_hash_key() not in (settings.DATA_KEY, *copy.get("DATA_KEY_FALLBACKS", "").split(",")):
+        missing.append("DATA_KEY_FALLBACKS")
+    return missing

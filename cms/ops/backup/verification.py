@@ -71,7 +71,9 @@ def verify_restore() -> LastResult:
         try:
             summary = _verify(folder)
         except PostponedError as obstacle:
-            error = f"{POSTPONED_PREFIX}{obstacle}"
+            # A former failure stays in front, since nothing shows that it was mended.
+            former_failure = get_last_result(Operation.RESTORE).error.partition(POSTPONED_PREFIX)[0].strip()
+            error = f"{former_failure} {POSTPONED_PREFIX}{obstacle}".strip()
         except Exception as failure:
             logger.warning("The verification of a restore failed", exc_info=True)
             error = str(failure) or type(failure).__name__
@@ -160,8 +162,21 @@ def _check_cited_files(cited: set[str], manifest: Manifest) -> None:
 
 
 def _compare_offsite_copy(folder: Path) -> None:
-    """Raise BackupError unless the off-site copy of the latest archive is the same, byte for byte."""
+    """Check that the off-site copy of the latest archive is the same, byte for byte.
+
+    Raises:
+        BackupError: The copy is missing or differs.
+        PostponedError: The storage cannot be read, or another machine made the latest archive.
+    """
     archive = services.list_archives(services.get_backup_folder())[-1]
-    copy = offsite.download_archive(archive.name, to=folder)
+    try:
+        names = offsite.list_archives()
+        copy = offsite.download_archive(archive.name, to=folder) if archive.name in names else None
+    except BackupError as error:
+        raise PostponedError(f"la copie hors site n’a pas pu être relue. {error}") from None
+    if settings.SEVERAL_MACHINES and names and names[-1] > archive.name:
+        raise PostponedError("la dernière archive vient d’une autre machine. Lancez ici « maillage backup ».")
+    if copy is None:
+        raise BackupError(f"L’archive {archive.name} n’existe pas hors site.")
     if not filecmp.cmp(archive, copy, shallow=False):
         raise BackupError(f"La copie hors site de {archive.name} diffère de l’archive du serveur.")

@@ -45,6 +45,20 @@ def test_complete_copy_is_a_proof(secrets, present):
     assert is_proven(get_last_result(Operation.KEYS))
 
 
+@pytest.mark.parametrize(
+    ("right", "wrong"),
+    [
+        ("=signs", "=signs2"),
+        ("SECRET_KEY=signs", "# SECRET_KEY=signs"),
+        ("signs\r\nDATA_KEY=protects", "protects\r\nDATA_KEY=signs"),
+        ("AGE-", "# AGE-"),
+    ],
+)
+def test_copy_that_a_restore_would_misread_is_no_proof(secrets, present, right, wrong):
+    with pytest.raises(CommandError):
+        present(secrets.replace(right, wrong))
+
+
 def test_private_key_may_stay_with_root(secrets, present, settings):
     present(secrets.partition("AGE-")[0], "--derived", settings.BACKUP_PUBLIC_KEY)
     assert is_proven(get_last_result(Operation.KEYS))

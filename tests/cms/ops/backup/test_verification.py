@@ -144,14 +144,33 @@ def test_cited_file_must_be_in_a_bucket_that_keeps_versions(document, monkeypatc
     verification._check_cited_files(cited, manifest)
 
 
-@pytest.mark.parametrize(("content", "error"), [(b"encryptet", "diffère"), (None, "n’existe pas hors site")])
-def test_altered_or_missing_offsite_copy_fails(archive, remote, monkeypatch, settings, content, error):
+@pytest.fixture
+def passing_restore(monkeypatch):
     def back_up(to, extra_public_keys):
         return SimpleNamespace(path=Mock(), rows=0, files=0, remote_storages=())
 
     monkeypatch.setattr(services.get_engine(), "check_spare_database", lambda: None)
     monkeypatch.setattr(services, "back_up", back_up)
     monkeypatch.setattr(services, "rehearse_restore", lambda **arguments: Manifest("", "", "", {}))
+
+
+def test_offsite_storage_that_cannot_be_read_postpones_but_erases_no_failure(
+    archive, remote, passing_restore, monkeypatch
+):
+    def verify_while_unreachable():
+        with monkeypatch.context() as patch:
+            patch.setattr(offsite, "list_archives", Mock(side_effect=BackupError("Délai dépassé.")))
+            return verification.verify_restore().error
+
+    assert "Délai dépassé" in verify_while_unreachable()
+    assert check_restore()["ok"]
+    verification.verify_restore()
+    assert "n’existe pas hors site" in verify_while_unreachable()
+    assert not check_restore()["ok"]
+
+
+@pytest.mark.parametrize(("content", "error"), [(b"encryptet", "diffère"), (None, "n’existe pas hors site")])
+def test_altered_or_missing_offsite_copy_fails(archive, remote, passing_restore, settings, content, error):
     if content:
         (remote / ARCHIVE_NAME).write_bytes(content)
     assert error in verification.verify_restore().error

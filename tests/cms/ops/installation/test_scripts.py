@@ -44,6 +44,13 @@ def test_settings_file_is_read_without_being_run(tmp_path):
     assert process.stdout.splitlines() == ["A=$(false) & b=c", "B=two words", "C=quoted", "D="]
 
 
+def test_secrets_file_saved_on_windows_gives_the_same_keys(tmp_path):
+    file = tmp_path / "maillage-secrets.txt"
+    file.write_bytes(b"SECRET_KEY=signs\r\nAGE-SECRET-KEY-1A\r\n")
+    values = f'"$(get_setting SECRET_KEY {file})" "$(read_private_keys <{file})"'
+    assert run(f". deploy/common.sh; printf '[%s]' {values}").stdout == "[signs][AGE-SECRET-KEY-1A]"
+
+
 @pytest.fixture
 def copy(tmp_path):
     """Return a plain copy of the scripts, with a file in place of each other part of the source."""
