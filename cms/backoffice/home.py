@@ -109,6 +109,8 @@ class TodayPanel(Component):
             "day": french_date(today, "l j F Y"),
             "roles": role_names,
             "recovery": self.get_recovery_summary(),
+            # On a live site, an urgent task comes before the first steps.
+            "has_emergency": site_state.is_public() and any(panel.is_urgent for panel in panels),
             "steps": steps,
             "steps_done": len(done_steps),
             "steps_dismissible_id": first_steps.DISMISSIBLE_ID,

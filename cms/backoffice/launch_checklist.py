@@ -7,6 +7,7 @@ from django.views.generic import TemplateView
 
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.views.base import PermissionCheckedMixin
+from cms.mail.identity import get_current_identity
 from cms.ops.backup.services import get_product_version
 from cms.ops.jobs.health import run_health_checks
 from cms.ops.jobs.models import PeriodicJob
@@ -34,6 +35,7 @@ class LaunchChecklistView(PermissionCheckedMixin, TopLevelPageMixin, TemplateVie
             unmet=[line for line in lines if not line.is_ok],
             is_public=is_public(),
             update_note=get_update_note(),
+            network_name=get_current_identity().name,
             now=timezone.now(),
             version=get_product_version(),
             **kwargs,

@@ -172,11 +172,15 @@ def _get_mail_line(check: dict) -> StateLine:
 
 def _get_backup_line() -> StateLine:
     result = get_last_result(Operation.BACKUP)
+    protection = "sans chiffrement"
+    if settings.BACKUP_PUBLIC_KEY:
+        protection = "chiffrée pour une clé que le site ne détient pas"
     return StateLine(
         Operation.BACKUP.label,
         _get_level(is_done=result.is_working, has_failed=not check_backup()["ok"]),
         str(result),
         "Sauvegarder le site chaque nuit, et vérifier le résultat avec « maillage backup ».",
+        summary=f"Chaque nuit, {protection}. Les {settings.BACKUP_KEEP} dernières sont conservées.",
         error=result.error,
     )
 
@@ -184,12 +188,16 @@ def _get_backup_line() -> StateLine:
 def _get_offsite_line() -> StateLine:
     result = get_last_result(Operation.OFFSITE_COPY)
     is_set = bool(settings.BACKUP_OFFSITE_URL)
+    host = settings.BACKUP_OFFSITE_URL.rpartition("@")[2].rpartition("://")[2].partition("/")[0]
     return StateLine(
         Operation.OFFSITE_COPY.label,
         _get_level(is_done=is_set and result.is_working, has_failed=not check_offsite_copy()["ok"]),
         str(result) if is_set else "aucune",
         "Copier chaque sauvegarde hors du serveur, pour qu’elle ne disparaisse pas avec lui.",
-        error=result.error if is_set else "BACKUP_OFFSITE_URL n’est pas réglé : voyez docs/backups.md.",
+        summary=f"Chaque sauvegarde est copiée, chiffrée, sur {host}.",
+        error=result.error
+        if is_set
+        else "BACKUP_OFFSITE_URL n’est pas réglé : voyez docs/installer-et-restaurer.md.",
     )
 
 

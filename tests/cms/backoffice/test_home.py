@@ -259,6 +259,17 @@ def test_director_of_a_live_site_reads_whether_it_can_be_recovered(staff_client,
     assert "Restauration" not in home(staff_client(Role.ACCOUNTANT))
 
 
+def test_urgent_task_of_a_live_site_comes_before_the_first_steps(client, settings, monkeypatch):
+    client.force_login(UserFactory(is_superuser=True))
+    home(client)
+    register_panels(monkeypatch, ("Correctif à installer", Priority.HIGH, "jobs.view_periodicjob", True))
+    page = home(client)
+    assert page.index("bo-steps-list") < page.index("Correctif à installer")
+    settings.SITE_URL = "https://reseau.example"
+    page = home(client)
+    assert page.index("bo-steps-list") > page.index("Correctif à installer")
+
+
 def test_yearly_figure_compares_two_periods_of_365_days():
     for days in (0, 364, 365, 729, 729, 730):
         UserFactory(date_joined=timezone.localtime().replace(hour=12) - timedelta(days=days))

@@ -18,6 +18,7 @@ from cms.ops.backup import services, storages
 from cms.ops.backup.archive import ArchiveReader, ArchiveWriter
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.signature import verify_archive_signature
+from cms.ops.jobs.models import LastResult, Operation
 from newsletter.audiences.models import Contact
 from tests import scratch
 from tests.cms.ops.backup.installation import FILES, add_person, list_member_names
@@ -39,6 +40,16 @@ def test_restore_recovers_all_rows_and_files(installation):
     assert installation.manage("migrate", "--check")[0] == 0
     add_person("Hugo", "Nouveau")  # The ID sequence is not reset.
     assert "Nouveau" in installation.names()
+
+
+def test_restore_keeps_what_this_server_has_proved(installation):
+    archive = installation.back_up()
+    results = LastResult.objects.using(scratch.ALIAS)
+    results.create(operation=Operation.KEYS, finished_at=timezone.now(), settings_digest="proved")
+    code, output = installation.restore(archive, "--force")
+    assert code == 0, output
+    assert results.get(operation=Operation.KEYS).settings_digest == "proved"
+    installation.close_connection()
 
 
 def test_commit_is_read_from_release_file_or_is_unknown(settings, tmp_path):

@@ -55,11 +55,11 @@ def list_tasks():
         ("1.9.0", INSTALLED + "- Un autre gain.\n", "est à jour (vérifié"),
         ("1.9.0", INSTALLED.replace("\n  ", " ").replace("01-02", "01-09"), "est à jour (vérifié"),
         ("1.9.0", INSTALLED + "- **Sécurité sociale** : un champ.\n", "est à jour (vérifié"),
-        ("1.9.0", INSTALLED + FIX, "a reçu un correctif"),
+        ("1.9.0", INSTALLED + FIX, "est paru, avec un correctif"),
         ("1.10.0", add_version(INSTALLED, "1.10.0"), "est disponible"),
-        ("1.10.0", add_version(INSTALLED + FIX, "1.10.0"), "a reçu un correctif"),
-        ("2.0.0", add_version(add_version(INSTALLED, "1.9.1", FIX), "2.0.0"), "a reçu un correctif"),
-        ("1.9.1", INSTALLED.replace("1.9.0", "1.9.1") + INSTALLED, "a reçu un correctif"),
+        ("1.10.0", add_version(INSTALLED + FIX, "1.10.0"), "est paru, avec un correctif"),
+        ("2.0.0", add_version(add_version(INSTALLED, "1.9.1", FIX), "2.0.0"), "est paru, avec un correctif"),
+        ("1.9.1", INSTALLED.replace("1.9.0", "1.9.1") + INSTALLED, "est paru, avec un correctif"),
         ("1.8.0", add_version("", "1.8.0", FIX), "Impossible de savoir"),
         ("<b>", INSTALLED, "Impossible de savoir"),
         ("1.9.0", "", "Impossible de savoir"),
@@ -67,7 +67,7 @@ def list_tasks():
 )
 def test_status_compares_the_branch_with_the_installed_release(version, changelog, expected):
     assert expected in announce(version, changelog)
-    assert Message.objects.exists() == expected.startswith(("a reçu", "est disponible"))
+    assert Message.objects.exists() == expected.startswith(("est paru", "est disponible"))
 
 
 def test_version_is_emailed_once_and_again_for_a_security_fix(install):
@@ -159,7 +159,7 @@ def test_script_reads_the_followed_branch_and_passes_on_no_secret_or_text(run_as
     assert run_as_root("""
         cd origin && git checkout -q stable && mv hostile CHANGELOG.md
         echo 'version = "1.9.1"' >pyproject.toml && commit
-    """).startswith("Maillage 1.9.1 a reçu un correctif")
+    """).startswith("Maillage 1.9.1 est paru, avec un correctif")
     message = Message.objects.get()
     assert message.subject == "Correctif de sécurité à installer : Maillage 1.9.1"
     assert "maillage upgrade" in message.text

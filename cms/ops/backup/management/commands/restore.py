@@ -1,15 +1,27 @@
 """The command that verifies an archive, then restores the installation from it."""
 
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
 from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.db import DatabaseError
 
 from cms.core.demonstration import is_demonstration_data
+from cms.core.french import french_date
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.services import check_archive, get_code_migrations, restore
+from cms.ops.jobs.models import LastResult
+
+
+def read_last_results() -> list[LastResult]:
+    """Return what this server has tried and proved, which no archive holds and which a restore keeps."""
+    try:
+        return list(LastResult.objects.all())
+    except DatabaseError:  # The database is empty, or damaged.
+        return []
 
 
 class Command(BaseCommand):
@@ -36,6 +48,7 @@ class Command(BaseCommand):
                 check_archive(archive=archive, key=key)
                 self.stdout.write("L’archive est intacte et convient à cette installation.")
                 return
+            results = read_last_results() if force else []
             outcome = restore(archive=archive, force=force, key=key)
         except BackupError as backup_error:
             raise CommandError(str(backup_error)) from None
@@ -43,11 +56,13 @@ class Command(BaseCommand):
             raise CommandError(
                 f"La restauration a échoué, aucune donnée n’a été modifiée : {error.strerror or error}."
             ) from None
-        self.stdout.write(f"Restauré : l’état du {outcome.made_at}")
+        made_at = french_date(datetime.fromisoformat(outcome.made_at), "j F Y à H:i")
+        self.stdout.write(f"Restauré : l’état du {made_at}")
         self.stdout.write(str(outcome))
         if outcome.migrations != get_code_migrations():
             self.stdout.write("Cette archive vient d’une version antérieure. Ses données sont mises à jour.")
             call_command("prepare")
+        LastResult.objects.bulk_create(results, ignore_conflicts=True)
         if is_demonstration_data() and not settings.DEMO:  # An archive of 1.0.0 does not say what it holds.
             self.stderr.write("Attention : ces données viennent de la démonstration, et sont inventées.")
         if not outcome.has_data_key:
@@ -63,12 +78,12 @@ class Command(BaseCommand):
             return
         self.stdout.write(
             "Chacun devra se reconnecter. Les e-mails et les newsletters en attente ont peut-être été "
-            "envoyés depuis la sauvegarde : ils ne seront pas renvoyés automatiquement. Relancez le site, "
-            "puis traitez-les depuis l’accueil du back-office."
+            "envoyés depuis la sauvegarde : ils ne seront pas renvoyés automatiquement. Une fois le site "
+            "rouvert, traitez-les depuis l’accueil du back-office."
         )
         self.stdout.write(
-            "Les comptes, les rôles et les mots de passe sont ceux de ce jour-là : dans "
-            "« Équipe », refermez aussitôt ceux qui ont été fermés depuis."
+            "Les comptes, les rôles, les mots de passe et les seconds facteurs sont ceux de ce jour-là : "
+            "dans « Équipe », refermez aussitôt ceux qui ont été fermés depuis."
         )
         self.stdout.write(
             "Les contenus dépubliés, réservés ou effacés depuis sont rétablis, profils publics compris : "
