@@ -25,7 +25,8 @@ from care.models import ErrorReport, RegionalNeed, Trial, TumorBoard
 from cms.backoffice.roles import Role
 from observatory.models import Collection, Cycle, Indicator, Sentinel
 
-SENTINEL_COUNT = 3
+#: A synthesis needs three answers, and some sentinels may not be asked.
+SENTINEL_COUNT = 5
 TRIALS_PAGE = "/aide/essais/"
 
 
