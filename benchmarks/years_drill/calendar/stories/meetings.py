@@ -96,6 +96,8 @@ def use_console(drill: Drill, meeting: Meeting) -> None:
     press(secretary, roll_call, {"autres": "1"})
     press(secretary, roll_call, {"fin": "1"})
     hand_over(drill, url("console:console", meeting))
+    for ballot in Ballot.objects.running().filter(resolution__item__meeting=meeting).order_by("pk"):
+        secretary.submit(url("console:cancel_ballot", meeting, scrutin=ballot), {"motif": "Il est tard"})
     close_assembly(drill, meeting)
 
 
