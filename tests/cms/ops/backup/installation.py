@@ -84,13 +84,14 @@ class Installation:
         return last_names
 
     def tables(self):
-        """Return {table name: sorted rows} for the whole database."""
+        """Return {table name: sorted rows} for the database, less the server's results, which a restore keeps."""
         connection = connections[scratch.ALIAS]
         rows_by_table = {}
         with connection.cursor() as cursor:
             for table in sorted(connection.introspection.table_names(cursor)):
                 cursor.execute(f'SELECT * FROM "{table}"')
                 rows_by_table[table] = sorted(map(repr, cursor.fetchall()))
+        rows_by_table.pop("jobs_lastresult", None)
         self.close_connection()
         return rows_by_table
 

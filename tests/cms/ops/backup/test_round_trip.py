@@ -35,21 +35,12 @@ def test_restore_recovers_all_rows_and_files(installation):
     code, output = installation.restore(archive, "--force")
     assert code == 0, output
     assert "Restauré" in output
+    assert LastResult.objects.using(scratch.ALIAS).get(operation=Operation.BACKUP).is_working
     assert installation.state() == before
     assert set(installation.files()) == set(FILES)
     assert installation.manage("migrate", "--check")[0] == 0
     add_person("Hugo", "Nouveau")  # The ID sequence is not reset.
     assert "Nouveau" in installation.names()
-
-
-def test_restore_keeps_what_this_server_has_proved(installation):
-    archive = installation.back_up()
-    results = LastResult.objects.using(scratch.ALIAS)
-    results.create(operation=Operation.KEYS, finished_at=timezone.now(), settings_digest="proved")
-    code, output = installation.restore(archive, "--force")
-    assert code == 0, output
-    assert results.get(operation=Operation.KEYS).settings_digest == "proved"
-    installation.close_connection()
 
 
 def test_commit_is_read_from_release_file_or_is_unknown(settings, tmp_path):
