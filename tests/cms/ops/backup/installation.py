@@ -84,7 +84,7 @@ class Installation:
         return last_names
 
     def tables(self):
-        """Return {table name: sorted rows} for the database, less the server's results, which a restore keeps."""
+        """Return {table name: sorted rows} for every table but that of the results, which a restore keeps."""
         connection = connections[scratch.ALIAS]
         rows_by_table = {}
         with connection.cursor() as cursor:
