@@ -8,7 +8,7 @@ from django.conf import settings
 
 from cms.ops.jobs.models import LastResult, Operation
 from cms.ops.jobs.results import get_last_result, record_result
-from cms.security.keys import get_hash_key
+from cms.security.keys import get_data_keys, get_hash_key, get_signing_keys
 
 #: A line of the secrets file, as `read_settings` of deploy/common.sh reads it for a restore.
 SETTING_PATTERN = re.compile(r"""([A-Z0-9_]+)=(["']?)(.*)\2""")
@@ -16,7 +16,7 @@ SETTING_PATTERN = re.compile(r"""([A-Z0-9_]+)=(["']?)(.*)\2""")
 
 def get_settings_digest() -> str:
     """Return a hash of the keys, after whose change the proof must be given again."""
-    keys = (settings.BACKUP_PUBLIC_KEY, settings.SECRET_KEY, settings.DATA_KEY, get_hash_key())
+    keys = (settings.BACKUP_PUBLIC_KEY, *_get_current_keys().values(), get_hash_key())
     return hashlib.sha256(" ".join(keys).encode()).hexdigest()
 
 
@@ -52,7 +52,12 @@ def _list_missing_keys(secrets: str) -> list[str]:
     """Return the names of the settings for which a restore would not find the right key in this text."""
     matches = map(SETTING_PATTERN.fullmatch, secrets.splitlines())
     copy = {match[1]: match[3] for match in matches if match}
-    missing = [name for name in ("SECRET_KEY", "DATA_KEY") if copy.get(name) != getattr(settings, name)]
-    if get_hash_key() not in (settings.DATA_KEY, *copy.get("DATA_KEY_FALLBACKS", "").split(",")):
+    current = _get_current_keys()
+    missing = [name for name, key in current.items() if copy.get(name) != key]
+    if get_hash_key() not in (current["DATA_KEY"], *copy.get("DATA_KEY_FALLBACKS", "").split(",")):
         missing.append("DATA_KEY_FALLBACKS")
     return missing
+
+
+def _get_current_keys() -> dict[str, str]:
+    return {"SECRET_KEY": get_signing_keys()[0], "DATA_KEY": get_data_keys()[0]}
