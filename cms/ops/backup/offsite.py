@@ -3,7 +3,7 @@
 import logging
 import subprocess
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from urllib.parse import SplitResult, parse_qsl, unquote, urlsplit
 
@@ -137,17 +137,30 @@ class SFTPFolder:
         raise BackupError(message)
 
 
-def _get_remote_folder() -> S3Folder | SFTPFolder:
+def _parse_url() -> SplitResult | None:
     try:
         url = urlsplit(settings.BACKUP_OFFSITE_URL)
-        # An unescaped character of a secret would move part of it to the port or the path.
-        is_valid = url.hostname and url.port != 0 and "@" not in url.path + url.query + url.fragment
-        if is_valid and url.scheme in ("s3", "s3+http") and bool(url.username) == bool(url.password):
-            return S3Folder(url)
-        if is_valid and url.scheme == "sftp" and not url.password:
-            return SFTPFolder(url)
+        has_address = url.hostname and url.port != 0
     except ValueError:
-        pass
+        return None
+    # An unescaped character of a secret would move part of it to the host, the port or the path.
+    is_misread = "@" in url.path + url.query + url.fragment
+    return url if has_address and not is_misread else None
+
+
+def get_offsite_host() -> str:
+    """Return the name of the server that keeps the copies, or "" if the setting is empty or malformed."""
+    url = _parse_url()
+    return url.hostname if url and url.hostname else ""
+
+
+def _get_remote_folder() -> S3Folder | SFTPFolder:
+    url = _parse_url()
+    with suppress(ValueError):
+        if url and url.scheme in ("s3", "s3+http") and bool(url.username) == bool(url.password):
+            return S3Folder(url)
+        if url and url.scheme == "sftp" and not url.password:
+            return SFTPFolder(url)
     raise BackupError(INVALID_URL_MESSAGE)
 
 

@@ -14,6 +14,7 @@ from cms.core.french import french_date
 from cms.mail.refusals import explain_refusal
 from cms.ops.backup import key_proof, verification
 from cms.ops.backup.health_checks import check_backup, check_offsite_copy
+from cms.ops.backup.offsite import get_offsite_host
 from cms.ops.jobs import health
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import get_last_result, preloaded_results
@@ -188,16 +189,14 @@ def _get_backup_line() -> StateLine:
 def _get_offsite_line() -> StateLine:
     result = get_last_result(Operation.OFFSITE_COPY)
     is_set = bool(settings.BACKUP_OFFSITE_URL)
-    host = settings.BACKUP_OFFSITE_URL.rpartition("@")[2].rpartition("://")[2].partition("/")[0]
+    unset_error = "BACKUP_OFFSITE_URL n’est pas réglé : voyez docs/installer-et-restaurer.md."
     return StateLine(
         Operation.OFFSITE_COPY.label,
         _get_level(is_done=is_set and result.is_working, has_failed=not check_offsite_copy()["ok"]),
         str(result) if is_set else "aucune",
         "Copier chaque sauvegarde hors du serveur, pour qu’elle ne disparaisse pas avec lui.",
-        summary=f"Chaque sauvegarde est copiée, chiffrée, sur {host}.",
-        error=result.error
-        if is_set
-        else "BACKUP_OFFSITE_URL n’est pas réglé : voyez docs/installer-et-restaurer.md.",
+        summary=f"Chaque sauvegarde est copiée, chiffrée, sur {get_offsite_host()}.",
+        error=result.error if is_set else unset_error,
     )
 
 

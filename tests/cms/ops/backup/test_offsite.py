@@ -146,6 +146,20 @@ def test_invalid_url_is_refused_without_being_quoted(url, archives, settings):
     assert str(error.value) == offsite.INVALID_URL_MESSAGE
 
 
+@pytest.mark.parametrize(
+    ("url", "host"),
+    [
+        ("s3://key:secret@s3.example/bucket?region=fr-par", "s3.example"),
+        ("sftp://account@nas.example:2222/folder", "nas.example"),
+        ("s3://key:12/34@s3.example/bucket", ""),
+        ("", ""),
+    ],
+)
+def test_host_is_named_without_any_part_of_a_secret(url, host, settings):
+    settings.BACKUP_OFFSITE_URL = url
+    assert offsite.get_offsite_host() == host
+
+
 def test_unencrypted_archive_is_not_copied(tmp_path):
     with pytest.raises(BackupError, match="BACKUP_PUBLIC_KEY"):
         offsite.upload_archive(tmp_path / "maillage-2026-11-01-033000-v1.0.0.tar")
