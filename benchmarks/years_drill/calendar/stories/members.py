@@ -165,9 +165,15 @@ def review_duplicates(drill: Drill) -> None:
 def chase_members(drill: Drill) -> None:
     """Ask the members to confirm their record and to sign new rules. One answers, with a remark."""
     secretary = _get_secretary(drill)
+    # A random action may have opened a campaign, and a year has only one.
+    for running in ConfirmationCampaign.objects.running():
+        secretary.submit(url("confirmationcampaign:clore", running))
+    year = drill.today.year
+    while ConfirmationCampaign.objects.filter(year=year).exists():
+        year += 1
     since = drill.now
     deadline = drill.today + timedelta(days=30)
-    secretary.submit(url("confirmationcampaign:add"), {"deadline": deadline})
+    secretary.submit(url("confirmationcampaign:add"), {"year": year, "deadline": deadline})
     link = choose(drill, find_links(drill, "/mon-organisation/", since=since).values(), "member to confirm")
     member = drill.visitor()
     link = member.get(link).link("Corriger")
