@@ -76,7 +76,21 @@ class KeptUploadsMiddleware(MiddlewareMixin):
                 kept.append(upload)
             # A field for one file reads the last, so a new file replaces the kept one.
             name = checkbox_name.removesuffix(CHECKBOX_SUFFIX)
-            request.FILES.setlist(name, [*kept, *request.FILES.getlist(name)])
+            chosen = request.FILES.getlist(name)
+            kept = [upload for upload in kept if not _is_chosen_again(upload, chosen)]
+            request.FILES.setlist(name, [*kept, *chosen])
+
+
+def _is_chosen_again(kept: UploadedFile, chosen: Iterable[UploadedFile]) -> bool:
+    """Return whether one of the new files has the name and the content of a kept one."""
+    similar = [upload for upload in chosen if (upload.name, upload.size) == (kept.name, kept.size)]
+    return any(_read(upload) == _read(kept) for upload in similar)
+
+
+def _read(upload: UploadedFile) -> bytes:
+    content = upload.read()
+    upload.seek(0)
+    return content
 
 
 def _set_origins(uploads: Iterable[Any], salt: str) -> None:

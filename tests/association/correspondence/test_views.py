@@ -49,6 +49,17 @@ def test_text_and_valid_file_survive_a_refusal_then_a_test(clinic, staff_client)
     assert (file.name, bytes(file.content)) == ("Relevé.pdf", b"%PDF-1")
 
 
+def test_kept_file_that_is_chosen_again_is_attached_once(clinic, staff_client):
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    tested = client.post(
+        URL, MESSAGE | {"attachments": SimpleUploadedFile("a.pdf", b"%PDF-1"), "step": "test"}
+    )
+    uploads = [SimpleUploadedFile("a.pdf", b"%PDF-1"), SimpleUploadedFile("a.pdf", b"%PDF-2")]
+    client.post(URL, MESSAGE | get_kept_files(tested) | {"attachments": uploads})
+    files = Correspondence.objects.sent().get().files.defer(None)
+    assert sorted(bytes(file.content) for file in files) == [b"%PDF-1", b"%PDF-2"]
+
+
 def test_message_and_its_file_are_read_and_reused_only_with_its_permission(clinic, staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     files = [AttachmentFile("a.pdf", "application/pdf", b"%PDF-1")]
