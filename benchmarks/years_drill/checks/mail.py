@@ -11,6 +11,7 @@ from django.core import signing
 from django.urls import Resolver404, resolve
 from django.utils.translation import gettext
 
+from association.correspondence.models import Correspondence
 from association.people.models import User
 from association.people.services.staff import get_expired_role_groups
 from benchmarks.years_drill.background import Mail
@@ -19,7 +20,7 @@ from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.kinds import SUPERUSER
 from benchmarks.years_drill.memory import get_memory
 from benchmarks.years_drill.pages import Page, contains
-from cms.mail.models import Message, MessageEvent
+from cms.mail.models import Message, MessageEvent, get_reference
 from knowledge.models import GuidelinePage, GuidelineVersion
 from newsletter.audiences.models import SubscriptionPreference
 
@@ -133,8 +134,15 @@ def check_attachments(drill: Drill) -> None:
         for subject, content in get_memory(drill).attachments.items():
             if mail.subject.endswith(subject):
                 files = [part.get_payload(decode=True) for part in mail.message.walk()]
-                if content not in files:
+                if content not in files and not _is_reused(mail, subject):
                     drill.report("attachment is lost", f"{mail.to} got « {mail.subject} » without it.")
+
+
+def _is_reused(mail: Mail, subject: str) -> bool:
+    """Return whether a mail is of a later message with this subject, whose writer may untick the file."""
+    later = Correspondence.objects.filter(subject=subject).order_by("pk")[1:]
+    emails = Message.objects.filter(related_record__in=[get_reference(message) for message in later])
+    return emails.filter(message_id=mail.message["Message-ID"]).exists()
 
 
 def check_followers(drill: Drill) -> None:
