@@ -35,8 +35,8 @@ def verify_keys(*, secrets: str, public_keys: Collection[str]) -> LastResult:
     faults = []
     if missing := _list_missing_keys(secrets):
         faults.append(
-            f"Cette copie n’a pas la valeur actuelle de : {', '.join(missing)}. Complétez vos copies avec "
-            "les réglages du serveur, puis recommencez."
+            f"Cette copie n’a pas la valeur actuelle de : {', '.join(missing)}. Essayez une autre copie, ou "
+            "recopiez dans les vôtres ce que donne /etc/maillage.env, puis recommencez."
         )
     if settings.BACKUP_PUBLIC_KEY and settings.BACKUP_PUBLIC_KEY not in public_keys:
         faults.append(

@@ -105,7 +105,8 @@ class UpdateStatus:
             )
         news = f"Maillage {self.latest} est disponible, et n’annonce aucun correctif de sécurité"
         if self.has_security_fix:
-            news = f"Maillage {self.latest} est paru, avec un correctif de sécurité que ce site n’a pas"
+            name = "Un complément de Maillage" if self.latest == self.installed else "Maillage"
+            news = f"{name} {self.latest} est paru, avec un correctif de sécurité que ce site n’a pas"
         return f"{news} (mais {self._describe_doubt()})" if self.is_stale else news
 
     def _describe_doubt(self) -> str:

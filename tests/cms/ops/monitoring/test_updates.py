@@ -55,7 +55,7 @@ def list_tasks():
         ("1.9.0", INSTALLED + "- Un autre gain.\n", "est à jour (vérifié"),
         ("1.9.0", INSTALLED.replace("\n  ", " ").replace("01-02", "01-09"), "est à jour (vérifié"),
         ("1.9.0", INSTALLED + "- **Sécurité sociale** : un champ.\n", "est à jour (vérifié"),
-        ("1.9.0", INSTALLED + FIX, "est paru, avec un correctif"),
+        ("1.9.0", INSTALLED + FIX, "Un complément de Maillage 1.9.0 est paru, avec un correctif"),
         ("1.10.0", add_version(INSTALLED, "1.10.0"), "est disponible"),
         ("1.10.0", add_version(INSTALLED + FIX, "1.10.0"), "est paru, avec un correctif"),
         ("2.0.0", add_version(add_version(INSTALLED, "1.9.1", FIX), "2.0.0"), "est paru, avec un correctif"),
@@ -67,7 +67,7 @@ def list_tasks():
 )
 def test_status_compares_the_branch_with_the_installed_release(version, changelog, expected):
     assert expected in announce(version, changelog)
-    assert Message.objects.exists() == expected.startswith(("est paru", "est disponible"))
+    assert Message.objects.exists() == ("est paru" in expected or "est disponible" in expected)
 
 
 def test_version_is_emailed_once_and_again_for_a_security_fix(install):
