@@ -195,6 +195,16 @@ def test_contact_is_reminded_at_11_and_12_months_then_listed_to_call(board, cloc
     assert DirectoryGaps().get_boards_to_call().rows == []
 
 
+def test_reminder_at_the_end_of_a_month_is_not_repeated_the_next_day(board, clock):
+    care_factories.create_secretary(board.centre)
+    counts = []
+    for day in ((2, 29), (3, 1), (3, 29)):
+        clock.move_to(local_datetime(2028, *day, 6).timestamp())
+        remind_directory_contacts()
+        counts.append(Message.objects.filter(kind="care.reminder").count())
+    assert counts == [1, 1, 2]
+
+
 def test_facility_has_one_3c_at_a_time_even_after_merge(board):
     second = CentreAttachment(
         facility=board.organisation, centre=care_factories.create_centre(), end_on=date(2030, 1, 1)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -18,6 +19,9 @@ from cms.core.errors import BusinessRuleError
 if TYPE_CHECKING:
     from association.people.models import User
     from care.entries.querysets import EntryQuerySet
+
+#: A reminder of the end of a month is not followed by another at the start of the next.
+REMINDER_INTERVAL = timedelta(weeks=4)
 
 
 def confirm_entries(
@@ -79,4 +83,4 @@ def send_confirmation_reminders(entries: EntryQuerySet) -> None:
         for entry in get_unconfirmed_entries(entries, rules.REMIND_AFTER_MONTHS)
         if not rules.have_months_elapsed(entry.known_on, rules.CALL_AFTER_MONTHS, today())
     ]
-    email_entry_contacts(due, "reminder", key=f"{today():%Y-%m}")
+    email_entry_contacts(due, "reminder", key=f"{today():%Y-%m}", min_interval=REMINDER_INTERVAL)

@@ -2,11 +2,12 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable
-from datetime import date
+from datetime import date, timedelta
 from typing import cast
 
 from django.db.models import Model, QuerySet
 from django.urls import reverse
+from django.utils import timezone
 
 from association.membership.representatives.services import get_organisation_recipients
 from association.organisations.models import Organisation
@@ -16,6 +17,7 @@ from care.care_services.services.links import DirectoryContactLink
 from care.entries.models.entries import EntryT
 from care.models import CareService, Change, DirectoryContact, Entry
 from cms.core.dated import today
+from cms.mail.models import Message
 from cms.mail.services import queue_email
 
 
@@ -74,6 +76,7 @@ def email_entry_contacts(
     name: str,
     context: Callable[[list[Entry]], dict] = lambda entries: {},
     key: str | int | date | None = None,
+    min_interval: timedelta | None = None,
 ) -> int:
     """Send each contact one e-mail about all their entries, and return the number of recipients.
 
@@ -85,6 +88,7 @@ def email_entry_contacts(
         context: Receives a contact's entries and returns extra template context. The template always gets
             `entries`, `name`, `by_link` and `path`, the page where the entries are managed.
         key: A deduplication key: a contact receives the e-mail only once per key.
+        min_interval: With a key, leaves out the contacts who got this kind of e-mail less than this long ago.
     """
     count = 0
     for by_link in (False, True):
@@ -93,6 +97,9 @@ def email_entry_contacts(
         )
         for email, (recipient, contact_entries) in by_email.items():
             to = links.renew_contact_link(email) if by_link else cast(Model, recipient.record)
+            contact_key = f"{to._meta.model_name}{to.pk}"
+            if min_interval and _was_emailed(f"care.{name}", contact_key, within=min_interval):
+                continue
             path = DirectoryContactLink(to).path if by_link else reverse("espace_boards")
             queue_email(
                 kind=f"care.{name}",
@@ -101,10 +108,15 @@ def email_entry_contacts(
                 context={"name": recipient.name, "entries": contact_entries, "by_link": by_link, "path": path}
                 | context(contact_entries),
                 recipient=recipient.record,
-                key=f"care.{name}:{key}:{to._meta.model_name}{to.pk}" if key else None,
+                key=f"care.{name}:{key}:{contact_key}" if key else None,
             )
-        count += len(by_email)
+            count += 1
     return count
+
+
+def _was_emailed(kind: str, contact_key: str, *, within: timedelta) -> bool:
+    recent = Message.objects.filter(kind=kind, created_at__gt=timezone.now() - within)
+    return recent.filter(key__endswith=f":{contact_key}").exists()
 
 
 def notify_refused_changes(changes: list[Change], *, by: str) -> None:
