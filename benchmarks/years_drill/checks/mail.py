@@ -10,6 +10,7 @@ from urllib.parse import urlsplit
 from django.core import signing
 from django.urls import Resolver404, resolve
 from django.utils.translation import gettext
+from wagtail.models import PageLogEntry
 
 from association.correspondence.models import Correspondence
 from association.people.models import User
@@ -215,6 +216,7 @@ def _open_link(drill: Drill, link: str, to: str, *, must_admit: bool) -> str:
     if page.status >= 400:
         # It must say more than the error page of a URL which never existed.
         is_silent = _get_heading(page) in ("", _get_heading(reader.get(f"{root}nulle-part/")))
+        is_silent = is_silent and not _was_unpublished_since(drill, link)
     elif urlsplit(page.url).path == root != urlsplit(link).path:
         if user and must_admit and any(_is_about_rights(text) for text in page.messages):
             return "is refused to its recipient"
@@ -222,6 +224,13 @@ def _open_link(drill: Drill, link: str, to: str, *, must_admit: bool) -> str:
     else:
         is_silent = page.status == 200 and not (page.text if page.is_html else page.content)
     return "fails without saying why" if is_silent else ""
+
+
+def _was_unpublished_since(drill: Drill, link: str) -> bool:
+    """Return whether a link leads to a page that staff took off the site after the last e-mail to cite it."""
+    sent_at = max(mail.sent_at for mail in drill.mailbox if link in mail.links)
+    withdrawals = PageLogEntry.objects.filter(action="wagtail.unpublish", timestamp__gt=sent_at)
+    return withdrawals.filter(page__url_path__endswith=urlsplit(link).path, page__live=False).exists()
 
 
 def _is_about_rights(message: str) -> bool:
