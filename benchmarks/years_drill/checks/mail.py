@@ -141,9 +141,9 @@ def check_attachments(drill: Drill) -> None:
 
 def _is_reused(mail: Mail, subject: str) -> bool:
     """Return whether a mail is of a later message with this subject, whose writer may untick the file."""
-    later = Correspondence.objects.filter(subject=subject).order_by("pk")[1:]
-    emails = Message.objects.filter(related_record__in=[get_reference(message) for message in later])
-    return emails.filter(message_id=mail.message["Message-ID"]).exists()
+    first = Correspondence.objects.filter(subject=subject).order_by("pk")[:1]
+    emails = Message.objects.filter(message_id=mail.message["Message-ID"]).exclude(related_record="")
+    return emails.exclude(related_record__in=[get_reference(message) for message in first]).exists()
 
 
 def check_followers(drill: Drill) -> None:

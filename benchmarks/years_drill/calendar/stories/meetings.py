@@ -97,7 +97,13 @@ def use_console(drill: Drill, meeting: Meeting) -> None:
     press(secretary, roll_call, {"fin": "1"})
     hand_over(drill, url("console:console", meeting))
     for ballot in Ballot.objects.running().filter(resolution__item__meeting=meeting).order_by("pk"):
-        secretary.submit(url("console:cancel_ballot", meeting, scrutin=ballot), {"motif": "Il est tard"})
+        # A vote that was reopened to be corrected cannot be cancelled.
+        if not ballot.corrections:
+            secretary.submit(url("console:cancel_ballot", meeting, scrutin=ballot), {"motif": "Il est tard"})
+        elif ballot.resolution == second:
+            press(secretary, url("console:roll_call", meeting, scrutin=ballot), {"fin": "1"})
+        else:
+            secretary.submit(url("console:count", meeting, scrutin=ballot), button="Unanimité")
     close_assembly(drill, meeting)
 
 
