@@ -1,6 +1,7 @@
 """Unusual meetings: one moves, one uses the whole console, one renews the board, and one is a group's."""
 
 import re
+from collections import Counter
 from datetime import timedelta
 
 from association.governance.models import Ballot, Body, Meeting, Participant, Resolution
@@ -76,7 +77,11 @@ def use_console(drill: Drill, meeting: Meeting) -> None:
     """Take a proxy on paper, cancel a vote, reword its text, and vote by show of hands and by roll call."""
     secretary = _get_secretary(drill)
     secretary.get(url("console:console", meeting))
-    *present, absent = meeting.participants.filter(no_vote_reason="").order_by("pk")
+    members = list(meeting.participants.filter(no_vote_reason="").order_by("pk"))
+    # A proxy goes to somebody of the same college.
+    college_sizes = Counter(member.college_id for member in members)
+    absent = choose(drill, [member for member in members if college_sizes[member.college_id] > 1], "giver")
+    present = [member for member in members if member != absent]
     for member in present:
         take_step(drill, check_in, member)
     holder = choose(drill, [member for member in present if member.college_id == absent.college_id], "holder")
