@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
-from django.db.models import Q
+from django.db.models import Q, prefetch_related_objects
 
 from association.finance.models import FinanceSettings, InvoiceLine
 from association.organisations.models import Organisation
@@ -15,7 +15,7 @@ from association.people.models import Affiliation, Person
 from association.people.rules.names import TITLE_PATTERN, make_person_name_key
 from cms.core.french import ZERO_EUROS, elide
 from training.billing.content import get_session_details
-from training.billing.models import ATTENDANCE_LOOKUPS, OWED_FEES, BillingDocument, BillingDocumentLine, Fee
+from training.billing.models import OWED_FEES, BillingDocument, BillingDocumentLine, Fee
 from training.billing.rules import BillingDocumentKind
 from training.charter.companies import CompanySeat, get_company_seats
 from training.charter.rules.checksum import compute_checksum
@@ -179,8 +179,11 @@ def get_session_payers(
         fees = fees.filter(OWED_FEES | Q(registration__state__in=State.upcoming()))
     fees = fees.filter(*only)
     fees = fees.select_related("registration__person", "registration__organisation")
-    fees = fees.prefetch_related(*ATTENDANCE_LOOKUPS)
+    fees = fees.prefetch_related("registration__session__slots")
     fees = fees.order_by("registration__person__search_text", "pk")
+    # Attendance marks count only once attendance is closed.
+    closed = [fee for fee in fees if fee.registration.state in (State.ATTENDED, State.ABSENT)]
+    prefetch_related_objects(closed, "registration__marks")
     organisations_by_siret = Organisation.objects.in_bulk(
         {fee.siret for fee in fees if fee.siret}, field_name="siret"
     )

@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, prefetch_related_objects
 from django.utils import timezone
 from django_tasks import task
 
@@ -60,8 +60,14 @@ def get_unnotified_changes(
     )
     if session.has_started():
         upcoming = upcoming.filter(state=State.CONFIRMED)
+    outdated = [
+        registration
+        for registration in upcoming.select_related("fee", "ticket_type")
+        if registration.notified_snapshot != add_agreed_price(snapshot, registration.agreed_price)
+    ]
+    prefetch_related_objects(outdated, "options")
     changes = {}
-    for registration in upcoming.select_related("fee", "ticket_type").prefetch_related("options"):
+    for registration in outdated:
         own_snapshot = add_agreed_price(snapshot, registration.agreed_price)
         if automatic and not _must_be_notified(registration, own_snapshot):
             continue
