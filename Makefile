@@ -150,7 +150,7 @@ test-mutants: $(VENV)/.dev ## Count the one-line bugs, of 60 drawn at random, th
 	@$(TEST_ENV) DATABASE_URL= $(BIN)/python -m tests.mutation $(ARGS)
 
 .PHONY: test-install
-test-install: $(VENV)/.dev ## Install, upgrade, roll back, rename, restore and remove on Debian machines; needs root, takes half an hour or more
+test-install: $(VENV)/.dev ## Install, upgrade, roll back, rename, restore and remove on Debian machines; needs root, takes about half an hour
 	shellcheck --external-sources deploy/install deploy/maillage deploy/node deploy/common.sh deploy/updates.sh
 	.ci/test-install $(ARGS)
 
