@@ -54,7 +54,9 @@ def upload_counts(drill: Drill, *, is_regional: bool = False) -> list[dict]:
     manager.get(url("extract:deposit"))
     preview = press(manager, url("extract:deposit"), {"counts": json.dumps(rows)})
     options = {"is_unusual_confirmed": True, "is_regional": is_regional}
-    manager.submit(preview.form(field="displayed_version"), options, fill=False)
+    page = manager.submit(preview.form(field="displayed_version"), options, fill=False)
+    if not page.has_acted:  # Changing the source of the file shows its preview again.
+        manager.submit(page.form(field="displayed_version"), options, fill=False)
     return rows
 
 

@@ -21,7 +21,9 @@ BOARDS = ("board", "executive")
 def check_sessions(drill: Drill) -> None:
     seated = Count("registrations", filter=Q(registrations__state__in=SEATED_STATES))
     for session in CourseSession.objects.exclude(capacity=None).annotate(seated=seated).order_by("pk"):
-        taken = session.seated + session.external_seats_taken
+        # Afterwards, staff may record more people than the room was meant for.
+        outside = 0 if session.has_ended() else session.external_seats_taken
+        taken = session.seated + outside
         if session.seated and taken > session.capacity:
             drill.report(
                 "session is oversold", f"Session {session.pk}: {taken} for {session.capacity} seats."
