@@ -2,6 +2,9 @@
 
 import re
 
+import pytest
+from django.contrib.auth.models import Group
+from django.forms import modelformset_factory
 from django.utils.translation import gettext, trans_real
 
 #: Matches forms such as « créé(e) » or « le/la », which offer the reader two alternatives.
@@ -22,3 +25,9 @@ def test_no_translation_offers_alternative_word_forms():
 def test_saved_settings_are_announced_without_an_adjective_that_must_agree():
     message = gettext("%(setting_type)s updated.") % {"setting_type": "Identité du réseau"}
     assert message.endswith("les modifications sont enregistrées.")
+
+
+@pytest.mark.parametrize("fields", [["address"], ["course", "trainer", "role"]])
+def test_duplicate_rows_are_refused_without_the_names_of_their_columns(fields):
+    formset = modelformset_factory(Group, fields=["name"])()
+    assert formset.get_unique_error_message(fields).startswith("Deux lignes font double emploi")

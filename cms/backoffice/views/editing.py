@@ -5,8 +5,10 @@ from __future__ import annotations
 from typing import Any, cast
 
 from django.contrib.admin.utils import quote
-from django.db import transaction
+from django.core.exceptions import ValidationError
+from django.db import IntegrityError, transaction
 from django.db.models import Model, ProtectedError
+from django.forms import ModelForm
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -34,6 +36,23 @@ class RecordFormMixin(ViewSetMixin):
 
     def get_success_buttons(self) -> list[tuple[str, str, bool]]:
         return []
+
+    def form_valid(self, form: ModelForm) -> HttpResponse:
+        """Save the record, or show the message of the constraint for which the database refused it.
+
+        A form skips the constraints that depend on a field it does not have, and cannot see a row that
+        another request is saving.
+        """
+        try:
+            return super().form_valid(form)  # type: ignore[misc]
+        except IntegrityError:
+            try:
+                form.instance.validate_constraints()
+            except ValidationError as error:
+                form.add_error(None, error.messages)
+                self.produced_error_message = self.error_message
+                return self.form_invalid(form)  # type: ignore[attr-defined]
+            raise
 
     def save_instance(self) -> Model:
         return self.viewset.after_save(super().save_instance(), self.request.user)  # type: ignore[misc]

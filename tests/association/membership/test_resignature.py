@@ -88,6 +88,23 @@ def test_staff_create_preview_and_open_campaign(backoffice_client, new_text):
     assert "L’article 4 change." in message.text
 
 
+@pytest.mark.parametrize(("state", "is_refused"), [("draft", True), ("open", True), ("closed", False)])
+def test_second_campaign_for_a_text_waits_until_the_first_is_closed(
+    backoffice_client, campaign, state, is_refused
+):
+    SignatureCampaign.objects.update(state=state)
+    data = {"text": campaign.text_id, "deadline": f"{campaign.deadline:%d/%m/%Y}"}
+    page = backoffice_client.post(reverse("signaturecampaign:add"), data)
+    assert (f'<a href="{campaign.get_backoffice_url()}">Ouvrez sa fiche</a>' in page.text) is is_refused
+    assert SignatureCampaign.objects.count() == (1 if is_refused else 2)
+
+
+def test_draft_campaign_is_not_its_own_duplicate(backoffice_client, campaign):
+    data = {"text": campaign.text_id, "deadline": f"{campaign.deadline:%d/%m/%Y}", "message": "Corrigé."}
+    backoffice_client.post(reverse("signaturecampaign:edit", args=[campaign.pk]), data)
+    assert SignatureCampaign.objects.get().message == "Corrigé."
+
+
 def test_message_changed_since_preview_must_be_previewed_again(backoffice_client, campaign, members):
     url = reverse("signaturecampaign:ouvrir", args=[campaign.pk])
     data = {"preview_hash": backoffice_client.get(url).context["preview_hash"]}

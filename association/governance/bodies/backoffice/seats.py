@@ -6,7 +6,6 @@ from collections import Counter
 
 import django_filters
 from django import forms
-from django.db import IntegrityError
 from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.urls import reverse
@@ -113,7 +112,6 @@ SEAT_FORM_PANELS = [
         heading="Siège",
     )
 ]
-DUPLICATE_LABEL_MESSAGE = "Un siège de cette instance a déjà cet intitulé."
 MANDATE_HEADINGS = ["Qualité", "Personne", "Organisation", "À partir du", "Jusqu’au", "Origine", "Décision"]
 
 
@@ -174,18 +172,6 @@ class SeatForm(WagtailAdminModelForm):
 
 
 class SeatEditView(RecordEditView):
-    def form_valid(self, form):
-        """Show an error if another seat of the body has the same label.
-
-        The form skips that unique constraint, because it depends on `end_on`, which is not one of its fields.
-        """
-        try:
-            return super().form_valid(form)
-        except IntegrityError:
-            form.add_error("label", DUPLICATE_LABEL_MESSAGE)
-            self.produced_error_message = self.get_error_message()
-            return self.form_invalid(form)
-
     def save_instance(self):
         if "office" in self.form.changed_data:
             self.form.instance.office_changed_on = today()

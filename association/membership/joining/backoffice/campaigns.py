@@ -2,12 +2,13 @@
 
 from django.core.exceptions import ValidationError
 from django.utils.functional import cached_property
+from django.utils.html import format_html
 from wagtail.admin.forms.models import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, ObjectList
 
 from association.membership.joining.rules.campaigns import CampaignState, count_signatures_by_college
 from association.membership.joining.services import campaigns as services
-from association.membership.models import SignatureCampaign
+from association.membership.models import FoundingText, SignatureCampaign
 from cms.backoffice.changes import hash_editable_state
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, tone_by
 from cms.backoffice.transitions import TransitionView
@@ -20,6 +21,19 @@ from cms.mail.counts import describe_email_count, describe_planned_emails
 
 class CampaignForm(WagtailAdminModelForm):
     """The form for a draft campaign. An opened campaign cannot be edited, since its e-mails are sent."""
+
+    def clean_text(self) -> FoundingText:
+        text = self.cleaned_data["text"]
+        others = text.campaigns.exclude(pk=self.instance.pk)
+        if running := others.exclude(state=CampaignState.CLOSED).first():
+            raise ValidationError(
+                format_html(
+                    'Cette version a déjà sa campagne. <a href="{}">Ouvrez sa fiche</a> pour la modifier, '
+                    "relancer les membres ou la clôturer.",
+                    running.get_backoffice_url(),
+                )
+            )
+        return text
 
     def clean(self):
         data = super().clean()
