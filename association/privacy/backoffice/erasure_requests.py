@@ -238,7 +238,14 @@ class ErasePersonView(ReauthenticationRequiredMixin, ErasureDecisionView):
 
 
 class ClearHistoriesForm(forms.Form):
-    first_name = forms.CharField(label="Prénom", max_length=100, validators=[HAS_LETTERS])
+    first_name = forms.CharField(
+        label="Prénom",
+        max_length=100,
+        validators=[HAS_LETTERS],
+        required=False,
+        help_text="Sans prénom, seuls l’adresse et le téléphone sont effacés : le nom est recherché, mais "
+        "il peut désigner trop de monde pour être effacé.",
+    )
     last_name = forms.CharField(label="Nom", max_length=100, validators=[HAS_LETTERS])
     email = forms.EmailField(label="Adresse e-mail", required=False)
     phone = forms.CharField(label="Téléphone", max_length=30, required=False)

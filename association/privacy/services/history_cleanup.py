@@ -57,7 +57,8 @@ def clear_histories(
 ) -> dict[str, dict]:
     """Remove a name, e-mail address and phone number from histories, e-mails and redirects; search again.
 
-    Staff must type these values, because the erasure kept none of them.
+    Staff must type these values, because the erasure kept none of them. With an empty first name, the last
+    name is searched for but not removed.
 
     Returns:
         The result of `find_remaining_mentions`, which is also merged into `request.remaining_mentions`.

@@ -9,12 +9,14 @@ from association.governance.meetings.services.vote_warnings import hash_particip
 from association.governance.models import ItemKind, Participant
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.result_wording import describe_ballot_result
+from association.governance.votes.services.resolutions import withdraw_candidate
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation
 from association.people.models import Person
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
 from tests.association.governance.factories import create_assembly, get_participant, start_meeting
@@ -72,6 +74,16 @@ def test_candidate_keeps_entered_name_when_deputy_is_erased(held):
     held.candidates.update(deputy=deputy)
     erase_person(person=deputy)
     assert held.candidates.get().entered_name == candidate.entered_name != ""
+
+
+def test_erased_candidate_without_a_first_name_leaves_the_audit_log(held):
+    Person.objects.filter(last_name="de Hôpitaux 1").update(first_name="")
+    candidate = add_candidate(held, "Hôpitaux 1")
+    add_candidate(held, "Hôpitaux 2")
+    withdraw_candidate(candidate=candidate)
+    erase_person(person=candidate.person)
+    entries = AuditEntry.objects.filter(action__startswith="governance.stand", values__isnull=False)
+    assert [entry.values for entry in entries] == [{"candidate": [None, "Alix de Hôpitaux 2"]}]
 
 
 def test_name_hash_of_seat_holder_changes_when_person_is_renamed():

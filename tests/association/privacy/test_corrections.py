@@ -90,6 +90,19 @@ def test_mail_sent_to_a_former_address_is_erased_unless_somebody_has_it(asked, i
     assert Message.objects.filter(address="ancienne@h.invalid").exists() == is_in_use
 
 
+def test_without_a_first_name_the_address_is_cleared_and_the_name_is_only_listed(site, staff_client, asked):
+    requests.grant_request(request=asked, by=None)
+    colleague = factories.create_person()
+    audit.record(colleague, "wagtail.edit", changes={"notes": ["Écrire à ts@h.invalid", ""]})
+    namesake = audit.record(colleague, "wagtail.edit", changes={"notes": ["Remplace Yann Salaun", ""]})
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    reauthenticate(client)
+    data = {"last_name": "Salaun", "email": "ts@h.invalid"}
+    page = client.post(reverse("erasurerequest:historiques", args=[asked.pk]), data, follow=True)
+    assert list(AuditEntry.objects.for_instance(colleague).filter(values__isnull=False)) == [namesake]
+    assert "figurent encore dans" in page.text
+
+
 def test_history_cleanup_is_refused_before_erasure(asked):
     with pytest.raises(BusinessRuleError, match="pas encore été effectué"):
         clear_histories(request=asked, **NAME)

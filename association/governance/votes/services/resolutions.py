@@ -334,7 +334,7 @@ def add_candidate(
     if not (was_voted and former):
         values |= {"entered_name": str(person), "entered_organisation": str(organisation or "")}
     candidate, _ = Candidate.objects.update_or_create(resolution=election, person=person, defaults=values)
-    _log(election, "governance.stand", user, election.item.meeting, candidate=[None, str(person)])
+    _log(election, "governance.stand", user, election.item.meeting, person, candidate=[None, str(person)])
     return candidate
 
 
@@ -363,7 +363,8 @@ def withdraw_candidate(*, candidate: Candidate, notify: bool = True, user: User 
     current.withdrawn = True
     current.elected = False
     current.save(update_fields=["withdrawn", "elected"])
-    _log(election, "governance.stand_down", user, election.item.meeting, candidate=[str(current), None])
+    meeting = election.item.meeting
+    _log(election, "governance.stand_down", user, meeting, current.person, candidate=[str(current), None])
     if (
         notify
         and current.person.preferred_email
@@ -489,7 +490,22 @@ def _lock(resolution: Resolution, guard: Callable[[Resolution], None]) -> Resolu
     return current
 
 
-def _log(resolution: Resolution, action: str, user: User | None, meeting: Meeting, **changes: list) -> None:
-    """Add an audit log entry to the resolution, and one to the meeting so that its console refreshes."""
-    audit.record(resolution, action, user=user, data={"meeting": meeting.pk}, changes=changes or None)
+def _log(
+    resolution: Resolution,
+    action: str,
+    user: User | None,
+    meeting: Meeting,
+    person: Person | None = None,
+    /,
+    **changes: list,
+) -> None:
+    """Add an audit log entry to the resolution, and one to the meeting so that its console refreshes.
+
+    Args:
+        person: The person whom the changes name. Their erasure then finds the entry, whatever their name.
+    """
+    data = {"meeting": meeting.pk}
+    if person:
+        data["person"] = person.pk
+    audit.record(resolution, action, user=user, data=data, changes=changes or None)
     log_meeting_action(meeting, action, user, data={"resolution": resolution.pk})
