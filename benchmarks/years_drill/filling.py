@@ -213,7 +213,8 @@ class Filler:
             return control.is_required or self.random.random() < 0.5
         if self.optional:
             return self.random.random() < 0.5
-        return control.type == "checkbox" and control.is_empty and "confirm" in control.name
+        is_confirmation = "confirm" in control.name or control.name == "anyway"
+        return control.type == "checkbox" and control.is_empty and is_confirmation
 
     def _get_free_controls(self, form: Form) -> list[Control]:
         return [

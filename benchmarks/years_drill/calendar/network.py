@@ -4,7 +4,7 @@ from django.db.models import QuerySet
 from django.urls import reverse
 from wagtail.models import Collection, Page
 
-from association.membership.models import College, Membership, MembershipRules
+from association.membership.models import College, FoundingText, Membership, MembershipRules
 from association.organisations.models import Organisation
 from association.people.models import Person, User
 from association.privacy.models import ErasureRequest
@@ -75,7 +75,7 @@ def admit_member(drill: Drill) -> None:
     """Record a facility and its correspondent, admit it, have it sign, and name its representative."""
     secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     name = f"Clinique {drill.values.last_name()}"
-    college = choose(drill, College.objects.filter(slug__in=COLLEGES).order_by("pk"), "college")
+    college = choose(drill, College.objects.filter(slug__in=COLLEGES, in_use=True).order_by("pk"), "college")
     address = {"street": "2 rue Neuve", "postcode": "21000", "city": "Dijon", "notes": make_secret(drill)}
     billing = {"siret": drill.values.siret(), "sector": "private"}
     form = secretary.get(url("organisation:add")).form(field="name")
@@ -90,13 +90,21 @@ def admit_member(drill: Drill) -> None:
     membership = Membership.objects.get(organisation=organisation)
     with watching(drill, "/adherents/"):
         secretary.submit(url("membership:admit", membership), {"on": drill.today})
-        for _ in MembershipRules.current().required_texts:
-            signature = {"signed_on": drill.today, "signatory": "La direction", "capacity": "Direction"}
-            secretary.submit(url("membership:sign", membership), signature)
+        sign_required_texts(drill, membership)
     person = create_person(drill)
     secretary.submit(url("person:affilier", person), {"organisation": organisation, "function": "Direction"})
     mandate = {"organisation": organisation, "person": person, "kind": "holder", "start_on": drill.today}
     secretary.submit(url("representative:add"), mandate)
+
+
+def sign_required_texts(drill: Drill, membership: Membership) -> None:
+    """Record the paper signature of each text that a new member must sign."""
+    secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
+    signature = {"signed_on": drill.today, "signatory": "La direction", "capacity": "Direction"}
+    adopted = FoundingText.objects.filter(adopted_on__lte=drill.today)
+    for kind in MembershipRules.current().required_texts:
+        text = adopted.filter(kind=kind).latest("adopted_on", "pk")
+        secretary.submit(url("membership:sign", membership), signature | {"text": text})
 
 
 def invent_assistant(drill: Drill) -> str:

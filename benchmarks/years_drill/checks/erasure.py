@@ -54,6 +54,8 @@ def remember_people(drill: Drill) -> None:
         former = [name | {"email": word} for word in sorted(known - identifiers) if "@" in word]
         memory.retyped[person_id] = former or ([name] if person.has_unverified_identity else [])
         known.update(identifiers)
+        if not person.first_name:  # The site says that it lists a last name alone, and does not erase it.
+            known.discard(person.last_name.lower())
 
 
 def find_erased_people(drill: Drill) -> dict[int, set[str]]:

@@ -10,7 +10,6 @@ from association.membership.models import (
     ConfirmationCampaign,
     FoundingText,
     Membership,
-    MembershipRules,
     SignatureCampaign,
 )
 from association.merging.models import Merge
@@ -21,6 +20,7 @@ from benchmarks.years_drill.calendar.network import (
     create_person,
     invent_assistant,
     sign_in_to_espace,
+    sign_required_texts,
 )
 from benchmarks.years_drill.calendar.steps import (
     choose,
@@ -208,9 +208,8 @@ def welcome_hospital(drill: Drill) -> None:
     member = {"name": name, "college": _choose_college(drill), "contact_email": assistant}
     secretary.submit(url("membership:add"), member | address | _invent_director(drill))
     membership = Membership.objects.get(organisation__name=name)
-    for _ in MembershipRules.current().required_texts:
-        secretary.submit(url("membership:sign", membership), {"signed_on": drill.today})
-    secretary.submit(url("membership:page_link", membership), {"addresses": assistant})
+    sign_required_texts(drill, membership)
+    secretary.submit(url("membership:page_link", membership.organisation), {"addresses": assistant})
     link = find_link(drill, "/mon-organisation/", since=since, to=assistant)
     drill.visitor().submit(link, {"order_number": f"EJ-{drill.values.digits(4)}"})
     plan_step(drill, drill.today + timedelta(days=20), change_director, membership)
