@@ -29,5 +29,5 @@ def test_saved_settings_are_announced_without_an_adjective_that_must_agree():
 
 @pytest.mark.parametrize("fields", [["address"], ["course", "trainer", "role"]])
 def test_duplicate_rows_are_refused_without_the_names_of_their_columns(fields):
-    formset = modelformset_factory(Group, fields=["name"])()
+    formset = modelformset_factory(Group, fields=["name"], max_num=2, absolute_max=2)()
     assert formset.get_unique_error_message(fields).startswith("Deux lignes font double emploi")

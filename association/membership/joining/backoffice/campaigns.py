@@ -1,6 +1,7 @@
 """The « Campagnes de signature » back-office views: recipients, sending, and progress by college."""
 
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 from wagtail.admin.forms.models import WagtailAdminModelForm
@@ -15,6 +16,7 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
+from cms.core.errors import get_refusal
 from cms.core.french import french_date
 from cms.mail.counts import describe_email_count, describe_planned_emails
 
@@ -22,14 +24,23 @@ from cms.mail.counts import describe_email_count, describe_planned_emails
 class CampaignForm(WagtailAdminModelForm):
     """The form for a draft campaign. An opened campaign cannot be edited, since its e-mails are sent."""
 
+    def __init__(self, *args, **kwargs) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["text"].help_text = format_html(
+            "Seuls les membres qui n’ont pas signé cette version sont sollicités. Pour faire signer tout le "
+            'monde, <a href="{}">ajoutez d’abord la nouvelle version</a>.',
+            reverse("foundingtext:add"),
+        )
+
     def clean_text(self) -> FoundingText:
         text = self.cleaned_data["text"]
+        if refusal := get_refusal(services.check_not_superseded, text):
+            raise ValidationError(refusal)
         others = text.campaigns.exclude(pk=self.instance.pk)
         if running := others.exclude(state=CampaignState.CLOSED).first():
             raise ValidationError(
                 format_html(
-                    'Cette version a déjà sa campagne. <a href="{}">Ouvrez sa fiche</a> pour la modifier, '
-                    "relancer les membres ou la clôturer.",
+                    'Cette version a déjà sa campagne. <a href="{}">Ouvrez sa fiche</a> pour la poursuivre.',
                     running.get_backoffice_url(),
                 )
             )

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from association.membership.joining.rules.campaigns import MIN_DAYS_BETWEEN_SIGNING_EMAILS, CampaignState
 from association.membership.joining.services import signing
-from association.membership.models import Membership, Signature, SignatureCampaign, SigningLink
+from association.membership.models import FoundingText, Membership, Signature, SignatureCampaign, SigningLink
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count, format_list
@@ -70,6 +70,13 @@ def get_campaign_members(campaign: SignatureCampaign) -> list[CampaignMember]:
     ]
 
 
+def check_not_superseded(text: FoundingText) -> None:
+    """Raise BusinessRuleError if a later version of the text has been adopted."""
+    today = timezone.localdate()
+    if text.adopted_on <= today and text not in signing.get_texts_in_force([text.kind], today):
+        raise BusinessRuleError("Une version plus récente de ce texte est adoptée : faites signer celle-là.")
+
+
 @transaction.atomic
 def open_campaign(*, campaign: SignatureCampaign, user: User | None) -> int:
     """Open a campaign and e-mail every active member that has not signed its version of the text.
@@ -89,8 +96,7 @@ def open_campaign(*, campaign: SignatureCampaign, user: User | None) -> int:
     text = campaign.text
     if text.adopted_on > today:
         raise BusinessRuleError(f"Ce texte n’est adopté que le {text.adopted_on:%d/%m/%Y}.")
-    if text not in signing.get_texts_in_force([text.kind], today):
-        raise BusinessRuleError("Une version plus récente de ce texte est adoptée : faites signer celle-là.")
+    check_not_superseded(text)
     if campaign.deadline <= today:
         raise BusinessRuleError("La date limite est passée : choisissez-en une autre.")
     campaign.state = CampaignState.OPEN
