@@ -6,5 +6,7 @@ from cms.ops.jobs.results import record_result
 
 
 def record_verified_restore() -> None:
-    summary = "117 729 lignes et 399 fichiers restaurés à l’identique."
+    summary = (
+        "Exemple inventé pour la démonstration : 117 729 lignes et 399 fichiers restaurés à l’identique."
+    )
     record_result(Operation.RESTORE, summary=summary, settings_digest=get_settings_digest())
