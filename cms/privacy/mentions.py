@@ -59,7 +59,7 @@ class Mentions:
     """A matcher for the mentions of one person. An empty subject matches nothing.
 
     Args:
-        is_search_only: Nothing will be redacted, so match more broadly: a last name without a first name (too
+        is_search_only: No text will be redacted, so match more broadly: a last name without a first name (too
             common to redact), a name inside a longer word, and each part of a compound last name.
     """
 

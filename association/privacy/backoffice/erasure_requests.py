@@ -42,7 +42,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.cleaners import clean_phone
 from cms.core.dated import today
 from cms.core.modules import describe_modules_to_enable, is_available
-from cms.privacy.table_policies import Erasure
+from cms.privacy.table_policies import Erasure, get_table_policies
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -77,6 +77,13 @@ def format_record_link(record: Model, finder: AdminURLFinder) -> str:
     return link(record, url) if url else f"n° {record.pk}"
 
 
+def describe_correction(model: type[Model]) -> str:
+    """Say in French how to remove a mention from a table that the erasure does not keep."""
+    if any(policy.is_history for policy in get_table_policies() if policy.model_class is model):
+        return "Corrigez les textes, puis cliquez sur « Effacer des historiques »"
+    return "À relire, et à corriger si ce n’est pas déjà fait"
+
+
 def get_time_left_display(request: ErasureRequest) -> str:
     return format_time_left(request.due_on, today()) if request.state == WAITING else ""
 
@@ -97,7 +104,7 @@ def describe_name_redaction(subject: Subject) -> str:
     if not names:
         return (
             "Sa fiche n’a pas de prénom : son nom seul n’est pas effacé des textes libres, mais ses "
-            "occurrences seront listées. Pour l’en effacer aussi, ajoutez d’abord son prénom sur sa fiche."
+            "occurrences seront listées. Si vous connaissez son prénom, ajoutez-le d’abord sur sa fiche."
         )
     return f"« {names} » est effacé des textes libres, même s’il y désigne un homonyme."
 
@@ -174,14 +181,15 @@ class RequestInspectView(RecordInspectView):
         for mention in remaining_mentions.load_remaining_mentions(self.object.remaining_mentions):
             links = format_html_join(", ", "{}", ((format_record_link(row, finder),) for row in mention.rows))
             table_label = f"{capfirst(mention.model._meta.verbose_name_plural)} ({mention.number})"
-            advice = mention.reason or "À relire, et à corriger"
+            advice = mention.reason or describe_correction(mention.model)
             if hint := describe_modules_to_enable(*map(get_specific_model, mention.rows)):
                 advice = f"{advice.removesuffix('.')}. {hint}"
             rows.append([table_label, links, ", ".join(mention.fields), advice])
         empty_message = (
             "Aucune mention trouvée : son nom, ses adresses et ses numéros ont été recherchés dans toute la "
-            "base. La recherche ne couvre pas les adresses partagées, les initiales, un nom seul ou mal "
-            "orthographié, les liens d’intérêts ni le contenu des fichiers."
+            "base. La recherche ne couvre pas les adresses partagées, les initiales, un nom mal "
+            "orthographié ou cité sans le prénom de sa fiche, les liens d’intérêts ni le contenu des "
+            "fichiers."
         )
         headings = ["Donnée trouvée", "Emplacement", "Champ", "Action à mener"]
         return [
@@ -224,11 +232,12 @@ class ErasePersonView(ReauthenticationRequiredMixin, ErasureDecisionView):
         subject = build_subject(person=self.object.person, user=self.object.user)
         plan = get_erasure_plan(subject)
         counts = {erasure: sum(line.number for line in plan.get_lines_for(erasure)) for erasure in Erasure}
+        account = ["Le compte est supprimé et ses sessions sont fermées immédiatement."]
         return [
             f"Lignes supprimées : {counts[Erasure.DELETE]}. Rendues anonymes : {counts[Erasure.ANONYMISE]}. "
             f"Conservées : {counts[Erasure.KEEP]}.",
             describe_name_redaction(subject),
-            "Le compte est supprimé et ses sessions sont fermées immédiatement.",
+            *(account if subject.user_id else []),
             "Un dernier e-mail informe la personne du résultat.",
             "Cette action est irréversible.",
         ]
@@ -243,10 +252,15 @@ class ClearHistoriesForm(forms.Form):
         max_length=100,
         validators=[HAS_LETTERS],
         required=False,
-        help_text="Sans prénom, seuls l’adresse et le téléphone sont effacés : le nom est recherché, mais "
-        "il peut désigner trop de monde pour être effacé.",
+        help_text="Laissez vide si le réseau ne le connaissait pas.",
     )
     last_name = forms.CharField(label="Nom", max_length=100, validators=[HAS_LETTERS])
+    erases_last_name_alone = forms.BooleanField(
+        label="Effacer aussi ce nom cité sans prénom",
+        required=False,
+        help_text="Il est alors effacé de l’historique des fiches, avec les valeurs qui l’accompagnent, même "
+        "s’il y désigne quelqu’un d’autre. Sinon, un nom sans prénom est seulement recherché.",
+    )
     email = forms.EmailField(label="Adresse e-mail", required=False)
     phone = forms.CharField(label="Téléphone", max_length=30, required=False)
 

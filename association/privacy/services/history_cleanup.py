@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.utils import timezone
@@ -19,7 +19,7 @@ from association.privacy.services.remaining_mentions import (
 )
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
-from cms.core.models import AuditEntry
+from cms.core.models import AuditEntry, AuditEntryQuerySet
 from cms.mail.personal_data import erase_message_contents, get_messages_to, redact_messages
 from cms.privacy.erasure_lock import acquire_erasure_lock
 from cms.privacy.mentions import Mentions
@@ -53,12 +53,17 @@ def clear_histories(
     last_name: str,
     email: str = "",
     phone: str = "",
+    erases_last_name_alone: bool = False,
     by: User | None = None,
 ) -> dict[str, dict]:
     """Remove a name, e-mail address and phone number from histories, e-mails and redirects; search again.
 
-    Staff must type these values, because the erasure kept none of them. With an empty first name, the last
-    name is searched for but not removed.
+    Staff must type these values, because the erasure kept none of them.
+
+    Args:
+        first_name: It may be empty. The last name is then searched for, but not removed.
+        erases_last_name_alone: Also erase the audit entries that contain the last name without a first name.
+            The other histories keep it, since a name such as « Petit » would spoil unrelated texts.
 
     Returns:
         The result of `find_remaining_mentions`, which is also merged into `request.remaining_mentions`.
@@ -86,6 +91,10 @@ def clear_histories(
         if policy.is_history:
             keys = list(policy.get_rows(subject).values_list("pk", flat=True))
             policy.erase_rows(policy.table.filter(pk__in=keys), subject)
+    if erases_last_name_alone:
+        last_name_alone = Mentions(Subject(names=(("", last_name),)), is_search_only=True)
+        entries = last_name_alone.rows(AuditEntry.objects.all(), "values", "label")
+        cast(AuditEntryQuerySet, entries).erase_values()
     # A former address is not erased with its owner. What was sent to it goes, unless somebody has it today.
     if not PersonEmail.objects.filter(address__in=subject.emails).exists():
         erase_message_contents(get_messages_to(subject).exclude(settled_at=None))

@@ -90,17 +90,24 @@ def test_mail_sent_to_a_former_address_is_erased_unless_somebody_has_it(asked, i
     assert Message.objects.filter(address="ancienne@h.invalid").exists() == is_in_use
 
 
-def test_without_a_first_name_the_address_is_cleared_and_the_name_is_only_listed(site, staff_client, asked):
+def test_last_name_alone_is_listed_and_only_leaves_the_audit_log_on_request(site, staff_client, asked):
     requests.grant_request(request=asked, by=None)
     colleague = factories.create_person()
     audit.record(colleague, "wagtail.edit", changes={"notes": ["Écrire à ts@h.invalid", ""]})
-    namesake = audit.record(colleague, "wagtail.edit", changes={"notes": ["Remplace Yann Salaun", ""]})
+    named = audit.record(colleague, "wagtail.edit", changes={"notes": ["Remplace Mme Salaun", ""]})
+    unrelated = audit.record(colleague, "wagtail.edit", changes={"notes": ["Exerce à Salaunes", ""]})
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     reauthenticate(client)
     data = {"last_name": "Salaun", "email": "ts@h.invalid"}
-    page = client.post(reverse("erasurerequest:historiques", args=[asked.pk]), data, follow=True)
-    assert list(AuditEntry.objects.for_instance(colleague).filter(values__isnull=False)) == [namesake]
-    assert "figurent encore dans" in page.text
+    url = reverse("erasurerequest:historiques", args=[asked.pk])
+    with_values = AuditEntry.objects.for_instance(colleague).filter(values__isnull=False)
+
+    page = client.post(url, data, follow=True)
+    assert set(with_values.all()) == {named, unrelated}
+    assert "Corrigez les textes, puis cliquez" in page.text
+
+    client.post(url, data | {"erases_last_name_alone": "on"})
+    assert set(with_values.all()) == {unrelated}
 
 
 def test_history_cleanup_is_refused_before_erasure(asked):
