@@ -80,7 +80,7 @@ def format_record_link(record: Model, finder: AdminURLFinder) -> str:
 def describe_correction(model: type[Model]) -> str:
     """Say in French how to remove a mention from a table that the erasure does not keep."""
     if any(policy.is_history for policy in get_table_policies() if policy.model_class is model):
-        return "Corrigez les textes, puis cliquez sur « Effacer des historiques »"
+        return "Si ce n’est pas déjà fait, corrigez les textes, puis cliquez sur « Effacer des historiques »"
     return "À relire, et à corriger si ce n’est pas déjà fait"
 
 
@@ -258,8 +258,8 @@ class ClearHistoriesForm(forms.Form):
     erases_last_name_alone = forms.BooleanField(
         label="Effacer aussi ce nom cité sans prénom",
         required=False,
-        help_text="Il est alors effacé de l’historique des fiches, avec les valeurs qui l’accompagnent, même "
-        "s’il y désigne quelqu’un d’autre. Sinon, un nom sans prénom est seulement recherché.",
+        help_text="Il est effacé des « Entrées du journal » que la demande liste et de vos corrections des "
+        "mêmes fiches, même s’il y désigne quelqu’un d’autre. Une fiche qui porte ce nom n’est pas touchée.",
     )
     email = forms.EmailField(label="Adresse e-mail", required=False)
     phone = forms.CharField(label="Téléphone", max_length=30, required=False)
@@ -300,12 +300,15 @@ class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
             "les redirections et les modifications d’annuaire en attente qui "
             "le contiennent sont supprimés."
         ),
+        "Sans prénom, le nom n’est effacé que du journal, et seulement si vous cochez la case.",
         "Il est ensuite recherché dans toute la base, et les mentions restantes sont listées.",
         "Cette action est irréversible.",
     ]
 
     def perform(self, data):
         remaining = clear_histories(request=self.object, by=self.request.user, **data)
+        if not any(data[name] for name in ("first_name", "erases_last_name_alone", "email", "phone")):
+            self.success_message = "la recherche est refaite, et rien n’est effacé."
         mentions = remaining_mentions.load_remaining_mentions(remaining)
         tables = [capfirst(mention.model._meta.verbose_name_plural) for mention in mentions]
         if tables:

@@ -6,6 +6,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
+from django.db.models import Exists, OuterRef
 from django.utils import timezone
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Revision
@@ -62,8 +63,9 @@ def clear_histories(
 
     Args:
         first_name: It may be empty. The last name is then searched for, but not removed.
-        erases_last_name_alone: Also erase the audit entries that contain the last name without a first name.
-            The other histories keep it, since a name such as « Petit » would spoil unrelated texts.
+        erases_last_name_alone: Also erase the audit entries that contain the last name, among those of the
+            records that the request lists. The other histories keep it, since a name such as « Petit » would
+            spoil unrelated texts.
 
     Returns:
         The result of `find_remaining_mentions`, which is also merged into `request.remaining_mentions`.
@@ -91,10 +93,9 @@ def clear_histories(
         if policy.is_history:
             keys = list(policy.get_rows(subject).values_list("pk", flat=True))
             policy.erase_rows(policy.table.filter(pk__in=keys), subject)
+    data = {}
     if erases_last_name_alone:
-        last_name_alone = Mentions(Subject(names=(("", last_name),)), is_search_only=True)
-        entries = last_name_alone.rows(AuditEntry.objects.all(), "values", "label")
-        cast(AuditEntryQuerySet, entries).erase_values()
+        data["entries"] = _find_listed_entries(request, last_name).erase_values()
     # A former address is not erased with its owner. What was sent to it goes, unless somebody has it today.
     if not PersonEmail.objects.filter(address__in=subject.emails).exists():
         erase_message_contents(get_messages_to(subject).exclude(settled_at=None))
@@ -107,9 +108,27 @@ def clear_histories(
             if name in revision.content
         }
         Revision.objects.filter(pk=revision.pk).update(content=revision.content | stale)
-    audit.record(request, AUDIT_ACTION, user=by)
+    audit.record(request, AUDIT_ACTION, user=by, data=data)
     remaining = find_remaining_mentions(subject, subject.phones)
     request.remaining_mentions = merge_search_results(request.remaining_mentions or {}, remaining)
     request.save(update_fields=["remaining_mentions"])
     transaction.on_commit(rebuild_later.enqueue)
     return remaining
+
+
+def _find_listed_entries(request: ErasureRequest, last_name: str) -> AuditEntryQuerySet:
+    """Return the audit entries whose values contain a last name, for records of which the request lists one.
+
+    Staff have thus seen how far it goes. A record that bears the name itself, such as a namesake's, is left
+    out: its history holds the former addresses that its own erasure would need.
+    """
+    listed = (request.remaining_mentions or {}).get(AuditEntry._meta.label, {})
+    same_record = AuditEntry.objects.filter(
+        pk__in=listed.get("keys", []),
+        content_type=OuterRef("content_type"),
+        object_id=OuterRef("object_id"),
+    )
+    mentions = Mentions(Subject(names=(("", last_name),)), is_search_only=True)
+    entries = mentions.rows(AuditEntry.objects.filter(Exists(same_record)), "values")
+    of_namesakes = mentions.rows(entries, "label")
+    return cast(AuditEntryQuerySet, entries.exclude(pk__in=of_namesakes))

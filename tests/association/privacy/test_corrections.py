@@ -93,21 +93,27 @@ def test_mail_sent_to_a_former_address_is_erased_unless_somebody_has_it(asked, i
 def test_last_name_alone_is_listed_and_only_leaves_the_audit_log_on_request(site, staff_client, asked):
     requests.grant_request(request=asked, by=None)
     colleague = factories.create_person()
+    namesake = factories.create_person(first_name="Yann", last_name="Salaun")
     audit.record(colleague, "wagtail.edit", changes={"notes": ["Écrire à ts@h.invalid", ""]})
-    named = audit.record(colleague, "wagtail.edit", changes={"notes": ["Remplace Mme Salaun", ""]})
+    named = audit.record(colleague, "wagtail.edit", changes={"notes": ["", "Remplace Mme Salaun"]})
     unrelated = audit.record(colleague, "wagtail.edit", changes={"notes": ["Exerce à Salaunes", ""]})
+    renamed = audit.record(namesake, "wagtail.edit", changes={"last_name": ["Le Gall", "Salaun"]})
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     reauthenticate(client)
-    data = {"last_name": "Salaun", "email": "ts@h.invalid"}
     url = reverse("erasurerequest:historiques", args=[asked.pk])
-    with_values = AuditEntry.objects.for_instance(colleague).filter(values__isnull=False)
+    with_values = AuditEntry.objects.filter(action="wagtail.edit", values__isnull=False)
 
-    page = client.post(url, data, follow=True)
-    assert set(with_values.all()) == {named, unrelated}
-    assert "Corrigez les textes, puis cliquez" in page.text
+    page = client.post(url, {"last_name": "Salaun"}, follow=True)
+    assert "rien n’est effacé" in page.text
+    assert "corrigez les textes, puis cliquez" in page.text
 
-    client.post(url, data | {"erases_last_name_alone": "on"})
-    assert set(with_values.all()) == {unrelated}
+    client.post(url, {"last_name": "Salaun", "email": "ts@h.invalid"})
+    assert set(with_values.all()) == {named, unrelated, renamed}
+
+    audit.record(colleague, "wagtail.edit", changes={"notes": ["Remplace Mme Salaun", ""]})
+    unlisted = audit.record(factories.create_person(), "wagtail.edit", changes={"notes": ["Dr Salaun", ""]})
+    client.post(url, {"last_name": "Salaun", "erases_last_name_alone": "on"})
+    assert set(with_values.all()) == {unrelated, renamed, unlisted}
 
 
 def test_history_cleanup_is_refused_before_erasure(asked):

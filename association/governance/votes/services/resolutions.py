@@ -502,7 +502,7 @@ def _log(
     """Add an audit log entry to the resolution, and one to the meeting so that its console refreshes.
 
     Args:
-        person: The person whom the changes name. Their erasure then finds the entry, whatever their name.
+        person: The person whom the changes name. Their erasure then finds the entry by their ID.
     """
     data = {"meeting": meeting.pk}
     if person:
