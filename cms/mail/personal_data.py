@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from cms.mail import kinds
 from cms.mail.models import Attachment, Message, MessageEvent, State
+from cms.mail.rules import LOCAL_DELIVERY_REPLY
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
@@ -89,6 +90,8 @@ def erase_message_contents(rows: QuerySet[Message]) -> int:
     Message.objects.filter(pk__in=keys, state__in=(State.QUEUED, State.CLAIMED)).update(
         state=State.CANCELLED, lease_owner=None, lease_until=None, settled_at=timezone.now()
     )
+    # A server's reply may quote the address. That of the local mailbox tells that nothing was delivered.
+    Message.objects.filter(pk__in=keys).exclude(reply=LOCAL_DELIVERY_REPLY).update(reply="")
     return Message.objects.filter(pk__in=keys).update(
         address=ERASED_ADDRESS,
         recipient_type=None,
@@ -98,7 +101,6 @@ def erase_message_contents(rows: QuerySet[Message]) -> int:
         text="",
         html="",
         reply_to="",
-        reply="",
         headers={},
         invitation_key="",
         invitation={},

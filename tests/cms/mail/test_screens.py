@@ -9,6 +9,7 @@ from cms.backoffice.roles import Role
 from cms.mail.kinds import get_kind_label
 from cms.mail.message_queue import message_queue
 from cms.mail.models import Message, State
+from cms.mail.personal_data import erase_message_contents
 from cms.mail.rules import LOCAL_DELIVERY_REPLY
 from cms.mail.sender import drain
 from cms.mail.services import AttachmentFile
@@ -231,3 +232,14 @@ def test_warning_is_shown_without_mail_server(administrator, make_message):
         html = get_html(administrator.get(url))
         assert "Conservé dans la boîte locale" in html
     assert "/boite-locale/" in administrator.get("/admin/message/").text
+
+
+@pytest.mark.parametrize(
+    ("reply", "kept", "state"),
+    [(LOCAL_DELIVERY_REPLY, LOCAL_DELIVERY_REPLY, LOCAL_DELIVERY_REPLY), ("OK <a@h.invalid>", "", "Délivré")],
+)
+def test_erased_email_still_says_whether_it_left_the_site(make_message, reply, kept, state):
+    in_state(make_message(), State.ACCEPTED, reply=reply)
+    erase_message_contents(Message.objects.all())
+    message = Message.objects.get()
+    assert (message.reply, message.get_state_display()) == (kept, state)
