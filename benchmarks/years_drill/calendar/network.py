@@ -179,7 +179,10 @@ def visit_espace(drill: Drill) -> None:
     """Have a representative correct their profile, and fetch their organisation's documents."""
     representative = sign_in_to_espace(drill)
     representative.submit(url("espace_profile_edit"), {"phone": drill.values.phone()})
-    representative.get(representative.get(url("espace_organisation")).link("attestation"))
+    representative.get(url("espace_organisation"))  # It is a list for somebody who represents several.
+    represented = Organisation.objects.represented_by(User.objects.get(email=representative.email))
+    member = choose(drill, represented.members().order_by("pk"), "represented member")
+    representative.get(representative.get(url("espace_organisation_detail", member)).link("attestation"))
     invoices = url("espace_invoices")
     for _, link in representative.get(invoices).links:
         if link.startswith(invoices) and link != invoices:

@@ -80,7 +80,10 @@ def use_console(drill: Drill, meeting: Meeting) -> None:
     members = list(meeting.participants.filter(no_vote_reason="").order_by("pk"))
     # A proxy goes to somebody of the same college.
     college_sizes = Counter(member.college_id for member in members)
-    absent = choose(drill, [member for member in members if college_sizes[member.college_id] > 1], "giver")
+    givers = [member for member in members if college_sizes[member.college_id] > 1]
+    # Somebody who represents two members arrives for both.
+    member_counts = Counter(member.person_id for member in members)
+    absent = choose(drill, [member for member in givers if member_counts[member.person_id] == 1], "giver")
     present = [member for member in members if member != absent]
     for member in present:
         take_step(drill, check_in, member)
