@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django import forms
 from django.core.validators import RegexValidator
 from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.html import format_html_join
+from django.utils.functional import cached_property
+from django.utils.html import format_html, format_html_join
 from django.utils.text import capfirst
 from wagtail.admin import messages
 from wagtail.admin.admin_url_finder import AdminURLFinder
@@ -57,6 +58,10 @@ MANUAL_CORRECTION_NOTICE = (
     "terminez par « Effacer des historiques ». Un document remplacé garde son nom de fichier et "
     "ses anciennes versions : supprimez-le plutôt."
 )
+SETTLED_NOTICE = (
+    "La dernière recherche n’a plus rien trouvé à corriger. Elle ne porte que sur ce que vous avez saisi : "
+    "refaites-la si la personne avait un autre nom, une autre adresse ou un autre téléphone."
+)
 
 
 def get_requester_name(request: ErasureRequest) -> str:
@@ -70,18 +75,31 @@ def get_specific_model(record: Model) -> type[Model]:
 
 
 def format_record_link(record: Model, finder: AdminURLFinder) -> str:
-    """Return a link to the record if the current user may open it, or else only its primary key."""
+    """Return a link to the record if the current user may open it, or else its primary key.
+
+    A row that has no page of its own, such as a note, also links to the record that it belongs to.
+    """
     if type(record) in detail_url_names and can_view_model(type(record)):
         return link_to_record(record)
     url = finder.get_edit_url(record) if is_available(get_specific_model(record)) else None
-    return link(record, url) if url else f"n° {record.pk}"
+    if url:
+        return link(record, url)
+    for field in record._meta.concrete_fields:
+        parent_model = cast("type[Model]", field.related_model)
+        if parent_model in detail_url_names and not field.null and can_view_model(parent_model):
+            return format_html("n° {} ({})", record.pk, link_to_record(getattr(record, field.name)))
+    return f"n° {record.pk}"
 
 
-def describe_correction(model: type[Model]) -> str:
-    """Say in French how to remove a mention from a table that the erasure does not keep."""
-    if any(policy.is_history for policy in get_table_policies() if policy.model_class is model):
-        return "Si ce n’est pas déjà fait, corrigez les textes, puis cliquez sur « Effacer des historiques »"
-    return "À relire, et à corriger si ce n’est pas déjà fait"
+def describe_correction(mention: remaining_mentions.RemainingMention) -> str:
+    """Say in French what is left to do about the mentions in a table."""
+    if mention.reason:
+        return mention.reason
+    if not mention.is_still_found:
+        return "Réglé, selon la dernière recherche"
+    if any(policy.is_history for policy in get_table_policies() if policy.model_class is mention.model):
+        return "Corrigez les textes, puis cliquez sur « Effacer des historiques »"
+    return "À relire, puis à corriger ou à supprimer"
 
 
 def get_time_left_display(request: ErasureRequest) -> str:
@@ -118,7 +136,7 @@ class RequestInspectView(RecordInspectView):
     def get_notices(self):
         request = self.object
         if request.state != WAITING:
-            return [Notice(MANUAL_CORRECTION_NOTICE, "info")] if request.remaining_mentions else []
+            return self.get_follow_up_notices()
         remaining = format_time_left(request.due_on, today())
         tone = "warning" if is_request_urgent(request.due_on, today()) else "info"
         notices = [
@@ -131,6 +149,18 @@ class RequestInspectView(RecordInspectView):
         if request.person and not (request.person.preferred_email or request.user):
             notices.append(Notice("Sans adresse e-mail : répondez par courrier.", "info"))
         return notices
+
+    @cached_property
+    def mentions(self) -> list[remaining_mentions.RemainingMention]:
+        return remaining_mentions.load_remaining_mentions(self.object.remaining_mentions or {})
+
+    def get_follow_up_notices(self) -> list[Notice]:
+        """Say whether some mentions are still to be corrected after the erasure."""
+        if not self.mentions:
+            return []
+        if any(mention.is_still_found and not mention.reason for mention in self.mentions):
+            return [Notice(MANUAL_CORRECTION_NOTICE, "info")]
+        return [Notice(SETTLED_NOTICE, "info")]
 
     def get_sections(self):
         request = self.object
@@ -178,10 +208,10 @@ class RequestInspectView(RecordInspectView):
             return []
         finder = AdminURLFinder(self.request.user)
         rows = []
-        for mention in remaining_mentions.load_remaining_mentions(self.object.remaining_mentions):
+        for mention in self.mentions:
             links = format_html_join(", ", "{}", ((format_record_link(row, finder),) for row in mention.rows))
             table_label = f"{capfirst(mention.model._meta.verbose_name_plural)} ({mention.number})"
-            advice = mention.reason or describe_correction(mention.model)
+            advice = describe_correction(mention)
             if hint := describe_modules_to_enable(*map(get_specific_model, mention.rows)):
                 advice = f"{advice.removesuffix('.')}. {hint}"
             rows.append([table_label, links, ", ".join(mention.fields), advice])
@@ -313,6 +343,8 @@ class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
         tables = [capfirst(mention.model._meta.verbose_name_plural) for mention in mentions]
         if tables:
             message = f"Les informations saisies figurent encore dans : {', '.join(map(str, tables))}."
+            if not (data["first_name"] or data["erases_last_name_alone"]):
+                message += " Pour ôter son nom du journal, cochez « Effacer aussi ce nom cité sans prénom »."
             messages.warning(self.request, message)
         return self.object
 

@@ -59,6 +59,7 @@ class RemainingMention:
         fields: The verbose names of the matching fields.
         number: The number of matching rows, which may be more than `rows` lists.
         reason: Why the table's policy keeps its rows after an erasure, or "".
+        is_still_found: Whether the latest search matched this table, and not only an earlier one.
     """
 
     model: type[Model]
@@ -66,6 +67,7 @@ class RemainingMention:
     number: int
     rows: list[Model]
     reason: str
+    is_still_found: bool
 
 
 def get_phone_search_terms(person: Person | None) -> tuple[str, ...]:
@@ -127,8 +129,13 @@ def find_remaining_mentions(subject: Subject, numbers: tuple[str, ...] = ()) -> 
 
 
 def merge_search_results(first: dict[str, dict], second: dict[str, dict]) -> dict[str, dict]:
-    """Merge two results of `find_remaining_mentions`. Where keys are not listed, the larger count is kept."""
-    merged = first | second
+    """Merge two results of `find_remaining_mentions`. Where keys are not listed, the larger count is kept.
+
+    A table that only the first has is kept, with "is_still_found": False. It may have been corrected, or the
+    second search may have had another spelling.
+    """
+    merged = {label: entry | {"is_still_found": False} for label, entry in first.items()}
+    merged |= second
     for label in first.keys() & second.keys():
         first_entry = first[label]
         second_entry = second[label]
@@ -219,5 +226,7 @@ def load_remaining_mentions(results: dict[str, dict]) -> list[RemainingMention]:
         fields = [str(model._meta.get_field(name).verbose_name) for name in names]
         keys = entry["keys"] if _can_report_primary_keys(model) else []
         rows = list(model._base_manager.filter(pk__in=keys).order_by("pk"))
-        lines.append(RemainingMention(model, fields, entry["number"], rows, keep_reasons.get(model, "")))
+        reason = keep_reasons.get(model, "")
+        is_still_found = entry.get("is_still_found", True)
+        lines.append(RemainingMention(model, fields, entry["number"], rows, reason, is_still_found))
     return sorted(lines, key=lambda line: bool(line.reason))

@@ -6,6 +6,7 @@ from django.urls import reverse
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Site
 
+from association.organisations.models import OrganisationNote
 from association.people.models import Person, User
 from association.people.services import own_profile
 from association.privacy.services import requests
@@ -105,7 +106,7 @@ def test_last_name_alone_is_listed_and_only_leaves_the_audit_log_on_request(site
 
     page = client.post(url, {"last_name": "Salaun"}, follow=True)
     assert "rien n’est effacé" in page.text
-    assert "corrigez les textes, puis cliquez" in page.text
+    assert "Corrigez les textes, puis cliquez" in page.text
 
     client.post(url, {"last_name": "Salaun", "email": "ts@h.invalid"})
     assert set(with_values.all()) == {named, unrelated, renamed}
@@ -114,6 +115,28 @@ def test_last_name_alone_is_listed_and_only_leaves_the_audit_log_on_request(site
     unlisted = audit.record(factories.create_person(), "wagtail.edit", changes={"notes": ["Dr Salaun", ""]})
     client.post(url, {"last_name": "Salaun", "erases_last_name_alone": "on"})
     assert set(with_values.all()) == {unrelated, renamed, unlisted}
+
+
+def test_request_leads_to_a_note_then_says_that_it_is_settled(site, staff_client):
+    person = factories.create_person(first_name="", last_name="Quillebeuf")
+    organisation = factories.OrganisationFactory()
+    note = OrganisationNote.objects.create(
+        organisation=organisation, on=factories.today(), text="Rappeler Mme Quillebeuf."
+    )
+    request = requests.receive_request(person=person, received_on=factories.today(), by=None)
+    requests.grant_request(request=request, by=None)
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    url = reverse("erasurerequest:inspect", args=[request.pk])
+    page = client.get(url).text
+    assert organisation.get_backoffice_url() in page
+    assert "Réglé" not in page
+    assert "plus rien trouvé" not in page
+
+    note.delete()
+    clear_histories(request=request, first_name="", last_name="Quillebeuf")
+    page = client.get(url).text
+    assert "Réglé" in page
+    assert "plus rien trouvé" in page
 
 
 def test_history_cleanup_is_refused_before_erasure(asked):
