@@ -68,17 +68,20 @@ def list_minutes() -> Iterator[Document]:
         yield Document("copy of minutes", f"meeting {former.meeting_id}, version {former.version}", url)
 
 
-def list_journals(drill: Drill) -> Iterator[Document]:
-    """Yield the exports and the journals of the closed years. Reopening a year withdraws its journal."""
+def list_journals() -> Iterator[Document]:
+    """Yield the exports and the journals of the closed years.
+
+    Reopening a year withdraws its journal, and closing it again issues another.
+    """
     url = reverse("finance_journal", query={"export": "fec"})
     for export in JournalExport.objects.order_by("pk"):
         yield Document("journal", f"export {export.pk}", f"{url}&batch={export.pk}")
-    closed = dict(FinancialYear.objects.exclude(closed_on=None).values_list("pk", "year"))
-    closings: dict[int, int] = drill.notes.setdefault("closings", {})
-    closings |= closed
-    for pk, year in closings.items():
-        period = f"{url}&start={year}-01-01&end={year}-12-31"
-        yield Document("journal", f"{year}, closing {pk}", period if pk in closed else "")
+    for year in FinancialYear.objects.order_by("year"):
+        period = f"{url}&start={year.year}-01-01&end={year.year}-12-31"
+        reopenings = AuditEntry.objects.for_instance(year).filter(action="finance.reopen_year").count()
+        for rank in range(reopenings + 1):
+            is_current = rank == reopenings and year.closed_on is not None
+            yield Document("journal", f"{year.year}, closing {rank + 1}", period if is_current else "")
 
 
 def list_reports() -> Iterator[Document]:
@@ -91,14 +94,14 @@ def list_reports() -> Iterator[Document]:
         yield Document("table of a report", f"edition {edition.pk}", figures)
 
 
-def list_documents(drill: Drill) -> list[Document]:
-    return [*list_invoices(), *list_certificates(), *list_minutes(), *list_journals(drill), *list_reports()]
+def list_documents() -> list[Document]:
+    return [*list_invoices(), *list_certificates(), *list_minutes(), *list_journals(), *list_reports()]
 
 
 def check_documents(drill: Drill) -> None:
     """Report each issued document that has changed, cannot be downloaded, or is gone."""
     digests: dict[tuple[str, str], str] = drill.notes.setdefault("digests", {})
-    documents = {(document.kind, document.name): document.url for document in list_documents(drill)}
+    documents = {(document.kind, document.name): document.url for document in list_documents()}
     for kind, name in [key for key in digests if key not in documents]:
         drill.report(f"{kind} is gone", name)
         del digests[kind, name]

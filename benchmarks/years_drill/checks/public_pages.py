@@ -89,7 +89,7 @@ def check_private_records(drill: Drill) -> None:
 
 def check_private_files(drill: Drill) -> None:
     """Ask, as a visitor, for an issued document of each kind, and for some of the private collections."""
-    urls = {document.kind: document.url for document in list_documents(drill) if document.url}
+    urls = {document.kind: document.url for document in list_documents() if document.url}
     closed = tuple(CollectionViewRestriction.objects.values_list("collection__path", flat=True))
     documents = get_document_model().objects.select_related("collection").order_by("pk")
     for document in _draw(drill, [row for row in documents if row.collection.path.startswith(closed)]):
