@@ -16,6 +16,7 @@ from association.governance.meetings.services.roll_updates import get_roll_chang
 from association.governance.models import Meeting
 from association.meetings.schedule import format_meeting_time
 from cms.backoffice import dashboard
+from cms.core import shared_cache
 from cms.core.french import format_count, french_date
 
 if TYPE_CHECKING:
@@ -85,11 +86,18 @@ def _get_task_links(meeting: Meeting) -> list[tuple[str, str]]:
 
 def _get_newcomer_links(meeting: Meeting) -> list[tuple[str, str]]:
     """Return a (label, URL) link if members who joined since the convocation have not been convened."""
-    additions = [change for change in get_roll_changes(meeting) if change.is_addition]
-    if not additions:
+    key = f"meeting.newcomers.{meeting.pk}.{timezone.localdate()}"
+    count = shared_cache.cached(key, lambda: _count_newcomers(meeting.pk))
+    if not count:
         return []
-    label = f"{format_count(len(additions), 'membre')} à ajouter aux convoqués"
+    label = f"{format_count(count, 'membre')} à ajouter aux convoqués"
     return [(label, reverse("meeting:nouveaux", args=[meeting.pk]))]
+
+
+def _count_newcomers(meeting_id: int) -> int:
+    # The meeting is read again, so that the cached count also depends on its date and its rules.
+    meeting = Meeting.objects.get(pk=meeting_id)
+    return sum(1 for change in get_roll_changes(meeting) if change.is_addition)
 
 
 def _get_deadline(meeting: Meeting) -> date:
