@@ -13,6 +13,7 @@ from cms.ops.backup import verification
 from cms.ops.jobs.health import run_health_checks
 from cms.ops.jobs.models import LastResult, Operation
 from cms.ops.jobs.results import record_result
+from cms.ops.monitoring import certificate
 from cms.ops.monitoring.site_state import get_backup_lines, get_recovery_summary
 from tests.clock import advance_clock
 from tests.cms.backoffice.helpers import get_html
@@ -25,6 +26,7 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def in_order(settings, monkeypatch, tmp_path):
     put_site_in_order(settings, monkeypatch, tmp_path)
+    monkeypatch.setattr(certificate, "fetch_certificate", lambda: None)
 
 
 def get_exit_code(*arguments):

@@ -2,13 +2,17 @@
 
 import socket
 import ssl
+from contextlib import contextmanager
 from datetime import timedelta
 from threading import Thread
+from unittest.mock import patch
 
 import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
+from django.core.management import call_command
+from django.db import OperationalError
 from django.utils import timezone
 
 from cms.backoffice.hosting_panels import certificate_panel
@@ -48,8 +52,9 @@ def test_certificate_is_announced_only_well_after_its_normal_renewal(lifetime, d
     assert certificate.is_expiring(valid_from=start, valid_until=until, now=now) is is_announced
 
 
-def read_served_certificate(settings, folder, *, valid_until):
-    """Serve a self-signed certificate of one year for one connection, and have the site read it."""
+@contextmanager
+def serving_certificate(settings, folder, *, valid_until):
+    """Serve a self-signed certificate of one year at the site's address, for one connection."""
     key = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "localhost")])
     builder = x509.CertificateBuilder(name, name, key.public_key(), 1)
@@ -64,8 +69,13 @@ def read_served_certificate(settings, folder, *, valid_until):
         settings.SITE_URL = f"https://localhost:{server.getsockname()[1]}"
         thread = Thread(target=lambda: server.accept()[0].close(), daemon=True)
         thread.start()
+        yield
+        thread.join(timeout=10)
+
+
+def read_served_certificate(settings, folder, *, valid_until):
+    with serving_certificate(settings, folder, valid_until=valid_until):
         certificate.record_certificate_expiry()
-        thread.join()
     reminders.send_due_reminders()
 
 
@@ -79,6 +89,20 @@ def test_expiring_certificate_is_announced_once_until_it_is_renewed(subjects, se
     assert run_health_checks()["ok"]
     read_served_certificate(settings, tmp_path, valid_until=soon + timedelta(days=300))
     assert (get_certificate_lines()[0].is_ok, certificate_panel(None), len(subjects)) == (True, None, 1)
+
+
+def test_status_of_a_new_server_reads_its_certificate_at_once(subjects, settings, tmp_path, capsys):
+    soon = timezone.now() + timedelta(days=20)
+    with serving_certificate(settings, tmp_path, valid_until=soon), pytest.raises(SystemExit, match="2"):
+        call_command("health")
+    assert "à renouveler" in capsys.readouterr().out
+
+
+def test_status_is_printed_when_the_database_refuses_to_write(subjects, settings, tmp_path, capsys):
+    refusal = patch.object(certificate, "record_result", side_effect=OperationalError("No space left"))
+    with refusal, serving_certificate(settings, tmp_path, valid_until=timezone.now()):
+        call_command("health")
+    assert "Espace disque" in capsys.readouterr().out
 
 
 def test_certificate_that_can_no_longer_be_read_has_no_line(subjects, settings):

@@ -1,11 +1,14 @@
 """The command that prints the state of the site, and what somebody must do about it."""
 
 import sys
+from contextlib import suppress
 
 from django.core.management.base import BaseCommand, CommandParser
+from django.db import DatabaseError
 
 from cms.core.french import format_count
 from cms.ops.jobs.health import describe_problem, run_health_checks
+from cms.ops.monitoring.certificate import record_certificate_expiry
 from cms.ops.monitoring.site_state import Level, StateLine, get_state_lines, get_update_note, get_worst_level
 
 EXIT_CODES = {Level.FAILURE: 1, Level.TO_DO: 2}
@@ -38,6 +41,9 @@ class Command(BaseCommand):
     def get_lines(self) -> list[StateLine]:
         checks = run_health_checks()["checks"]
         if checks["database"]["ok"] and checks["migrations"]["ok"]:
+            # A new server, or a certificate that was just replaced, does not wait for the hourly job.
+            with suppress(DatabaseError):  # A full disk refuses the write, and must still be reported.
+                record_certificate_expiry()
             if note := get_update_note():
                 self.stdout.write(note)
             return get_state_lines(checks)
