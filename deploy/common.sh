@@ -155,6 +155,12 @@ manage_release() (
 
 manage() { manage_release "$CURRENT" "$@"; }
 
+# Usage: without_error_prefix COMMAND…
+# Django writes the English "CommandError: " before a command's French message. Other output is left as it is.
+without_error_prefix() {
+    { "$@" 2>&1 >&3 3>&- | sed --unbuffered 's/^CommandError: //' >&2; } 3>&1
+}
+
 sql() {
     (cd / && PGOPTIONS=--client-min-messages=warning runuser -u postgres -- \
         psql --no-psqlrc --quiet --tuples-only --no-align --set ON_ERROR_STOP=1 --command "$1" "${2:-postgres}")

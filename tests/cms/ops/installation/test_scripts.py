@@ -51,6 +51,12 @@ def test_secrets_file_saved_on_windows_gives_the_same_keys(tmp_path):
     assert run(f". deploy/common.sh; printf '[%s]' {values}").stdout == "[signs][AGE-SECRET-KEY-1A]"
 
 
+def test_refusal_of_a_command_loses_its_english_prefix_and_keeps_its_exit_code():
+    command = "refuse() { echo Lecture; echo 'CommandError: Archive illisible.' >&2; return 3; }"
+    process = run(f"set -o pipefail; . deploy/common.sh; {command}; without_error_prefix refuse")
+    assert (process.stdout, process.stderr, process.returncode) == ("Lecture\n", "Archive illisible.\n", 3)
+
+
 @pytest.fixture
 def copy(tmp_path):
     """Return a plain copy of the scripts, with a file in place of each other part of the source."""
