@@ -28,7 +28,7 @@ from cms.backoffice.views.inspection import (
     TableSection,
     get_transition_buttons,
 )
-from cms.core.french import french_date, french_time
+from cms.core.french import format_count, french_date, french_time
 from cms.site.pages.templatetags.figures import figure
 from training.billing.backoffice.detail_sections import PricePart, SalesPart
 from training.catalogue import services
@@ -166,7 +166,20 @@ class BaseSessionInspectView(RecordInspectView):
             )
         if session.status() not in (SessionStatus.PAST, SessionStatus.CANCELLED):
             notices += [Notice(warning) for warning in get_schedule_conflicts(session, session.slots.all())]
+            notices += self.get_overbooking_notices()
         return notices + self.get_duration_notices()
+
+    def get_overbooking_notices(self) -> list[Notice]:
+        """Warn when outside bookings, or a lower capacity, leave more people than seats."""
+        session = self.object
+        if session.capacity is None or session.taken <= session.capacity:
+            return []
+        return [
+            Notice(
+                f"Il manque {format_count(session.taken - session.capacity, 'place')}. Augmentez le nombre "
+                "de places, corrigez celles qui sont réservées hors du site, ou annulez des inscriptions."
+            )
+        ]
 
     def get_duration_notices(self) -> list[Notice]:
         """Warn when the half-days do not add up to the length that the catalogue announces."""
