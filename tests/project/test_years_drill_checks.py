@@ -23,6 +23,8 @@ EXPECTED = {
     "lose_certificates": ["certificate cannot be downloaded"],
     "cancel_payments_without_entry": ["customers' account is wrong"],
     "record_payment_twice": ["payment recorded twice"],
+    "record_too_many_outside_bookings": [],  # The control of the next one.
+    "give_seat_that_is_booked_outside": ["session is oversold"],
     "oversell": ["session is oversold"],
     "oversell_ticket": ["ticket is oversold"],
     "forget_credit_note": ["seat is charged twice"],

@@ -124,6 +124,19 @@ def lose_bank_line(drill):
     return ledger.check_bank
 
 
+def record_too_many_outside_bookings(drill):
+    mock.patch.object(CourseSession, "has_ended", return_value=False).start()
+    CourseSession.objects.exclude(capacity=None).update(external_seats_taken=F("capacity"))
+    return seats.check_sessions
+
+
+def give_seat_that_is_booked_outside(drill):
+    mock.patch.object(CourseSession, "has_ended", return_value=False).start()
+    for pk, (seated, outside) in drill.notes["seats"].items():
+        drill.notes["seats"][pk] = (seated - 1, outside)
+    return seats.check_sessions
+
+
 def oversell(drill):
     CourseSession.objects.update(capacity=1)
     return seats.check_sessions
@@ -327,7 +340,8 @@ def unpublish_behind_the_cache(drill):
 FAULTS = (
     *(alter_invoice, alter_certificate, alter_minutes, reword_exported_entry, forget_signature),
     *(lose_certificates, unbalance_entry, cancel_payments_without_entry, lose_bank_line),
-    *(record_payment_twice, oversell, oversell_ticket, forget_credit_note, seat_second_president),
+    *(record_payment_twice, record_too_many_outside_bookings, give_seat_that_is_booked_outside),
+    *(oversell, oversell_ticket, forget_credit_note, seat_second_president),
     *(reverse_decision, lose_vote, elect_winner, elect_loser_too, elect_nobody),
     *(send_invoices_again, send_link_twice_after_unrelated_action, forget_opt_out),
     *(mail_dead_link, mail_link_to_wrong_role, mail_link_to_home_page, keep_erased_name, add_dead_end_task),

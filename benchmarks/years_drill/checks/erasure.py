@@ -17,6 +17,7 @@ from django.urls import reverse
 from pypdf import PdfReader
 from pypdf.errors import PyPdfError
 
+from association.governance.meetings.services.document_bundles import BUNDLE_STORAGE_FOLDER
 from association.governance.models import AgendaDocument
 from association.people.models import Person, PersonEmail, User
 from association.privacy.models import ErasureRequest
@@ -126,7 +127,8 @@ def _read_tables() -> Iterator[tuple[str, str]]:
 def _read_files() -> Iterator[tuple[str, str]]:
     """Yield the folder and the text of each stored file that belongs to no kept row.
 
-    The papers of a meeting are kept too, since they include a copy of the previous minutes.
+    The papers of a meeting are kept too, since they include a copy of the previous minutes. So is the PDF
+    that merges them until the meeting is over.
     """
     kept = {
         Path(field.storage.path(name))
@@ -135,6 +137,7 @@ def _read_files() -> Iterator[tuple[str, str]]:
         if isinstance(field, FileField)
         for name in model._base_manager.values_list(field.name, flat=True)
     }
+    kept.update(Path(settings.PRIVATE_DIR, BUNDLE_STORAGE_FOLDER).glob("*.pdf"))
     for root in (Path(settings.MEDIA_ROOT), Path(settings.PRIVATE_DIR)):
         for path in sorted(root.rglob("*")):
             if path.is_file() and path not in kept:

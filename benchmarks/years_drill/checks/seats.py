@@ -19,12 +19,19 @@ BOARDS = ("board", "executive")
 
 
 def check_sessions(drill: Drill) -> None:
+    """Report a session that has more participants than seats, or that gave a seat already booked elsewhere.
+
+    Staff may record more outside bookings than there are seats left. The site must then give no other seat.
+    """
+    last_month: dict[int, tuple[int, int]] = drill.notes.setdefault("seats", {})
     seated = Count("registrations", filter=Q(registrations__state__in=SEATED_STATES))
     for session in CourseSession.objects.exclude(capacity=None).annotate(seated=seated).order_by("pk"):
-        # Afterwards, staff may record more people than the room was meant for.
-        outside = 0 if session.has_ended() else session.external_seats_taken
-        taken = session.seated + outside
-        if session.seated and taken > session.capacity:
+        former_seated, former_outside = last_month.get(session.pk, (0, 0))
+        last_month[session.pk] = (session.seated, session.external_seats_taken)
+        taken = session.seated
+        if session.seated > former_seated and not session.has_ended():
+            taken += min(former_outside, session.external_seats_taken)
+        if taken > session.capacity:
             drill.report(
                 "session is oversold", f"Session {session.pk}: {taken} for {session.capacity} seats."
             )
