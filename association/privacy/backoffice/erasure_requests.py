@@ -58,6 +58,7 @@ MANUAL_CORRECTION_NOTICE = (
     "terminez par « Effacer des historiques ». Un document remplacé garde son nom de fichier et "
     "ses anciennes versions : supprimez-le plutôt."
 )
+POSTAL_REPLY_NOTICE = "Sans adresse e-mail : répondez par courrier."
 SETTLED_NOTICE = (
     "La dernière recherche n’a plus rien trouvé à corriger. Elle ne porte que sur ce que vous avez saisi : "
     "refaites-la si la personne avait un autre nom, une autre adresse ou un autre téléphone."
@@ -67,6 +68,14 @@ SETTLED_NOTICE = (
 def get_requester_name(request: ErasureRequest) -> str:
     """Return the requester's name, or a placeholder once they have been erased."""
     return str(request.person or request.user or "Personne effacée")
+
+
+def needs_postal_reply(request: ErasureRequest) -> bool:
+    """Return whether the site knows no e-mail address to which it could send its answer."""
+    person = request.person
+    if person is None or request.user:
+        return False
+    return not person.preferred_email
 
 
 def get_specific_model(record: Model) -> type[Model]:
@@ -146,8 +155,8 @@ class RequestInspectView(RecordInspectView):
                 tone,
             )
         ]
-        if request.person and not (request.person.preferred_email or request.user):
-            notices.append(Notice("Sans adresse e-mail : répondez par courrier.", "info"))
+        if needs_postal_reply(request):
+            notices.append(Notice(POSTAL_REPLY_NOTICE, "info"))
         return notices
 
     @cached_property
@@ -263,12 +272,15 @@ class ErasePersonView(ReauthenticationRequiredMixin, ErasureDecisionView):
         plan = get_erasure_plan(subject)
         counts = {erasure: sum(line.number for line in plan.get_lines_for(erasure)) for erasure in Erasure}
         account = ["Le compte est supprimé et ses sessions sont fermées immédiatement."]
+        reply = "Un dernier e-mail informe la personne du résultat."
+        if needs_postal_reply(self.object):
+            reply = POSTAL_REPLY_NOTICE
         return [
             f"Lignes supprimées : {counts[Erasure.DELETE]}. Rendues anonymes : {counts[Erasure.ANONYMISE]}. "
             f"Conservées : {counts[Erasure.KEEP]}.",
             describe_name_redaction(subject),
             *(account if subject.user_id else []),
-            "Un dernier e-mail informe la personne du résultat.",
+            reply,
             "Cette action est irréversible.",
         ]
 
@@ -288,8 +300,8 @@ class ClearHistoriesForm(forms.Form):
     erases_last_name_alone = forms.BooleanField(
         label="Effacer aussi ce nom cité sans prénom",
         required=False,
-        help_text="Il est effacé des « Entrées du journal » que la demande liste et de vos corrections des "
-        "mêmes fiches, même s’il y désigne quelqu’un d’autre. Une fiche qui porte ce nom n’est pas touchée.",
+        help_text="Il est effacé de l’historique des fiches que la demande liste, vos corrections comprises, "
+        "même s’il y désigne quelqu’un d’autre. Une fiche qui porte ce nom n’est pas touchée.",
     )
     email = forms.EmailField(label="Adresse e-mail", required=False)
     phone = forms.CharField(label="Téléphone", max_length=30, required=False)

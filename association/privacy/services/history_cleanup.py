@@ -5,8 +5,9 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING, cast
 
+from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Revision
@@ -16,6 +17,7 @@ from association.privacy.models import ErasureRequest
 from association.privacy.services.remaining_mentions import (
     find_remaining_mentions,
     get_phone_notations,
+    load_remaining_mentions,
     merge_search_results,
 )
 from cms.core import audit
@@ -117,18 +119,24 @@ def clear_histories(
 
 
 def _find_listed_entries(request: ErasureRequest, last_name: str) -> AuditEntryQuerySet:
-    """Return the audit entries whose values contain a last name, for records of which the request lists one.
+    """Return the audit entries whose values contain a last name, for the records that the request lists.
 
-    Staff have thus seen how far it goes. A record that bears the name itself, such as a namesake's, is left
-    out: its history holds the former addresses that its own erasure would need.
+    A record is listed itself, or through one of its entries. Staff have thus seen how far it goes. A record
+    that bears the name itself, such as a namesake's, is left out: its history holds the former addresses that
+    its own erasure would need.
     """
-    listed = (request.remaining_mentions or {}).get(AuditEntry._meta.label, {})
+    results = request.remaining_mentions or {}
+    listed = results.get(AuditEntry._meta.label, {})
     same_record = AuditEntry.objects.filter(
         pk__in=listed.get("keys", []),
         content_type=OuterRef("content_type"),
         object_id=OuterRef("object_id"),
     )
+    is_listed = Q(Exists(same_record))
+    for mention in load_remaining_mentions(results):
+        content_type = ContentType.objects.get_for_model(mention.model)
+        is_listed |= Q(content_type=content_type, object_id__in=[str(row.pk) for row in mention.rows])
     mentions = Mentions(Subject(names=(("", last_name),)), is_search_only=True)
-    entries = mentions.rows(AuditEntry.objects.filter(Exists(same_record)), "values")
+    entries = mentions.rows(AuditEntry.objects.filter(is_listed), "values")
     of_namesakes = mentions.rows(entries, "label")
     return cast(AuditEntryQuerySet, entries.exclude(pk__in=of_namesakes))

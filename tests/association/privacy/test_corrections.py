@@ -117,6 +117,29 @@ def test_last_name_alone_is_listed_and_only_leaves_the_audit_log_on_request(site
     assert set(with_values.all()) == {unrelated, renamed, unlisted}
 
 
+def test_correction_of_a_listed_record_leaves_the_audit_log_at_the_first_try(site, staff_client):
+    person = factories.create_person(first_name="", last_name="Quillebeuf")
+    colleague = factories.create_person(notes="Travaille avec Mme Quillebeuf.")
+    request = requests.receive_request(person=person, received_on=factories.today(), by=None)
+    requests.grant_request(request=request, by=None)
+    correction = audit.record(colleague, "wagtail.edit", changes={"notes": [colleague.notes, ""]})
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    reauthenticate(client)
+    url = reverse("erasurerequest:historiques", args=[request.pk])
+    client.post(url, {"last_name": "Quillebeuf", "erases_last_name_alone": "on"})
+    correction.refresh_from_db()
+    assert correction.values is None
+
+
+@pytest.mark.parametrize(("email", "reply"), [("q@h.invalid", "Un dernier e-mail"), ("", "par courrier")])
+def test_erasure_promises_an_email_only_to_somebody_with_an_address(site, staff_client, email, reply):
+    person = factories.create_person(email=email)
+    request = requests.receive_request(person=person, received_on=factories.today(), by=None)
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    reauthenticate(client)
+    assert reply in client.get(reverse("erasurerequest:effacer", args=[request.pk])).text
+
+
 def test_request_leads_to_a_note_then_says_that_it_is_settled(site, staff_client):
     person = factories.create_person(first_name="", last_name="Quillebeuf")
     organisation = factories.OrganisationFactory()
