@@ -46,6 +46,7 @@ def test_session_with_more_bookings_than_seats_is_reported(manager, capacity, is
     page = manager.get(session.get_backoffice_url()).text
     assert ("Augmentez le nombre de places" in page) is is_warned
     assert ("Il manque 2 places" in page) is is_warned
+    assert "Personne n’est inscrit" not in page
 
 
 def test_selected_choices_come_first_in_long_list(manager):

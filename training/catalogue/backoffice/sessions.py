@@ -174,10 +174,12 @@ class BaseSessionInspectView(RecordInspectView):
         session = self.object
         if session.capacity is None or session.taken <= session.capacity:
             return []
+        edit_url = self.get_edit_url()
         return [
             Notice(
                 f"Il manque {format_count(session.taken - session.capacity, 'place')}. Augmentez le nombre "
-                "de places, corrigez celles qui sont réservées hors du site, ou annulez des inscriptions."
+                "de places, corrigez celles qui sont réservées hors du site, ou annulez des inscriptions.",
+                button=("Modifier", edit_url) if edit_url else None,
             )
         ]
 

@@ -27,7 +27,9 @@ def build_seats_bar(title: str, taken: int, capacity: int | None, overall: int |
         rest = BarPart("Sans limite", "", max((overall or 0) - taken, 0), tone=Tone.NEUTRAL)
     has_limit = capacity is not None or overall is not None
     weight = taken if has_limit else 0
-    return SummaryBar(title, [BarPart("Prises", str(taken), weight, tone=Tone.SUCCESS), rest])
+    is_overbooked = capacity is not None and taken > capacity
+    tone = Tone.WARNING if is_overbooked else Tone.SUCCESS
+    return SummaryBar(title, [BarPart("Prises", str(taken), weight, tone=tone), rest])
 
 
 class ParticipantsPart(DetailPart):
@@ -67,11 +69,14 @@ class ParticipantsPart(DetailPart):
         if self._can("change"):
             columns["Action"] = self._link_to_correction
         url = reverse("registration:index", query={"session": session.pk})
+        empty_message = "Personne n’est inscrit pour l’instant."
+        if session.external_seats_taken:
+            empty_message = "Les places prises sont réservées hors du site, qui n’en connaît pas les noms."
         return TableSection(
             "Participants",
             list(columns),
             [[get_cell(registration) for get_cell in columns.values()] for registration in shown],
-            "Personne n’est inscrit pour l’instant.",
+            empty_message,
             tab=PARTICIPANTS_TAB,
             add_link=("Liste complète, avec filtres", url) if shown else None,
         )
