@@ -152,7 +152,7 @@ def _get_address_line() -> StateLine:
     return StateLine(
         "Adresse publique",
         _get_level(is_done=is_public()),
-        settings.SITE_URL if is_public() else "",
+        settings.SITE_URL if is_public() else "aucune",
         "Installer le site sur un serveur, à l’adresse choisie par le réseau, en https, et y transférer "
         "les données déjà saisies.",
     )
