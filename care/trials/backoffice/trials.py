@@ -152,8 +152,12 @@ class TrialDetailView(RecordInspectView):
         notices = []
         if trial.age_warning and trial.status != Recruitment.CLOSED:
             notices.append(Notice(trial.age_warning))
+        button = (UpdateSitesView.label, reverse("trial:centres", args=[trial.pk]))
+        unlisted = trial.sites.exclude(pk__in=TrialSite.objects.listed()).exclude(status=Recruitment.CLOSED)
+        for site in unlisted.select_related("organisation"):
+            text = f"{site} : l’établissement a fermé, et ce centre ne paraît pas sur le site."
+            notices.append(Notice(text, button=button))
         if trial.is_from_register and any(site.has_old_local_status for site in trial.sites.all()):
-            button = (UpdateSitesView.label, reverse("trial:centres", args=[trial.pk]))
             notices.append(
                 Notice("Un recrutement appris sur place a plus de six mois : revérifiez-le.", button=button)
             )

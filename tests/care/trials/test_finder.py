@@ -5,6 +5,7 @@ import pytest
 from association.organisations.models import TumourSite
 from care.models import Trial
 from care.trials.finder import TrialSearch, get_nearby_trials
+from cms.backoffice.roles import Role
 from tests.care import factories as care_factories
 from tests.care.trials.factories import create_trial
 from tests.public_site import make_territory
@@ -33,6 +34,14 @@ def test_open_trials_come_first_then_the_nearest_and_only_published_ones():
     create_trial("Déménagé", facility=care_factories.create_facility(closed_on=care_factories.LONG_AGO))
     assert find(commune="Rodez") == ["Près", "Loin", "Bientôt", "Fermé"]
     assert find(commune="Rodez", distance="60") == ["Près", "Bientôt", "Fermé"]
+
+
+def test_staff_are_told_why_a_trial_at_a_closed_facility_is_not_listed(staff_client):
+    facility = care_factories.create_facility(closed_on=care_factories.LONG_AGO)
+    manager = staff_client(Role.DIRECTORY_MANAGER)
+    warning = "l’établissement a fermé"
+    assert warning in manager.get(create_trial("Déménagé", facility=facility).get_backoffice_url()).text
+    assert warning not in manager.get(create_trial("Ouvert").get_backoffice_url()).text
 
 
 def test_organ_includes_trials_for_any_solid_tumour_except_in_haematology():

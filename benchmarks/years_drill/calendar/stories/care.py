@@ -106,7 +106,8 @@ def receive_corrections(drill: Drill) -> None:
 def list_trial(drill: Drill) -> None:
     """Type in a trial that no register has, with its centre. It recruits for a month."""
     title = drill.values.title()
-    facility = choose(drill, Membership.objects.active().order_by("pk"), "member").organisation
+    members = Membership.objects.active().filter(organisation__closed_on=None).order_by("pk")
+    facility = choose(drill, members, "member").organisation
     values = {"title": title, "other_number": drill.values.code(), "facility": facility, "for_adults": True}
     count = _count_open_trials(drill)
     with watching(drill, TRIALS_PAGE, "/rcp/"):
@@ -123,9 +124,10 @@ def close_trial(drill: Drill, trial: Trial) -> None:
     statuses = [name for name in form.controls if re.fullmatch(r"status_\d+", name)]
     count = _count_open_trials(drill)
     was_open = any(form.controls[name].values == ["open"] for name in statuses)
+    has_closed_facility = trial.sites.filter(organisation__closed_on__lte=drill.today).exists()
     with watching(drill, TRIALS_PAGE):
         manager.submit(form, dict.fromkeys(statuses, "closed"))
-    if was_open:
+    if was_open and not has_closed_facility:
         expect(drill, _count_open_trials(drill) == count - 1, "closed trial is counted", trial.title)
     hand_over(drill, url("trial:inspect", trial), url("trial:index"))
 
