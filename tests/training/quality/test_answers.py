@@ -64,6 +64,16 @@ def test_house_rules_are_sent_with_convocation(course):
     assert "Ancien livret" not in message.text
 
 
+def test_link_to_a_withdrawn_welcome_document_says_so(client):
+    document = WelcomeDocument.objects.create(
+        kind="welcome", title="Vieux livret", file="y.pdf", in_use=False
+    )
+    page = client.get(document.get_absolute_url())
+    assert page.status_code == 404
+    assert "Ce document n’est plus diffusé" in page.text
+    assert "Vieux livret" not in page.text
+
+
 def test_complaint_is_answered_then_leads_to_improvement(manager_client):
     person = factories.create_person(email="plainte@exemple.invalid")
     manager_client.post(
