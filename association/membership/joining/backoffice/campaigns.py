@@ -108,7 +108,7 @@ class OpenCampaignView(CampaignMailingView):
                 "destinataires est sur la fiche."
             ),
             "Leurs correspondants reçoivent une copie, sans le lien.",
-            "Tous restent membres : leur signature précédente reste valable.",
+            "Tous restent membres. Les signatures déjà données restent valables.",
             "La campagne ne se modifie plus ensuite.",
         ]
         if len(rows) > sent:
