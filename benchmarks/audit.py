@@ -8,8 +8,8 @@ The tools are not dependencies of the product.
 It needs a folder with node_modules (npm i --prefix /tmp/audit --ignore-scripts lighthouse
 vnu-jar), Java, Chromium, and Node 22 or later, which Playwright's wheel includes.
 
-It prints one line per page, in the format of docs/accessibility.md, then the problems found. It fails on any
-HTML error, an accessibility score below 100, or a best practices score below 95.
+It prints one line per page, then the problems found. It fails on any HTML error, an accessibility score
+below 100, or a best practices score below 95.
 """
 
 import json

@@ -107,9 +107,9 @@ def _get_accessibility_context() -> dict[str, str | int]:
     }
 
 
-def format_html_list(lines: Sequence[accessibility.AutomatedCheck | accessibility.UntestedAspect]) -> str:
+def format_html_list(lines: Sequence[str]) -> str:
     """Format the French descriptions as an HTML list, with semicolons between items and a final period."""
-    texts = [escape(line.text_fr) for line in lines]
+    texts = [escape(line) for line in lines]
     endings = [" ;"] * (len(texts) - 1) + ["."]
     return (
         "<ul>" + "".join(f"<li>{line}{end}</li>" for line, end in zip(texts, endings, strict=True)) + "</ul>"
