@@ -22,9 +22,6 @@ from wagtail.admin.ui.components import Component
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.help import markdown
 
-#: The home page leaves out the section that has this title.
-DETAILS_TITLE = "Le détail"
-
 
 @dataclass(frozen=True)
 class Section:
@@ -43,11 +40,6 @@ class Version:
     sections: list[Section]
 
     @property
-    def summary(self) -> list[Section]:
-        """The sections that the home page shows."""
-        return [section for section in self.sections if section.title != DETAILS_TITLE]
-
-    @property
     def key(self) -> str:
         """The key of this version in `UserProfile.dismissibles`."""
         return f"version-{self.number}"
@@ -56,7 +48,7 @@ class Version:
 def parse_changelog(text: str) -> list[Version]:
     """Parse a changelog into versions, in file order (newest first).
 
-    Each version is a heading such as "## 0.2.0 · 2026-12-21", followed by bulleted lists, each of which
+    Each version is a heading such as "## 1.2.0 · 2027-01-05", followed by bulleted lists, each of which
     may have a subheading.
     """
     versions: list[Version] = []

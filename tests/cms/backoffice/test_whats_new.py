@@ -21,18 +21,17 @@ LONG_AGO = date(2026, 1, 1)
 def test_the_changelog_begins_with_the_present_version():
     project = tomllib.loads((settings.BASE_DIR / "pyproject.toml").read_text())["project"]
     assert whats_new.load_versions()[0].number == project["version"]
-    assert all(version.summary for version in whats_new.load_versions())
+    assert all(version.sections for version in whats_new.load_versions())
 
 
 def test_changelog_is_parsed_into_versions_and_changes():
     new, former = parse_changelog(
         "# Titre\n\n## 1.3 · 2027-04-01\n\n### Gains\n\n- Une\n  suite\n- **Deux**\n\n"
-        "### Le détail\n\n- Trois\n\n## 1.2 · 2027-03-01\n\n- Quatre\n"
+        "### À faire\n\n- Trois\n\n## 1.2 · 2027-03-01\n\n- Quatre\n"
     )
     gains = Section("Gains", ("Une\nsuite", "<strong>Deux</strong>"))
-    assert new.sections == [gains, Section("Le détail", ("Trois",))]
-    assert new.summary == [gains]
-    assert former.summary == [Section("", ("Quatre",))]
+    assert new.sections == [gains, Section("À faire", ("Trois",))]
+    assert former.sections == [Section("", ("Quatre",))]
 
 
 @pytest.mark.parametrize(
