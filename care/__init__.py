@@ -9,4 +9,7 @@ data.
 The row of an entry holds the published values. A requested edit is stored as a `Change` until the network has
 checked it and, if it affects the care offered, until the health authority has validated it (circular
 DHOS/CNAMTS/INCA/2007/357).
+
+Contacts for professionals have their own columns rather than a flag, so that no order of accepting changes
+makes one public. They are shown to people whose record the network has verified: an account is not enough.
 """

@@ -2,4 +2,17 @@
 
 The request stores one `Correspondence` with the ids of the selected records. The worker asks its `Audience`
 for their addresses, and queues one e-mail for each mailbox in the outbox (`cms.mail`).
+
+To write from another screen:
+
+1. Register a `MessageKind`, and an `Audience` in the app's mail_audiences.py.
+2. Subclass `ListWriteView` or `RecordWriteView` with that `audience`. In Mon espace, use `WriteMixin`.
+3. Name it in the viewset's `write_view_class` or `record_write_view_class`.
+
+Past 5 MB of attachments, the heaviest become links that last a year, and their e-mails are confidential. The
+editor is Squire, because Draftail needs the admin's scripts and inline styles, which Mon espace has not.
+
+A letter received is a `Correspondence` too. Its file is never parsed or displayed, so the attachments inside
+an .eml or a .msg are not checked. An erasure deletes what was exchanged with that person alone, and does not
+read the files of other messages. « Tout exporter » leaves the files out.
 """

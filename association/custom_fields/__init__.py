@@ -4,4 +4,8 @@
 a list needs no join, and the trash, merges and imports save and restore them like any other column.
 
 `forms`, `lists` and `imports` add them to a record's form, to a list and to an import format.
+
+Write values with `rules.update_values()`, and show them with `record.describe_custom_values()`. A filter
+reads the whole table, which is acceptable for tens of thousands of people. A tag is a custom field too,
+because django-taggit would need its own code for merges, imports and their undoing.
 """

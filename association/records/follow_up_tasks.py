@@ -1,4 +1,9 @@
-"""The abstract model of a task that somebody must do by a date."""
+"""The abstract model of a task that somebody must do by a date.
+
+Each model declares its own text and who is responsible. To e-mail that person, give the model an
+`email_template` and see `association/people/services/follow_up_tasks.py`. The actions of working groups do
+not inherit from it: they can also be dropped, and send no e-mail.
+"""
 
 from typing import Self
 

@@ -1,4 +1,23 @@
-"""Let a simulated network live on an empty site, once for each seed, and report what goes wrong."""
+"""Let a simulated network live on an empty site, once for each seed, and report what goes wrong.
+
+    make drill-years ARGS="--seeds 1-10 --missing"
+    make drill-years DATABASE=postgresql ARGS="--seeds 7 --months 3 --verbose --keep var/drill"
+
+Each kind of violation is printed once, with the steps that led to it, and the exit status is then 1. The last
+line is JSON:
+
+    actions                          the forms that the site accepted
+    action_kinds, …_total            the kinds of action accepted at least once, and those that exist
+    violations                       the kinds of violation
+    ordinary_steps, …_skipped        the steps of the ordinary year that ended, and those that were refused
+    ordinary_steps_always_skipped    the steps that were refused every time, and so tested nothing
+    digests                          a fingerprint of the steps of each seed
+
+To replay a failure, run its seed alone, with the same commit, database, --months and --actions. The clock
+starts on a fixed day and tokens come from the seed, so the steps are the same: `--seeds 7,7` checks this.
+`--keep FOLDER` leaves the site and its steps.txt in FOLDER/seed-7. Keep the fault as a small test beside the
+code's other tests, because a seed takes other steps as soon as a form changes.
+"""
 
 import argparse
 import json
@@ -52,7 +71,11 @@ def parse_seeds(text: str) -> list[int]:
 
 
 def parse_options() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="make drill-years ARGS=", description=__doc__)
+    parser = argparse.ArgumentParser(
+        prog="make drill-years ARGS=",
+        description=__doc__,
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+    )
     parser.add_argument("--seeds", type=parse_seeds, default=[1], help="such as 7, or 1-5,9 (default: 1)")
     parser.add_argument("--months", type=int, default=24, help="how long the network lives (default: 24)")
     parser.add_argument("--actions", type=int, default=30, help="random actions a month (default: 30)")

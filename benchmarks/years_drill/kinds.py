@@ -1,4 +1,8 @@
-"""The kinds of action that the back office offers, read from its URLs so that a new one needs no listing."""
+"""The kinds of action that the back office offers, read from its URLs so that a new one needs no listing.
+
+A kind is a view of ours under /admin/ that accepts a POST. Its roles come from tests/project/permissions.tsv.
+Wagtail's own screens are left out.
+"""
 
 import csv
 from dataclasses import dataclass

@@ -1,4 +1,11 @@
-"""Actions drawn at random among those that the pages of the back office offer to each role."""
+"""Actions drawn at random among those that the pages of the back office offer to each role.
+
+The draw favours the kinds not yet performed. A form counts as performed if it writes to the database, returns
+a file or is confirmed by a message. A preview does not count, and a refusal is no violation.
+
+If `--missing` lists an action, look for its URL in steps.txt. Either no record reached the state that it
+needs, which a story can bring about, or its form wants a value to add to `filling.TEXTS`.
+"""
 
 import re
 from collections import Counter, defaultdict, deque

@@ -2,6 +2,10 @@
 
 Sections and their subjects are the sidebar. The screens of a subject are the tabs above each of them. Screens
 are named by their URL and their permission, so this module imports none of the apps above it.
+
+To add a list, a report, an import or a setting, add a `Screen` to its subject, with the other words that
+people may search for. Prefer a tab to a new link: the sidebar has at most 10 entries and 70 links, and 6 and
+25 for one role. « Paramètres » is in settings_menu.py.
 """
 
 from cms.backoffice.screens import Screen, Section, Subject, make_import_screen, make_settings_screen

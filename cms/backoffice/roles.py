@@ -5,6 +5,10 @@ Each app declares what a role can do in its `permissions` module, which is impor
     grant(Role.MEMBERSHIP_ADMINISTRATOR, "organisations.change_organisation")
 
 `sync_roles()` then makes the groups match the declarations. It removes any permission added by hand.
+
+Only superusers can edit accounts, because anyone who can could become a superuser. Wagtail's screens for
+sites, workflows and tasks are theirs too: a mistake there takes the site offline or removes the approval of
+pages.
 """
 
 from __future__ import annotations

@@ -3,6 +3,18 @@
 Code belongs to a module through the package that defines it (`PACKAGES`), so views, models, permissions,
 page types and jobs declare nothing. The data of a module that is off is kept. Exports, erasure, purges and
 merges never look at the switches.
+
+While a module is off:
+
+- its URLs answer 404 (`ModuleMiddleware`), except those of `ALWAYS_ON`, such as unsubscribing;
+- nobody has its permissions, superusers included, so its menus, reports and imports disappear;
+- its pages leave the site, the sitemap, the API, the search and the explorer (`filter_public_pages()`);
+- the registries leave out its panels, sections and buttons, and `ModuleFieldsMixin` its fields;
+- its jobs are skipped, its e-mails are cancelled, and its roles are not offered (`ROLE_MODULES`).
+
+To link from one module to another, check a permission, or call `link_if_allowed()` or `is_enabled()`. To add
+a module, add it to `Module`, `DESCRIPTIONS`, `PACKAGES` and `MAIL_KINDS`, then to `SAMPLES` in
+`tests/project/test_modules.py`. Tests have every module on, unless they use the `switch_off` fixture.
 """
 
 from __future__ import annotations

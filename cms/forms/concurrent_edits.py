@@ -1,4 +1,19 @@
-"""The merge of a submitted form with what somebody else saved while it was open."""
+"""The merge of a submitted form with what somebody else saved while it was open.
+
+A form carries a signed snapshot, which holds a hash of each initial value. `ActionView`, `RecordEditView` and
+`ServiceFormView` compare it with the initial values at the time of the POST.
+
+- Give the form the same initial values on POST as on GET. If they depend on the query string, keep it in the
+  form's `action`.
+- Set `merged_fields = ()` on a form whose ticks only suggest what to add, as `NewContentForm` does.
+- List nested forms in `form.subforms`. Wagtail's inline rows are found by themselves.
+- Never merge rows by their position. Put a `RowsValues` in `form.merged_rows`, and the names of the other
+  fields in `form.merged_fields`, as `NotesForm` does.
+- A view that binds its own forms calls `track_edits()` and `merge_edits()`.
+
+Pages are not merged, since they have Wagtail's warning and revisions. The last save wins for files, for the
+order of inline rows, and on Wagtail's screens of accounts, collections, redirects and workflows.
+"""
 
 from dataclasses import dataclass, field
 from datetime import datetime

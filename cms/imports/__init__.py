@@ -7,4 +7,7 @@ This package is generic. An app declares what it imports by registering an Impor
 The models are ImportBatch (one file), ImportRow (one staged line, shown in the preview), ImportEffect (the
 data needed to undo a row) and ImportAnswer (an answer reused for later files). The entry points, in order,
 are uploads.receive_file(), analysis.analyse(), confirmation.confirm() and tasks.start_undo().
+
+django-import-export's dry run is not used: the comparison writes nothing to the records, and is stored for
+the preview. An unreadable cell is a warning, unless its column is `required` or `essential`.
 """

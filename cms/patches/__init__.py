@@ -3,6 +3,10 @@
 A patch is the last resort, for what no setting, hook, signal or subclass can do. Its docstring says why it is
 needed, so that it can be deleted when that reason goes. tests/project/test_patches.py refuses a patch outside
 this package, and more than 15 of them.
+
+Any release of a framework may change its private names, so they are wrapped in the `*_internals` modules and
+in `allauth_overrides`. `make check` refuses a private attribute elsewhere, except those that Django documents
+and a few of smaller libraries, which the same test lists.
 """
 
 from collections.abc import Callable

@@ -2,6 +2,11 @@
 
 They do not record what was sent. Put the name or the number of the reminder in the `key` given to
 `cms.mail.services.queue_email`: a job can then run twice, or on two workers, and still send one e-mail.
+
+Do not rename a reminder: its key would change, and it would be sent again. Keys are purged with their
+messages, after twelve months by default. A reminder that can stay due for longer needs a `max_delay`, or a
+row of its own such as `GuidelineReminder`. Some records keep the date of their reminder in a column instead:
+registrations, improvements, and those that staff remind by hand, which give it to `can_remind()`.
 """
 
 from collections.abc import Mapping

@@ -3,4 +3,13 @@
 The models are Segment, Contact, SubscriptionPreference (a subscription or an opt-out) and Suppression. Only
 services/recipients.py decides who receives a newsletter and why. The editor's recipient count, the mailing
 and the « Pourquoi cette personne ? » page all use it.
+
+A `Contact` is an e-mail address with its source. If exactly one person has that address, the contact is that
+person. `select_owner()` computes this link and it is never stored, so imports and merges need no
+synchronisation. Save or delete a `PersonEmail` instance to change an address: a bulk write would not carry
+its opt-outs over.
+
+A suppressed address is stored as a hash keyed with the first data key, because each other key would cost a
+join for each e-mail. If that key is missing, newsletters stop rather than ignore opt-outs. For the same
+reason, the status columns of an imported export can be neither remapped nor ignored.
 """

@@ -4,4 +4,7 @@ The seal of each `RegisterEntry` is a hash of the minutes, the decisions and the
 verify_register` checks this chain in the database or in an exported copy: somebody who can rewrite the whole
 database cannot rewrite copies stored elsewhere. `GovernancePage` publishes the bodies and their public
 decisions.
+
+The chain follows the dates of approval, whereas numbers follow the dates of the meetings. No blockchain,
+notary or timestamping service is used: the chain and copies held by several people detect any change.
 """

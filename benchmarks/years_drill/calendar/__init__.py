@@ -1,6 +1,10 @@
 """The ordinary year of a small network, which is lived again each year with other sizes and dates.
 
 People act through HTTP. They read the database only to find a record, as they would in a list.
+
+From the fourth month, a seed also lives some of the `stories`. What only a step can know, it checks with
+`expect()`. A step is skipped if a random action has cancelled or merged what it needs. With `--actions 0`
+none should be, and one that is always skipped in several seeds needs mending.
 """
 
 from datetime import date, datetime, time, timedelta

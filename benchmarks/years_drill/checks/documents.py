@@ -1,4 +1,10 @@
-"""What was issued keeps its bytes: each document is downloaded every month, and compared."""
+"""What was issued keeps its bytes: each document is downloaded every month, and compared.
+
+A recorded correction or approval is another document, and a revoked certificate or a reopened year may
+change. Some documents are rendered at each download, and are not compared: a payment's receipt, which says if
+it was cancelled or refunded; a certificate of membership, which speaks of today; and the web and Word copies
+of a report, which lay out its frozen content.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass

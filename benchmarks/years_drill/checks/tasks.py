@@ -1,4 +1,7 @@
-"""Each open task leads whoever it is shown to, in a few clicks, to a form that accepts to act on it."""
+"""Each open task leads whoever it is shown to, in a few clicks, to a form that accepts to act on it.
+
+The check finds a dead end, but does not prove that the form closes the task.
+"""
 
 import re
 from urllib.parse import urljoin

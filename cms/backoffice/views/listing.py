@@ -1,4 +1,17 @@
-"""The list view of `RecordViewSet`: search, filters, columns, saved views, actions and export."""
+"""The list view of `RecordViewSet`: search, filters, columns, saved views, actions and export.
+
+The state of a list is in its URL: `q`, the filters, `ordering` and `columns`. A `SavedView` is a user's name
+for these parameters.
+
+- A column's cell template is not used. For special content, return `format_html()` from its accessor.
+- An export has all the columns of `export` or, with `shown=1` or a selection, those of the screen. Use
+  `AbsoluteDateColumn`, `EuroColumn` or `FormattedColumn`, so that dates and amounts are not exported as text.
+- A status is a `StatusColumn`, whose `Tone` gives its colour.
+- `get_summary_bar()` puts a bar above the rows, and each `BarPart` links to the list filtered on that part.
+
+Showing a column is not logged as an export, even for contact details: it needs the same permission, and shows
+what the detail pages show. Only downloaded files are logged.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,14 @@
 """The rules that a page meets before it goes online, whichever way it is published.
 
-A page type adds its own in `clean()` or `get_publication_blockers()`. The editor's form shows the same errors
-beside their fields. docs/architecture.md lists the callers.
+A page type adds its own in `clean()` or `get_publication_blockers()`. If a rule is broken:
+
+- the editor shows the error beside its field, or saves the draft with a message;
+- a workflow approval, a bulk action, `publish(user=…)`, a published copy or an alias is refused;
+- the scheduler cancels the schedule, and e-mails its author;
+- a page that comes from the trash, from WordPress or as a section's first page stays a draft.
+
+`publish()` without a user, or with `skip_permission_checks`, is not checked. It serves the crisis page, and a
+newsletter after its preflight.
 """
 
 from __future__ import annotations

@@ -10,4 +10,8 @@ content changes with the date alone.
 
 A search reads its query (spelling.py), scores the entries with BM25 (scoring.py, relevance.py), then applies
 its filters (ranking.py).
+
+BM25 is computed here over one plain table, so that SQLite and PostgreSQL rank alike and a long text is scored
+by section. `lay_terms.txt` applies to every site, and `default_synonyms.txt` starts the table that staff
+edit. Add a line for a kind of words, never for one query, and check it with `make bench-search`.
 """

@@ -1,6 +1,11 @@
 """The StreamField blocks that editors can use in the body of a page.
 
 BODY_BLOCKS lists them all. TEXT_FEATURES and INLINE_FEATURES are the allowed rich text features.
+
+Every rich text allows superscript and subscript, whatever its features. Pasted content is parsed by
+`static/cms/site/pages/clipboard-reader.js`, because the editor and the browser ignore superscripts, symbol
+fonts and strikethrough, which changes doses. Tables have a block of our own: the cells of Wagtail's
+table_block have no exponents or links, and its typed_table_block cannot merge cells.
 """
 
 from cms.site.pages.blocks.charts import ChartBlock
