@@ -90,7 +90,6 @@ def test_report_lists_hours_by_status_and_links_to_fixes(manager_client, held):
 
 @pytest.mark.django_db
 def test_self_payer_counts_as_individual_in_trainees_and_revenue(manager_client, held):
-    """Regression: a self-paying clinic employee was counted among employees, but their payment was not."""
     registration = held.registrations.get(organisation=None)
     Fee.objects.filter(registration=registration).update(payer="person", billed_to="1 rue X\n31000 Toulouse")
     [payer] = [session_payer.key for session_payer in get_session_payers(held) if session_payer.person]
