@@ -43,8 +43,6 @@ nav:
       - docs/settings.md
       - docs/customisation.md
       - docs/work-accounts.md
-      - docs/card-payments.md
-      - docs/clinical-trials.md
       - docs/outside-services.md
       - docs/hosting.md
       - docs/performance.md
@@ -58,7 +56,6 @@ nav:
       - CONTRIBUTING.md
       - docs/architecture.md
       - docs/drill.md
-      - docs/chorus-pro.md
       - Design decisions:
           - Dependencies: docs/decisions.md
           - Platform: docs/decisions/platform.md

@@ -1,7 +1,11 @@
 """The data of an invoice as the Factur-X standard embeds them in its PDF.
 
 The keys "BT-…" and "BG-…" are the standard's business terms and groups, which the factur-x library takes.
-"BR-FR-…" are the French rules of the standard AFNOR XP Z12-012. docs/chorus-pro.md compares the variants.
+"BR-FR-…" are the French rules of the standard AFNOR XP Z12-012.
+
+The variant for the portal of Chorus Pro follows the source of two programs whose files it accepts:
+invoicerr-app/invoicerr, and Odoo's `chorus_old_xml_syntax` in akretion/fr-einvoicing. The library ships no
+Schematron of the portal's own rules, and no file of ours has been deposited (docs/outside-services.md).
 """
 
 import re

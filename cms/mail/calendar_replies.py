@@ -2,7 +2,8 @@
 
 The proof of a reply is the ORGANIZER address that it was sent to, which cannot be guessed and was given to
 one mailbox for one event. A colleague to whom the invitation was forwarded writes to it too, so the sender
-and the attendee must also be the invitee.
+and the attendee must also be the invitee. That colleague could still forge a reply, just as they could use
+the personal link. A reply from an alias, or inside a winmail.dat, is passed on and not recorded.
 
 An app takes answers by calling `register_answer_handler()` in its calendar_answers.py.
 """

@@ -289,13 +289,13 @@ LOGIN_URL = "/compte/login/"
 LOGIN_REDIRECT_URL = "/espace/"
 LOGOUT_REDIRECT_URL = "/"
 
-# Payment by card is on when the first three are set (docs/card-payments.md).
+# Payment by card is on when the first three are set (docs/outside-services.md).
 HELLOASSO_CLIENT_ID = env.str("HELLOASSO_CLIENT_ID", default="")
 HELLOASSO_CLIENT_SECRET = env.str("HELLOASSO_CLIENT_SECRET", default="")
 HELLOASSO_SLUG = env.str("HELLOASSO_SLUG", default="")
 HELLOASSO_URL = env.str("HELLOASSO_URL", default="https://api.helloasso.com").rstrip("/")
 
-# It is called only once the administrator has switched the reading on (docs/clinical-trials.md).
+# It is called only once the administrator has switched the reading on (docs/outside-services.md).
 TRIAL_REGISTER_URL = env.str("TRIAL_REGISTER_URL", default="https://clinicaltrials.gov/api/v2").rstrip("/")
 
 LANGUAGE_CODE = "fr"

@@ -84,25 +84,10 @@ def test_settings_reference_lists_the_variables_that_are_read():
     assert sorted(re.findall(r"\w+", " ".join(first_cells))) == sorted(read)
 
 
-def test_french_installation_page_has_the_commands_of_the_english_ones():
-    """`make test-install` runs those of the English pages."""
-    french = read_commands("installer-et-restaurer.md")
-    english = read_commands("installation.md") | read_commands("runbook.md")
-    assert len(french) > 5
-    assert {command.removesuffix(" --check") for command in french} <= english
-
-
-@pytest.mark.parametrize("name", ["installation.md", "installer-et-restaurer.md"])
-def test_installation_page_names_every_option_of_the_installer(name):
+def test_installation_page_names_every_option_of_the_installer():
     options = re.findall(r"^ +(--[a-z-]+)\)", (ROOT / "deploy/install").read_text(), re.M)
     assert len(options) > 5
-    assert [option for option in options if option not in DOCUMENTS[ROOT / "docs" / name]] == []
-
-
-def read_commands(name):
-    """Return the lines of the shell blocks of a page of docs/."""
-    blocks = re.findall(r"^```sh\n(.*?)^```", DOCUMENTS[ROOT / "docs" / name], re.M | re.S)
-    return set("".join(blocks).splitlines())
+    assert [option for option in options if option not in DOCUMENTS[ROOT / "docs/installation.md"]] == []
 
 
 def anchors(text):

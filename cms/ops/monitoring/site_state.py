@@ -189,7 +189,7 @@ def _get_backup_line() -> StateLine:
 def _get_offsite_line() -> StateLine:
     result = get_last_result(Operation.OFFSITE_COPY)
     is_set = bool(settings.BACKUP_OFFSITE_URL)
-    unset_error = "BACKUP_OFFSITE_URL n’est pas réglé : voyez docs/installer-et-restaurer.md."
+    unset_error = "BACKUP_OFFSITE_URL n’est pas réglé : voyez docs/backups.md."
     return StateLine(
         Operation.OFFSITE_COPY.label,
         _get_level(is_done=is_set and result.is_working, has_failed=not check_offsite_copy()["ok"]),

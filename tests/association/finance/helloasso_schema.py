@@ -1,7 +1,8 @@
 """The shapes of HelloAsso's messages that we rely on, and a check of a message against them.
 
 Written from the OpenAPI description of its API v5 (github.com/HelloAsso/helloasso-open-api, `helloasso.json`,
-February 2026), which is under the GPL and is not copied here. docs/card-payments.md says how it was compared.
+February 2026), which is under the GPL and is not copied here. It describes neither tokens nor notifications,
+whose shapes come from the examples of HelloAsso's guide.
 
 A shape is a type, a set of values, a list of one shape, a check, or a dictionary. A field is optional unless
 its name ends with "!", and no other field is allowed.
