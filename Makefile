@@ -4,11 +4,8 @@ PYTHON ?= python3
 DEMO ?= 1
 DEMO_SIZE ?= small
 PORT ?= 8000
-# The demonstration and a real site never share their data.
-DATA_DIR ?= $(if $(filter 0,$(DEMO)),var/site,var/demo$(if $(filter full,$(DEMO_SIZE)),-full))
 DJANGO_SETTINGS_MODULE ?= cms.settings.dev
-SITE_URL ?= http://localhost:$(PORT)
-export DEMO DEMO_SIZE PORT DATA_DIR DJANGO_SETTINGS_MODULE SITE_URL
+export DEMO DEMO_SIZE PORT DJANGO_SETTINGS_MODULE
 # Without its compiled files, Python would read 1,300 sources again at each start: two seconds out of five.
 unexport PYTHONDONTWRITEBYTECODE
 
@@ -17,7 +14,8 @@ BIN := $(VENV)/bin
 BIOME := .ci/biome/node_modules/.bin/biome
 ICAL_JS := .ci/ical/node_modules/ical.js/package.json
 OIDC_PROVIDER := .ci/oidc/node_modules/oidc-provider/package.json
-MANAGE := $(BIN)/python manage.py
+MAILLAGE := $(BIN)/python -m cms.cli
+MANAGE := $(MAILLAGE) manage
 PIP_INSTALL := $(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r
 
 TEST_DATA := var/tests
@@ -51,11 +49,11 @@ help-all: ## List every command
 
 .PHONY: run
 run: $(VENV)/.run ## Install, load the demonstration (DEMO_SIZE=full: a larger one; DEMO=0: an empty site) and serve it
-	@exec $(LAUNCH) $(PREPARE)
+	@exec $(MAILLAGE) run
 
 .PHONY: dev
 dev: $(VENV)/.dev ## The same for a developer: reload, DEBUG and the debug toolbar
-	@DJANGO_SETTINGS_MODULE=cms.settings.debug exec $(LAUNCH) --reload $(PREPARE)
+	@DJANGO_SETTINGS_MODULE=cms.settings.debug exec $(MAILLAGE) run --reload
 
 .PHONY: test
 test: $(VENV)/.dev ## Run the quick tests (APP=training: those of one app)
@@ -237,23 +235,9 @@ $(TEST_SCHEMA)/%.sql: cms/ops/installation/snapshots/%.sql $(VENV)/.dev $(shell 
 		sh -c '$(MANAGE) create_tables && $(MANAGE) schema' > $@.data/dump
 	mv $@.data/dump $@ && rm -r $@.data
 
-LAUNCH := $(BIN)/python -m cms.ops.installation.launcher
-PREPARE := $(MAKE) prepare DJANGO_SETTINGS_MODULE=$(DJANGO_SETTINGS_MODULE)
-
-# This file holds the address of the last preparation, which is repeated only for another address, newer sources or
-# another database than SQLite.
-PREPARED = $(DATA_DIR)/prepared-$(DEMO)$(if $(LOCAL_DIR),-local)
-SOURCES := requirements/base.txt $(APPS) demo $(LOCAL_DIR)
-
 .PHONY: prepare
 prepare: $(VENV)/.run
-	@if [ -z "$$DATABASE_URL" ] && grep -sqxF "$(SITE_URL)" $(PREPARED) && [ -s $(DATA_DIR)/maillage.sqlite3 ] && \
-		[ -z "$$(find $(SOURCES) -name __pycache__ -prune -o -type f -newer $(PREPARED) -print -quit)" ]; then \
-		echo "Nothing has changed since the last time."; \
-	else \
-		mkdir -m 700 -p $(DATA_DIR) && rm -f $(PREPARED) && \
-		$(MANAGE) prepare && echo "$(SITE_URL)" > $(PREPARED); \
-	fi
+	@$(MANAGE) prepare
 
 $(VENV)/bin/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \

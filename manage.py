@@ -4,28 +4,20 @@
 import os
 import sys
 
-from django.conf import settings
-from django.core.exceptions import ImproperlyConfigured
-from django.core.management import execute_from_command_line
+from cms import cli
 
 
 def set_default_settings() -> None:
     """Choose the development settings, unless the environment is that of a server."""
     if "DJANGO_SETTINGS_MODULE" in os.environ:
         return
-    if "DATA_KEY" in os.environ or os.environ.get("SITE_URL", "").startswith("https://"):
-        # The worker and the commands of a server must have the same settings as cms/wsgi.py.
-        os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings.production")
+    if cli.is_server_environment():
+        os.environ["DJANGO_SETTINGS_MODULE"] = cli.PRODUCTION_SETTINGS
     else:
-        os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings.dev")
+        os.environ["DJANGO_SETTINGS_MODULE"] = cli.DEVELOPMENT_SETTINGS
         os.environ.setdefault("DEBUG", "1")
 
 
 if __name__ == "__main__":
     set_default_settings()
-    try:
-        execute_from_command_line(sys.argv)
-    except ImproperlyConfigured as error:
-        if settings.configured:
-            raise
-        sys.exit(str(error))  # The settings name what to correct: a traceback would bury it.
+    cli.execute(sys.argv)

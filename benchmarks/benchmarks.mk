@@ -96,5 +96,6 @@ drill-years: $(VENV)/.dev ## A simulated network lives two years on an empty sit
 
 .PHONY: audit-site
 audit-site: DEMO_SIZE = full
+audit-site: export DATA_DIR ?= var/demo-full
 audit-site: $(VENV)/.dev prepare ## Public pages before Lighthouse and the W3C validator (AUDIT_TOOLS: where they are)
 	$(BIN)/python -m benchmarks.audit

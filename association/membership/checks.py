@@ -10,9 +10,10 @@ from django.db import DEFAULT_DB_ALIAS, DatabaseError, connection
 
 from association.organisations.models import Department
 from cms.backoffice.roles import Role
+from cms.core.distribution import MANAGE_COMMAND
 from cms.site.pages.models import HomePage
 
-HINT = "Run `manage.py prepare`. `manage.py migrate` does the same, but takes minutes on an empty database."
+HINT = f"Run `{MANAGE_COMMAND} prepare` or `{MANAGE_COMMAND} migrate`."
 
 
 def check_installation(databases: Sequence[str] | None = None, **kwargs: object) -> list[checks.Warning]:

@@ -7,8 +7,8 @@ from django.views.generic import TemplateView
 
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.views.base import PermissionCheckedMixin
+from cms.core.distribution import get_product_version
 from cms.mail.identity import get_current_identity
-from cms.ops.backup.services import get_product_version
 from cms.ops.jobs.health import run_health_checks
 from cms.ops.jobs.models import PeriodicJob
 from cms.ops.monitoring.site_state import get_state_lines, get_update_note, is_public

@@ -14,6 +14,8 @@ from django.apps import AppConfig, apps
 from django.conf import settings
 from django.utils.module_loading import module_has_submodule
 
+from cms.core.distribution import is_own_code
+
 #: Each module name, with what such a module registers and the package that uses it.
 DISCOVERED_MODULES = {
     "agenda_source": "dates of the agenda of the site (cms.site.pages.agenda)",
@@ -52,7 +54,7 @@ DISCOVERED_MODULES = {
 def get_project_apps() -> Iterator[AppConfig]:
     """Yield the project's own apps, in the order of INSTALLED_APPS."""
     for app in apps.get_app_configs():
-        if _is_shipped(app) and _is_in_checkout(app):
+        if _is_shipped(app) and is_own_code(app.path):
             yield app
 
 
@@ -66,11 +68,6 @@ def get_local_apps() -> list[AppConfig]:
     if not settings.LOCAL_DIR:
         return []
     return [app for app in get_added_apps() if Path(app.path).is_relative_to(settings.LOCAL_DIR / "apps")]
-
-
-def _is_in_checkout(app: AppConfig) -> bool:
-    folder = Path(app.path)
-    return folder.is_relative_to(settings.BASE_DIR) and "site-packages" not in folder.parts
 
 
 def _is_shipped(app: AppConfig) -> bool:
@@ -88,7 +85,7 @@ def autodiscover() -> None:
     extensions = [
         app
         for app in get_added_apps()
-        if app in local_apps or _is_in_checkout(app) or module_has_submodule(app.module, "personal_data")
+        if app in local_apps or is_own_code(app.path) or module_has_submodule(app.module, "personal_data")
     ]
     for app in [*get_project_apps(), *extensions]:
         for path in sorted(_find_modules(app.path)):

@@ -13,8 +13,7 @@ from os.path import relpath
 from select import select
 from urllib.parse import urlsplit
 
-from django.conf import settings
-
+from cms.core.distribution import CODE_DIR, is_own_code
 from cms.security.token_urls import redact_tokens
 
 request_reference = ContextVar("reference", default="")
@@ -94,12 +93,15 @@ def describe_error(error: BaseException, max_frames: int | None = None) -> str:
     The message is left out, because it may quote personal data.
     """
     frames = traceback.extract_tb(error.__traceback__)[::-1]
-    our_frames = [frame for frame in frames if "site-packages" not in frame.filename]
+    our_frames = [frame for frame in frames if not _is_in_library(frame.filename)]
     locations = [
-        f"{relpath(frame.filename, settings.BASE_DIR)}:{frame.lineno} {frame.name}"
-        for frame in our_frames or frames
+        f"{relpath(frame.filename, CODE_DIR)}:{frame.lineno} {frame.name}" for frame in our_frames or frames
     ]
     return f"{type(error).__name__} ({', '.join(locations[:max_frames])})"
+
+
+def _is_in_library(path: str) -> bool:
+    return "site-packages" in path and not is_own_code(path)
 
 
 # The handlers below send the security log to a SIEM, as RFC 5424 messages whose text is the JSON log line.

@@ -7,6 +7,7 @@ from urllib.parse import parse_qsl, urlsplit
 
 import environ
 
+from cms.core.distribution import BASE_DIR, IS_INSTALLED, get_data_root
 from cms.core.upload_limits import MAX_FORM_TEXT_BYTES, MAX_IMAGE_BYTES, MAX_VIDEO_BYTES
 from cms.settings.accounts import *
 from cms.settings.csp import CONTENT_SECURITY_POLICY
@@ -16,12 +17,12 @@ from cms.settings.local_folder import find_overrides, load_local_settings
 from cms.settings.logs import get_logging_config
 from cms.settings.rate_limits import *
 
-BASE_DIR = Path(__file__).resolve().parent.parent.parent
 env = environ.Env()
 
 # Everything the installation writes lives under DATA_DIR: database, media, mail, private files.
-DATA_DIR = env.path("DATA_DIR", default=str(BASE_DIR / "var"))
-DATA_DIR = Path(str(DATA_DIR)).resolve()
+# The package's default is the folder of `maillage run --no-demo`.
+_default_data_dir = get_data_root() / "site" if IS_INSTALLED else get_data_root()
+DATA_DIR = Path(env.str("DATA_DIR", default=str(_default_data_dir))).resolve()
 PRIVATE_DIR = DATA_DIR / "private"
 
 DEBUG = False
@@ -308,7 +309,8 @@ USE_THOUSAND_SEPARATOR = True
 FORM_RENDERER = "cms.forms.renderer.FormRenderer"
 
 STATIC_URL = "/static/"
-STATIC_ROOT = env.str("STATIC_ROOT", default=str(BASE_DIR / "staticfiles"))
+_static_parent = DATA_DIR if IS_INSTALLED else BASE_DIR  # Nothing is written in site-packages.
+STATIC_ROOT = env.str("STATIC_ROOT", default=str(_static_parent / "staticfiles"))
 STATICFILES_DIRS = [BASE_DIR / "static"]
 STATICFILES_FINDERS = [
     "django.contrib.staticfiles.finders.FileSystemFinder",

@@ -1,4 +1,4 @@
-"""Settings for `manage.py` and `make run`: the full application on a local machine, without HTTPS."""
+"""Settings for `manage.py` and `maillage run`: the full application on a local machine, without HTTPS."""
 
 import os
 import secrets
@@ -56,7 +56,7 @@ OUTBOX_KEEP_SECRET_BODIES = True
 if env.str("EMAIL_URL", default=""):
     OUTBOX_TRANSPORT = "smtp"
 
-# Passkeys normally require HTTPS, which `make run` does not provide.
+# Passkeys normally require HTTPS, which `maillage run` does not provide.
 MFA_WEBAUTHN_ALLOW_INSECURE_ORIGIN = True
 
 if DEBUG:

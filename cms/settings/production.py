@@ -20,7 +20,8 @@ def _get_required(name: str, reason: str) -> str:
     value = env.str(name, default="")
     if not value:
         raise ImproperlyConfigured(
-            f"Il manque {name}, {reason} Voyez docs/settings.md. Pour un essai, lancez « make run »."
+            f"Il manque {name}, {reason} Voyez docs/settings.md. "
+            "Pour un essai, lancez « make run » ou « maillage run »."
         )
     return value
 

@@ -49,8 +49,9 @@ def test_modules_have_no_import_cycle():
     TopologicalSorter(imports).prepare()
 
 
-def test_cms_root_contains_only_urls_and_wsgi_modules():
-    assert {path.name for path in (ROOT / "cms").glob("*.py")} == {"__init__.py", "urls.py", "wsgi.py"}
+def test_cms_root_contains_only_the_entry_points():
+    names = {path.name for path in (ROOT / "cms").glob("*.py")}
+    assert names == {"__init__.py", "cli.py", "urls.py", "wsgi.py"}
 
 
 def test_test_folders_mirror_code_folders():

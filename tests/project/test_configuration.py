@@ -6,6 +6,7 @@ import tomllib
 import pytest
 from django.conf import settings
 
+from cms.core import distribution
 from tests.packages import PACKAGES, PRODUCT_PACKAGES
 from tests.project.test_architecture import list_sources
 
@@ -28,9 +29,20 @@ def test_every_list_of_packages_matches_installed_apps():
     assert get_packages(CONTRACTS["An app knows only the apps below it"]["layers"]) == PACKAGES
     for name in ("Models know rules, not services or screens", "Services know no screen"):
         assert get_packages(CONTRACTS[name]["forbidden_modules"]) == PRODUCT_PACKAGES
+    assert sorted(distribution.PACKAGES) == PACKAGES
+    assert sorted(TOOLS["hatch"]["build"]["targets"]["wheel"]["packages"]) == PACKAGES
     assert sorted(TOOLS["mypy"]["files"]) == PRODUCT_PACKAGES
     assert sorted(TOOLS["coverage"]["run"]["source"]) == PRODUCT_PACKAGES
     assert re.search(r"^APPS := (.*)", (ROOT / "Makefile").read_text(), re.M)[1].split() == PRODUCT_PACKAGES
+
+
+def test_wheel_and_sdist_have_what_the_container_image_has():
+    targets = TOOLS["hatch"]["build"]["targets"]
+    in_image = set(re.findall(r"^!(.+)", (ROOT / ".dockerignore").read_text(), re.M))
+    resources = in_image - {*PACKAGES, "LICENSE", "requirements", "requirements.txt"}
+    assert targets["wheel"]["force-include"] == {name: f"cms/resources/{name}" for name in resources}
+    in_sdist = ("LICENSE", "pyproject.toml", *targets["sdist"]["only-include"])
+    assert [name for name in in_image if not name.startswith(in_sdist)] == []
 
 
 def test_ruff_requires_a_message_for_every_kind_of_business_rule_error():

@@ -94,6 +94,7 @@ from cms.ops.installation.progress import StepReporter
 StepReporter().begin("Cotisations", 1, 2)
 raise SystemExit(int(input()))
 """
+LAUNCH = "import sys; from cms.ops.installation.launcher import launch; launch(sys.argv[1:])"
 
 
 def get_progress_page(port):
@@ -107,7 +108,7 @@ def get_progress_page(port):
 def make_run(folder, url, port):
     """Start the launcher of `make run`, yield its process, and check that it leaves no other behind."""
     env = environment(folder, url, port, SITE_URL=f"http://localhost:{port}")
-    arguments = ["-m", "cms.ops.installation.launcher", sys.executable, "-c", PREPARATION]
+    arguments = ["-c", LAUNCH, sys.executable, "-c", PREPARATION]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
     with scratch.start_python(*arguments, env=env, text=True, bufsize=1, **pipes) as launcher:
         try:
@@ -130,6 +131,7 @@ def test_make_run_shows_its_progress_then_serves_and_ctrl_c_stops_all_processes(
         launcher.send_signal(signal.SIGINT)
         output, _ = launcher.communicate(timeout=20)
     assert launcher.returncode == 0
+    assert f"Data folder: {tmp_path}" in output
     assert f"Back office  http://localhost:{port}/admin/" in output
     assert "Create the first administrator" in output
     assert "INFO" not in output
@@ -157,7 +159,7 @@ def test_make_run_says_what_to_do_when_its_port_is_taken(tmp_path):
     port = free_port()
     with socket.create_server(("127.0.0.1", port)), make_run(tmp_path, "", port) as launcher:
         output, _ = launcher.communicate(timeout=20)
-    assert "make run PORT=" in output
+    assert "Choose another port" in output
 
 
 def test_200_parallel_sqlite_writes_all_succeed(url, tmp_path):

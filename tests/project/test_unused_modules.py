@@ -23,7 +23,7 @@ LOADED_BY_CONVENTION = [
     *(f"{app}.{name}" for app in APPS for name in ("import_formats", "vocabularies")),
     *(f"{app}.{name}.*" for app in APPS for name in ("migrations", "templatetags")),
     *(f"{app}.management.commands.*" for app in APPS),
-    "cms.ops.installation.launcher",
+    "cms.cli",
     "cms.ops.installation.postgresql",
     "cms.ops.installation.sqlite",
     "cms.settings.*",

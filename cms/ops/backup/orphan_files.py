@@ -14,6 +14,7 @@ from django.core.files.storage import storages
 from django.db.models import FileField
 from django.utils import timezone
 
+from cms.core.distribution import MANAGE_COMMAND
 from cms.ops.backup.bucket import is_bucket_owner
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.storages import get_storage, get_storage_folders, list_files
@@ -24,11 +25,11 @@ MIN_ORPHAN_AGE = timedelta(days=1)
 IMAGE_FOLDERS = ("images", "original_images")
 TOO_MANY_ORPHANS_MESSAGE = (
     "La plupart des fichiers sont inconnus de cette base : est-ce la bonne ? Rien n’est supprimé. "
-    "Voyez « manage.py orphan_files »."
+    f"Voyez « {MANAGE_COMMAND} orphan_files »."
 )
 OTHER_DATABASE_MESSAGE = (
     "Ces fichiers sont ceux d’une autre base : rien n’est supprimé. Si le site a changé de base, voyez "
-    "« manage.py orphan_files »."
+    f"« {MANAGE_COMMAND} orphan_files »."
 )
 
 _protected_file_providers = []

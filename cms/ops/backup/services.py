@@ -8,7 +8,6 @@ import os
 import shutil
 import subprocess
 import tempfile
-import tomllib
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass
@@ -23,6 +22,7 @@ from django.template.defaultfilters import filesizeformat
 from django.utils import timezone
 
 from cms.core.demonstration import is_demonstration_data
+from cms.core.distribution import get_product_version
 from cms.core.french import format_count
 from cms.ops.backup import (
     bucket,
@@ -63,6 +63,7 @@ VENDOR_LABELS = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
 DEMONSTRATION_MESSAGE = (
     "Cette archive est celle de la démonstration, dont les comptes sont en @demo.invalid. Aucun site réel "
     'ne la reprend. Pour sauvegarder votre essai : make manage DEMO=0 ARGS="backup --to ."'
+    " ou, avec le paquet Python, maillage manage --no-demo backup --to ."
 )
 
 
@@ -326,7 +327,8 @@ def _check_compatibility(manifest: Manifest) -> None:
     if manifest.vendor != connection.vendor and manifest.migrations != get_code_migrations():
         raise BackupError(
             "Cet essai est plus ancien que la version installée ici. Mettez-le à jour sur son ordinateur "
-            "(git pull, puis make run DEMO=0), et refaites son archive."
+            "(git pull, puis make run DEMO=0 ; ou pip install, puis maillage run --no-demo), "
+            "et refaites son archive."
         )
 
 
@@ -426,12 +428,7 @@ def prune_archives(folder: Path | str) -> None:
         Path(folder, name).unlink(missing_ok=True)
 
 
-# The functions below identify the version of the product, and that of a database from its migrations.
-
-
-def get_product_version() -> str:
-    with (settings.BASE_DIR / "pyproject.toml").open("rb") as file:
-        return tomllib.load(file)["project"]["version"]
+# The functions below identify the commit of the product, and the version of a database from its migrations.
 
 
 def get_commit() -> str:

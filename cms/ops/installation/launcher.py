@@ -1,9 +1,8 @@
-"""The program behind `make run` and `make dev`: a page of progress, then the web server and the worker.
+"""The program behind `maillage run`: a page of progress, then the web server and the worker.
 
 It does not load the apps, so that the address answers at once. Production uses the init system instead.
 """
 
-import argparse
 import os
 import signal
 import socket
@@ -18,28 +17,32 @@ from tempfile import NamedTemporaryFile
 from typing import Any
 from urllib.parse import urlsplit
 
+from cms.core.distribution import BASE_DIR, CODE_DIR
 from cms.ops.installation.progress import read_steps, remove_steps
 from cms.ops.installation.progress_page import serve_progress_page
 
-MANAGE = [sys.executable, "manage.py"]
+MANAGE = [sys.executable, str(BASE_DIR / "manage.py")]
+#: With -P and --pythonpath, a folder named `demo` in the current directory does not hide our package.
+GUNICORN = [sys.executable, "-P", "-m", "gunicorn", f"--pythonpath={CODE_DIR}"]
+GUNICORN_CONFIG = BASE_DIR / "gunicorn.conf.py"
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 POLL_SECONDS = 0.2
 #: A process that has not stopped after this time is killed. The next worker takes over an unfinished job.
 STOP_SECONDS = 15
 
 
-def main() -> None:
-    """Prepare the site, then serve it until Ctrl-C or until one of its processes fails."""
-    parser = argparse.ArgumentParser(description=main.__doc__)
-    parser.add_argument("--reload", action="store_true", help="use runserver instead of gunicorn")
-    parser.add_argument("prepare", nargs=argparse.REMAINDER, help="the command that prepares the database")
-    options = parser.parse_args()
+def launch(prepare_command: list[str], *, reload: bool = False) -> None:
+    """Prepare the site, then serve it until Ctrl-C or until one of its processes fails.
+
+    The environment has DATA_DIR, PORT and SITE_URL. With `reload`, runserver replaces gunicorn.
+    """
     for number in STOP_SIGNALS:
         signal.signal(number, _interrupt)
     try:
         with _listen() as listener:
-            _prepare(options.prepare, listener)
-            _serve(listener, reload=options.reload)
+            _make_data_folder()
+            _prepare(prepare_command, listener)
+            _serve(listener, reload=reload)
     except KeyboardInterrupt:
         _write("\nStopped.\n")
 
@@ -56,7 +59,16 @@ def _listen() -> socket.socket:
     try:
         return socket.create_server((address.hostname or "", address.port))
     except OSError as error:
-        sys.exit(f"{error.strerror}. Choose another port, for example: make run PORT=8080")
+        sys.exit(f"{error.strerror}. Choose another port, for example with PORT=8080.")
+
+
+def _make_data_folder() -> None:
+    folder = Path(os.environ["DATA_DIR"])
+    try:
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    except OSError as error:
+        sys.exit(f"{folder} cannot be the data folder: {error.strerror}.")
+    _write(f"Data folder: {folder}\n")
 
 
 def _prepare(command: list[str], listener: socket.socket) -> None:
@@ -92,7 +104,7 @@ def _serve(listener: socket.socket, *, reload: bool) -> None:
     else:
         # gunicorn takes over the socket, so that no request is refused while it starts.
         options = ["--preload", "--keep-alive=0", f"--bind=fd://{listener.fileno()}"]
-        command = [sys.executable, "-m", "gunicorn", *options, "cms.wsgi"]
+        command = [*GUNICORN, f"--config={GUNICORN_CONFIG}", *options, "cms.wsgi"]
         web_server = _running(command, pass_fds=[listener.fileno()])
     with web_server as web:
         listener.close()
@@ -144,7 +156,3 @@ def _running(command: list[str], **options: Any) -> Iterator[subprocess.Popen]:
 def _write(text: str) -> None:
     sys.stdout.write(text)
     sys.stdout.flush()
-
-
-if __name__ == "__main__":
-    main()

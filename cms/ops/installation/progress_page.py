@@ -1,4 +1,4 @@
-"""The page that answers at the address of `make run` while the database is being prepared."""
+"""The page that answers at the address of `maillage run` while the database is being prepared."""
 
 import socket
 import threading

@@ -7,6 +7,7 @@ from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.db import DatabaseError
 
+from cms.core.distribution import MANAGE_COMMAND
 from cms.ops.jobs.models import LastResult, Operation
 from cms.ops.jobs.results import record_result
 
@@ -38,8 +39,8 @@ def describe_mismatch() -> str:
     return (
         f"Les heures de ce site ont été saisies dans le fuseau {zone}, et TIME_ZONE vaut "
         f"{settings.TIME_ZONE}. Réglez TIME_ZONE={zone} ou, pour changer de fuseau, arrêtez le site et "
-        "lancez « python manage.py convert_time_zone » (sur un serveur : « maillage convert-time-zone » ; "
-        "pour un essai : « make manage DEMO=0 ARGS=convert_time_zone »)."
+        f"lancez « {MANAGE_COMMAND} convert_time_zone » avec les mêmes réglages (sur un serveur : "
+        "« maillage convert-time-zone » ; avec make : « make manage DEMO=0 ARGS=convert_time_zone »)."
     )
 
 

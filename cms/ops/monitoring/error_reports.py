@@ -25,6 +25,7 @@ from django.conf import settings
 from django.core.cache import caches
 from django.db import connection
 
+from cms.core.distribution import CODE_DIR, PACKAGES, get_product_version, is_own_code
 from cms.mail.tracking import NO_TRACKING_HEADERS
 from cms.mail.transports import (
     ConnectionInterruptedError,
@@ -68,8 +69,7 @@ def get_exception(record: logging.LogRecord) -> BaseException | None:
 
 def get_title(record: logging.LogRecord) -> str:
     """Return our own log message. A library's is left out, because it may quote a URL or a name."""
-    path = Path(record.pathname)
-    if path.is_relative_to(settings.BASE_DIR) and "site-packages" not in path.parts:
+    if is_own_code(record.pathname):
         return " ".join(redact_personal_data(record.getMessage()).split())
     titles = (title for name, title in LIBRARY_TITLES.items() if record.name.startswith(name))
     return next(titles, "Une erreur technique est survenue")
@@ -255,8 +255,6 @@ class SentryHandler(logging.Handler):
     def sdk(self) -> ModuleType:
         import sentry_sdk
 
-        from cms.ops.backup.services import get_product_version  # Logging is set up before the models load.
-
         sentry_sdk.init(
             self.dsn,
             default_integrations=False,
@@ -266,7 +264,8 @@ class SentryHandler(logging.Handler):
             before_send=remove_exception_messages,
             environment=urlsplit(settings.SITE_URL).hostname,
             release=f"maillage@{get_product_version()}",
-            project_root=str(settings.BASE_DIR),
+            project_root=str(CODE_DIR),
+            in_app_include=list(PACKAGES),
         )
         return sentry_sdk
 

@@ -16,9 +16,10 @@ from functools import cache
 from django.conf import settings
 from django.utils import timezone
 
+from cms.core.distribution import get_product_version
 from cms.core.french import french_date
 from cms.mail.services import queue_email
-from cms.ops.backup.services import get_commit, get_product_version
+from cms.ops.backup.services import get_commit
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import get_last_result, record_result
 

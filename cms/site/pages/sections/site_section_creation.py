@@ -9,6 +9,7 @@ from django.db import transaction
 from django.urls import reverse
 from wagtail.models import Page
 
+from cms.core.distribution import MANAGE_COMMAND
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.sections import site_sections
 
@@ -17,7 +18,9 @@ if TYPE_CHECKING:
 
 SectionPage = TypeVar("SectionPage", bound=Page)
 
-NO_HOME_PAGE_MESSAGE = "Le site n’a pas encore de page d’accueil : lancez d’abord « manage.py init_site »."
+NO_HOME_PAGE_MESSAGE = (
+    f"Le site n’a pas encore de page d’accueil : lancez d’abord « {MANAGE_COMMAND} init_site »."
+)
 
 
 @transaction.atomic

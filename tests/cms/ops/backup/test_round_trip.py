@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from association.finance.models import NumberSeries
 from association.people.models import Person
+from cms.core.distribution import get_product_version
 from cms.mail.models import Message
 from cms.ops.backup import services, storages
 from cms.ops.backup.archive import ArchiveReader, ArchiveWriter
@@ -94,7 +95,7 @@ def assert_archive_is_stored_safely(installation, archive):
     """Assert that the archive is owner-only, alone in its folder, free of the key and readable by tar."""
     assert stat.S_IMODE(archive.stat().st_mode) == 0o600
     assert list(installation.backups.iterdir()) == [archive]
-    assert f"-v{services.get_product_version()}-{services.get_commit()[:10]}".rstrip("-") in archive.name
+    assert f"-v{get_product_version()}-{services.get_commit()[:10]}".rstrip("-") in archive.name
     assert settings.SECRET_KEY.encode() not in archive.read_bytes()
     names = list_member_names(archive)
     assert names[0].startswith("database.")

@@ -6,7 +6,7 @@ import subprocess
 import pytest
 from django.conf import settings
 
-from cms.ops.backup.services import get_product_version
+from cms.core.distribution import get_product_version
 from cms.site.page_cache.nginx import render_nginx_config
 
 
