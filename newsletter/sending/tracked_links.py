@@ -15,11 +15,11 @@ from django.db.models.functions import Coalesce
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import path, reverse
-from django.utils.html import strip_tags
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from cms.core.absolute_urls import absolute_url, update_local_links
+from cms.core.rich_text import html_to_text
 from cms.site.traffic.downloads import LINK_KIND_CODE, SCANNED_LINK_KIND_CODE
 from cms.site.traffic.link_clicks import record_click
 from cms.site.traffic.models import Downloads
@@ -41,7 +41,7 @@ def store_links(campaign: Campaign) -> None:
     for match in LINK_PATTERN.finditer(campaign.html):
         url = unescape(match["url"])
         content = campaign.html[match.end() :].partition("</a>")[0]
-        labels[url] = labels.get(url) or fill_merge_tags(unescape(strip_tags(content)).strip(), {})
+        labels[url] = labels.get(url) or fill_merge_tags(html_to_text(content), {})
     # The key is derived, not random, so that a campaign released again after a restore has the same links.
     TrackedLink.objects.bulk_create(
         TrackedLink(

@@ -36,7 +36,7 @@ from newsletter.sending.services.campaign_actions import (
 )
 from newsletter.sending.services.results import get_campaign_results
 from newsletter.sending.templatetags.issue_sending import issue_sending
-from newsletter.sending.tracked_links import get_links_with_clicks
+from newsletter.sending.tracked_links import get_links_with_clicks, store_links
 from tests.clock import advance_clock
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.forms.helpers import read_form
@@ -271,6 +271,12 @@ def test_addresses_are_read_again_at_the_scheduled_time_and_after_a_pause(schedu
     apply_campaign_action(campaign=scheduled, action=CampaignAction.RESUME)
     drain(newsletter_queue)
     assert sorted(read(raw)["To"] for raw in sink.taken) == ["lea@radio.invalid", "luc@radio.invalid"]
+
+
+def test_label_of_a_tracked_link_keeps_its_exponent(scheduled):
+    scheduled.html = '<a href="https://reseau.invalid/seuil/">Plaquettes sous 50 × 10<sup>9</sup>/L</a>'
+    store_links(scheduled)
+    assert scheduled.links.get().label == "Plaquettes sous 50 × 10⁹/L"
 
 
 def test_clicks_are_counted_by_link_and_identify_nobody(draft, press, news, sink, settings, tmp_path):
