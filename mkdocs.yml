@@ -55,16 +55,7 @@ nav:
   - Development:
       - CONTRIBUTING.md
       - docs/architecture.md
-      - docs/drill.md
-      - Design decisions:
-          - Dependencies: docs/decisions.md
-          - Platform: docs/decisions/platform.md
-          - Public site: docs/decisions/site.md
-          - Association: docs/decisions/association.md
-          - Care directories: docs/decisions/care.md
-          - Training: docs/decisions/training.md
-          - Newsletters: docs/decisions/newsletters.md
-          - Observatory and steering: docs/decisions/observatory.md
+      - docs/decisions.md
       - docs/api.md
       - docs/funding-charter.md
       - docs/releasing.md

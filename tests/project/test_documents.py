@@ -18,7 +18,6 @@ DOCUMENTS = {
         ROOT / "CONTRIBUTING.md",
         ROOT / "SECURITY.md",
         *sorted(ROOT.glob("docs/*.md")),
-        *sorted(ROOT.glob("docs/decisions/*.md")),
     ]
 }
 #: gunicorn and pytest set these variables themselves.

@@ -113,7 +113,7 @@ DOCUMENTED_NAMES = {
     "_fields",
     "_replace",
 }
-#: The private names of other libraries, which docs/architecture.md lists.
+#: The private names that we use of lxml, http.client, os, and python-docx for its XML.
 LIBRARY_NAMES = {"_Element", "_create_connection", "_exit", "_inline", "_p", "_r", "_tbl", "_tr"}
 
 
