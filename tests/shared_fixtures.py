@@ -2,6 +2,8 @@
 
 The tests that need the same shared fixtures run one after the other. Each fixture is built once for them, in
 a transaction that stays open. Each test runs in a savepoint, and gets its own copy of the fixtures' objects.
+
+A single template database would not do: many tests count rows, or start from an empty site.
 """
 
 import os

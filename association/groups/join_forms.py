@@ -1,4 +1,8 @@
-"""The forms that ask to join a group and that answer, and the fields that name a newcomer."""
+"""The forms that ask to join a group and that answer, and the fields that name a newcomer.
+
+An address that is on file under another name is refused, so a lead can learn that it is known, but not whose
+it is.
+"""
 
 from typing import Any
 

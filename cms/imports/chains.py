@@ -2,6 +2,8 @@
 
 A later format may need a record that an earlier one creates. The preview therefore writes in a transaction
 that is rolled back, and the confirmation reads the lines again. Undoing goes through the formats backwards.
+
+On PostgreSQL, a preview leaves gaps in references such as O00012.
 """
 
 from __future__ import annotations

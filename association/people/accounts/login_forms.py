@@ -1,4 +1,8 @@
-"""The subclasses of allauth's forms for sign-in, sign-up and password change."""
+"""The subclasses of allauth's forms for sign-in, sign-up and password change.
+
+Neither the responses nor their timing reveal who has an account. One method remains, and it e-mails the
+address: signing up, then signing in with that password.
+"""
 
 from typing import Any
 

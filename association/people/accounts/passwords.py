@@ -1,4 +1,7 @@
-"""Password validators in addition to Django's (CNIL, délibération 2022-100; ASVS 6.2)."""
+"""Password validators in addition to Django's (CNIL, délibération 2022-100; ASVS 6.2).
+
+There is no rule of composition (ASVS 6.2.5), and no outside list of leaked passwords is queried.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The page and the feed of « Mon agenda »."""
+"""The page and the feed of « Mon agenda ».
+
+The subscription buttons have not been tried in Outlook, Google Calendar or Apple Calendar.
+"""
 
 from datetime import timedelta
 from typing import Any, cast

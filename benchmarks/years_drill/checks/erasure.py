@@ -1,6 +1,8 @@
 """Nothing remains of an erased person, but in the tables that the privacy registry declares kept.
 
 The drill gives each person a last name that no other text contains, so a plain search finds every mention.
+
+The papers of meetings and the search indexes may keep the name too.
 """
 
 import io

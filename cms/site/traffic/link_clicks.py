@@ -7,6 +7,9 @@ run of the job in tasks.py, which sees it among its neighbours, counts it and de
     7 201 12 1795512600.25    in campaign 7, source 201 opened link 12 at that time
 
 A source is one byte, which many readers share. It identifies nobody.
+
+A burst that is spread over several networks may be missed. The other methods need personal links, a trap link
+that screen readers find, or lists of addresses that go out of date.
 """
 
 import logging

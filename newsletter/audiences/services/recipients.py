@@ -1,6 +1,9 @@
 """Selection of the recipients of a newsletter, with the reason why each one is included or excluded.
 
 The same code serves the live count of the segment editor and the actual sending.
+
+A crisis alert is not advertising, but it leaves out those who opted out of alerts or of everything (GDPR,
+art. 21).
 """
 
 from __future__ import annotations

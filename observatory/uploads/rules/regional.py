@@ -1,4 +1,7 @@
-"""Rules that compare a 3C's own counts with the regional export of the shared cancer record (DCC)."""
+"""Rules that compare a 3C's own counts with the regional export of the shared cancer record (DCC).
+
+A 3C's rows that gave way are not stored, so a later export is not compared on their dates.
+"""
 
 from __future__ import annotations
 
