@@ -78,6 +78,13 @@ addEventListener("DOMContentLoaded", () => {
     addTool("Lien", "A", addLink, editor.removeLink);
   }
 
+  // The size is read from a copy, for the reason given in cms/forms/file-size.js.
+  function getSize(file) {
+    const data = new FormData();
+    data.set("copy", file, file.name);
+    return data.get("copy").size;
+  }
+
   /** Makes each choice of files add to the previous ones, and refuses what the web server would not read. */
   function setUpFiles(input) {
     const list = create("ul", { className: "write__files" });
@@ -106,7 +113,7 @@ addEventListener("DOMContentLoaded", () => {
     input.addEventListener("change", () => {
       refusal.textContent = "";
       for (const file of input.files) {
-        const total = [...chosen].reduce((sum, other) => sum + other.size, file.size);
+        const total = [...chosen].reduce((sum, other) => sum + getSize(other), getSize(file));
         if (total <= Number(input.dataset.maxBytes)) chosen.add(file);
         else refusal.append(`« ${file.name} » n’est pas joint. ${input.dataset.error} `);
       }
