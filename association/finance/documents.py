@@ -37,7 +37,8 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
     """Render an invoice as a Factur-X PDF. To hand it to somebody, call `get_invoice_pdf()` instead.
 
     An imported call was issued elsewhere. It gives a mere statement, dated today, without its number, its
-    deadline or data for a program to book.
+    deadline or data for a program to book. Its credit note has no such data either: they must give the number
+    and the date of the call (BR-FR-CO-05), and the import reads no number and may have assumed the date.
     """
     original = invoice.corrected_invoice
     lines = list(invoice.lines.all())
@@ -74,7 +75,7 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
     if variant == Variant.PLAIN:  # The portal may take any PDF/A-3 for a Factur-X.
         return pdf.compile(TEMPLATE, data)
     document = pdf.compile(TEMPLATE, data, standards=["a-3a"])
-    if invoice.is_imported:
+    if invoice.is_imported or (original and original.is_imported):
         return document
     return embed_invoice_data(document, invoice, lines, terms, prepayments, variant)
 

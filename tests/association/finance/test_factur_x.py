@@ -128,6 +128,17 @@ def test_invoice_prepaid_by_card_passes_the_rules(find_broken_rules, regime, pri
     assert find_broken_rules(extract_xml(invoice)) == []
 
 
+def test_credit_note_on_an_imported_call_cites_no_invented_number():
+    set_finance_settings()
+    call = make_invoice(100, source=Source.DUES, imported=True)
+    credit_note = issue_credit_note(invoice=call, reason="Remise", send=False)
+    document = PdfReader(io.BytesIO(render_invoice(credit_note)))
+    assert list(document.attachments) == []
+    text = document.pages[0].extract_text()
+    assert call.subject in text
+    assert call.number not in text
+
+
 def test_rules_reject_an_unreachable_buyer_and_a_wrong_total(find_broken_rules):
     set_finance_settings()
     xml = extract_xml(make_invoice(100)).replace(b"DuePayableAmount>100", b"DuePayableAmount>101")
