@@ -77,12 +77,16 @@ def pause_automatically(campaign: Campaign, reason: str) -> None:
 def schedule_remaining_recipients() -> None:
     """Schedule the rest of each campaign whose first batch is finished, after a delay.
 
-    Deferred e-mails are not waited for, because a server may defer them for days.
+    Deferred e-mails are not waited for once another has left, because a server may defer them for days. Until
+    one has left, nobody can have seen a mistake.
     """
     waiting = Campaign.objects.filter(state="sending", remaining_start_at=None)
-    first = Q(is_in_first_batch=True, state__in=State.in_progress(), not_before=None)
     for campaign in waiting.only("pk"):
-        if not campaign.deliveries.filter(first).exists():
+        first_batch = campaign.deliveries.filter(is_in_first_batch=True)
+        awaited = first_batch.filter(state__in=State.in_progress())
+        if first_batch.filter(state=State.ACCEPTED).exists():
+            awaited = awaited.filter(not_before=None)
+        if not awaited.exists():
             Campaign.objects.filter(pk=campaign.pk, remaining_start_at=None).update(
                 remaining_start_at=timezone.now() + FIRST_BATCH_DELAY
             )

@@ -1,6 +1,7 @@
 """Tests of mailing pacing: rate limits, first batch, office hours and automatic pauses."""
 
 import email
+from contextlib import suppress
 from datetime import timedelta
 from email.utils import parsedate_to_datetime
 
@@ -114,6 +115,23 @@ def test_deferred_first_batch_message_does_not_block_the_rest(mailing, sink, mon
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.remaining_start_at
+
+
+@pytest.mark.parametrize("reply", ["451 Try again later", "554 Transaction failed"])
+def test_rest_waits_until_an_email_of_the_first_batch_has_left(mailing, sink, monkeypatch, reply):
+    monkeypatch.setattr("newsletter.sending.rules.MIN_SIZE_FOR_FIRST_BATCH", 20)
+    monkeypatch.setattr("newsletter.sending.rules.FIRST_BATCH_STEP", 10)
+    campaign = mailing(*["chu.invalid"] * 20)
+    sink.script_replies("rcpt", reply, reply)
+    with suppress(ServerUnreachableError):
+        drain(newsletter_queue)
+    newsletter_queue.run_housekeeping()
+    campaign.refresh_from_db()
+    assert (len(sink.taken), campaign.remaining_start_at) == (0, None)
+    campaign.deliveries.update(not_before=None)
+    assert drain(newsletter_queue) == 2
+    campaign.refresh_from_db()
+    assert campaign.remaining_start_at > timezone.now()
 
 
 def test_staff_can_skip_first_batch_wait(mailing, sink, monkeypatch):
