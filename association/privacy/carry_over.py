@@ -81,7 +81,7 @@ def carry_last_uses(former: Former) -> list[str]:
 
 
 def read_periods() -> list[Row]:
-    return list(RetentionPeriod.objects.values("code", "length"))
+    return list(RetentionPeriod.objects.values("code", "length", "shortened_at", "former_length"))
 
 
 def carry_periods(former: Former) -> list[str]:
@@ -90,7 +90,7 @@ def carry_periods(former: Former) -> list[str]:
     for row in former.data or ():
         if row["length"] <= restored.get(row["code"], 0):
             continue
-        RetentionPeriod.objects.update_or_create(code=row["code"], defaults={"length": row["length"]})
+        RetentionPeriod.objects.update_or_create(code=row["code"], defaults=row)
     return []
 
 

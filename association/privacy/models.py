@@ -1,5 +1,6 @@
 """Models for erasure requests, retention periods, purges and the register of processing activities."""
 
+from datetime import datetime, timedelta
 from typing import Any
 
 from django.conf import settings
@@ -11,6 +12,9 @@ from django.utils import timezone
 from association.reference.models import ShippedDataModel
 from cms.core.account_field import account_field
 from cms.core.slugs import make_unique_slug
+
+#: Staff learn this long beforehand that people will be erased, or that a shorter period will apply.
+NOTICE_DAYS = 30
 
 
 class ProcessingActivity(ShippedDataModel):
@@ -123,6 +127,9 @@ class RetentionPeriod(models.Model):
     length = models.PositiveSmallIntegerField(
         "durée", validators=[MinValueValidator(1), MaxValueValidator(1200)]
     )
+    shortened_at = models.DateTimeField("raccourcie le", null=True, editable=False)
+    #: The length that was in force at `shortened_at`. The purge keeps to it during the notice.
+    former_length = models.PositiveSmallIntegerField("durée précédente", null=True, editable=False)
 
     class Meta:
         verbose_name = "durée de conservation"
@@ -132,6 +139,20 @@ class RetentionPeriod(models.Model):
 
     def __str__(self) -> str:
         return f"{self.code} : {self.length}"
+
+    @property
+    def notice_ends_at(self) -> datetime | None:
+        """When `length` comes into force, or None if it already is."""
+        if self.shortened_at is None or self.former_length is None or self.former_length <= self.length:
+            return None
+        ends_at = self.shortened_at + timedelta(days=NOTICE_DAYS)
+        return ends_at if ends_at > timezone.now() else None
+
+    @property
+    def length_in_force(self) -> int:
+        if self.former_length and self.notice_ends_at:
+            return self.former_length
+        return self.length
 
 
 class Purge(models.Model):

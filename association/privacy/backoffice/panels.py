@@ -8,9 +8,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.people.backoffice import sections
-from association.privacy.models import ErasureRequest
+from association.privacy.models import NOTICE_DAYS, ErasureRequest
 from association.privacy.rules import format_time_left, is_request_urgent
-from association.privacy.services.expiring import NOTICE_DAYS, STORED_COUNTS_NAME, count_expiring_people
+from association.privacy.services.expiring import STORED_COUNTS_NAME, count_expiring_people
 from cms.backoffice import dashboard
 from cms.backoffice.display import link_to_record
 from cms.backoffice.views.inspection import TableSection

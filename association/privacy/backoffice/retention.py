@@ -15,10 +15,9 @@ from wagtail.admin import messages
 from wagtail.admin.ui.tables import Column
 
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
-from association.privacy.models import Purge, RetentionPeriod
+from association.privacy.models import NOTICE_DAYS, Purge, RetentionPeriod
 from association.privacy.services import periods
 from association.privacy.services.expiring import (
-    NOTICE_DAYS,
     get_expiring_people,
     keep_people,
     store_expiring_counts,
@@ -29,13 +28,20 @@ from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.base import AuthenticatedRequest, PermissionCheckedMixin
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import format_count
+from cms.core.french import format_count, french_date
 from cms.core.primary_keys import parse_pk
 
 if TYPE_CHECKING:
     from cms.privacy.retention import RetentionRule
 
 PEOPLE_PER_PAGE = 20
+
+
+def describe_notice(rule: RetentionRule, period: RetentionPeriod) -> str:
+    """Return when a shortened period comes into force, or "" if it already is."""
+    if period.notice_ends_at is None:
+        return ""
+    return f"{rule.format_period(period.length)} à partir du {french_date(period.notice_ends_at)}"
 
 
 class RetentionPeriodsView(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
@@ -49,9 +55,13 @@ class RetentionPeriodsView(PermissionCheckedMixin, TopLevelPageMixin, TemplateVi
 
     def get_context_data(self, **kwargs):
         user = self.request.user
-        expired_by_rule = get_expired_rows()
+        chosen = periods.get_periods()
+        dues = [
+            (expired, expired.row_count, describe_notice(expired.rule, chosen[expired.rule.code]))
+            for expired in get_expired_rows()
+        ]
         return super().get_context_data(**kwargs) | {
-            "dues": [(expired, expired.row_count) for expired in expired_by_rule],
+            "dues": dues,
             "expiring_pages": self.get_expiring_pages(),
             "notice_days": NOTICE_DAYS,
             "may_change": user.has_perm("privacy.change_retentionperiod"),
@@ -98,7 +108,11 @@ class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
     header_icon = "time"
     form_class = RetentionLengthForm
     success_message = "La durée est modifiée."
-    consequences = ["Dès la nuit prochaine, les données plus anciennes que cette durée seront effacées."]
+    consequences = [
+        "Une durée plus longue s’applique tout de suite.",
+        f"Une durée plus courte s’applique dans {NOTICE_DAYS} jours. Les données plus anciennes seront alors "
+        "effacées.",
+    ]
 
     @property
     def rule(self) -> RetentionRule:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.utils import timezone
 
+from association.privacy.models import NOTICE_DAYS
 from association.privacy.services.periods import get_period_lengths
 from association.privacy.services.purge import ExpiredRows
 from cms.core import audit, precomputed
@@ -17,7 +18,6 @@ from cms.privacy import retention
 if TYPE_CHECKING:
     from association.people.models import User
 
-NOTICE_DAYS = 30
 STORED_COUNTS_NAME = "privacy.expiring"
 
 

@@ -15,6 +15,7 @@ from django.utils import timezone
 
 from association.people.models import PersonEmail, RoleAssignment, User
 from association.people.services.account_linking import is_rpps_trusted
+from association.privacy.models import RetentionPeriod
 from association.privacy.services.erasure import erase_subject
 from association.privacy.services.periods import get_period_lengths
 from cms.core.dated import ends_after_q, today
@@ -32,7 +33,13 @@ SIGNED_IN_AT = Coalesce("last_login", "date_joined")
 LAST_SEEN_AT = Greatest(SIGNED_IN_AT, Coalesce("last_used_at", SIGNED_IN_AT))
 #: The e-mails with which the owner of a new account confirms it.
 CONFIRMATION_KINDS = ("people.confirm_address", "people.sign_in_code")
-WARNED_SINCE_LAST_SEEN = Q(inactivity_warned_at__gt=LAST_SEEN_AT)
+SHORTENED_SINCE_WARNING = Exists(
+    RetentionPeriod.objects.filter(
+        code=RETENTION_RULE_CODE, shortened_at__gt=OuterRef("inactivity_warned_at")
+    )
+)
+#: A warning stands until the account is used, or until a shorter period outdates the day that it announced.
+IS_WARNED = Q(inactivity_warned_at__gt=LAST_SEEN_AT) & ~SHORTENED_SINCE_WARNING
 
 
 def get_non_staff_accounts() -> QuerySet[User]:
@@ -58,7 +65,7 @@ def get_expired_accounts(cutoff: datetime) -> QuerySet[User]:
 
     Closed accounts need no warning, because their owner cannot keep them by signing in.
     """
-    warned = WARNED_SINCE_LAST_SEEN & Q(inactivity_warned_at__lte=timezone.now() - MIN_NOTICE_PERIOD)
+    warned = IS_WARNED & Q(inactivity_warned_at__lte=timezone.now() - MIN_NOTICE_PERIOD)
     return get_idle_accounts(cutoff).filter(warned | Q(is_active=False))
 
 
@@ -80,11 +87,11 @@ def delete_accounts(rows: Iterable[User]) -> int:
 
 
 def warn_inactive_accounts() -> int:
-    """Warn the accounts due for deletion, once per last sign-in, and return their number."""
+    """Warn the accounts due for deletion, once per last sign-in and period, and return their number."""
     now = timezone.now()
     length = get_period_lengths()[RETENTION_RULE_CODE]
     since = now - relativedelta(months=max(length - WARNING_LEAD_MONTHS, length // 2, 1))
-    inactive: QuerySet[Any] = get_idle_accounts(since).filter(is_active=True).exclude(WARNED_SINCE_LAST_SEEN)
+    inactive: QuerySet[Any] = get_idle_accounts(since).filter(is_active=True).exclude(IS_WARNED)
     count = 0
     for user in inactive.order_by("pk"):
         _send_warning(user, user.last_seen_at, now, length)
@@ -105,5 +112,5 @@ def _send_warning(user: User, last_seen_at: datetime, now: datetime, retention_m
             "login": reverse("account_login"),
         },
         recipient=user,
-        key=f"privacy.inactive:{user.pk}:{last_seen_at.isoformat()}",
+        key=f"privacy.inactive:{user.pk}:{last_seen_at.isoformat()}:{retention_months}",
     )

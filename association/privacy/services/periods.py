@@ -1,10 +1,11 @@
-"""The retention periods in force: each rule's default, unless the network has overridden it."""
+"""The retention periods: each rule's default, unless the network has overridden it."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.utils import timezone
 
 from association.privacy.models import RetentionPeriod
 from cms.core import audit
@@ -18,10 +19,16 @@ if TYPE_CHECKING:
 MAX_PERIOD_LENGTH = 1200
 
 
+def get_periods() -> dict[str, RetentionPeriod]:
+    """Return the period of every retention rule, by code. A default one is not saved."""
+    rules = retention.get_retention_rules()
+    defaults = {rule.code: RetentionPeriod(code=rule.code, length=rule.default) for rule in rules}
+    return defaults | RetentionPeriod.objects.in_bulk(defaults, field_name="code")
+
+
 def get_period_lengths() -> dict[str, int]:
-    """Return {rule code: period} for every retention rule, each in its own unit (months or days)."""
-    overrides = dict(RetentionPeriod.objects.values_list("code", "length"))
-    return {rule.code: overrides.get(rule.code, rule.default) for rule in retention.get_retention_rules()}
+    """Return {rule code: chosen period}, each in its own unit. A shortened one may not be in force yet."""
+    return {code: period.length for code, period in get_periods().items()}
 
 
 def get_retention_rule(code: str) -> retention.RetentionRule:
@@ -34,7 +41,7 @@ def get_retention_rule(code: str) -> retention.RetentionRule:
 
 @transaction.atomic
 def set_retention_period(*, code: str, length: int, by: User | None) -> RetentionPeriod:
-    """Override the period of a retention rule.
+    """Override the period of a retention rule. A shorter one comes into force after NOTICE_DAYS.
 
     Args:
         length: The period, in the rule's unit (months or days).
@@ -49,6 +56,9 @@ def set_retention_period(*, code: str, length: int, by: User | None) -> Retentio
         code=code, defaults={"length": rule.default}
     )
     before = period.length
+    if length < before:
+        period.former_length = period.length_in_force
+        period.shortened_at = timezone.now()
     period.length = length
     period.save()
     if before != length:

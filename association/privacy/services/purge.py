@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from association.privacy.models import Purge
-from association.privacy.services.periods import get_period_lengths
+from association.privacy.services.periods import get_periods
 from cms.core import audit
 from cms.privacy import retention
 
@@ -46,9 +46,9 @@ class ExpiredRows:
 def get_expired_rows() -> list[ExpiredRows]:
     """Return the expired rows of each retention rule, without changing anything."""
     now = timezone.localtime()  # Some rules take the day of their cutoff.
-    periods = get_period_lengths()
+    lengths = {code: period.length_in_force for code, period in get_periods().items()}
     return [
-        ExpiredRows(rule, periods[rule.code], rule.find_expired(rule.cutoff(now, periods[rule.code])))
+        ExpiredRows(rule, lengths[rule.code], rule.find_expired(rule.cutoff(now, lengths[rule.code])))
         for rule in retention.get_retention_rules()
     ]
 

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
 from association.people.models import Person
@@ -117,7 +118,10 @@ def test_retention_period_change_is_logged(administrator):
     assert "12 mois" in get_html(administrator.get(url))
     administrator.post(url, {"length": 6})
     assert RetentionPeriod.objects.get().length == 6
+    assert "6 mois à partir du" in get_html(administrator.get(reverse("retention_periods")))
+    RetentionPeriod.objects.update(shortened_at=timezone.now() - timedelta(days=30))
     page = get_html(administrator.get(reverse("retention_periods")))
+    assert "mois à partir du" not in page
     assert "par défaut : 12 mois" in page
     assert AuditEntry.objects.filter(action="privacy.change_period").exists()
 

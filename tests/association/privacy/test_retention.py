@@ -12,6 +12,7 @@ from association.people.models import InterestDeclaration, Person, User
 from association.people.services.declarations import declare_interests
 from association.privacy.models import Purge
 from association.privacy.services import inactivity, periods
+from association.privacy.services.expiring import get_expiring_people
 from association.privacy.services.periods import set_retention_period
 from association.privacy.services.purge import get_expired_rows, purge
 from association.privacy.tasks import nightly_purge
@@ -99,9 +100,49 @@ def test_retention_periods_are_configurable(clock, create_staff_user):
     set_retention_period(
         code="people.unconfirmed_accounts", length=3, by=create_staff_user(Role.NETWORK_ADMINISTRATOR)
     )
+    advance_clock(clock, days=30)
     factories.UserFactory(verified=False)
     advance_clock(clock, days=4)
     assert get_due_rows("people.unconfirmed_accounts").count() == 1
+
+
+def test_shortened_period_lists_people_for_thirty_days_before_it_erases_them(clock):
+    code = "people.former_contacts"
+    person = factories.create_person()
+    advance_clock(clock, months=20)
+    set_retention_period(code=code, length=24, by=None)
+    advance_clock(clock, days=10)
+    set_retention_period(code=code, length=12, by=None)
+    assert [listed for expiring in get_expiring_people() for listed in expiring.rows] == [person]
+    advance_clock(clock, days=29)
+    set_retention_period(code=code, length=12, by=None)
+    assert not get_due_rows(code).exists()
+    advance_clock(clock, days=1)
+    assert list(get_due_rows(code)) == [person]
+    set_retention_period(code=code, length=48, by=None)
+    assert not get_due_rows(code).exists()
+
+
+def test_period_shortened_twice_keeps_the_first_one_during_the_notice(clock):
+    factories.create_person()
+    advance_clock(clock, months=30)
+    for length in (24, 12):
+        set_retention_period(code="people.former_contacts", length=length, by=None)
+    assert not get_due_rows("people.former_contacts").exists()
+
+
+def test_account_is_warned_again_when_a_shortened_period_brings_its_deletion_forward(clock):
+    idle = factories.UserFactory(last_login=timezone.now())
+    advance_clock(clock, months=25)
+    assert inactivity.warn_inactive_accounts() == 1
+    advance_clock(clock, days=1)
+    set_retention_period(code="people.inactive_accounts", length=12, by=None)
+    advance_clock(clock, days=30)
+    assert not get_due_rows("people.inactive_accounts").exists()
+    assert [inactivity.warn_inactive_accounts() for _ in range(2)] == [1, 0]
+    assert len(get_emails_to(idle.email)) == 2
+    advance_clock(clock, days=30)
+    assert list(get_due_rows("people.inactive_accounts")) == [idle]
 
 
 def test_a_second_purge_finds_nothing(clock):

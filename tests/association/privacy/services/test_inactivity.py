@@ -4,8 +4,8 @@ import pytest
 from dateutil.relativedelta import relativedelta
 from django.utils.formats import date_format
 
+from association.privacy.models import RetentionPeriod
 from association.privacy.services import inactivity
-from association.privacy.services.periods import set_retention_period
 from cms.core import audit
 from cms.mail.models import Message
 from cms.privacy.subjects import Subject
@@ -15,7 +15,7 @@ from tests.association.privacy.services.factories import DAY, MINUTE, assert_sto
 
 @pytest.mark.parametrize(("period", "months_before_warning"), [(36, 24), (12, 6)])
 def test_warning_is_sent_once_a_year_before_deletion_or_halfway(now, period, months_before_warning):
-    set_retention_period(code="people.inactive_accounts", length=period, by=None)
+    RetentionPeriod.objects.create(code="people.inactive_accounts", length=period)
     limit = now - relativedelta(months=months_before_warning)
     idle, idle_again, _ = (
         create_row("people.User", last_login=limit - MINUTE, inactivity_warned_at=warned_at)
