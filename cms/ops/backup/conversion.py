@@ -35,8 +35,6 @@ BATCH_SIZE = 500
 #: How to read the values that SQLite stores as text or numbers, by PostgreSQL type.
 PARSERS = {
     "boolean": bool,
-    # A trial that once restored an archive of 1.0.0 has attachments that are the text '', not bytes.
-    "bytea": lambda value: value.encode() if isinstance(value, str) else value,
     "date": date.fromisoformat,
     "interval": lambda value: timedelta(microseconds=value),
     # Like Django, keep 15 significant digits: SQLite stores a decimal as a float.
@@ -85,8 +83,11 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
 def _create_empty_tables(cursor: CursorWrapper) -> None:
     cursor.execute("SET LOCAL lock_timeout = '10s'; SET LOCAL statement_timeout = 0;")
     cursor.execute(postgresql.DROP_ALL_SQL)
+    # The migrations share this transaction, and PostgreSQL alters no table that still has rows to check.
+    cursor.execute("SET CONSTRAINTS ALL IMMEDIATE")
     call_command("create_tables")
     call_command("createcachetable", verbosity=0)
+    cursor.execute("SET CONSTRAINTS ALL DEFERRED")
     for table in connection.introspection.table_names(cursor):
         cursor.execute(f'DELETE FROM "{table}"')
 

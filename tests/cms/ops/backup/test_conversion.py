@@ -83,7 +83,6 @@ def copy_value(column_type, value):
     [
         ("boolean", 0, False),
         ("bytea", b"\0\xff", memoryview(b"\0\xff").cast("c")),
-        ("bytea", "", memoryview(b"").cast("c")),
         ("date", "2026-02-28", date(2026, 2, 28)),
         ("date", None, None),
         ("inet", "2001:db8::1", "2001:db8::1"),
