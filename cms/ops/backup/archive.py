@@ -34,6 +34,12 @@ MANIFEST_NAME = "manifest.json"
 FILES_FOLDER = "files"
 LOCAL_PREFIX = "local/"
 MAX_MANIFEST_BYTES = 512 * 1024 * 1024
+#: Raise it when code that reads the present format would misread the new one. A new key does not need it.
+FORMAT_VERSION = 1
+NEWER_FORMAT_MESSAGE = (
+    "Cette archive est au format {theirs}, et cette version de Maillage ne lit que jusqu’au format {ours} : "
+    "aucune donnée n’a été modifiée. Mettez Maillage à jour, puis restaurez l’archive."
+)
 
 
 @dataclass(frozen=True)
@@ -56,6 +62,7 @@ class Manifest:
         hash_key_fingerprint: The identifier of the oldest data key, which the restored site needs.
         is_demonstration: The data is the demonstration's, which only a demonstration may restore.
         time_zone: The site's TIME_ZONE.
+        format_version: The version of the archive's layout and of this manifest.
     """
 
     version: str
@@ -71,6 +78,7 @@ class Manifest:
     hash_key_fingerprint: str = ""
     is_demonstration: bool = False
     time_zone: str = "Europe/Paris"
+    format_version: int = FORMAT_VERSION
 
     def to_json(self) -> bytes:
         members = {name: [content.size, content.sha256] for name, content in self.members.items()}
@@ -78,7 +86,11 @@ class Manifest:
 
     @classmethod
     def from_json(cls, data: bytes) -> Self:
+        """Read a manifest, or raise BackupError if its format is newer than this code."""
         parsed = json.loads(data)
+        format_version = parsed.setdefault("format_version", 1)
+        if format_version > FORMAT_VERSION:
+            raise BackupError(NEWER_FORMAT_MESSAGE.format(theirs=format_version, ours=FORMAT_VERSION))
         values = {
             attribute.name: parsed[attribute.name] for attribute in fields(cls) if attribute.name in parsed
         }

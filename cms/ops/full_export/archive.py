@@ -1,10 +1,11 @@
-"""The content of the export archive: tables, files, pages and a table of contents.
+"""The content of the export archive: tables, files, pages, a table of contents and a manifest.
 
 Each table is recorded in the security log, as it is when it is exported from its listing.
 """
 
 from __future__ import annotations
 
+import json
 import re
 import shutil
 from collections.abc import Callable
@@ -22,6 +23,7 @@ from wagtail.documents import get_document_model
 from wagtail.images import get_image_model
 from wagtail.models import Page
 
+from cms.core.distribution import get_product_version
 from cms.documents.exports import write_xlsx
 from cms.ops.full_export.tables import (
     ExportedTable,
@@ -37,9 +39,12 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
     from django.db.models.fields.files import FieldFile
 
+#: Raise it when a program that reads the present layout would misread the new one.
+FORMAT_VERSION = 1
+
 
 def write_export_archive(archive: ZipFile, *, user: User, progress: Callable[[int, int], None]) -> None:
-    """Write every table, file and page to the archive, then its table of contents.
+    """Write every table, file and page to the archive, then its table of contents and its manifest.
 
     Args:
         user: The user under whose name the security log records the export.
@@ -69,6 +74,12 @@ def write_export_archive(archive: ZipFile, *, user: User, progress: Callable[[in
     archive.writestr(
         "Sommaire.html", render_to_string("cms/ops/full_export/backoffice/contents.html", context)
     )
+    manifest = {
+        "format_version": FORMAT_VERSION,
+        "version": get_product_version(),
+        "made_at": timezone.localtime().isoformat(timespec="seconds"),
+    }
+    archive.writestr("manifest.json", json.dumps(manifest, indent=1))
 
 
 def _write_table(

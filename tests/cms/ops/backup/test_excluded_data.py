@@ -17,6 +17,7 @@ from cms.mail.models import Attachment, Message, MessageEvent, State
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.services import check_archive
 from tests import scratch
+from tests.cms.ops.backup.installation import rebuild_archive
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
 
@@ -195,3 +196,11 @@ def test_only_a_demonstration_restores_the_archive_of_a_demonstration(installati
         check_archive(archive=archive)
     settings.DEMO = True
     check_archive(archive=archive)
+
+    # A server's own backups are never marked, so the restored data is read too.
+    unmarked = rebuild_archive(
+        archive,
+        installation.folder / "unmarked.tar",
+        change=lambda manifest: setattr(manifest, "is_demonstration", False),
+    )
+    assert "viennent de la démonstration" in installation.restore(unmarked, "--force")[1]

@@ -1,5 +1,6 @@
 """An invalid restore is refused with a message and changes nothing."""
 
+import json
 import re
 import sqlite3
 from contextlib import closing
@@ -112,10 +113,24 @@ def test_restore_detects_change_in_any_trailing_byte(archive, tmp_path, refused)
     [
         (lambda manifest: manifest.migrations.update(people="9999_later"), "(people.9999_later)"),
         (lambda manifest: setattr(manifest, "vendor", "oracle"), "contient une base oracle"),
+        (lambda manifest: setattr(manifest, "format_version", 2), "est au format 2"),
     ],
 )
 def test_restore_refuses_later_version_or_other_database_vendor(archive, tmp_path, refused, change, why):
     assert why in refused(rebuild_archive(archive, tmp_path / "other.tar", change=change))
+
+
+def test_newer_format_is_named_whatever_its_other_keys():
+    with pytest.raises(BackupError, match="Mettez Maillage à jour"):
+        Manifest.from_json(b'{"format_version": 2}')
+
+
+def test_manifest_states_its_format_and_one_that_does_not_is_of_the_first():
+    """These are the keys that version 1.0.0 wrote."""
+    keys = {"version": "1.0.0", "made_at": "", "vendor": "sqlite", "commit": "", "hash_key_fingerprint": ""}
+    contents = {"migrations": {}, "tables": {}, "storages": {}, "members": {}}
+    manifest = Manifest.from_json(json.dumps(keys | contents).encode())
+    assert json.loads(manifest.to_json())["format_version"] == 1
 
 
 def test_archive_of_earlier_version_is_accepted_unless_it_must_be_converted(monkeypatch):

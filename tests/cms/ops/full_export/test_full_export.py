@@ -1,6 +1,7 @@
 """The full export (« Tout exporter »): content, exclusions and access."""
 
 import io
+import json
 import re
 import zipfile
 from datetime import date, timedelta
@@ -86,6 +87,9 @@ def test_export_contains_tables_files_pages_and_index(prepared, site):
     assert "Clinique" not in index_html
     assert "Adhésions" in index_html
     assert "Nos missions" in index_html
+    manifest = json.loads(archive.read("manifest.json"))
+    assert manifest.keys() == {"format_version", "version", "made_at"}
+    assert manifest["format_version"] == 1
 
 
 def test_export_excludes_credentials_and_restricted_data(prepared, administrator):

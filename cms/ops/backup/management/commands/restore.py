@@ -55,7 +55,8 @@ class Command(BaseCommand):
         self.write_next_steps(outcome, losses)
 
     def write_warnings(self, outcome: BackupSummary) -> None:
-        if is_demonstration_data() and not settings.DEMO:  # An archive of 1.0.0 does not say what it holds.
+        # The manifest does not always say so: a server can restore its own backups, whatever they hold.
+        if is_demonstration_data() and not settings.DEMO:
             self.stderr.write("Attention : ces données viennent de la démonstration, et sont inventées.")
         if not outcome.has_data_key:
             self.stderr.write(
