@@ -20,7 +20,8 @@ NGINX_SITE=/etc/nginx/conf.d/maillage.conf
 SHARED_NGINX_SITE=/etc/nginx/sites-enabled/zz-maillage.conf
 if [ -e "$SHARED_NGINX_SITE" ]; then NGINX_SITE=$SHARED_NGINX_SITE; fi
 OWN_CERTIFICATES=/etc/ssl/maillage
-# In a release, the settings that replace those of $SETTINGS.
+UNITS=/etc/systemd/system
+# In a release, the settings that replace those of $SETTINGS. Its build writes them.
 RELEASE_SETTINGS=deploy/release.env
 
 export PATH=$PATH:/usr/sbin:/sbin LC_ALL=C.UTF-8
@@ -53,7 +54,6 @@ require_no_interrupted_upgrade() {
 begin_exclusive() {
     exec 9>>/run/maillage.lock
     flock --nonblock 9 || fail "Une installation, une mise à jour ou une restauration est déjà en cours."
-    echo $$ >/run/maillage.lock # maillage-former-port.service takes an empty file for that of version 1.0 or 1.1.
     rm -rf /var/tmp/maillage-scratch.* # A script that was killed may have left a decrypted archive.
     scratch=$(mktemp --directory --tmpdir=/var/tmp maillage-scratch.XXXXXX)
     chmod 711 "$scratch"
@@ -467,12 +467,25 @@ configure_postgresql() {
     done
 }
 
+# Gives systemd the units of a release, and removes those that only another release has.
+install_units() {
+    local file unit
+    for file in "$RELEASES"/*/deploy/systemd/*; do
+        unit=$(basename "$file")
+        if [[ -e $UNITS/$unit && ! -e $1/deploy/systemd/$unit ]]; then
+            systemctl disable --quiet --now "$unit"
+            rm "$UNITS/$unit"
+        fi
+    done
+    cp "$1"/deploy/systemd/* "$UNITS"
+    systemctl daemon-reload
+}
+
 # Makes a release the current one. The services must be stopped.
 switch_to() {
     ln -sfn "$1" "$CURRENT.new"
     mv --no-target-directory "$CURRENT.new" "$CURRENT"
-    cp "$1"/deploy/systemd/*.service /etc/systemd/system/
-    systemctl daemon-reload
+    install_units "$1"
     touch "$NGINX_SITE"
     cp "$NGINX_SITE" "$scratch/former.conf"
     cp "$1/nginx.conf" "$NGINX_SITE"
@@ -493,7 +506,7 @@ stop_site() {
 
 has_crashed() { [ "$(systemctl show --value --property NRestarts "$1")" != 0 ] || ! systemctl is-active --quiet "$1"; }
 
-# Asks gunicorn where nginx does: on its socket, or on a port with BIND and in releases before 1.2.
+# Asks gunicorn where nginx does: on its socket, or on the address of BIND.
 get_http_status() {
     local upstream target
     upstream=$(sed -nE '/^upstream maillage/,/}/s/^ *server (.*);$/\1/p' "$CURRENT/nginx.conf")

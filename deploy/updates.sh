@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# `maillage check-updates`, which maillage-updates.service runs each day. It needs deploy/common.sh.
+# `maillage check-updates`, which maillage-updates.timer runs each day. It needs deploy/common.sh.
 # Root reads the repository, whose credentials it keeps. The site is given two texts, and nothing fetched is run.
 
 MAX_FETCHED_BYTES=1000000

@@ -5,8 +5,10 @@ import subprocess
 
 import pytest
 from django.conf import settings
+from django.core.management import CommandError, call_command
 
 from cms.core.distribution import get_product_version
+from cms.ops.installation.management.commands import collectstatic
 from cms.site.page_cache.nginx import render_nginx_config
 
 
@@ -161,3 +163,29 @@ def test_release_name_follows_the_local_folder_but_not_its_hidden_files(tmp_path
     assert run(command).stdout == suffix
     (tmp_path / "settings.py").write_text("A = 2")
     assert run(command).stdout != suffix
+
+
+def test_units_of_another_release_are_removed_and_those_of_the_administrator_are_kept(tmp_path):
+    folders = {
+        "releases/former/deploy/systemd": ["maillage-web.service", "maillage-dropped.service"],
+        "releases/new/deploy/systemd": ["maillage-web.service", "maillage-added.timer"],
+        "units": ["maillage-web.service", "maillage-dropped.service", "maillage-own.service"],
+    }
+    for folder, names in folders.items():
+        (tmp_path / folder).mkdir(parents=True)
+        for name in names:
+            (tmp_path / folder / name).write_text(folder)
+    machine = f'RELEASES={tmp_path}/releases UNITS={tmp_path}/units; systemctl() {{ echo "$@"; }}'
+    process = run(f"set -e; . deploy/common.sh; {machine}; install_units $RELEASES/new")
+    assert process.stdout.splitlines() == ["disable --quiet --now maillage-dropped.service", "daemon-reload"]
+    assert {path.name: path.read_text() for path in (tmp_path / "units").iterdir()} == {
+        "maillage-web.service": "releases/new/deploy/systemd",
+        "maillage-added.timer": "releases/new/deploy/systemd",
+        "maillage-own.service": "units",
+    }
+
+
+def test_build_by_a_command_that_writes_no_release_settings_stops_and_names_the_step(monkeypatch):
+    monkeypatch.setattr(collectstatic, "RELEASES_DIR", settings.BASE_DIR.parent)
+    with pytest.raises(CommandError, match="/root/maillage/deploy/maillage upgrade /root/maillage"):
+        call_command("collectstatic", interactive=False)
