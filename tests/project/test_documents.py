@@ -75,7 +75,8 @@ def test_documents_named_in_code_exist():
 
 def test_settings_reference_lists_the_variables_that_are_read():
     code = "".join(
-        path.read_text() for path in list_sources("cms/settings/*.py", "gunicorn.conf.py", "manage.py")
+        path.read_text()
+        for path in list_sources("cms/settings/*.py", "gunicorn.conf.py", "manage.py", "cms/cli.py")
     )
     call = r"""(?:\benv\.\w+|environ\.\w+|_get_required)\(\s*["']([A-Z]\w+)"""
     read = set(re.findall(call, code)) - INTERNAL_VARIABLES | EXTERNAL_VARIABLES
