@@ -6,6 +6,7 @@ from allauth.core import context
 from django.contrib.auth.models import Group
 from django.db.models import Model, ProtectedError
 from django.db.models.signals import pre_delete
+from django.dispatch import Signal
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -21,6 +22,9 @@ from wagtail.models import Page, Site
 from cms.backoffice.bulk_actions import drop_descendants
 from cms.backoffice.trash import services, snapshot
 from cms.core.errors import BusinessRuleError
+
+#: Sent with `page` once it is copied to the trash with its descendants, before they are deleted.
+page_trashed = Signal()
 
 
 def connect_signals() -> None:
@@ -93,6 +97,7 @@ def _trash_pages(request: HttpRequest, pages: Sequence[Page], confirmed: bool) -
     if confirmed:
         for page in pages:
             services.copy_to_trash(record=page, user=request.user)
+            page_trashed.send(Page, page=page)
         show_trash_message()
     return None
 

@@ -10,6 +10,7 @@ class PagesConfig(AppConfig):
     def ready(self):
         from wagtail.signals import page_published, unpublished
 
+        from cms.backoffice.trash.deletions import page_trashed
         from cms.ops.backup import excluded_data
         from cms.patches.access import page_copied
         from cms.site.pages import agenda, schedule_changes
@@ -29,6 +30,7 @@ class PagesConfig(AppConfig):
             excluded_data.redact_columns(table, where="password <> ''", password="''")  # noqa: S106
         page_copied.connect(copy_restrictions)
         page_published.connect(publish_section_of)
+        page_trashed.connect(schedule_changes.announce_deleted_schedules)
         post_migrate.connect(index_files_after_migrate, sender=self)
         pre_save.connect(follow_menu_box)
         pre_save.connect(schedule_changes.remember_schedule)

@@ -1,4 +1,4 @@
-"""What becomes of a scheduled version when its page is published or unpublished before the date.
+"""What becomes of a scheduled version when its page is published, unpublished or deleted before the date.
 
 Wagtail cancels it in silence. Here it is kept if the user meant something else, and otherwise its
 cancellation is written in the page's history and announced.
@@ -19,6 +19,7 @@ from wagtail.models import Page, Revision
 
 from cms.core.french import french_date
 from cms.mail.services import queue_email
+from cms.site.pages.scheduled_publishing import get_scheduled_revisions_from
 
 SCHEDULE_CANCELLED_KIND = "pages.schedule_cancelled"
 
@@ -50,6 +51,28 @@ def cancel_schedule(revision: Revision, reason: str) -> None:
     if user:
         text = f"La publication de « {page.title} » programmée le {moment} est annulée. {reason}"
         messages.warning(request, format_html('{} <a href="{}">Ouvrir cette version</a>', text, path))
+    _notify_author(revision, moment=moment, reason=reason, address=settings.SITE_URL + path)
+
+
+def announce_deleted_schedules(page: Page, **kwargs: Any) -> None:
+    """Notify the authors of the scheduled versions of a page and its descendants, which go to the trash.
+
+    The dates are left as they are, so that restoring the page undoes its deletion.
+    """
+    for revision in get_scheduled_revisions_from(page):
+        _notify_author(
+            revision,
+            moment=format_schedule(revision),
+            reason="La page a été supprimée.",
+            address=settings.SITE_URL + reverse("trash:index"),
+            is_in_trash=True,
+        )
+
+
+def _notify_author(revision: Revision, **details: object) -> None:
+    """E-mail the author of a version that will not be published, unless they are the current user."""
+    page = cast(Page, revision.content_object)
+    user = context.request.user if context.request else None
     staff = (person for person in (revision.user, page.owner) if person and person.works_in_back_office)
     recipient = next(staff, None)
     if recipient and recipient != user:
@@ -57,13 +80,7 @@ def cancel_schedule(revision: Revision, reason: str) -> None:
             kind=SCHEDULE_CANCELLED_KIND,
             to=recipient.email,
             template="cms/site/pages/emails/schedule_cancelled.html",
-            context={
-                "name": recipient.get_full_name(),
-                "page": page,
-                "moment": moment,
-                "reason": reason,
-                "address": settings.SITE_URL + path,
-            },
+            context={"name": recipient.get_full_name(), "page": page, **details},
         )
 
 

@@ -188,3 +188,23 @@ def test_cancelled_schedule_is_announced(scheduled, author, editor_client, cance
     assert Revision.objects.get(pk=revision.pk).approved_go_live_at is None
     assert Message.objects.get(kind="pages.schedule_cancelled").address == author.email
     assert PageLogEntry.objects.get(action="wagtail.schedule.cancel").revision == revision
+
+
+def delete(client, page):
+    post(client, reverse("wagtailadmin_pages:delete", args=[page.pk]))
+
+
+def delete_parent(client, page):
+    parent = add_page(page.get_parent(), StandardPage(title="Dossier", slug="dossier"))
+    page.move(parent, pos="last-child")
+    client.force_login(UserFactory(is_superuser=True))
+    delete(client, parent)
+
+
+@pytest.mark.parametrize("remove", [delete, delete_parent, act_in_bulk("delete")])
+def test_author_is_notified_when_a_scheduled_page_is_deleted(scheduled, author, editor_client, remove):
+    remove(editor_client, scheduled)
+    assert not Page.objects.filter(pk=scheduled.pk).exists()
+    email = Message.objects.get(kind="pages.schedule_cancelled")
+    assert email.address == author.email
+    assert reverse("trash:index") in email.text
