@@ -1,9 +1,13 @@
 """The import of a Word document asks what each colour means, writes it at each passage, and remembers it."""
 
+from io import BytesIO
+
+import docx
 import lxml.html
 import pytest
 from django.core.files.base import ContentFile
 from django.urls import reverse
+from docx.shared import RGBColor
 
 from cms.site.pages.tables import table_to_text
 from knowledge.guidelines.compared_text import compare_guidelines
@@ -104,6 +108,20 @@ def test_black_text_links_and_blanks_are_no_colour():
         paragraph_xml("", "Fond"),
         table_xml(cell_xml("85", '<w:shd w:val="clear" w:fill="FFFFFF"/>') * 2),
     )
+
+
+def test_colours_of_words_own_headings_are_asked_about_only_if_the_author_changed_them():
+    def get_labels():
+        document.save(file := BytesIO())
+        return [use.colour.label for use in convert(file.getvalue()).colours]
+
+    document = docx.Document()
+    for style in ("Title", "Subtitle", "Caption", *(f"Heading {level}" for level in range(1, 10))):
+        document.add_paragraph("Traitement", style)
+    assert get_labels() == []
+    document.styles["Heading 2"].font.color.rgb = RGBColor.from_string("00B050")
+    document.add_heading().add_run("Option").font.color.rgb = RGBColor.from_string("4F81BD")
+    assert get_labels() == ["Texte en vert, dans les titres", "Texte en bleu, dans les titres"]
 
 
 def test_shades_are_one_question_only_if_the_eye_confuses_them():

@@ -69,6 +69,10 @@ MAX_BLACK_CHROMA = 40
 HATCHING = "D9D9D9"
 #: The style of links, which the site shows in its own colour.
 LINK_STYLE_PATTERN = re.compile(r"(followed)?hyperlink|internet link|lien internet", re.IGNORECASE)
+#: The styles that Word itself colours. A file has their English names, whatever the language of Word.
+TITLE_STYLE_PATTERN = re.compile(r"heading \d|toc heading|title|subtitle|caption", re.IGNORECASE)
+#: Their shades change with the version of Word.
+DEFAULT_TITLE_COLOURS = ("bleu", GREY)
 
 
 @dataclass(frozen=True)
@@ -113,7 +117,9 @@ class Palette:
         if element is None:
             return default
         code = self._resolve(element, "val", "themeColor", "theme")
-        return "" if not code or _is_black(code) else code
+        if not code or _is_black(code) or _is_default_of_titles(element, code):
+            return ""
+        return code
 
     def read_highlight(self, sources: list[Element]) -> str:
         element = _find_first(sources, "w:rPr/w:highlight")
@@ -138,8 +144,11 @@ class Palette:
         """Return the colour of the first borders that the sources have at an XPath, unless it is grey."""
         borders = _find_first(sources, path)
         sides = [] if borders is None else find(borders, "*[@w:val != 'nil' and @w:val != 'none']")
-        codes = (self._resolve(side, "color", "themeColor", "theme") for side in sides)
-        return next((code for code in codes if code and name_colour(code) != GREY), "")
+        for side in sides:
+            code = self._resolve(side, "color", "themeColor", "theme")
+            if code and name_colour(code) != GREY and not _is_default_of_titles(side, code):
+                return code
+        return ""
 
     def _resolve(self, element: Element, name: str, theme_name: str, prefix: str) -> str:
         """Return the colour in an attribute, unless another one names a colour of the theme, which wins."""
@@ -192,6 +201,12 @@ def _is_black(code: str) -> bool:
 
 def _is_link_style(style: Element) -> bool:
     return bool(LINK_STYLE_PATTERN.fullmatch(find(style, "string(w:name/@w:val)")))
+
+
+def _is_default_of_titles(element: Element, code: str) -> bool:
+    """Return whether a colour is the blue or the grey of one of Word's own styles of titles."""
+    style_name = find(element, "string(ancestor::w:style/w:name/@w:val)")
+    return bool(TITLE_STYLE_PATTERN.fullmatch(style_name)) and name_colour(code) in DEFAULT_TITLE_COLOURS
 
 
 def _find_first(sources: list[Element], path: str) -> Element | None:
