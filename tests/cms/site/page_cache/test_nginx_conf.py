@@ -145,3 +145,9 @@ def test_nginx_serves_french_502_and_429_pages(tmp_path, localhost, path):
     assert "<h1>Le site est momentanément indisponible</h1>" in pages[0][1]
     assert "<h1>Trop de demandes</h1>" in pages[2][1]
     assert {response.headers["Content-Type"] for response, _ in pages} == {"text/html; charset=utf-8"}
+
+
+def test_settings_without_collected_static_files_are_refused(settings):
+    settings.STATIC_ROOT = None
+    with pytest.raises(CommandError, match="STATIC_ROOT"):
+        call_command("nginx_conf")
