@@ -21,6 +21,7 @@ class PagesConfig(AppConfig):
         from cms.site.pages.layout import banners
         from cms.site.pages.layout import identity as identity  # The import registers the sender identity.
         from cms.site.pages.layout.menu_updates import follow_menu_box
+        from cms.site.pages.root_page import name_root_page
         from cms.site.pages.sections.site_section_creation import publish_section_of
         from cms.site.pages.serving import scheduled_changes
 
@@ -32,6 +33,7 @@ class PagesConfig(AppConfig):
         page_published.connect(publish_section_of)
         page_trashed.connect(schedule_changes.announce_deleted_schedules)
         post_migrate.connect(index_files_after_migrate, sender=self)
+        post_migrate.connect(name_root_page, sender=self)
         pre_save.connect(follow_menu_box)
         pre_save.connect(schedule_changes.remember_schedule)
         unpublished.connect(schedule_changes.settle_schedule_after_unpublishing)
