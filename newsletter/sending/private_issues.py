@@ -17,6 +17,8 @@ from newsletter.sending.models import Campaign
 PERSONAL_FOOTER_PATTERN = re.compile(
     r'<p>Vous recevez [^<]*\[\[pourquoi]]\.</p>|<p><a href="\[\[preferences]]">.*?</p>', re.DOTALL
 )
+#: Matches the link to the online copy, at the top of the e-mail.
+ONLINE_LINK_PATTERN = re.compile(r'<a href="[^"]*"[^>]*>Lire cette newsletter sur le site</a>')
 
 
 @require_safe
@@ -26,6 +28,7 @@ def read_private_issue(request: HttpRequest, key: UUID) -> HttpResponse:
     campaigns = Campaign.objects.filter(is_public=False).exclude(released_at=None)
     campaign = get_object_or_404(campaigns, private_key=key)
     html = PERSONAL_FOOTER_PATTERN.sub("", campaign.html)
+    html = ONLINE_LINK_PATTERN.sub("", html)
     content = EmailContent(campaign.subject, campaign.preheader, html, campaign.text)
     response = make_preview_response(personalize_email(content, {}))
     response["X-Robots-Tag"] = "noindex, noarchive"

@@ -69,6 +69,7 @@ def test_issue_for_a_few_is_read_only_through_the_link_of_its_email(client, site
     copy = client.get(campaign.private_url)
     assert "Bonjour, tout change." in copy.text
     assert "Me désinscrire" not in copy.text and "Vous recevez" not in copy.text
+    assert campaign.private_url not in copy.text
     assert "noindex" in copy["X-Robots-Tag"]
 
 
