@@ -12,7 +12,6 @@ from association.groups.services.roles import roles
 from association.people.models import User
 from association.people.services.account_linking import link_by_verified_address
 from association.people.services.new_people import STAFF_ENTRY_SOURCE
-from cms.core.dated import today
 from cms.site.pages.sections.site_section_creation import get_or_create_section, publish_new_section
 from cms.site.pages.sections.site_sections import get_home_page
 
@@ -34,9 +33,10 @@ def set_up_group(*, start_on: date, lead: Colleague | None, user: User, **fields
         )
         if lead.email == user.email:  # The first account of a site has no record until now.
             link_by_verified_address(user=user)
-        roles.designate(
-            group=group, person=person, role=GroupRole.Role.LEAD, start_on=max(start_on, today()), user=user
+        role = roles.designate(
+            group=group, person=person, role=GroupRole.Role.LEAD, start_on=start_on, user=user
         )
+        roles.notify(role, user)  # However old the group is, it is new in Mon espace.
     if group.is_published:
         publish_groups_section(user=user)
     return group

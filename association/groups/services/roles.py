@@ -53,7 +53,14 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
         """Create a role and e-mail the new member, unless they are a guest or the role is an old one."""
         row = super().designate(replace=replace, user=user, **values)
         is_news = row.start_on >= today() - MAX_NOTICE_DELAY and not has_ended(row)
-        if is_news and row.role != GroupRole.Role.GUEST and (email := row.person.preferred_email):
+        if is_news and row.role != GroupRole.Role.GUEST:
+            self.notify(row, user)
+        self.after_change(row, user)
+        return row
+
+    def notify(self, row: GroupRole, user: User | None) -> None:
+        """E-mail somebody that they have a role in a group, at most once a day."""
+        if email := row.person.preferred_email:
             queue_email(
                 kind="groups.added",
                 to=email,
@@ -62,8 +69,6 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
                 recipient=row.person,
                 key=f"groups.added:{row.group_id}:{row.person_id}:{row.role}:{today()}",
             )
-        self.after_change(row, user)
-        return row
 
     def end(self, *, row: GroupRole, on: date, user: User | None = None, **values: object) -> GroupRole:
         """End a role. One that starts today or later, and would not last a day, is deleted."""

@@ -102,6 +102,16 @@ def test_staff_member_can_lead_the_new_group(create_staff_user):
     assert list(WorkingGroup.objects.led_by(user)) == [group]
 
 
+def test_lead_of_a_group_created_with_a_past_date_starts_with_it_and_is_notified(create_staff_user):
+    user = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
+    start_on = today().replace(year=2020, day=1)
+    lead = Colleague("anne@chu.invalid", "Martin")
+    group = set_up_group(name="Sein", kind="project", start_on=start_on, lead=lead, user=user)
+    assert group.roles.get().start_on == start_on
+    [email] = get_emails_to(lead.email)
+    assert "Vous animez le groupe" in email.subject
+
+
 def test_unconfirmed_request_reaches_nobody_and_cannot_be_accepted(workspace):
     for _ in range(2):
         join_request = request_to_join(group=workspace.group, applicant=ZOE)
