@@ -1,19 +1,24 @@
 """The restore of a SQLite archive on PostgreSQL, which moves a trial to production.
 
-The tables are created as usual, then filled with the rows of the archive. This module has the interface
-of the `postgresql` engine, for restoring only.
+The archive's database is first migrated, as SQLite. The tables are then created as usual, and filled with
+its rows. This module has the interface of the `postgresql` engine, for restoring only.
 """
 
 import json
+import os
 import sqlite3
+import subprocess
+import sys
 from collections.abc import Mapping, Sequence
 from contextlib import closing
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from pathlib import Path
+from urllib.parse import quote
 from uuid import UUID
 
 import psycopg2
+from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
 from django.core.management import call_command
 from django.db import DatabaseError, connection, transaction
@@ -55,13 +60,16 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
     """Replace the database with the content of the verified SQLite copy, in one transaction.
 
     Args:
-        tables: {table: [row count, checksum]}, from the manifest.
+        tables: The manifest's. They are not used, since a migration may add, fill or remove a table.
 
     Raises:
-        BackupError: PostgreSQL rejected or altered a value. The database is unchanged.
+        BackupError: A migration failed, or PostgreSQL rejected or altered a value. The database is unchanged.
     """
+    _migrate(folder / sqlite.COPY)
     filled_tables = [
-        table for table, (rows, _) in tables.items() if rows and not table.startswith(SEARCH_INDEX_PREFIX)
+        table
+        for table, (rows, _) in sqlite.get_table_checksums(folder / sqlite.COPY).items()
+        if rows and not table.startswith(SEARCH_INDEX_PREFIX)
     ]
     try:
         with (
@@ -78,6 +86,18 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
             call_command("update_index", verbosity=0)
     except (DatabaseError, psycopg2.Error) as error:
         raise postgresql.build_restore_error(str(error)) from None
+
+
+def _migrate(copy: Path) -> None:
+    """Give a SQLite database the tables of this version, in a process of which it is the default database."""
+    command = [sys.executable, str(settings.BASE_DIR / "manage.py"), "create_tables"]
+    variables = {"DATABASE_URL": f"sqlite:///{quote(str(copy))}", "BACKUP_BEFORE_MIGRATING": "0"}
+    process = subprocess.run(command, env=os.environ | variables, check=False)  # noqa: S603 no shell
+    if process.returncode:
+        raise BackupError(
+            "La base de l’essai n’a pas pu être mise à jour, pour la raison écrite ci-dessus : "
+            "aucune donnée n’a été modifiée."
+        )
 
 
 def _create_empty_tables(cursor: CursorWrapper) -> None:

@@ -323,13 +323,6 @@ def _check_compatibility(manifest: Manifest) -> None:
         if local_folder.has_other_folder(manifest):
             message += f" Il faut aussi le dossier local qu’elle contient. {local_folder.RECOVERY_ADVICE}"
         raise BackupError(message)
-    # The rows of a trial are copied into this version's tables, so they must already have that shape.
-    if manifest.vendor != connection.vendor and manifest.migrations != get_code_migrations():
-        raise BackupError(
-            "Cet essai est plus ancien que la version installée ici. Mettez-le à jour sur son ordinateur "
-            "(git pull, puis make run DEMO=0 ; ou pip install, puis maillage run --no-demo), "
-            "et refaites son archive."
-        )
 
 
 def _get_target_folders(manifest: Manifest) -> dict[str, Path]:

@@ -133,13 +133,12 @@ def test_manifest_states_its_format_and_one_that_does_not_is_of_the_first():
     assert json.loads(manifest.to_json())["format_version"] == 1
 
 
-def test_archive_of_earlier_version_is_accepted_unless_it_must_be_converted(monkeypatch):
+def test_archive_of_earlier_version_is_accepted_even_if_it_must_be_converted(monkeypatch):
     manifest = Manifest("0.0.9", "", connection.vendor, {"people": "0001_initial"})
     services._check_compatibility(manifest)
     manifest.vendor = "sqlite"
     monkeypatch.setattr(connection, "vendor", "postgresql")
-    with pytest.raises(BackupError, match="Cet essai est plus ancien"):
-        services._check_compatibility(manifest)
+    services._check_compatibility(manifest)
 
 
 def test_restore_refuses_archive_with_missing_file(archive, tmp_path, refused):
