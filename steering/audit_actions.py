@@ -13,6 +13,5 @@ audit.register(
         "steering.read": "Lecture confirmée",
         "steering.close": "Demande close",
         "steering.make_news": "Reprise dans une actualité",
-        "steering.add_to_letter": "Reprise dans une newsletter",
     }
 )

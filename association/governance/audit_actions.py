@@ -76,7 +76,6 @@ VOTE_ACTION_LABELS = {
     "governance.settle_interest": "Retrait pour lien d’intérêts",
     "governance.issue_voting_code": "Code de vote remis",
     "governance.use_voting_code": "Code de vote saisi sur un téléphone",
-    "governance.print_voting_codes": "Codes de vote imprimés",
     "governance.start_consultation": "Consultation écrite envoyée",
     "governance.vote_in_writing": "Vote par écrit enregistré",
     "governance.extend_consultation": "Consultation écrite prolongée",

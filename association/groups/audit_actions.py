@@ -38,10 +38,6 @@ WORK_ACTION_LABELS = {
     "groups.change_action": "Action modifiée",
     "groups.finish_action": "Action terminée",
     "groups.drop_action": "Action abandonnée",
-    # Only earlier versions logged these actions.
-    "groups.add_deliverable": "Livrable prévu",
-    "groups.deliver": "Livrable livré",
-    "groups.ask_coordination": "Demande à la coordination",
 }
 #: The French labels of the logged values that are not fields of the record.
 AUDIT_FIELD_LABELS = {
@@ -58,7 +54,6 @@ AUDIT_FIELD_LABELS = {
     "due_on": "échéance",
     "done_on": "terminée le",
     "dropped_on": "abandonnée le",
-    "delivered_on": "livré le",
     "owner": "responsable",
     "deliverable": "livrable",
     "link": "adresse",

@@ -23,7 +23,6 @@ audit.register(
         "membership.give_order_number": "Références de facturation données par l’adhérent",
         "membership.ask_order_number": "N° d’engagement demandé",
         "membership.send_page_link": "Lien de sa page envoyé",
-        "membership.copy_rates": "Montant repris de l’année précédente",
         "membership.prepare_due": "Cotisation préparée",
         "membership.call_due": "Appel de cotisation",
         "membership.reduce_due": "Cotisation réduite",
@@ -47,13 +46,6 @@ audit.register(
         "membership.remind_campaign": "Campagne de signature : relance",
         "membership.close_campaign": "Campagne de signature close",
         "membership.note_network": "Réseau territorial enregistré",
-        # Version 1.0.0 logged the steps of an exclusion.
-        "membership.open_exclusion": "Procédure de radiation ouverte",
-        "membership.summon": "Convocation à une audition",
-        "membership.heard": "Adhérent entendu",
-        "membership.absent": "Adhérent absent à l’audition",
-        "membership.strike_off": "Radiation décidée",
-        "membership.drop_exclusion": "Procédure de radiation abandonnée",
     },
     fields={
         "on": "le",

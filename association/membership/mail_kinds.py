@@ -43,8 +43,6 @@ kinds.register(
     resend_advice="Relancez la campagne pour envoyer un nouvel e-mail.",
 )
 kinds.register("membership.representative_invitation", "Invitation d’un représentant à créer son compte")
-# Version 1.0.0 sent these, and they stay confidential until they are purged.
-kinds.register("membership.hearing", "Convocation à une audition", permission="membership.decide_membership")
 kinds.register(
     "membership.representatives_changed",
     "Changement des représentants d’un adhérent",

@@ -23,7 +23,6 @@ audit.register(
         "people.gone": "Décès ou départ",
         "people.not_gone": "Décès ou départ annulé",
         "people.recognise": "Identité confirmée",
-        "people.load_rpps": "Fichier RPPS importé",  # Only in the entries of version 1.0.0.
         "people.edit_own_profile": "Fiche modifiée par la personne",
     },
     fields={"preferred": "adresse préférée", "emails": "adresses"},

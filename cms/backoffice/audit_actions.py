@@ -9,6 +9,7 @@ audit.register(
         "backoffice.abandon_import": "Import abandonné",
         "backoffice.restore": "Restauration depuis la corbeille",
         "backoffice.forget": "Suppression définitive",
+        "backoffice.other": "Autre action",
     }
 )
 for app_label in ("core", "imports", "outbox", "security"):

@@ -31,7 +31,11 @@ class AuditFormatter(LogFormatter):
     def format_message(self, log_entry):
         changes = describe_changes(log_entry)
         link = ", par un lien personnel" + (" ouvert depuis ce compte" if log_entry.user_id else "")
-        label = f"{self.label}{link}" if "link" in (log_entry.data or {}) else self.label
+        data = log_entry.data or {}
+        # An entry of « Autre action » has its own label.
+        label = data.get("action_label", self.label)
+        if "link" in data:
+            label += link
         return f"{label} – {' ; '.join(changes)}" if changes else label
 
 

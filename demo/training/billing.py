@@ -15,6 +15,7 @@ from training.billing.rules import BillingDocumentKind
 from training.billing.services.issuing import accept_document, issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import CourseSession
+from training.registration.services.terms import get_sign_up_terms
 
 HOME = "3 rue de l’Exemple\n31000 Toulouse"
 FUND = "Fonds de formation\n2 rue de l’Exemple\n31000 Toulouse"
@@ -46,6 +47,7 @@ def _create_fees(session):
             Fee(
                 registration=registration,
                 price=session.course.price,
+                notice_days=get_sign_up_terms(session.course).cancellation_notice_days,
                 payer=payer,
                 **payer_fields.get(payer, {}),
             )

@@ -60,8 +60,8 @@ class Fee(models.Model):
     #: A seat at an event is owed in full once it is confirmed. A training is owed for the hours attended.
     #: This is fixed at sign-up, so changing the kind of the course does not change what people agreed to.
     is_flat = models.BooleanField("prix forfaitaire", default=False, editable=False)
-    #: The notice for cancelling that was announced at sign-up, in days. Version 1.0 did not record it.
-    notice_days = models.PositiveSmallIntegerField("délai d’annulation", null=True, editable=False)
+    #: The notice for cancelling that was announced at sign-up, in days.
+    notice_days = models.PositiveSmallIntegerField("délai d’annulation", editable=False)
     #: A flat price stays owed by somebody who cancels after the deadline.
     is_cancelled_late = models.BooleanField("annulation tardive", default=False, editable=False)
     #: The payer chose the card at sign-up: the seat is released if it is still unpaid after this time.

@@ -19,8 +19,6 @@ AUDIT_ACTION_LABELS = {
     "charter.examine_interests": "Liens d’intérêts examinés",
     "charter.name_signer": "Signataire du dossier de financement désigné",
     "charter.submit": "Dossier de financement envoyé à la signature",
-    # Only older entries of the log have this action.
-    "charter.review": "Dossier de financement relu",
     "charter.send_back": "Dossier de financement à corriger",
     "charter.sign": "Dossier de financement signé",
     "charter.self_declare": "Absence de financement industriel déclarée",

@@ -220,7 +220,7 @@ class Ballot(models.Model):
     options = models.JSONField("choix", default=list)
     max_choices = models.PositiveSmallIntegerField("choix par bulletin", default=1)
     written_vote_count = models.PositiveSmallIntegerField("votes par écrit", default=0)
-    #: The votes of all the members, present or not, when it opened. It is 0 for ballots of version 1.0.
+    #: The votes of all the members, present or not, when it opened.
     roll_weight = models.PositiveIntegerField("voix de tous les membres", default=0)
     quorum = models.TextField("quorum à l’ouverture", blank=True)
     outcome = models.CharField("résultat", max_length=8, choices=BallotOutcome, blank=True)

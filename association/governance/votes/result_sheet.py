@@ -88,7 +88,7 @@ def get_total_votes(ballot: Ballot) -> int:
     rules = meeting.rule_set.decision_rules.filter(regime=ballot.resolution.item.regime)
     if ballot.resolution.is_election or not rules.filter(majority_base=MajorityBase.MEMBERS).exists():
         return ballot.total_weight
-    return ballot.roll_weight or count_roll_votes(meeting)
+    return ballot.roll_weight
 
 
 def count_roll_votes(meeting: Meeting) -> int:

@@ -21,8 +21,6 @@ PROPOSABLE_FIELDS = (
 )
 CONTACTS_FIELD_NAME = "contacts"
 CONTACT_FIELDS = ("role", "name", "label", "phone", "email", "public")
-#: The fields that only the proposals decided before version 1.2 hold.
-FORMER_FIELD_LABELS = {"billing_email": "e-mail de facturation"}
 CLEANER_BY_FIELD = {"postcode": clean_postcode} | {detail.name: detail.clean for detail in CONTACT_DETAILS}
 
 
@@ -32,14 +30,12 @@ ProposedValue = str | list[dict] | None
 
 def sort_field_names(names: Collection[str]) -> list[str]:
     """Return field names in form order. This is needed because PostgreSQL reorders JSON object keys."""
-    return [name for name in (*PROPOSABLE_FIELDS, *FORMER_FIELD_LABELS, CONTACTS_FIELD_NAME) if name in names]
+    return [name for name in (*PROPOSABLE_FIELDS, CONTACTS_FIELD_NAME) if name in names]
 
 
 def get_proposal_field_label(name: str) -> str:
     if name == CONTACTS_FIELD_NAME:
         return "contacts"
-    if name in FORMER_FIELD_LABELS:
-        return FORMER_FIELD_LABELS[name]
     return str(Organisation._meta.get_field(name).verbose_name)
 
 

@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
 
 BULK_BATCH_SIZE = 500
-#: An import adds no signature, but one made by an earlier version did, and can still be undone.
+#: The tables that the journal of an import lists. An undo deletes the rows that it names as created.
 CHILD_MODELS: dict[str, type[MembershipEvent | Signature | CollegePeriod]] = {
     "events": MembershipEvent,
     "signatures": Signature,

@@ -374,9 +374,7 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
         return {
             effect.object_id: "les contacts de « {} » ont changé depuis."
             for effect in at_stake
-            # An import of version 1.1 did not note the contacts, which did not yet hold its billing address.
-            if "contacts" in effect.undo_data
-            and effect.undo_data["contacts"] != digests.get(effect.object_id)
+            if effect.undo_data["contacts"] != digests.get(effect.object_id)
         }
 
     def restore_related(self, to_restore, effects, user):

@@ -7,7 +7,6 @@ audit.register(
         "people.link_account": "Compte relié",
         "people.detach_account": "Compte détaché",
         "people.note_rpps": "Numéro RPPS fourni par Pro Santé Connect",
-        "people.leave_psc": "Pro Santé Connect retiré par la personne",
         "people.grant_role": "Rôle attribué",
         "people.end_role": "Rôle terminé",
         "people.close_account": "Compte fermé",

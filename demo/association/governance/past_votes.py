@@ -7,7 +7,7 @@ from association.governance.meetings.models.participants import EX_OFFICIO
 from association.governance.meetings.services.quorum import AttendanceSnapshot
 from association.governance.models import AgendaItem
 from association.governance.votes.models import Ballot, Elector, Interest, Resolution
-from association.governance.votes.result_sheet import build_result_sheet
+from association.governance.votes.result_sheet import build_result_sheet, count_roll_votes
 from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.rules.electorate import get_electorate
 from association.governance.votes.rules.secrecy import group_into_ballot_boxes
@@ -114,6 +114,7 @@ def hold_ballot(
         box_data=[[box.name, box.vote_weight, box.elector_count] for box in boxes],
         options=list(options),
         max_choices=max_choices,
+        roll_weight=count_roll_votes(meeting),
         quorum=room.quorum,
         opened_by=meeting.created_by,
         opened_at=at,

@@ -1,10 +1,13 @@
 """Votes on a resolution by show of hands, roll call or secret ballot."""
 
+from importlib import import_module
+
 import pytest
+from django.apps import apps
 from django.utils import timezone
 
 from association.governance.meetings.services import attendance, opening_and_closing, proxies
-from association.governance.models import DecisionRule, Participant, Presence, Resolution, SecretVote
+from association.governance.models import Ballot, DecisionRule, Participant, Presence, Resolution, SecretVote
 from association.governance.votes.decision_documents import render_result_sheet_pdf
 from association.governance.votes.personal_data import get_subject_interests
 from association.governance.votes.result_wording import describe_ballot_result
@@ -377,3 +380,12 @@ def test_proxy_that_the_chair_holds_does_not_break_a_tie(chair, giver):
     ballots.close_phone_voting(ballot=ballot)
     ballot = counting.close_without_manual_count(ballot=ballot)
     assert (ballot.outcome, ballot.result_sheet["casting_vote"]) == ("rejected", "against")
+
+
+def test_upgrade_gives_a_ballot_the_votes_of_its_roll(meeting):
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True, by_phone=True)
+    expected = ballot.roll_weight
+    Ballot.objects.update(roll_weight=0)
+    module = import_module("association.governance.migrations.0026_complete_convocations_and_ballots")
+    module.fill_roll_weights(apps, None)
+    assert Ballot.objects.get().roll_weight == expected > 0

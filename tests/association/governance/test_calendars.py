@@ -1,8 +1,10 @@
 """The calendar of each person follows a meeting and their place in it, and saving sends nothing else."""
 
 from datetime import timedelta
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.core.files.base import ContentFile
 from django.utils import timezone
 
@@ -152,11 +154,26 @@ def test_departure_cancels_the_event_except_after_a_death(member, reason, invite
     assert get_invited() == invited
 
 
+def upgrade_plain_convocations():
+    Message.objects.update(invitation_key="", invitation={})
+    module = import_module("association.governance.migrations.0026_complete_convocations_and_ballots")
+    module.record_invitations(apps, None)
+
+
 def test_upgrade_writes_only_to_a_predecessor_who_still_has_the_event(meeting, member):
     Representative.objects.filter(person=member.person).update(person=create_person(email=SUCCESSOR))
     send_convocations(meeting, [member])
-    count = Message.objects.update(invitation_key="", invitation={})
+    count = Message.objects.count()
+    upgrade_plain_convocations()
     roll_updates.update_all_invitations()
     roll_updates.update_all_invitations()
     assert Message.objects.count() == count + 1
+    assert Message.objects.latest("pk").invitation["sequence"] == meeting.sequence + 1
+    assert get_invited() == {SUCCESSOR}
+
+
+def test_upgrade_still_convenes_a_successor_who_has_no_convocation(member):
+    Representative.objects.filter(person=member.person).update(person=create_person(email=SUCCESSOR))
+    upgrade_plain_convocations()
+    roll_updates.update_all_invitations()
     assert get_invited() == {SUCCESSOR}

@@ -1,8 +1,10 @@
 """Tests of the import that reads organisations, memberships, representatives and dues from the same rows."""
 
 from datetime import date
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 
 from association.custom_fields.models import CustomField
 from association.membership.dues.rules import DueState
@@ -17,7 +19,7 @@ from association.membership.models import (
 )
 from association.membership.representatives.models import Representative
 from association.membership.services.membership_rules import change_rules
-from association.organisations.models import Organisation
+from association.organisations.models import Organisation, OrganisationContact
 from association.people.models import Affiliation, Person
 from cms.core.french import euros
 from cms.imports.answers import answer_row_questions
@@ -296,3 +298,23 @@ def test_new_holder_ends_the_term_and_the_signing_link_of_the_current_one():
 def test_former_member_with_an_unreadable_end_is_not_imported_as_active(cell):
     run_import("memberships", FULL | cell, MEMBER | CLINIC)
     assert Membership.objects.get().organisation.city == "Albi"
+
+
+@pytest.mark.parametrize("format_name", ["memberships", "organisations"])
+def test_import_whose_journal_lacked_the_contacts_is_undone_after_the_upgrade(format_name):
+    before = count_records()
+    cells = MEMBER if format_name == "memberships" else {"Raison sociale": "CH", "Nature": "Entité juridique"}
+    batch = stage_rows(format_name, cells)
+    confirm(batch=batch, user=None)
+    effect = batch.rows.get().effect
+    journal = effect.undo_data["steps"][0]["effect"]["undo_data"] if cells is MEMBER else effect.undo_data
+    del journal["contacts"]
+    effect.save()
+    # An earlier migration makes this contact of the billing address.
+    OrganisationContact.objects.create(
+        organisation=Organisation.objects.latest("pk"), role="billing", email="compta@dax.invalid"
+    )
+    module = import_module("association.organisations.migrations.0012_contacts_in_import_journals")
+    module.note_contacts(apps, None)
+    undo(batch=batch, user=None)
+    assert count_records() == before

@@ -2,8 +2,10 @@
 
 from datetime import timedelta
 from functools import partial
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.test import TransactionTestCase
 from django.utils import timezone
 
@@ -11,6 +13,9 @@ from association.membership.confirmations.proposal_fields import get_current_fie
 from association.membership.confirmations.rules import hash_proposed_changes
 from association.membership.confirmations.services import proposals
 from association.membership.models import ChangeProposal
+from association.merging.models import Merge
+from association.merging.services.merging import merge
+from association.merging.services.undoing import get_undo_blockers
 from association.organisations.models import Department, Organisation, OrganisationContact
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
@@ -204,3 +209,34 @@ class TestConcurrentProposalDecisions(TransactionTestCase):
         calls = [partial(decide, proposal, "city", user=factories.UserFactory()) for _ in range(2)]
         assert run_concurrently(*calls) == ["done", "refused"]
         assert Message.objects.filter(kind="membership.proposal_answer").count() == 1
+
+
+def convert_billing_addresses():
+    module = import_module("association.membership.migrations.0010_proposed_billing_addresses")
+    module.convert_billing_addresses(apps, None)
+
+
+def test_upgrade_makes_a_contact_of_a_decided_billing_address_and_keeps_a_merge_undoable(hospital):
+    values = {"billing_email": ["", "compta@clinique.invalid"]}
+    absorbed = factories.OrganisationFactory()
+    ChangeProposal.objects.create(
+        organisation=absorbed, values=values, state=State.ACCEPTED, accepted=["billing_email"]
+    )
+    merge(model="organisations.Organisation", survivor_id=hospital.pk, absorbed_id=absorbed.pk, user=None)
+    convert_billing_addresses()
+    converted = ChangeProposal.objects.get(state=State.ACCEPTED)
+    [change] = proposals.get_proposed_changes(converted)
+    assert (change.field, change.old, converted.accepted) == ("contacts", [], ["contacts"])
+    assert [(row["role"], row["email"]) for row in change.new] == [("billing", "compta@clinique.invalid")]
+    assert get_undo_blockers(Merge.objects.get()) == []
+
+
+def test_upgrade_keeps_the_refusal_of_a_billing_address_beside_accepted_contacts(hospital):
+    values = {"billing_email": ["a@clinique.invalid", "b@clinique.invalid"], "contacts": [[], []]}
+    partly = ChangeProposal.objects.create(
+        organisation=hospital, values=values, state=State.PARTLY, accepted=["contacts"]
+    )
+    convert_billing_addresses()
+    partly.refresh_from_db()
+    assert (partly.values, partly.accepted) == ({"contacts": [[], []]}, ["contacts"])
+    assert partly.comment.endswith("a@clinique.invalid → b@clinique.invalid (modification refusée).")

@@ -1,5 +1,7 @@
 """The audit log: content, display and immutability."""
 
+from importlib import import_module
+
 import pytest
 from django.apps import apps
 from django.core.exceptions import ValidationError
@@ -147,3 +149,14 @@ def test_objects_are_converted_to_strings_for_the_log():
     assert audit.to_log_value(organisation) == "Clinique des Tilleuls"
     assert audit.to_log_value([organisation, None]) == ["Clinique des Tilleuls", None]
     assert isinstance(audit.to_log_value(models.Q()), str)
+
+
+def test_upgrade_keeps_the_french_labels_of_an_action_that_nothing_records(entry):
+    values = {"kind": [None, "tool"], "delivered_on": [None, "2026-12-30"]}
+    rows = AuditEntry._base_manager.filter(pk=entry.pk)
+    rows.update(action="groups.deliver", data={"fields": list(values)}, values=values)
+    import_module("cms.core.migrations.0003_label_retired_actions").label_entries(apps, None)
+    converted = rows.get()
+    converted.shows_values = True
+    assert converted.message == "Livrable livré – livrable : Outil pratique ; livré le : 30/12/2026"
+    assert converted.data["action"] == "groups.deliver"

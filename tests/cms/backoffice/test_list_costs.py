@@ -91,7 +91,9 @@ def create_quote(rank):
     registration = Registration.objects.create(
         session=session, person=person, state="waiting", asked_at=factories.now(), queued_at=factories.now()
     )
-    Fee.objects.create(registration=registration, price=180, payer="person", billed_to="1 rue X\nAlbi")
+    Fee.objects.create(
+        registration=registration, price=180, notice_days=3, payer="person", billed_to="1 rue X\nAlbi"
+    )
     [payer] = [
         candidate_payer for candidate_payer in get_session_payers(session) if candidate_payer.person == person
     ]

@@ -1,12 +1,14 @@
 """« Messages envoyés » in the back office, and the local mailbox."""
 
 from datetime import timedelta
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.utils import timezone
 
 from cms.backoffice.roles import Role
-from cms.mail.kinds import get_kind_label
+from cms.mail.kinds import get_kind_label, get_safe_title
 from cms.mail.message_queue import message_queue
 from cms.mail.models import Message, State
 from cms.mail.personal_data import erase_message_contents
@@ -243,3 +245,10 @@ def test_erased_email_still_says_whether_it_left_the_site(make_message, reply, k
     erase_message_contents(Message.objects.all())
     message = Message.objects.get()
     assert (message.reply, message.get_state_display()) == (kept, state)
+
+
+def test_upgrade_hides_the_subject_of_a_kind_that_nothing_sends(make_message):
+    make_message(subject="Votre audition")
+    Message.objects.update(kind="membership.hearing")
+    import_module("cms.mail.migrations.0006_retired_kinds").replace_retired_kinds(apps, None)
+    assert get_safe_title(Message.objects.get()) == "Autre e-mail"

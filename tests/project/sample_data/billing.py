@@ -19,7 +19,7 @@ def populate(canary):
     session = registration_data.get_session()
     organisation = Organisation.objects.members().first()
     fee = {"payer": "employer", "billed_to": f"{canary} employeur\n81000 Albi"}
-    Fee.objects.create(registration=registration, price=180, **fee)
+    Fee.objects.create(registration=registration, price=180, notice_days=3, **fee)
     type(registration).objects.filter(pk=registration.pk).update(organisation=organisation)
     vars(session.course).update(AGREEMENT_DETAILS)
     [payer] = payers.get_session_payers(session)

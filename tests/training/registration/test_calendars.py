@@ -12,7 +12,6 @@ from tests.training.factories import create_two_day_session
 from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import CourseSession
 from training.catalogue.services import update_session_dates
-from training.registration.rules.changes import must_be_announced
 from training.registration.services import cancelling, changes, replacing
 from training.registration.services.notifications import send_registration_email
 
@@ -88,9 +87,3 @@ def test_reminder_comes_alone_even_if_the_outbox_knows_no_day(session):
     Message.objects.all().delete()
     send_registration_email(registration, "reminder", "once", days=2)
     assert Message.objects.get().kind == "registration.reminder"
-
-
-@pytest.mark.parametrize(("room", "is_announced"), [("Salle A", False), ("Salle B", True)])
-def test_moved_workshop_is_announced_from_a_snapshot_without_schedules(room, is_announced):
-    now = {"workshops": {"1": room}, "workshop_schedules": {"1": f"None None {room}"}}
-    assert must_be_announced({"workshops": {"1": "Salle A"}}, now, ["1"]) == is_announced

@@ -2,14 +2,19 @@
 
 import csv
 from datetime import time, timedelta
+from importlib import import_module
 
 import pytest
 import time_machine
+from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.forms import model_to_dict
 from django.urls import reverse
 from wagtail.test.utils.form_data import inline_formset, nested_form_data
 
+from association.merging.models import Merge
+from association.merging.services.merging import merge
+from association.merging.services.undoing import get_undo_blockers
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
@@ -255,3 +260,35 @@ def test_workshop_change_reaches_once_only_those_who_chose_it(congress):
     assert other in move("Salle A"), "another day is announced"
     Option.objects.filter(pk=congress.food.pk).update(day=None)
     assert move("Salle B")[other] == ["« Nutrition » : Salle B, au lieu de Salle A."]
+
+
+def test_upgrade_announces_only_the_workshops_that_had_moved_and_keeps_a_merge_undoable(congress):
+    Option.objects.filter(pk=congress.food.pk).update(start=time(9, 5), end=time(15), room="Salle A")
+    Option.objects.filter(pk=congress.pain.pk).update(room="Salle B")
+    unmoved = choose(congress, 1, congress.food)
+    moved = choose(congress, 2, congress.pain)
+    for registration in (unmoved, moved):
+        notifications.notify(registration.pk)
+        registration.refresh_from_db()
+        del registration.notified_snapshot["workshop_schedules"]
+        registration.save()
+    survivor = create_professional(3, user=None)
+    merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=unmoved.person_id, user=None)
+    Option.objects.filter(pk=congress.pain.pk).update(room="Salle C")
+    module = import_module("training.registration.migrations.0010_notified_workshop_schedules")
+    module.add_schedules(apps, None)
+    assert get_undo_blockers(Merge.objects.get()) == []
+    Option.objects.filter(pk=congress.food.pk).update(speakers="Dr Roux")
+    assert list(changes.get_unnotified_changes(congress.session, automatic=True)) == [moved]
+
+
+@pytest.mark.parametrize(("has_terms", "days"), [(True, 10), (False, 3)])
+def test_upgrade_gives_a_fee_the_notice_of_its_course(congress, has_terms, days):
+    choose(congress, 1, congress.food).options.clear()
+    SignUpTerms.objects.update(cancellation_notice_days=10)
+    if not has_terms:
+        SignUpTerms.objects.all().delete()
+    module = import_module("training.billing.migrations.0009_fill_notice_days")
+    Fee.objects.update(notice_days=0)
+    Fee.objects.update(notice_days=module.select_notice_days(apps))
+    assert Fee.objects.get().notice_days == days

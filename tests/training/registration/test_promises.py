@@ -90,7 +90,7 @@ def test_offer_expires_without_email_once_session_has_started(site, course):
 def test_change_is_notified_automatically_and_allows_late_cancellation(site, course, manager, client):
     session = training_factories.create_session(course)
     [registration] = register_people(session, create_professional())
-    Fee.objects.create(registration=registration, price=390)
+    Fee.objects.create(registration=registration, price=390, notice_days=3)
     session.slots.last().delete()
     session.slots.update(day=training_factories.today() + timedelta(days=1))
     session.place = "Salle Garonne"

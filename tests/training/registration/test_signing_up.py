@@ -84,7 +84,7 @@ def test_registration_of_another_user_is_not_found(client, session):
 def test_cancellation_with_reason_is_allowed_until_deadline(client, session):
     person = create_professional()
     sign_up(client, session, person)
-    Fee.objects.create(registration=person.registrations.get(), price=390)
+    Fee.objects.create(registration=person.registrations.get(), price=390, notice_days=3)
     url = reverse("espace_registration", args=[person.registrations.get().pk])
     assert "Champ requis" in client.post(url, {"operation": "cancel"}).text
     CourseSession.objects.update(starts_at=timezone.now() + timedelta(days=2))

@@ -149,7 +149,7 @@ def test_declined_seat_is_offered_to_the_next_person(course):
 def test_paid_seat_is_freed_after_the_deadline_only_by_staff(course):
     early, late = (create_registration(create_bare_session(course, days=days)) for days in (4, 2))
     for registration in (early, late):
-        Fee.objects.create(registration=registration, price=90)
+        Fee.objects.create(registration=registration, price=90, notice_days=3)
     assert cancelling.cancel(registration=early, reason="work").needs_notification
     with pytest.raises(BusinessRuleError, match="délai d’annulation"):
         cancelling.cancel(registration=late, reason="work")

@@ -48,10 +48,8 @@ def must_be_announced(before: dict, now: dict, chosen: Iterable[str] = ()) -> bo
     essentials = {name: value for name, value in before.items() if name in ALWAYS_ANNOUNCED}
     if describe_session_changes(essentials, now):
         return True
-    # A snapshot of version 1.1 has only one text for the hours, room and speakers of a workshop.
-    key = "workshop_schedules" if "workshop_schedules" in before else "workshops"
-    schedules = now[key]
-    known = before.get(key, schedules)
+    schedules = now["workshop_schedules"]
+    known = before.get("workshop_schedules", schedules)
     return any(known.get(pk) != schedules.get(pk) for pk in chosen)
 
 

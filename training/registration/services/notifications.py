@@ -221,8 +221,9 @@ def get_cancellation_deadline(registration: Registration) -> datetime | None:
     if session.starts_at is None:
         return None
     terms = get_sign_up_terms(session.course).deadline_settings
-    if registration.agreed_price and (days := registration.fee.notice_days) is not None:
-        terms = terms._replace(cancellation_notice_days=min(days, terms.cancellation_notice_days))
+    if registration.agreed_price:
+        days = min(registration.fee.notice_days, terms.cancellation_notice_days)
+        terms = terms._replace(cancellation_notice_days=days)
     return compute_cancellation_deadline(
         session.starts_at,
         terms,

@@ -316,18 +316,9 @@ def get_meeting_messages(meeting: Meeting) -> QuerySet[Message]:
     return messages.defer("text", "html").order_by("-created_at", "-pk")
 
 
-def get_legacy_convocations(meeting: Meeting) -> QuerySet[Message]:
-    """Return the convocations that version 1.1 sent, whose calendar file was not a meeting request."""
-    kinds = [f"governance.{kind}" for kind in KINDS_WITH_PDF]
-    messages = get_meeting_messages(meeting).filter(kind__in=kinds, invitation_key="")
-    return messages.exclude(state__in=(State.REJECTED, State.CANCELLED))
-
-
 def get_latest_invitations(meeting: Meeting) -> dict[str, Message]:
     """Map each address to the last meeting request or cancellation that it was sent for a meeting."""
     messages = get_meeting_messages(meeting).exclude(invitation_key="")
-    if not meeting.is_consultation:
-        messages |= get_legacy_convocations(meeting)
     return {message.address: message for message in messages.order_by("pk")}
 
 
@@ -336,7 +327,7 @@ def get_withdrawals(meeting: Meeting) -> dict[str, Message]:
     return {
         address: message
         for address, message in get_latest_invitations(meeting).items()
-        if message.invitation.get("method") == "CANCEL"
+        if message.invitation["method"] == "CANCEL"
     }
 
 

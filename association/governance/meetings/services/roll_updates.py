@@ -19,7 +19,6 @@ from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.attendance import record_departure
 from association.governance.meetings.services.email_batches import send_convocations
 from association.governance.meetings.services.meeting_emails import (
-    get_legacy_convocations,
     get_meeting_recipients,
     get_withdrawals,
 )
@@ -48,7 +47,6 @@ from association.governance.models import (
 from association.meetings.emails import NotificationResult
 from cms.core.errors import BusinessRuleError
 from cms.core.french import add_article, french_date, french_time
-from cms.mail.models import get_reference
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -230,14 +228,12 @@ def update_invitations(*, meeting: Meeting) -> None:
         return
     replacements = {change.old: change for change in get_roll_changes(meeting) if change.is_newcomer}
     withdrawals = get_withdrawals(meeting)
-    already_sent = set(get_legacy_convocations(meeting).values_list("related_record", "recipient_id"))
     to_convene = []
     for recipient in get_meeting_recipients(meeting):
         if not recipient.person or not recipient.email:
             continue
         participant = recipient.participant
-        has_convocation = (get_reference(participant), recipient.person.pk) in already_sent
-        if recipient.email in withdrawals or (participant in replacements and not has_convocation):
+        if recipient.email in withdrawals or participant in replacements:
             to_convene.append(participant)
     if not to_convene:
         return

@@ -31,7 +31,7 @@ def withdraw_invitations(meeting: Meeting) -> None:
     addresses = {recipient.email for recipient in expected}
     people = {recipient.person for recipient in expected}
     for address, message in get_latest_invitations(meeting).items():
-        if address in addresses or message.invitation.get("method") == "CANCEL":
+        if address in addresses or message.invitation["method"] == "CANCEL":
             continue
         person = get_record_or_successor(Person.objects.not_erased(), message.recipient_id or 0)
         if person is None or person.departure_reason == Person.DepartureReason.DIED:
@@ -43,8 +43,6 @@ def withdraw_invitations(meeting: Meeting) -> None:
 def _send_cancellation(meeting: Meeting, person: Person, request: Message) -> None:
     # The place and the video link may have changed since the person left.
     event = replace(get_calendar_event(meeting, withdrawn=True), place="", url="", description="")
-    if not request.invitation:  # Version 1.1 did not record the SEQUENCE that this one must exceed.
-        event = replace(event, sequence=event.sequence + 1)
     queue_email(
         kind="governance.invitation_withdrawn",
         to=request.address,

@@ -31,7 +31,7 @@ REMINDER_DAYS = 14
 
 
 class ConfirmationLink(PersonalLink):
-    """The link that opens a member's page during a campaign, from Mon espace or an e-mail of 1.1."""
+    """The link that opens a member's page until a campaign ends, from Mon espace or an e-mail."""
 
     purpose = "membership.confirmation"
     url_name = "confirm_organisation"
