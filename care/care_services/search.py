@@ -132,9 +132,8 @@ class ServiceSearch(DirectorySearch):
     common_needs = tuple(need for need in needs if need.is_common)
 
     def __init__(self, query: Mapping[str, str], *, professional: bool = False) -> None:
-        # A bookmark of the text field of version 1.0 (« besoin ») leads to the choice of a need.
         self.professional = professional
-        self.is_asked = bool(query) and "besoin" not in query
+        self.is_asked = bool(query)
         code = attrgetter("code")
         self.need = get_chosen("Besoin", query.get("pour"), self.needs, code)
         self.kind = get_chosen("Type", query.get("type"), SERVICE_KINDS_BY_CODE.values(), code)

@@ -87,7 +87,6 @@ def test_every_need_is_offered_and_typed_words_go_to_the_site_search(client):
     page = client.get("/aide/").text
     assert sorted(re.findall(r'href="/aide/\?pour=([\w-]+)"', page)) == sorted(NEEDS_BY_CODE)
     assert re.search(r'<form class="help-form" method="get" action="/recherche/"', page)
-    assert not search_titles(client, "besoin=mon+mari")
 
 
 def test_empty_result_gives_the_number_of_the_network_and_of_cancer_info(client):

@@ -97,8 +97,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
 
     @path("", name="list")
     def list_services(self, request):
-        # Trials were a kind of service until version 1.2.
-        if request.GET.get("pour") == TRIAL or request.GET.get("type") == "essais":
+        if request.GET.get("pour") == TRIAL:
             query = {name: request.GET[name] for name in ("localisation", "commune") if name in request.GET}
             return redirect(f"{self.get_url(request)}essais/?{urlencode(query)}".rstrip("?"))
         search = ServiceSearch(request.GET, professional=is_professional(request))

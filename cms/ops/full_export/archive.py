@@ -25,6 +25,7 @@ from wagtail.models import Page
 
 from cms.core.distribution import get_product_version
 from cms.documents.exports import write_xlsx
+from cms.ops.full_export import removed_data
 from cms.ops.full_export.tables import (
     ExportedTable,
     RecordNameCache,
@@ -70,7 +71,12 @@ def write_export_archive(archive: ZipFile, *, user: User, progress: Callable[[in
         written_pages += _write_page(archive, renderer, page)
         progress(done, total)
     _log_export(user, "Pages", rows=len(written_pages))
-    context = {"tables": sorted(contents), "pages": written_pages, "day": timezone.localdate()}
+    context = {
+        "tables": sorted(contents),
+        "pages": written_pages,
+        "removed_files": _write_removed_data(archive, user),
+        "day": timezone.localdate(),
+    }
     archive.writestr(
         "Sommaire.html", render_to_string("cms/ops/full_export/backoffice/contents.html", context)
     )
@@ -100,6 +106,17 @@ def _write_table(
         _write_file(archive, file_path, content)
     _log_export(user, name, rows=rows, people=tally.people - people_before)
     return path, name, rows, len(table.files)
+
+
+def _write_removed_data(archive: ZipFile, user: User) -> list[tuple[str, str]]:
+    """Write the files of the dropped tables, and return [(path in the archive, name)]."""
+    written = []
+    for name in removed_data.list_files():
+        path = f"Données retirées/{name}"
+        archive.writestr(path, removed_data.read_file(name))
+        _log_export(user, name)
+        written.append((path, name))
+    return written
 
 
 def _write_file(archive: ZipFile, path: str, content: str | FieldFile) -> None:

@@ -1,4 +1,7 @@
-"""The files that keep the rows of the tables that an upgrade drops, until the administrator deletes them."""
+"""The files that keep the rows of the tables that a migration drops.
+
+The full export includes them, until `manage.py delete_removed_data` deletes them.
+"""
 
 import sys
 from collections.abc import Mapping

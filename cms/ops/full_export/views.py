@@ -1,7 +1,7 @@
 """Views of the page « Tout exporter »: request the archive, follow its progress and download it."""
 
 from allauth.account.decorators import reauthentication_required
-from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.http import Http404, JsonResponse
 from django.shortcuts import redirect
 from django.utils import timezone
 from django.utils.decorators import method_decorator
@@ -9,11 +9,10 @@ from django.views.generic import TemplateView, View
 from wagtail.admin import messages
 
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
-from cms.backoffice.private_files import generated_file_response, stored_file_response
+from cms.backoffice.private_files import stored_file_response
 from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.errors import BusinessRuleError
-from cms.documents.exports import CSV_CONTENT_TYPE
-from cms.ops.full_export import removed_data, services
+from cms.ops.full_export import services
 from cms.ops.full_export.models import EXPORT_RETENTION, FullExport
 
 
@@ -36,7 +35,7 @@ class ExportView(OwnExportMixin, TopLevelPageMixin, TemplateView):
     header_icon = "download"
 
     def get_context_data(self, **kwargs):
-        return super().get_context_data(export=self.export, removed_files=removed_data.list_files(), **kwargs)
+        return super().get_context_data(export=self.export, **kwargs)
 
     def post(self, request, *args, **kwargs):
         try:
@@ -63,19 +62,3 @@ class DownloadView(OwnExportMixin, View):
             raise Http404
         name = f"Export complet {timezone.localtime(export.requested_at):%Y-%m-%d}.zip"
         return stored_file_response(export, name, "application/zip", **{"Cache-Control": "private, no-store"})
-
-
-class RemovedDataView(OwnExportMixin, View):
-    """The download and the deletion of the files that keep what an upgrade removed."""
-
-    @method_decorator(reauthentication_required)
-    def get(self, request: HttpRequest) -> HttpResponse:
-        name = request.GET.get("file")
-        if name not in removed_data.list_files():
-            return redirect("full_export")
-        return generated_file_response(removed_data.read_file(name), name, CSV_CONTENT_TYPE)
-
-    def post(self, request: HttpRequest) -> HttpResponse:
-        removed_data.delete_files()
-        messages.success(request, "Les fichiers des données retirées sont supprimés.")
-        return redirect("full_export")

@@ -1,7 +1,7 @@
 """Tables with merged cells and header rows, which are stored as HTML.
 
-Every function also accepts the former format, which old revisions keep: lines of tab-separated cells, the
-first of which is the header.
+Every function also accepts plain text, as the starter pages have and as a field without JavaScript sends:
+lines of tab-separated cells, the first of which is the header.
 """
 
 from __future__ import annotations

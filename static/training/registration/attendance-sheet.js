@@ -63,6 +63,6 @@ document.querySelector(".attendance").addEventListener("submit", (event) => {
 document.getElementById("search")?.removeAttribute("hidden");
 query?.addEventListener("input", filterRows);
 
-// Version 1.0 kept this page on the phone. A browser keeps a service worker even if its script answers 404.
+// No list of names may stay on a phone, and only the page can remove a service worker and its cached copy.
 navigator.serviceWorker?.getRegistration().then((registration) => registration?.unregister());
 window.caches?.delete(window.location.pathname);

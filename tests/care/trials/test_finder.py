@@ -90,7 +90,6 @@ def test_pages_lead_to_the_trials_and_a_search_is_never_cached(client, site):
         f"/rcp/{board.slug}/",
         "/rcp/trouver/?localisation=thorax",
         "/aide/?pour=essai",
-        "/aide/?type=essais",
     ):
         assert f"/aide/essais/{trial.pk}/" in client.get(url, follow=True).text
     assert "Essai du poumon" not in client.get("/rcp/trouver/?localisation=thorax&situation=enfant").text

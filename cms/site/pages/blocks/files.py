@@ -13,7 +13,7 @@ VIDEO_MIME_TYPES = {"mp4": "video/mp4", "webm": "video/webm"}
 
 
 class DocumentsBlock(blocks.StructBlock):
-    """A list of documents to download. It also reads the older stored format, which had a single document."""
+    """A list of documents to download."""
 
     title = blocks.CharBlock(label="titre", required=False, max_length=120)
     documents = blocks.ListBlock(OpenDocumentChooserBlock(), label="documents", min_num=1, max_num=20)
@@ -25,22 +25,6 @@ class DocumentsBlock(blocks.StructBlock):
         template = "cms/site/pages/blocks/documents.html"
         description = "Un ou plusieurs documents, avec leur format et leur taille."
         preview_template = "cms/site/pages/blocks/previews/documents.html"
-
-    def bulk_to_python(self, values):
-        return super().bulk_to_python([_upgrade_single_document(value) for value in values])
-
-    def to_python(self, value):
-        return super().to_python(_upgrade_single_document(value))
-
-    def normalize(self, value):
-        return super().normalize(_upgrade_single_document(value))
-
-
-def _upgrade_single_document(value):
-    """Convert a value in the older single-document format to the current one. Other values are unchanged."""
-    if isinstance(value, dict) and "document" in value and "documents" not in value:
-        return {"title": "", "documents": [value["document"]]}
-    return value
 
 
 class VideoBlock(blocks.StructBlock):

@@ -1,9 +1,8 @@
-"""The « Liens publics » list, and the actions that create, confirm and withdraw a link."""
+"""The « Liens publics » list, and the actions that create and withdraw a link."""
 
 from typing import Any
 
 import django_filters
-from django.contrib.auth.models import AbstractUser
 from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
@@ -14,8 +13,7 @@ from wagtail.documents.models import Document
 from wagtail.images.models import Image
 from wagtail.permissions import policy_registry
 
-from cms.backoffice import dashboard
-from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone
+from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.backoffice.views.inspection import Notice, RecordInspectView
@@ -61,23 +59,6 @@ class CreateImageLinkView(CreateDocumentLinkView):
     file_model = Image
 
 
-class KeepLinkView(TransitionView):
-    request: AuthenticatedRequest
-    slug = "conserver"
-    label = "Conserver le lien public"
-    allows_bulk = True
-    is_primary = True
-    consequences = LINK_CONSEQUENCES
-    success_message = "lien public conservé."
-
-    @classmethod
-    def is_possible(cls, record: Any) -> bool:
-        return record.source == PublicLink.Origin.UPGRADE
-
-    def perform(self, data: dict[str, Any]) -> None:
-        services.create_public_link(file=self.object.file, user=self.request.user)
-
-
 class WithdrawLinkView(TransitionView):
     request: AuthenticatedRequest
     slug = "retirer"
@@ -101,7 +82,7 @@ class WithdrawLinkView(TransitionView):
 
 
 class PublicLinkFilterSet(WagtailFilterSet):
-    source = django_filters.ChoiceFilter(label="Statut", choices=PublicLink.Origin.choices)
+    source = django_filters.ChoiceFilter(label="Origine", choices=PublicLink.Origin.choices)
 
     class Meta:
         model = PublicLink
@@ -112,18 +93,7 @@ class PublicLinkInspectView(RecordInspectView):
     def get_notices(self) -> list[Notice]:
         if refusal := CreateDocumentLinkView.get_refusal(self.object.file):
             return [Notice(f"Ce lien ne fonctionne pas pour les visiteurs. {refusal}")]
-        if self.object.source == PublicLink.Origin.UPGRADE:
-            return [
-                Notice(
-                    "Ce document était public avant la mise à jour, sans qu’aucune page publique le cite. "
-                    "Conservez son lien s’il a été diffusé. Sinon, retirez-le."
-                )
-            ]
         return []
-
-
-def get_tone(link: PublicLink) -> Tone:
-    return Tone.WARNING if link.source == PublicLink.Origin.UPGRADE else Tone.SUCCESS
 
 
 def format_url(link: PublicLink) -> str:
@@ -145,7 +115,7 @@ class PublicLinkViewSet(RecordViewSet):
     ordering = ("-pk",)
     search_fields = ("document__title", "image__title")
     search_order = None
-    transitions = (KeepLinkView, WithdrawLinkView)
+    transitions = (WithdrawLinkView,)
     extra_views = (
         ("document/<int:pk>/", CreateDocumentLinkView, "document"),
         ("image/<int:pk>/", CreateImageLinkView, "image"),
@@ -154,21 +124,10 @@ class PublicLinkViewSet(RecordViewSet):
         "__str__",
         Column("filename", label="Fichier", accessor="file.filename"),
         AbsoluteDateColumn("added_on", label="Fichier ajouté le", accessor="file.created_at"),
-        StatusColumn("get_source_display", label="Statut", sort_key="source", tone=get_tone),
+        Column("get_source_display", label="Origine", sort_key="source"),
     ]
-    export = [("Titre", "file.title"), ("Fichier", "file.filename"), ("Statut", "get_source_display")]
+    export = [("Titre", "file.title"), ("Fichier", "file.filename"), ("Origine", "get_source_display")]
     sections = [("Lien public", [("Adresse", format_url), ("Fichier", format_file)])]
 
 
 public_links = PublicLinkViewSet("public_links")
-
-
-@dashboard.register(permission="pages.change_publiclink")
-def uncited_documents_panel(user: AbstractUser) -> dashboard.DashboardPanel:
-    """Build the panel of the documents that an upgrade left public although nothing cited them."""
-    links = PublicLink.objects.filter(source=PublicLink.Origin.UPGRADE)
-    return dashboard.build_panel(
-        "Documents publics qu’aucune page ne cite",
-        links.select_related("document").order_by("-pk"),
-        reverse("public_links:index", query={"source": PublicLink.Origin.UPGRADE}),
-    )

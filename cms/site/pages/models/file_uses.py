@@ -62,7 +62,8 @@ class PublicLink(FileUse):
 
     class Origin(models.TextChoices):
         STAFF = "staff", "Choisi par l’équipe"
-        UPGRADE = "upgrade", "À vérifier"
+        #: Nobody chose such a link, so it does not keep the document of a withdrawn text public.
+        UPGRADE = "upgrade", "Créé automatiquement"
 
     objects: ClassVar[PublicLinkManager] = PublicLinkManager()
 

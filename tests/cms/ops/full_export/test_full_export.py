@@ -9,6 +9,7 @@ from urllib.parse import quote
 
 import pytest
 import time_machine
+from django.apps import apps
 from django.core.files.base import ContentFile
 from django.core.files.storage import storages
 from django.test import Client
@@ -18,7 +19,7 @@ from wagtail.documents import get_document_model
 from association.membership.models import Signature
 from association.people.models import InterestDeclaration, User
 from cms.backoffice.roles import Role
-from cms.ops.full_export import services, tables
+from cms.ops.full_export import removed_data, services, tables
 from cms.ops.full_export.models import FullExport
 from cms.security.models import SecurityEvent
 from cms.site.pages.models import StandardPage
@@ -68,8 +69,12 @@ def test_export_contains_tables_files_pages_and_index(prepared, site):
     link = f'<p><a linktype="document" id="{guide.pk}">Le guide</a></p>'
     page = StandardPage(title="Nos missions", body=[("paragraph", link)])
     site.home.add_child(instance=page)
+    removed_data.save_rows("organisations.Organisation", "Anciens", {"Nom": "display_name"}).code(apps, None)
 
     archive = prepared()
+    removed_data.delete_files()
+    assert b"Clinique des Pins" in archive.read("Données retirées/Anciens.csv")
+    assert b"Anciens.csv" in archive.read("Sommaire.html")
     (organisation,) = read_table_rows(archive, "Tables/Organisations/Organisations.xlsx")
     assert organisation["N° FINESS"] == "090000019"
     (membership_row,) = read_table_rows(archive, "Tables/Adhérents/Adhésions.xlsx")

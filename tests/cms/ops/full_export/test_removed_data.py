@@ -2,11 +2,9 @@
 
 import pytest
 from django.apps import apps
-from django.urls import reverse
+from django.core.management import call_command
 
-from cms.backoffice.roles import Role
 from cms.ops.full_export import removed_data
-from tests.association.people.accounts.helpers import reauthenticate
 from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
@@ -37,15 +35,8 @@ def test_second_attempt_of_a_migration_replaces_its_file():
     assert lines == ["Nom;Commune;Personnalité", f"'=Clinique A;Albi;{organisation.get_kind_display()}"]
 
 
-def test_administrator_is_told_then_downloads_and_deletes_the_file(staff_client):
-    client = staff_client(Role.NETWORK_ADMINISTRATOR)
-    url = reverse("removed_data")
-    OrganisationFactory(display_name="Clinique A")
+def test_command_deletes_the_files():
+    OrganisationFactory()
     save_organisations()
-    assert "Organisations retirées.csv" in client.get(reverse("wagtailadmin_home")).text
-    assert "Organisations retirées.csv" in client.get(reverse("full_export")).text
-    reauthenticate(client)
-    assert "Clinique A" in client.get(url, {"file": "Organisations retirées.csv"}).text
-    assert client.get(url, {"file": "../removed/Organisations retirées.csv"}).status_code == 302
-    client.post(url)
-    assert "retirées par la mise à jour" not in client.get(reverse("wagtailadmin_home")).text
+    call_command("delete_removed_data")
+    assert removed_data.list_files() == []

@@ -120,7 +120,7 @@ def test_blocks_and_child_rows_are_scanned(site):
     write(
         site,
         ("button", {"label": "Voir", "page": target, "url": ""}),
-        ("document", {"document": leaflet}),
+        ("document", {"documents": [leaflet]}),
         ("callout", {"tone": "info", "title": "", "text": link("/le-reseau/absente/")}),
         ("timeline", [{"date": "1999", "title": "x", "text": link("https://frise.invalid/")}]),
     )

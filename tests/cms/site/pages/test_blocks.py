@@ -179,15 +179,6 @@ def test_documents_are_listed_with_their_type(client, site):
     assert "PDF" in page
 
 
-def test_legacy_single_document_block_still_works(client, site):
-    attachment = create_document()
-    page = add_page(site.about, StandardPage(title="Ancienne", slug="ancienne"))
-    legacy_body = [{"type": "document", "value": {"document": attachment.pk}, "id": "a"}]
-    page.body = STREAM.to_python(legacy_body)
-    page.save_revision().publish()
-    assert attachment.url in client.get(page.url).text
-
-
 def test_related_pages_are_public_only(client, site):
     draft = add_page(site.about, StandardPage(title="Brouillon", slug="brouillon", live=False))
     private = publish(site.about, StandardPage(title="Réservée", slug="reservee"))
