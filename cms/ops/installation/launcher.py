@@ -17,14 +17,12 @@ from tempfile import NamedTemporaryFile
 from typing import Any
 from urllib.parse import urlsplit
 
-from cms.core.distribution import BASE_DIR, CODE_DIR
+from cms.core.distribution import BASE_DIR
 from cms.ops.installation.progress import read_steps, remove_steps
 from cms.ops.installation.progress_page import serve_progress_page
 
 MANAGE = [sys.executable, str(BASE_DIR / "manage.py")]
-#: With -P and --pythonpath, a folder named `demo` in the current directory does not hide our package.
-GUNICORN = [sys.executable, "-P", "-m", "gunicorn", f"--pythonpath={CODE_DIR}"]
-GUNICORN_CONFIG = BASE_DIR / "gunicorn.conf.py"
+GUNICORN = [sys.executable, "-P", "-m", "gunicorn", f"--config={BASE_DIR / 'gunicorn.conf.py'}"]
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 POLL_SECONDS = 0.2
 #: A process that has not stopped after this time is killed. The next worker takes over an unfinished job.
@@ -104,8 +102,8 @@ def _serve(listener: socket.socket, *, reload: bool) -> None:
     else:
         # gunicorn takes over the socket, so that no request is refused while it starts.
         options = ["--preload", "--keep-alive=0", f"--bind=fd://{listener.fileno()}"]
-        command = [*GUNICORN, f"--config={GUNICORN_CONFIG}", *options, "cms.wsgi"]
-        web_server = _running(command, pass_fds=[listener.fileno()])
+        command = [*GUNICORN, *options, "cms.wsgi"]
+        web_server = _running(command, pass_fds=[listener.fileno()], env=_get_gunicorn_environment())
     with web_server as web:
         listener.close()
         with _running([*MANAGE, "announce_site"], stdout=subprocess.PIPE, text=True) as process:
@@ -116,6 +114,15 @@ def _serve(listener: socket.socket, *, reload: bool) -> None:
             _write(announcement)
             while True:
                 _watch(web, worker)
+
+
+def _get_gunicorn_environment() -> dict[str, str]:
+    """Put the current directory last on the import path, so that a `demo` folder there cannot hide ours.
+
+    gunicorn puts it first, unless it is already listed.
+    """
+    current = str(Path.cwd())
+    return os.environ | {"PWD": current, "PYTHONPATH": os.pathsep.join([*sys.path, current])}
 
 
 def _is_answering(host: str, port: int) -> bool:
