@@ -1,4 +1,7 @@
-"""Sign in to a new site over HTTP, publish a page, and read it as a visitor. `.ci/habits` runs this."""
+"""Sign in to a new site over HTTP, publish a page, and read it as a visitor. `.ci/habits` runs this.
+
+It also opens what the package reads from cms/resources/: the manual, « Nouveautés », a PDF.
+"""
 
 import os
 import sys
@@ -12,7 +15,9 @@ EXAMPLE_FOOTER = "Avec le soutien de la Région Exemple"
 
 session = requests.Session()
 session.trust_env = False
-session.mount("http://", HTTPAdapter(max_retries=Retry(120, read=0, backoff_factor=1, backoff_max=1)))
+# The status is 503 while the site is being prepared, and until its worker has started.
+retry = Retry(120, read=0, status_forcelist=[503], backoff_factor=1, backoff_max=1)
+session.mount("http://", HTTPAdapter(max_retries=retry))
 
 
 def get(path: str, expected_text: str) -> requests.Response:
@@ -34,12 +39,19 @@ def submit(path: str, fields: dict[str, str]) -> None:
 
 get("/", EXAMPLE_FOOTER)
 get("/static/cms/site/local.css", "funding-notice")
+if "--home-only" in sys.argv:
+    sys.exit()
+get("/health/", '"ok": true')
 home = get("/api/v2/pages/?slug=accueil", "Accueil").json()["items"][0]
 submit(
     "/compte/login/",
     {"login": os.environ["DJANGO_SUPERUSER_EMAIL"], "password": os.environ["DJANGO_SUPERUSER_PASSWORD"]},
 )
 get("/admin/", "/loans/")
+get("/admin/aide/premiers-pas/", "/static/help/home.webp")
+get("/static/help/home.webp", "WEBP")
+get("/admin/nouveautes/", "Ce que vous y gagnez")
+get("/admin/regionalneed/document/", "%PDF-")
 submit(
     f"/admin/pages/add/pages/standardpage/{home['id']}/",
     {
