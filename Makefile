@@ -22,10 +22,8 @@ TEST_DATA := var/tests
 TEST_ENV := DJANGO_SETTINGS_MODULE=cms.settings.test DEMO=0 DATA_DIR=$(TEST_DATA)
 APP_TESTS = $(or $(wildcard tests/$(APP) tests/*/$(APP)),$(error No folder of tests/ is named $(APP)))
 PYTEST = $(TEST_ENV) $(BIN)/pytest -q -n auto --maxprocesses 8 $(if $(APP),$(APP_TESTS)) $(PYTEST_ARGS)
-TEST_SCHEMA := $(TEST_DATA)/schema
 # Slow tests often wait for another process: one more worker keeps the cores busy.
-SLOW_ENV := PYTEST_XDIST_AUTO_NUM_WORKERS=$$(($$(getconf _NPROCESSORS_ONLN) + 1)) \
-	SCHEMA_SNAPSHOTS_DIR=$(abspath $(TEST_SCHEMA))
+SLOW_ENV := PYTEST_XDIST_AUTO_NUM_WORKERS=$$(($$(getconf _NPROCESSORS_ONLN) + 1))
 # `make test-release` runs the slow tests that this leaves out.
 STAGE := not release
 # Exit code 5 means that no test was selected, as happens when an app has none for one database.
@@ -61,11 +59,11 @@ test: $(VENV)/.dev ## Run the quick tests (APP=training: those of one app)
 	@echo "These were the quick tests. The others: make test-slow $(if $(APP),APP=$(APP))"
 
 .PHONY: test-screens
-test-screens: $(VENV)/.dev $(ICAL_JS) $(TEST_SCHEMA)/sqlite.sql ## Run the slow tests that SQLite is enough for: screens, the permission crawl, commands
+test-screens: $(VENV)/.dev $(ICAL_JS) ## Run the slow tests that SQLite is enough for: screens, the permission crawl, commands
 	DATABASE_URL= $(SLOW_ENV) $(PYTEST) -m "slow and not production_database and $(STAGE)" $(UNLESS_EMPTY)
 
 .PHONY: test-system
-test-system: $(VENV)/.dev $(OIDC_PROVIDER) $(TEST_SCHEMA)/sqlite.sql $(TEST_SCHEMA)/postgresql.sql ## Run the tests of the browser, the races and the servers; needs PostgreSQL, Chromium, nginx and npm
+test-system: $(VENV)/.dev $(OIDC_PROVIDER) ## Run the tests of the browser, the races and the servers; needs PostgreSQL, Chromium, nginx and npm
 	.ci/with-postgres env $(SLOW_ENV) $(PYTEST) -m "(production_database or both_databases) and $(STAGE)" $(UNLESS_EMPTY)
 
 .PHONY: test-slow
@@ -190,13 +188,8 @@ lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requiremen
 	$(LOCK) -c requirements/base.txt --extra s3 -o requirements/s3.txt
 	$(BIN)/python .ci/pin-for-uv requirements/*.txt
 
-.PHONY: snapshots
-snapshots: $(VENV)/.dev ## Add the new migrations to the schema snapshots, which fill an empty database; needs PostgreSQL
-	DATABASE_URL= $(BIN)/python -m tests.cms.ops.installation.releases snapshot
-	DATABASE_URL= .ci/with-postgres $(BIN)/python -m tests.cms.ops.installation.releases snapshot
-
 .PHONY: freeze-release
-freeze-release: $(VENV)/.dev ## Freeze the schema snapshots, a small database and the migrations of a release; needs PostgreSQL
+freeze-release: $(VENV)/.dev ## Freeze a small database, an archive and the migrations of a release; needs PostgreSQL
 	DATABASE_URL= $(BIN)/python -m tests.cms.ops.installation.releases
 	DATABASE_URL= .ci/with-postgres $(BIN)/python -m tests.cms.ops.installation.releases
 
@@ -227,13 +220,6 @@ NEXT := var/next
 IN_NEXT := --no-print-directory VENV=$(NEXT)/venv TEST_DATA=$(NEXT)/tests
 # What replaces a newly deprecated feature is often missing from the pinned version: list it, but do not fail.
 LIST_DEPRECATIONS := -W default::DeprecationWarning -W default::PendingDeprecationWarning
-
-# Slow tests create dozens of databases. The migrations that the snapshots lack are applied once, here.
-$(TEST_SCHEMA)/%.sql: cms/ops/installation/snapshots/%.sql $(VENV)/.dev $(shell find $(APPS) -path '*/migrations/0*.py')
-	rm -rf $@.data && mkdir -p $@.data
-	DATABASE_URL= DEMO=0 DATA_DIR=$@.data $(if $(filter postgresql,$*),.ci/with-postgres) \
-		sh -c '$(MANAGE) create_tables && $(MANAGE) schema' > $@.data/dump
-	mv $@.data/dump $@ && rm -r $@.data
 
 .PHONY: prepare
 prepare: $(VENV)/.run

@@ -69,18 +69,6 @@ def format_figures(figures):
             yield f"  {name:26} " + "   ".join(f"{label} {figure}" for label, figure in value.items())
 
 
-def load_snapshot(connection: object, **kwargs: object) -> None:
-    """Fill the scratch database as soon as Django opens it, so that `migrate` has little left to do."""
-    from django.db import DEFAULT_DB_ALIAS, connections
-    from django.db.backends.signals import connection_created
-
-    from cms.ops.installation import snapshot
-
-    if connection is connections[DEFAULT_DB_ALIAS]:
-        connection_created.disconnect(load_snapshot)
-        snapshot.load_if_empty()
-
-
 @contextmanager
 def scratch_database(*, serving=False):
     """Create a temporary database and yield the environment variables that other processes need to use it.
@@ -97,12 +85,10 @@ def scratch_database(*, serving=False):
     gc.enable()
     logging.disable(logging.INFO)  # The security log ignores LOG_LEVEL.
     from django.db import connection
-    from django.db.backends.signals import connection_created
     from django.test.utils import setup_databases, setup_test_environment, teardown_databases
 
     if serving:
         setup_test_environment()
-    connection_created.connect(load_snapshot)
     old = setup_databases(verbosity=0, interactive=False, serialized_aliases=())
     name = connection.settings_dict["NAME"]
     server = os.environ["DATABASE_URL"]

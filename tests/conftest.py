@@ -12,15 +12,13 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.cache import cache
 from django.core.files.storage import storages
 from django.core.management import call_command
-from django.db import DEFAULT_DB_ALIAS, connection, connections
-from django.db.backends.signals import connection_created
+from django.db import connection
 from django.test import TestCase, TransactionTestCase
 from hypothesis import HealthCheck, Phase
 from hypothesis import settings as hypothesis_settings
 
 from cms.backoffice.views.inspection import RecordInspectView
 from cms.core import modules, shared_cache
-from cms.ops.installation import snapshot
 from cms.ops.installation.database import without_site_setup
 from tests.chromium import CHROMIUM, launch_chromium
 from tests.clock import ForwardClockGuard, fixed_clock
@@ -206,22 +204,14 @@ def _index_only_where_marked(request):
         yield
 
 
-def load_snapshot(connection, **kwargs):
-    """Fill a new test database as soon as Django opens it, so that `migrate` has little left to do."""
-    if connection is connections[DEFAULT_DB_ALIAS]:
-        connection_created.disconnect(load_snapshot)
-        snapshot.load_if_empty()
-
-
 @pytest.fixture(scope="session")
-def _tables_from_snapshot():
-    connection_created.connect(load_snapshot)
+def _without_site_setup():
     with without_site_setup():
         yield
 
 
 @pytest.fixture(scope="session")
-def django_db_setup(_tables_from_snapshot, django_db_setup, django_db_blocker):
+def django_db_setup(_without_site_setup, django_db_setup, django_db_blocker):
     """Set up the database of a new installation, and restore it after each test that commits.
 
     Django would empty every table after such a test, including Wagtail's root page and the reference data.

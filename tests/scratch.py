@@ -101,7 +101,6 @@ def build_environment(folder, url, **more):
         "PYTHONUNBUFFERED": "1",
         "DATABASE_URL": url,
         "DATA_DIR": str(folder),
-        "SCHEMA_SNAPSHOTS_DIR": str(settings.SCHEMA_SNAPSHOTS_DIR),
         "DJANGO_SETTINGS_MODULE": "cms.settings.dev",
         **more,
     }

@@ -14,10 +14,8 @@ from urllib.parse import quote
 
 import django
 from django.db import connection
-from django.db.backends.signals import connection_created
 from django.test.utils import setup_databases, teardown_databases
 
-from benchmarks.databases import load_snapshot
 from benchmarks.measuring import progress
 
 
@@ -37,7 +35,6 @@ def main() -> None:
         if is_sqlite:
             connection.settings_dict["TEST"]["NAME"] = f"{folder}/exercice.sqlite3"
         progress("Creating the database")
-        connection_created.connect(load_snapshot)
         old_config = setup_databases(verbosity=0, interactive=False, serialized_aliases=())
         try:
             progress(f"Preparing {options.recipients} e-mails")

@@ -50,7 +50,7 @@ class Site:
 
     def run(self, *arguments: str, module: str = "benchmarks.years_drill.process") -> None:
         """Run a step of `process.py`, or another module, on this site, without the caller's configuration."""
-        inherited = ("HOME", "LANG", "PATH", "SCHEMA_SNAPSHOTS_DIR")
+        inherited = ("HOME", "LANG", "PATH")
         environment = {name: os.environ[name] for name in inherited if name in os.environ} | {
             "DATABASE_URL": self.url,
             "DATA_DIR": str(self.folder),

@@ -200,10 +200,6 @@ DATABASES = {
     )
 }
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
-# The SQL that fills an empty database. The migrations that it lacks are applied after it.
-SCHEMA_SNAPSHOTS_DIR = Path(
-    env.str("SCHEMA_SNAPSHOTS_DIR", default=str(Path(__file__).parents[1] / "ops/installation/snapshots"))
-)
 # Whether every command says what the database lacks. Otherwise, only `check --database default` does.
 ALWAYS_CHECK_INSTALLATION = False
 

@@ -24,8 +24,6 @@ LOADED_BY_CONVENTION = [
     *(f"{app}.{name}.*" for app in APPS for name in ("migrations", "templatetags")),
     *(f"{app}.management.commands.*" for app in APPS),
     "cms.cli",
-    "cms.ops.installation.postgresql",
-    "cms.ops.installation.sqlite",
     "cms.settings.*",
     "cms.site.traffic.web_nodes",  # gunicorn.conf.py imports it.
     "cms.wsgi",

@@ -5,31 +5,13 @@ from contextlib import contextmanager
 
 from django.apps import AppConfig, apps
 from django.contrib.auth.management import create_permissions
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 from django.db import DEFAULT_DB_ALIAS, connection
 from django.db.migrations.executor import MigrationExecutor
-from django.db.migrations.recorder import MigrationRecorder
 from django.db.models.signals import post_migrate
 
-from cms.ops.installation import snapshot
 from cms.ops.installation.quiet import suppress_info_logs
 from cms.ops.jobs.data_time_zone import adopt_time_zone
-
-#: The migrations that only the databases created before a reset have applied: versions 0.2 to 0.4.
-OBSOLETE_MIGRATIONS = {
-    ("people", name) for name in ("0001_user", "0003_trigram_indexes", "0003_name_indexes")
-}
-OBSOLETE_DATABASE_MESSAGE = (
-    "Cette base de données a été créée par Maillage 0.4 ou une version antérieure, et ne peut pas être mise "
-    "à jour. Elle n’a pas été modifiée.\n"
-    "Démonstration : lancez « make demo-reset ».\n"
-    "Site réel : suivez « Database from before version 1.0 » dans docs/runbook.md."
-)
-
-
-def is_obsolete() -> bool:
-    """Return whether the database was created before the last reset of the migrations."""
-    return not OBSOLETE_MIGRATIONS.isdisjoint(MigrationRecorder(connection).applied_migrations())
 
 
 def has_unapplied_migrations() -> bool:
@@ -38,14 +20,7 @@ def has_unapplied_migrations() -> bool:
 
 
 def create_tables() -> None:
-    """Load the snapshot if the database is empty, then apply the migrations that it lacks.
-
-    Raises:
-        CommandError: The database is too old to be upgraded.
-    """
-    if is_obsolete():
-        raise CommandError(OBSOLETE_DATABASE_MESSAGE)
-    snapshot.load_if_empty()
+    """Apply the missing migrations, and add no role and no page."""
     if has_unapplied_migrations():
         with without_site_setup():
             call_command("migrate", verbosity=0)

@@ -4,7 +4,7 @@ from importlib import import_module
 
 import pytest
 from django.db import connection
-from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.loader import MigrationLoader
 
 from care.models import CareService, Trial
 from tests.care.factories import MENDE, create_entry, create_facility
@@ -20,7 +20,7 @@ def test_services_that_share_a_number_become_one_trial_and_their_links_still_wor
     second = create_entry(CareService, create_facility(**MENDE))
     unvalidated = create_entry(CareService, validated_on=None)
     connection.check_constraints()
-    loader = MigrationExecutor(connection).loader
+    loader = MigrationLoader(connection, replace_migrations=False)
     state = loader.project_state(
         [("care", "0011_carry_trials_over"), ("wagtailredirects", "0008_add_verbose_name_plural")]
     )

@@ -1,25 +1,50 @@
 """Tests of the upgrade from each release (docs/releasing.md)."""
 
-import pytest
+import json
 
-from tests.cms.ops.installation import releases
+import pytest
+from django.db import connection
+
+from tests.cms.ops.installation import contents, releases
 
 VERSIONS = {"1.0.0"} | {path.name.partition("-")[0] for path in releases.RELEASED_DIR.glob("*.sql.xz")}
+#: What the frozen sites changed by being used: their pages and collections, and the text of their charter.
+EDITED_MODELS = ("wagtailcore.", "charter.CharterText", "charter.Commitment")
+ARCHIVES = [f"{version}-{connection.vendor}" for version in sorted(VERSIONS | {"between"})]
 
 
 @pytest.mark.slow
 @pytest.mark.both_databases
+@pytest.mark.django_db
 @pytest.mark.parametrize("version", sorted(VERSIONS))
-def test_database_of_released_version_is_upgraded_and_serves_its_pages(version):
+def test_database_of_released_version_is_upgraded_and_equals_a_new_one(version, tmp_path):
     """Never regenerate the data: a migration that fails on it would also fail on the networks' databases."""
-    releases.run_on_empty_site("check_upgrade", version)
+    labels = [label for label in contents.list_filled_models() if not label.startswith(EDITED_MODELS)]
+    report_path = tmp_path / "upgraded.json"
+
+    releases.run_on_empty_site("frozen_databases.check_upgrade", version, str(report_path), *labels)
+
+    upgraded = json.loads(report_path.read_text())
+    assert len(upgraded["definitions"]) > 1000
+    assert upgraded["definitions"] == contents.list_definitions()
+    assert {"auth.Permission", "pages.NewsCategory", "pages.Theme"} < set(labels)
+    assert upgraded["rows"] == contents.list_rows(labels)
 
 
-def test_released_migrations_and_their_snapshots_are_unchanged():
-    """Sites never apply a migration twice, so a correction must be a new migration.
+@pytest.mark.slow
+@pytest.mark.both_databases
+def test_archive_of_each_release_opens_and_lacks_only_later_migrations():
+    releases.run_on_empty_site("frozen_archives.check_opening", *ARCHIVES)
 
-    The snapshots were written from these migrations, and agree with them for as long as neither changes.
-    """
+
+@pytest.mark.release
+@pytest.mark.both_databases
+@pytest.mark.parametrize("name", ARCHIVES)
+def test_archive_of_each_release_is_restored_whole(name):
+    releases.run_on_empty_site("frozen_archives.check_restore", name)
+
+
+def test_released_migrations_are_unchanged():
+    """Sites never apply a migration twice, so a correction must be a new migration."""
     lines = [line.split() for line in releases.CHECKSUMS_PATH.read_text().splitlines()]
-    assert {releases.ROOT / name for _, name in lines} > set(releases.SNAPSHOTS_DIR.glob("*.sql"))
     assert [name for checksum, name in lines if releases.get_checksum(releases.ROOT / name) != checksum] == []

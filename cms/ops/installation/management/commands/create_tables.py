@@ -6,7 +6,7 @@ from cms.ops.installation.database import create_tables
 
 
 class Command(BaseCommand):
-    help = "Create the tables from the schema snapshot, or migrate them. Add no role and no page."
+    help = "Create or migrate the tables. Add no role and no page."
     requires_system_checks = []
 
     def handle(self, **options: object) -> None:

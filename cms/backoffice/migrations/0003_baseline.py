@@ -1,0 +1,7 @@
+"""The point from which this app goes on. `installation.0001_baseline` replaces the migrations before it."""
+
+from django.db import migrations
+
+
+class Migration(migrations.Migration):
+    dependencies = [("backoffice", "0002_delete_views_of_removed_filters")]

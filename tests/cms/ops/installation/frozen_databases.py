@@ -1,0 +1,69 @@
+"""The database of each release, with the invented data of the permission tests."""
+
+import json
+import lzma
+from pathlib import Path
+
+from django.apps import apps
+from django.contrib.contenttypes.models import ContentType
+from django.core.management import call_command
+from django.db import connection, transaction
+from django.test import Client
+from django.urls import reverse
+from wagtail.admin.viewsets import viewsets
+from wagtail.models import Page, Site
+
+from association.people.models import User
+from cms.backoffice.module_settings import set_enabled_modules
+from cms.backoffice.viewsets import RecordViewSet
+from cms.core.modules import Module
+from cms.ops.backup import safety_copy
+from cms.ops.backup.services import check_archive, list_archives
+from tests.cms.ops.installation import contents, sql_dumps
+from tests.cms.ops.installation.releases import RELEASED_DIR
+
+
+def get_path(version: str) -> Path:
+    return RELEASED_DIR / f"{version}-{connection.vendor}.sql.xz"
+
+
+def freeze(version: str) -> None:
+    from tests.project.sample_data import site as site_data
+
+    for command in ("create_tables", "createcachetable", "sync_roles", "load_reference"):
+        call_command(command, verbosity=0)
+    set_enabled_modules(enabled=set(Module))
+    with transaction.atomic():
+        site_data.populate()
+    get_path(version).write_bytes(lzma.compress(sql_dumps.dump().encode()))
+
+
+def check_upgrade(version: str, report_path: str, *labels: str) -> None:
+    """Load a frozen database and upgrade it, report its schema and some rows, then open its pages."""
+    sql_dumps.load(lzma.decompress(get_path(version).read_bytes()).decode())
+    call_command("prepare")
+    (copy,) = list_archives(safety_copy.get_folder())
+    check_archive(archive=copy)
+    for model in apps.get_models():
+        if model._meta.can_migrate(connection):
+            list(model._base_manager.all())
+    assert [row for row in ContentType.objects.all() if row.model_class() is None] == []
+    report = {"definitions": contents.list_definitions(), "rows": contents.list_rows(labels)}
+    Path(report_path).write_text(json.dumps(report))
+    check_pages()
+
+
+def check_pages() -> None:
+    client = Client(headers={"host": "localhost"})
+    client.force_login(User.objects.create_superuser(email="upgrade@exemple.invalid"))
+    pages = Page.objects.in_site(Site.objects.get(is_default_site=True)).live().public()
+    paths = [page.get_url_parts()[2] for page in pages]
+    paths += map(reverse, ["wagtailadmin_home", "wagtailadmin_reports:site_history", "trash:index"])
+    paths += [
+        reverse(viewset.get_url_name("index"))
+        for viewset in viewsets.viewsets
+        if isinstance(viewset, RecordViewSet)
+    ]
+    assert len(paths) > 50
+    statuses = {path: client.get(path, follow=True).status_code for path in paths}
+    assert set(statuses.values()) == {200}, {path: code for path, code in statuses.items() if code != 200}
