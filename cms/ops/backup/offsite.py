@@ -33,7 +33,10 @@ class S3Folder:
             import boto3
             from botocore.config import Config
         except ImportError:
-            raise BackupError("Il manque les paquets de S3 : lancez « maillage restart ».") from None
+            raise BackupError(
+                "Il manque les paquets de S3 : lancez « maillage restart » sur un serveur, "
+                "et ailleurs « pip install 'django-storages[s3]' »."
+            ) from None
         bucket_name, _, folder = url.path.strip("/").partition("/")
         if not bucket_name:
             raise BackupError(INVALID_URL_MESSAGE)

@@ -60,7 +60,7 @@ def verify_restore() -> LastResult:
         BackupError: There is no regular backup yet, or another verification is running. Nothing is recorded.
     """
     if not services.list_archives(services.get_backup_folder()):
-        raise BackupError("Il n’y a pas encore de sauvegarde : lancez d’abord « maillage backup ».")
+        raise BackupError("Il n’y a pas encore de sauvegarde : lancez d’abord « maillage manage backup ».")
     with ExitStack() as stack:
         # The folder is deleted at the end or, if this process is killed, by the next backup.
         scratch = working_folder(services.get_plaintext_folder(), Path(f"verification{ARCHIVE_SUFFIX}"))
