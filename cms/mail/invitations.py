@@ -1,7 +1,12 @@
 """Meeting requests sent by e-mail (RFC 6047): pass an Invitation to `queue_email()`.
 
 The outbox remembers what each mailbox was last sent about an event. An update thus keeps its ORGANIZER and
-never lowers its SEQUENCE, and a reply can be checked against it (calendar_replies.py).
+never lowers its SEQUENCE, and a reply can be checked against it (calendar_replies.py). That memory lasts as
+long as sent e-mails are kept.
+
+A shared mailbox keeps a meeting while anybody who uses it is invited. After a change of address, the former
+mailbox keeps its outdated event, because it may have become somebody else's. Without a mailbox for replies, a
+calendar still answers the first ORGANIZER after that person has left.
 """
 
 from dataclasses import dataclass, replace

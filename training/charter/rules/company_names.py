@@ -1,4 +1,11 @@
-"""Recognising health companies in free text: the public description of a course, or the name of a payer."""
+"""Recognising health companies in free text: the public description of a course, or the name of a payer.
+
+A company is known if it is an industry funder, follows the word "Laboratoires", or is in
+reference/companies.csv. The `bdpm` rows of that file are holders of marketing authorisations in the Base de
+données publique des médicaments (CIS_bdpm.txt, January 2026): those of cancer drugs, and the largest others.
+Its `manual` rows (devices, tests, nutrition, a few drug companies) and all other names are model-labelled,
+from no register. Do not add a name that is also a common word. Names of drugs are not known.
+"""
 
 import csv
 import re
@@ -25,10 +32,7 @@ ADDRESS_PATTERN = re.compile(r"(?:https?://|[\w.+-]{0,64}@)([\w.-]+)\S*")
 
 @cache
 def get_main_companies() -> dict[str, str]:
-    """Return the shipped list of health companies, as {normalised name or other name: usual name}.
-
-    Its sources are in docs/funding-charter.md.
-    """
+    """Return the shipped list of health companies, as {normalised name or other name: usual name}."""
     text = (Path(__file__).parent.parent / "reference" / "companies.csv").read_text(encoding="utf-8")
     return {
         normalize_with_homoglyphs(name): row["name"]
