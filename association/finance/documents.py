@@ -75,7 +75,7 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
     if variant == Variant.PLAIN:  # The portal may take any PDF/A-3 for a Factur-X.
         return pdf.compile(TEMPLATE, data)
     document = pdf.compile(TEMPLATE, data, standards=["a-3a"])
-    if invoice.is_imported or (original and original.is_imported):
+    if not invoice.is_factur_x:
         return document
     return embed_invoice_data(document, invoice, lines, terms, prepayments, variant)
 

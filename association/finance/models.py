@@ -182,6 +182,11 @@ class Invoice(CustomerRecord):
         return "Appel de cotisation" if self.source == Source.DUES else "Facture"
 
     @property
+    def is_factur_x(self) -> bool:
+        """Whether its PDF embeds data. That of an imported call, or of its credit note, does not."""
+        return not (self.corrected_invoice or self).is_imported
+
+    @property
     def name_for_customer(self) -> str:
         """Its title and number. An imported call goes by its subject: the customer never saw that number."""
         return self.subject if self.is_imported else str(self)

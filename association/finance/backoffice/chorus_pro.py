@@ -81,7 +81,7 @@ class DepositListView(ActionView):
     @cached_property
     def invoices(self) -> list[Invoice]:
         invoices = Invoice.objects.for_staff(self.request.user).to_deposit()
-        return list(invoices.select_related("organisation").order_by("issued_on", "pk"))
+        return list(invoices.select_related("organisation", "corrected_invoice").order_by("issued_on", "pk"))
 
     @cached_property
     def ready_invoices(self) -> list[Invoice]:
@@ -109,7 +109,7 @@ class DepositListView(ActionView):
         if self.request.method == "POST":
             return self.request.POST.getlist("invoices")
         ready = [invoice for invoice in self.ready_invoices if invoice not in self.awaiting_order_number]
-        keys = [str(invoice.pk) for invoice in ready if not invoice.rejected_on]
+        keys = [str(invoice.pk) for invoice in ready if invoice.is_factur_x and not invoice.rejected_on]
         return keys[: chorus_pro.MAX_BATCH_SIZE]
 
     def post(self, request, *args, **kwargs):

@@ -138,7 +138,7 @@ def build_batch(invoices: Collection[Invoice]) -> bytes:
     """Return the ZIP file that the portal takes as a batch: one Factur-X for each document, and no folder.
 
     Raises:
-        BusinessRuleError: There are too many documents, or one lacks a reference.
+        BusinessRuleError: There are too many documents, or one lacks a reference or is not a Factur-X.
     """
     if len(invoices) > MAX_BATCH_SIZE:
         raise BusinessRuleError(f"Un lot compte {MAX_BATCH_SIZE} documents au plus : décochez les autres.")
@@ -146,6 +146,10 @@ def build_batch(invoices: Collection[Invoice]) -> bytes:
         raise BusinessRuleError(
             f"Chorus Pro rejetterait ce lot : il manque des références à {', '.join(incomplete)}. "
             "Complétez ces documents, ou décochez-les."
+        )
+    if plain := [invoice.number for invoice in invoices if not invoice.is_factur_x]:
+        raise BusinessRuleError(
+            f"Décochez {', '.join(plain)} : l’avoir sur un appel importé se dépose à l’unité, en PDF simple."
         )
     content = io.BytesIO()
     with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:

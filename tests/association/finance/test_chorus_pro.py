@@ -15,6 +15,7 @@ from pypdf import PdfReader
 from association.finance.backoffice.chorus_pro import DepositForm
 from association.finance.journal.closing import close_year
 from association.finance.models import Invoice
+from association.finance.rules import Source
 from association.finance.services.chorus_pro import (
     correct_references,
     get_missing_references,
@@ -220,3 +221,20 @@ def test_editing_a_customer_spares_closed_years_and_the_invoices_of_a_merged_ent
     current = make_invoice(organisation=hospital)
     update_customer(organisation=hospital, values={"service_code": "DAF"})
     assert [reload_invoice(row).service_code for row in (closed, *merged, current)] == ["", "", "", "DAF"]
+
+
+def test_credit_note_on_an_imported_call_is_deposited_alone_as_a_plain_pdf(staff_client, hospital):
+    set_finance_settings(siret="73282932000074")
+    hospital.requires_order_number = False
+    hospital.save()
+    call = make_invoice(organisation=hospital, source=Source.DUES, imported=True)
+    record_deposit(invoices=[call], deposited_on=today())
+    credit_note = issue_credit_note(invoice=call, reason="Remise", send=False)
+    client = staff_client(Role.ACCOUNTANT)
+    url = reverse("invoice:chorus")
+    page = client.get(url)
+    assert [(row["invoice"], row["ticked"]) for row in page.context["rows"]] == [(credit_note, False)]
+    assert "variant=plain" in page.text
+    assert "variant=chorus" not in page.text
+    refusal = client.post(url, {"download": "", "invoices": [credit_note.pk]})
+    assert f"Décochez {credit_note.number}" in refusal.text
