@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -15,6 +16,7 @@ from association.privacy.services.subjects import build_subject, get_linked_subj
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.personal_data import get_unsent_warnings
+from cms.ops.full_export import removed_data
 from cms.privacy.erasure_lock import acquire_erasure_lock
 from cms.privacy.table_policies import Erasure, TablePolicy, get_table_policies
 
@@ -101,6 +103,7 @@ def erase_subject(subject: Subject, *, is_purge: bool = False) -> dict[str, list
     # The audit entries that the erasure itself created, such as a cancelled registration, also name the
     # person.
     AuditEntry.objects.filter(uuid=context.uuid).erase_values()
+    transaction.on_commit(partial(removed_data.erase_mentions, subject))
     return outcome
 
 

@@ -3,8 +3,10 @@
 The full export includes them, until `manage.py delete_removed_data` deletes them.
 """
 
+import csv
+import io
 import sys
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
 from django.apps.registry import Apps
 from django.core.files.base import ContentFile
@@ -13,6 +15,8 @@ from django.db import migrations
 
 from cms.documents.exports import encode_csv_lines
 from cms.ops.backup.bucket import delete_noncurrent_versions
+from cms.privacy.mentions import Mentions
+from cms.privacy.subjects import Subject
 
 #: The folder of these files, in the private storage.
 REMOVED_DATA_FOLDER = "removed"
@@ -40,12 +44,17 @@ def save_rows(model_label: str, title: str, columns: Mapping[str, str]) -> migra
                 row.append(labels[lookup].get(value, value) if lookup in labels else value)
             rows.append(row)
         if rows:
-            name = f"{REMOVED_DATA_FOLDER}/{title}.csv"
-            storages["private"].delete(name)  # An upgrade that failed later may have left the file.
-            storages["private"].save(name, ContentFile(b"".join(encode_csv_lines(list(columns), rows))))
+            _replace_file(f"{title}.csv", list(columns), rows)  # A failed upgrade may have left one.
             sys.stderr.write(f"\n  Données retirées, à récupérer dans « Tout exporter » : {title}.csv\n")
 
     return migrations.RunPython(write_file, migrations.RunPython.noop)
+
+
+def _replace_file(name: str, headings: Sequence[str], rows: Iterable[Iterable]) -> None:
+    content = ContentFile(b"".join(encode_csv_lines(headings, rows)))
+    path = f"{REMOVED_DATA_FOLDER}/{name}"
+    storages["private"].delete(path)
+    storages["private"].save(path, content)
 
 
 def list_files() -> list[str]:
@@ -62,8 +71,20 @@ def read_file(name: str) -> bytes:
         return file.read()
 
 
+def erase_mentions(subject: Subject) -> None:
+    """Redact a person in the files, and delete the rows that have their name in two cells."""
+    mentions = Mentions(subject)
+    for name in list_files():
+        text = read_file(name).decode("utf-8-sig")
+        headings, *rows = csv.reader(io.StringIO(text, newline=""), delimiter=";")
+        redacted = [mentions.redact_value(row) for row in rows]
+        kept = [row for row in redacted if not mentions.occurs_in(*row)]
+        if kept != rows:
+            _replace_file(name, headings, kept)
+            delete_noncurrent_versions(REMOVED_DATA_FOLDER)
+
+
 def delete_files() -> None:
-    """Delete all the files. They may name people, and the erasure of a person does not reach them."""
     for name in list_files():
         storages["private"].delete(f"{REMOVED_DATA_FOLDER}/{name}")
     delete_noncurrent_versions(REMOVED_DATA_FOLDER)
