@@ -162,6 +162,18 @@ def test_make_run_says_what_to_do_when_its_port_is_taken(tmp_path):
     assert "Choose another port" in output
 
 
+def test_second_launcher_on_the_same_data_is_refused(tmp_path):
+    port = free_port()
+    with make_run(tmp_path, "", port):
+        wait_until(lambda: "Cotisations…" in get_progress_page(port))
+        env = environment(tmp_path, "", free_port(), SITE_URL="http://localhost")
+        with scratch.start_python(
+            "-c", LAUNCH, "false", env=env, stderr=subprocess.PIPE, text=True
+        ) as second:
+            _, errors = second.communicate(timeout=20)
+    assert f"already running on {tmp_path}" in errors
+
+
 def test_200_parallel_sqlite_writes_all_succeed(url, tmp_path):
     if connection.vendor != "sqlite":
         pytest.skip("about SQLite: run without DATABASE_URL")

@@ -3,6 +3,7 @@
 It does not load the apps, so that the address answers at once. Production uses the init system instead.
 """
 
+import fcntl
 import os
 import signal
 import socket
@@ -37,8 +38,7 @@ def launch(prepare_command: list[str], *, reload: bool = False) -> None:
     for number in STOP_SIGNALS:
         signal.signal(number, _interrupt)
     try:
-        with _listen() as listener:
-            _make_data_folder()
+        with _hold_data_folder(), _listen() as listener:
             _prepare(prepare_command, listener)
             _serve(listener, reload=reload)
     except KeyboardInterrupt:
@@ -60,13 +60,22 @@ def _listen() -> socket.socket:
         sys.exit(f"{error.strerror}. Choose another port, for example with PORT=8080.")
 
 
-def _make_data_folder() -> None:
+@contextmanager
+def _hold_data_folder() -> Iterator[None]:
+    """Create the data folder and lock it during the block: two launchers would migrate the same database."""
     folder = Path(os.environ["DATA_DIR"])
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        lock = (folder / "run.lock").open("w")
     except OSError as error:
         sys.exit(f"{folder} cannot be the data folder: {error.strerror}.")
-    _write(f"Data folder: {folder}\n")
+    with lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            sys.exit(f"Maillage is already running on {folder}. Stop it first, with Ctrl-C in its terminal.")
+        _write(f"Data folder: {folder}\n")
+        yield
 
 
 def _prepare(command: list[str], listener: socket.socket) -> None:
