@@ -121,7 +121,7 @@ def execute(command_line: list[str]) -> None:
     """Run Django's command line."""
     try:
         execute_from_command_line(command_line)
-    except ImproperlyConfigured as error:
+    except (ImproperlyConfigured, OSError) as error:
         if settings.configured:
             raise
         sys.exit(str(error))  # The settings name what to correct: a traceback would bury it.

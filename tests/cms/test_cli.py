@@ -85,6 +85,13 @@ def test_manage_has_the_production_settings_and_no_demonstration_on_a_server(mai
     assert (environment["DJANGO_SETTINGS_MODULE"], environment["DEMO"]) == ("cms.settings.production", "0")
 
 
+def test_data_folder_that_the_settings_cannot_create_is_named_without_traceback(maillage, monkeypatch):
+    monkeypatch.setattr(cli, "settings", Mock(configured=False))
+    cli.execute_from_command_line.side_effect = PermissionError(13, "Permission denied", "/srv/a")
+    with pytest.raises(SystemExit, match="Permission denied: '/srv/a'"):
+        maillage("manage --data-dir /srv/a backup")
+
+
 def test_version_is_that_of_the_project(maillage, capsys):
     with pytest.raises(SystemExit, match="0"):
         maillage("--version")
