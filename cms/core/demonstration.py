@@ -4,6 +4,7 @@ from typing import Any
 
 from allauth.account.models import EmailAddress
 from django.conf import settings
+from django.contrib.auth import get_user_model
 from django.core.checks import Error, Tags, register
 from django.db import DatabaseError
 
@@ -36,3 +37,15 @@ def check_real_data(app_configs: object, **kwargs: Any) -> list[Error]:
         return []  # The command that needs the database reports the error.
     message = "This database has verified accounts at demo.invalid: it comes from the demonstration."
     return [Error(message, hint="Its data is invented: start from an empty site.", id="core.E001")]
+
+
+@register()
+def check_demonstration_data(app_configs: object, **kwargs: Any) -> list[Error]:
+    """Stop the commands that take a real site for the demonstration, which is never backed up."""
+    try:
+        if not settings.DEMO or is_demonstration_data() or not get_user_model().objects.exists():
+            return []
+    except DatabaseError:
+        return []  # A new database has no table yet.
+    message = f"The site in {settings.DATA_DIR} has accounts of its own: it is not the demonstration."
+    return [Error(message, hint="Add --no-demo, or with make DEMO=0.", id="core.E002")]

@@ -6,7 +6,7 @@ from django.contrib.auth import authenticate, get_user
 from django.contrib.auth.password_validation import validate_password
 from django.core.exceptions import ValidationError
 
-from cms.core.demonstration import DEMO_PASSWORD, check_real_data
+from cms.core.demonstration import DEMO_PASSWORD, check_demonstration_data, check_real_data
 from demo.templatetags.demo_accounts import get_demo_accounts
 from tests.factories import UserFactory
 
@@ -44,3 +44,13 @@ def test_only_a_verified_address_marks_the_data_of_the_demonstration():
     assert check_real_data(None) == []
     EmailAddress.objects.update(verified=True)
     assert [error.id for error in check_real_data(None)] == ["core.E001"]
+
+
+@pytest.mark.django_db
+def test_real_site_is_not_run_as_the_demonstration(settings):
+    settings.DEMO = True
+    assert check_demonstration_data(None) == []
+    user = UserFactory(email="direction@reseau.example")
+    assert [error.id for error in check_demonstration_data(None)] == ["core.E002"]
+    EmailAddress.objects.create(user=user, email="reseau@demo.invalid", verified=True)
+    assert check_demonstration_data(None) == []
