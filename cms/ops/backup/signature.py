@@ -23,8 +23,8 @@ DAMAGED_MESSAGE = (
 FORGED_MESSAGE = (
     "Cette archive n’a pas été faite par cette installation, ou a été modifiée : aucune donnée n’a été "
     "modifiée. Si elle a été faite avec une autre SECRET_KEY, ajoutez celle-ci à SECRET_KEY_FALLBACKS et "
-    "recommencez, "
-    "puis retirez-la si elle a fuité."
+    "recommencez, puis retirez-la si elle a fuité. Pour reprendre un essai dans un nouveau dossier de "
+    "données, copiez-y plutôt le fichier secret_key de l’ancien."
 )
 
 

@@ -141,6 +141,15 @@ def test_backup_command_keeps_only_latest_archives_in_default_folder(settings, t
     assert len(services.list_archives(tmp_path / "backups")) == 3
 
 
+def test_backup_of_a_trial_names_the_key_that_its_restore_needs(settings, tmp_path, monkeypatch, capsys):
+    settings.DATA_DIR = tmp_path
+    (tmp_path / "secret_key").touch()
+    summary = SimpleNamespace(path=tmp_path, is_demonstration=False)
+    monkeypatch.setattr(backup, "back_up", lambda to, is_manual: summary)
+    call_command("backup", to=tmp_path)
+    assert str(tmp_path / "secret_key") in capsys.readouterr().out
+
+
 @pytest.mark.django_db
 def test_health_check_reports_failed_backup(settings, monkeypatch):
     settings.BACKUP_DIR = "/backups"

@@ -46,6 +46,8 @@ class Command(BaseCommand):
         self.stdout.write(str(outcome))
         if outcome.is_demonstration:
             self.stdout.write(DEMONSTRATION_MESSAGE)
+        elif (key_file := settings.DATA_DIR / "secret_key").exists():
+            self.stdout.write(f"Gardez aussi une copie de {key_file} : la restauration exige cette clé.")
         if settings.BACKUP_OFFSITE_URL and not to:
             self.copy_offsite(outcome.path)
 
