@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from django.apps import apps
 from django.db import models
 from django.utils.text import capfirst
-from wagtail.contrib.settings.models import BaseSiteSetting
+from wagtail.contrib.settings.models import AbstractSetting
 from wagtail.models import Page, Task
 
 from cms.core.discovery import get_added_apps, get_project_apps
@@ -90,7 +90,7 @@ def get_exported_fields(model: type[models.Model]) -> list[models.Field]:
 
 def get_table_name(model: type[models.Model]) -> str:
     """Return the French display name of a model's table."""
-    is_singleton = issubclass(model, BaseSiteSetting)
+    is_singleton = issubclass(model, AbstractSetting)
     return capfirst(str(model._meta.verbose_name if is_singleton else model._meta.verbose_name_plural))
 
 

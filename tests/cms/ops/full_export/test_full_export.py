@@ -22,7 +22,7 @@ from cms.backoffice.roles import Role
 from cms.ops.full_export import removed_data, services, tables
 from cms.ops.full_export.models import FullExport
 from cms.security.models import SecurityEvent
-from cms.site.pages.models import StandardPage
+from cms.site.pages.models import NetworkSettings, StandardPage
 from tests.association.people.accounts.helpers import reauthenticate
 from tests.cms.backoffice.helpers import get_html
 from tests.factories import OrganisationFactory, create_member, create_person
@@ -134,6 +134,10 @@ def test_export_excludes_secret_columns():
         "editorial.externalurl.digest",
         "sending.trackedlink.key",
     }
+
+
+def test_table_of_settings_is_named_in_the_singular():
+    assert tables.get_table_name(NetworkSettings) == "Identité du réseau"
 
 
 def test_security_log_records_each_table_its_people_count_and_download(prepared):
