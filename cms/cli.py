@@ -4,6 +4,7 @@ A server made by deploy/install has a command of the same name, deploy/maillage,
 """
 
 import argparse
+import gc
 import os
 import sys
 from pathlib import Path
@@ -119,6 +120,7 @@ def get_folder_name() -> str:
 
 def execute(command_line: list[str]) -> None:
     """Run Django's command line."""
+    gc.set_threshold(20_000)  # As for gunicorn: with the default, collecting takes a fifth of `prepare`.
     try:
         execute_from_command_line(command_line)
     except (ImproperlyConfigured, OSError) as error:
