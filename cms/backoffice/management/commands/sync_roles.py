@@ -1,6 +1,7 @@
 from django.core.management.base import BaseCommand
 
 from cms.backoffice import roles
+from cms.backoffice.declared_permissions import update_permissions
 
 
 class Command(BaseCommand):
@@ -13,6 +14,7 @@ class Command(BaseCommand):
         if options["table"]:
             self.stdout.write(roles.format_permission_table(), ending="")
             return
+        update_permissions()
         roles.sync_roles()
         if options["verbosity"]:
             self.stdout.write(f"{len(roles.Role)} rôles à jour.")
