@@ -147,7 +147,10 @@ def test_nginx_serves_french_502_and_429_pages(tmp_path, localhost, path):
     assert {response.headers["Content-Type"] for response, _ in pages} == {"text/html; charset=utf-8"}
 
 
-def test_settings_without_collected_static_files_are_refused(settings):
-    settings.STATIC_ROOT = None
-    with pytest.raises(CommandError, match="STATIC_ROOT"):
-        call_command("nginx_conf")
+@pytest.mark.parametrize(
+    ("root", "directive"), [("/srv/static/", "alias /srv/static/;"), (None, "proxy_pass")]
+)
+def test_static_files_come_from_their_folder_or_else_from_the_site(settings, root, directive):
+    settings.STATIC_ROOT = root
+    text = render_nginx_config(upstream="127.0.0.1:8000", certificates="/etc/certificates")
+    assert text.partition("location ^~ /static/ {")[2].strip().startswith(directive)

@@ -37,11 +37,6 @@ class Command(BaseCommand):
         )
 
     def handle(self, *, upstream, certificates, plain, front, logs, shared, **options):
-        if not settings.STATIC_ROOT:
-            raise CommandError(
-                "nginx serves the static files from STATIC_ROOT, and the development settings have none. "
-                "Use DJANGO_SETTINGS_MODULE=cms.settings.production."
-            )
         if plain and not front and settings.SITE_URL.startswith("https:"):
             raise CommandError(
                 "--plain needs --front, the address of what ends HTTPS: else every visitor would have that "
