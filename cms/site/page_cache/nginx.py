@@ -82,7 +82,7 @@ def render_nginx_config(
         "CERTIFICATES": certificates,
         "TOKEN_PREFIX": TOKEN_PREFIX_PATTERN,
         "LOGS": logs,
-        "STATIC_SOURCE": _get_static_source(),
+        "STATIC_ROOT": str(settings.STATIC_ROOT).rstrip("/"),
         "PAGES_DIR": str(settings.PAGES_DIR),
         "ACCEL_REDIRECT_PREFIX": accel_redirect.INTERNAL_URL_PREFIX,
         "HEADERS": _format_add_header_lines(added_headers),
@@ -133,13 +133,6 @@ def get_page_headers(*, secure: bool, host: str) -> dict[str, str]:
         handler = import_string(name)(handler)
     request = RequestFactory().get("/", secure=secure, HTTP_HOST=host)
     return dict(handler(request).items())
-
-
-def _get_static_source() -> str:
-    """Return the directive that serves static files. The development settings collect none."""
-    if not settings.STATIC_ROOT:
-        return "proxy_pass http://maillage;"
-    return f"alias {Path(settings.STATIC_ROOT)}/;"
 
 
 def _format_add_header_lines(headers: Iterable[tuple[str, str]]) -> str:

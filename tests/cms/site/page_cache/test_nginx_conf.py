@@ -145,12 +145,3 @@ def test_nginx_serves_french_502_and_429_pages(tmp_path, localhost, path):
     assert "<h1>Le site est momentanément indisponible</h1>" in pages[0][1]
     assert "<h1>Trop de demandes</h1>" in pages[2][1]
     assert {response.headers["Content-Type"] for response, _ in pages} == {"text/html; charset=utf-8"}
-
-
-@pytest.mark.parametrize(
-    ("root", "directive"), [("/srv/static/", "alias /srv/static/;"), (None, "proxy_pass")]
-)
-def test_static_files_come_from_their_folder_or_else_from_the_site(settings, root, directive):
-    settings.STATIC_ROOT = root
-    text = render_nginx_config(upstream="127.0.0.1:8000", certificates="/etc/certificates")
-    assert text.partition("location ^~ /static/ {")[2].strip().startswith(directive)
