@@ -22,6 +22,7 @@ from cms.core import modules, shared_cache
 from cms.ops.installation.database import without_site_setup
 from tests.chromium import CHROMIUM, launch_chromium
 from tests.clock import ForwardClockGuard, fixed_clock
+from tests.locks import refuse_invalid_locks
 from tests.scheduling import FolderScheduling
 from tests.search_index import indexing_disabled
 from tests.shared_fixtures import (
@@ -45,8 +46,6 @@ SLOW_FIXTURES = {
 }
 #: These fixtures start processes, which keep the time of the machine.
 REAL_CLOCK_FIXTURES = {"scratch_database", "installation", "damaged_installation", "s3"}
-#: The slow tests of these folders lock many rows: they run on PostgreSQL, which is stricter than SQLite.
-LOCKING_FOLDERS = {"governance", "merging"}
 #: Search indexing stays enabled in these folders, whose tests use search or scan every table for a secret.
 INDEXED_FOLDERS = {"browser", "demo", "journeys", "privacy", "project", "search"}
 SHARED_FIXTURES = pytest.StashKey[list[SharedFixture]]()
@@ -96,7 +95,7 @@ def mark_items(items):
             item.add_marker(pytest.mark.slow)
         elif "lint" not in markers:
             item.add_marker(pytest.mark.quick)
-        if markers & {"browser", "postgresql"} or (is_slow and item.path.parent.name in LOCKING_FOLDERS):
+        if markers & {"browser", "postgresql"}:
             item.add_marker(pytest.mark.production_database)
         if "browser" in markers and not CHROMIUM:
             item.add_marker(pytest.mark.skip(reason="needs Chromium: apt-get install chromium"))
@@ -167,6 +166,12 @@ def _folders():
 def _mail_goes_to_the_outbox(django_test_environment):
     """Restore the project's e-mail backend, which Django's test runner replaces with its own."""
     settings.EMAIL_BACKEND = "cms.mail.backend.EmailBackend"
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _sqlite_is_strict_about_locks():
+    with refuse_invalid_locks():
+        yield
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -3,11 +3,14 @@
 from pathlib import Path
 
 import pytest
+from django.db import NotSupportedError
+from django.db.models import Count
 from django.http import HttpResponse
 from django.template import Context, Engine, engines
 from django.test import RequestFactory
 
 from association.membership.models import College
+from association.people.models import Person
 from tests import guards
 from tests.factories import CollegeFactory
 from tests.guards import N_PLUS_ONE_THRESHOLD, RequestGuardMiddleware, UndefinedVariable
@@ -53,6 +56,22 @@ def test_wagtail_repeated_queries_are_allowed():
     """The wrapper that monitors writes on each connection sits between the guard and the query's caller."""
     CollegeFactory.create_batch(N_PLUS_ONE_THRESHOLD)
     assert visit(query_per_row_view).status_code == 200
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    "lock",
+    [
+        lambda people: people.select_related("user").select_for_update(),
+        lambda people: people.select_related("user").select_for_update(of=("user",)),
+        lambda people: people.distinct().select_for_update(),
+        lambda people: people.annotate(total=Count("emails")).select_for_update(of=("self",)),
+    ],
+)
+def test_sqlite_refuses_the_locks_that_postgresql_refuses(lock):
+    assert not Person.objects.select_related("user").select_for_update(of=("self",))
+    with pytest.raises(NotSupportedError):
+        list(lock(Person.objects.all()))
 
 
 def test_an_undefined_variable_in_our_templates_fails():
