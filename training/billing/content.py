@@ -169,10 +169,10 @@ def describe_options(fee: Fee) -> str:
     ticket = _describe_ticket(fee)
     if not price:
         return ticket.strip()
-    names = format_list([option.label for option in fee.registration.options.all() if option.price])
-    return (
-        f"{ticket}Prix convenu : inscription {euros(fee.price - price)}, {names or 'options'} {euros(price)}."
-    )
+    # An option that has become free since is no longer named.
+    labels = [option.label for option in fee.registration.options.all() if option.price]
+    names = format_list(labels or ["options"])
+    return f"{ticket}Prix convenu : inscription {euros(fee.price - price)}, {names} {euros(price)}."
 
 
 def _describe_ticket(fee: Fee) -> str:

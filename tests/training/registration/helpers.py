@@ -3,6 +3,7 @@
 from datetime import timedelta
 from types import SimpleNamespace
 
+from allauth.account.models import EmailAddress
 from django.utils import timezone
 
 from association.people.models import Profession
@@ -18,9 +19,13 @@ from training.registration.services import (
     feedback,
     guests,
     notifications,
+    orders,
     proof_notifications,
 )
 from training.registration.services.registering import register
+
+OFFICE = "formation@chu.invalid"
+FEE = {"payer": "employer", "billed_to": "Clinique du Parc\n81000 Albi", "order_number": "BC-12"}
 
 announce = changes.notify_session_changes_later.func
 
@@ -97,3 +102,29 @@ def get_counts(session):
 def move_to_past(session, days=2):
     session.slots.update(day=today() - timedelta(days=days))
     return update_session_dates(CourseSession.objects.get(pk=session.pk))
+
+
+def build_details(name, email=None):
+    email = f"{name.lower()}@chu.invalid" if email is None else email
+    return {"first_name": "Anne", "last_name": name, "email": email, "profession": None}
+
+
+def create_confirmed_order(session, *people, email=OFFICE, choices=None, **values):
+    """Confirm an order for some last names or details, and return it."""
+    order = SignUpRequest.objects.create(session=session, email=email, ordered_by="Claude Petit")
+    lines = [
+        orders.OrderLine(build_details(person) if isinstance(person, str) else person, choices or {})
+        for person in people
+    ]
+    orders.confirm_order(order=order, lines=lines, **values)
+    order.refresh_from_db()
+    return order
+
+
+def get_states(order):
+    return list(order.registrations.order_by("pk").values_list("state", flat=True))
+
+
+def verify_email(user, email):
+    EmailAddress.objects.update_or_create(user=user, email=email, defaults={"verified": True})
+    return user
