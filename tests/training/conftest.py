@@ -1,5 +1,7 @@
 """A site with its course catalogue and its funding register."""
 
+from contextlib import ExitStack
+
 import pytest
 import time_machine
 from django.utils import timezone
@@ -23,3 +25,10 @@ def now():
     """Stop the clock, so that a row can fall exactly on a deadline."""
     with time_machine.travel(timezone.now(), tick=False):
         yield timezone.now()
+
+
+@pytest.fixture
+def stop_clock():
+    """Return a function that stops the clock at an instant, for the rest of the test."""
+    with ExitStack() as stack:
+        yield lambda instant: stack.enter_context(time_machine.travel(instant, tick=False))

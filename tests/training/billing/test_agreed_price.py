@@ -1,12 +1,9 @@
 """Tests that a participant is always shown the price agreed at sign-up, even if the catalogue changes."""
 
 import re
-from datetime import timedelta
-from decimal import Decimal
 
 import pytest
 from django.urls import reverse
-from django.utils import timezone
 
 from cms.core.modules import Module
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -16,33 +13,15 @@ from tests.training.billing.helpers import create_employer, register_employees
 from tests.training.registration.helpers import create_professional, register_people
 from training.billing.backoffice.detail_sections import get_billing_statuses, get_fee_section
 from training.billing.models import Fee
-from training.billing.services.fees import correct_fee
 from training.catalogue.models import Course, CourseSession
 from training.quality.session_folder import render_session_document
-from training.registration.services import cancelling, changes
+from training.registration.services import cancelling
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 def get_last_email(number=1):
     return get_emails_to(f"pro{number}@exemple.invalid")[-1]
-
-
-def notify_changes():
-    return changes.notify_all_session_changes(timezone.now() + timedelta(hours=1))
-
-
-def test_catalogue_change_is_not_announced_to_registered_people(session):
-    register_people(session, create_professional())
-    Course.objects.update(price=450, hours=14)
-    assert notify_changes() == 0
-
-
-def test_corrected_price_is_announced_to_that_person_only(session):
-    first, _ = register_people(session, create_professional(1), create_professional(2))
-    correct_fee(fee=first.fee, price=Decimal(150))
-    assert notify_changes() == 1
-    assert "150,00 €, au lieu de 180,00 €" in get_last_email().text
 
 
 def test_own_pages_show_the_agreed_price(session, client):

@@ -18,7 +18,7 @@ from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import create_employer, register_employees
 from training.billing.documents import render_billing_pdf
-from training.billing.services.fees import correct_fee, fees_to_invoice, get_outdated_invoice_lines
+from training.billing.services.fees import correct_fee, fees_to_invoice
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course, CourseSession, SessionSlot
@@ -79,15 +79,6 @@ def get_text(document):
             render_invoice(document) if isinstance(document, Invoice) else render_billing_pdf(document)
         ).words
     )
-
-
-def test_certificate_omits_the_day_of_absence(two_days):
-    [registration] = hold(two_days, "1100")
-    content = registration.certificates.get().content
-    first_day = two_days.slots.first().day
-    assert (content["hours"], content["from"], content["to"]) == ("7", str(first_day), str(first_day))
-    [day] = content["days"]
-    assert squeeze(f"{french_date(first_day)}, de 9 h à 17 h") in squeeze(day)
 
 
 def test_certificate_does_not_span_a_missed_half_day(session):
@@ -184,15 +175,6 @@ def test_yearly_report_names_the_invoiced_employers_of_unknown_sector(session):
         employer.sector = sector
         employer.save()
         assert list(get_employers_of_unknown_sector(year)) == expected
-
-
-def test_partial_credit_note_is_enough_to_correct_attendance(session):
-    [registration] = hold(session, "11")
-    invoice = issue_document(session, "invoice")
-    note(registration, session.slots.last(), False)
-    assert get_outdated_invoice_lines(session)
-    issue_credit_note(invoice=invoice, amount=Decimal(100), reason="Présence corrigée et remise")
-    assert not get_outdated_invoice_lines(session) and not fees_to_invoice().exists()
 
 
 def test_paid_options_are_not_prorated(session):

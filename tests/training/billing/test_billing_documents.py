@@ -15,7 +15,6 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.bounce_reports import BounceKind
 from cms.mail.message_queue import message_queue
 from cms.mail.sender import drain
-from cms.site.pages.models import NetworkSettings
 from tests import factories
 from tests.association.finance.factories import pay, set_finance_settings
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -93,38 +92,6 @@ def test_person_is_quoted_only_once_unless_fee_changes(session):
     assert issue_document(session, "quote").total == 90
 
 
-def test_only_attendees_are_invoiced_and_only_once(session):
-    organisation, _ = create_employer()
-    first, _ = register_employees(organisation, session, 2)
-    with pytest.raises(BusinessRuleError, match="seules les personnes présentes sont facturées"):
-        issue_document(session, "invoice")
-    mark_attended(first)
-    assert issue_document(session, "invoice").total == 180
-    with pytest.raises(BusinessRuleError, match="figurent déjà sur un document de ce type"):
-        issue_document(session, "invoice")
-
-
-def test_numbering_has_no_gap_after_refused_operations(session):
-    self_paid = {"payer": "person", "billed_to": "1 rue X\n31000 Toulouse"}
-    for number in range(1, 4):
-        register(session=session, person=create_professional(number), fee=self_paid)
-    keys = [session_payer.key for session_payer in get_session_payers(session)]
-    result = issue_all(session=session, payers=[keys[0], "nobody", *keys[1:]], kind="quote")
-    assert result.startswith("3 devis. Le payeur a été modifié")
-    assert sorted(document.number[-4:] for document in BillingDocument.objects.all()) == [
-        "0001",
-        "0002",
-        "0003",
-    ]
-
-
-def test_credited_line_can_be_invoiced_again(invoice, session):
-    line = invoice.lines.first()
-    issue_credit_note(invoice=invoice, line_amounts={line.pk: line.total}, reason="Prix des adhérents")
-    correct_fee(fee=line.seat.registration.fee, price=Decimal(100))
-    assert issue_document(session, "invoice").total == 100
-
-
 def test_credited_person_is_not_auto_invoiced_and_documents_are_shown(invoice, session, staff_client):
     client = staff_client(Role.TRAINING_MANAGER)
     url = reverse("billingdocument:session", args=[session.pk])
@@ -150,18 +117,6 @@ def test_event_has_no_agreement_and_does_not_claim_the_exemption_of_training(ses
     assert "formation" not in parse_pdf(render_invoice(invoice)).words.replace(invoice.subject, "")
 
 
-def test_invoice_takes_the_service_code_of_the_employer_but_not_the_order_number_of_its_dues(session):
-    hospital, _ = create_employer(service_code="FORM", order_number="EJ-1")
-    first, second = register_employees(hospital, session, 2)
-    correct_fee(fee=second.fee, payer="fund", fund="OPCO Exemple\n75000 Paris")
-    mark_attended(first, second)
-    issue_all(session=session, payers=[payer.key for payer in get_session_payers(session)], kind="invoice")
-    assert set(Invoice.objects.values_list("organisation", "siret", "service_code", "order_number")) == {
-        (hospital.pk, hospital.siret, "FORM", ""),
-        (None, "", "", ""),
-    }
-
-
 def test_self_payer_is_mailed_a_contract(session):
     register(
         session=session, person=create_professional(1), fee={"payer": "person", "billed_to": "1 rue X\nAlbi"}
@@ -182,13 +137,6 @@ def test_agreement_pdf_renders_for_self_payer_and_for_fund(session):
     for payer in get_session_payers(session):
         document = issue(session=session, payer=payer.key, kind="agreement")
         assert session.course.provider.signatory in parse_pdf(render_billing_pdf(document)).words
-
-
-def test_quote_is_refused_when_network_has_no_siren(session):
-    register_employees(create_employer()[0], session)
-    NetworkSettings.objects.update(siren="")
-    with pytest.raises(BusinessRuleError, match="SIREN"):
-        issue_document(session, "quote")
 
 
 def test_invoice_without_payment_instructions_is_refused_after_a_warning(staff_client, session):
@@ -252,30 +200,6 @@ def test_query_count_is_independent_of_number_of_payers(staff_client, session):
     for number in range(2, 11):
         register(session=session, person=create_professional(number), fee=self_paid)
     assert count_page_queries(client, reverse("billingdocument:session", args=[session.pk])) == baseline <= 30
-
-
-def test_stranger_using_hospital_siret_is_billed_separately_from_its_staff(session):
-    """Anyone can type the hospital's SIRET, and the billing e-mail address is then their own."""
-    hospital, _ = create_employer()
-    staff = register_employees(hospital, session, 2)
-    stranger = create_professional(7, last_name="Abadie")
-    payer_data = {"payer": "employer", "siret": hospital.siret, "billing_email": "ailleurs@exemple.invalid"}
-    register(session=session, person=stranger, fee=payer_data)
-    people = {
-        payer.email: [fee.registration.person for fee in payer.fees] for payer in get_session_payers(session)
-    }
-    assert people == {
-        "ailleurs@exemple.invalid": [stranger],
-        "": [registration.person for registration in staff],
-    }
-
-
-def test_same_siret_with_different_billing_emails_gives_separate_payers(session):
-    hospital, _ = create_employer()
-    for index, email in enumerate(("compta@ch-exemple.invalid", "compta.ch@exemple.invalid")):
-        payer_data = {"payer": "employer", "siret": hospital.siret, "billing_email": email}
-        register(session=session, person=create_professional(index + 1), fee=payer_data)
-    assert [len(payer.fees) for payer in get_session_payers(session)] == [1, 1]
 
 
 def test_typed_hospital_name_and_number_are_not_grouped_with_its_staff(session):

@@ -5,7 +5,6 @@ from decimal import Decimal
 from zoneinfo import ZoneInfo
 
 import pytest
-import time_machine
 from django.utils import timezone
 
 from association.finance.card.models import Checkout
@@ -24,16 +23,14 @@ from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import create_person
 from tests.shared_fixtures import shared_fixture
-from tests.training.billing.helpers import SIRET, create_employer
+from tests.training.billing.helpers import create_employer
 from tests.training.billing.test_corrections import assert_books_balance, pay
 from tests.training.factories import create_session
-from tests.training.registration.helpers import create_professional
-from tests.training.registration.test_orders import (
+from tests.training.registration.helpers import (
     FEE,
     OFFICE,
-    build_details,
     create_confirmed_order,
-    get_states,
+    create_professional,
     verify_email,
 )
 from training.billing.backoffice.detail_sections import PricePart, SalesPart, get_billing_statuses
@@ -42,7 +39,7 @@ from training.billing.models import Fee
 from training.billing.public import SeatPaymentPage
 from training.billing.services import card
 from training.billing.services.corrections import reissue_documents
-from training.billing.services.fees import correct_fee, get_order_payer
+from training.billing.services.fees import correct_fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course, CourseSession
@@ -53,8 +50,7 @@ from training.registration.services.cancelling import cancel
 from training.registration.services.correcting import correct_registration
 from training.registration.services.guests import OrderLink
 from training.registration.services.links import RegistrationLink
-from training.registration.services.order_amendments import answer_claim, correct_order_payer
-from training.registration.services.order_claims import get_lines_for_orderer
+from training.registration.services.order_amendments import answer_claim
 from training.registration.services.registering import register
 from training.registration.services.replacing import replace
 from training.registration.templatetags.sign_up import how_to_pay
@@ -150,108 +146,12 @@ def test_unpaid_seat_goes_to_the_waiting_list_and_late_money_is_a_refund(helloas
     assert (get_refunds(), Invoice.objects.count()) == ([(late.person, 180)], 0)
 
 
-def test_hold_lasts_an_hour_and_only_for_who_chose_the_card(helloasso, event):
-    sign_up(event)
-    sign_up(event, 2, {"payer": "person"})
-    sign_up(event, 3, FEE | {"by_card": True})
-    assert after(59) == ["confirmed"] * 3
-    assert after(61) == ["cancelled", "confirmed", "confirmed"]
-
-
-@pytest.mark.parametrize("address", ["blanc@chu.invalid", OFFICE])
-def test_author_of_an_unpaid_order_is_notified_once(helloasso, event, address):
-    create_confirmed_order(event, "Aubry", build_details("Blanc", address), fee=FEE | {"by_card": True})
-    assert after(61) == ["cancelled"] * 2
-    assert (
-        sum("libérée" in message.text and "à temps" in message.text for message in get_emails_to(OFFICE)) == 1
-    )
-
-
-def test_seat_is_not_released_before_helloasso_has_answered(helloasso, event):
-    start(sign_up(event).fee)
-    assert after(600, card.release_unpaid_seats) == ["confirmed"]
-
-
-@pytest.mark.parametrize(
-    "way_out",
-    [
-        lambda fee: card.lift_card_deadline(fee=fee),
-        lambda fee: invoice_by_staff(fee.registration.session),
-        lambda fee: Fee.objects.update(price=0),
-        lambda fee: set_finance_settings(iban=""),
-        lambda fee: CourseSession.objects.update(starts_at=timezone.now()),
-    ],
-    ids=["pays later", "invoiced", "made free", "cannot invoice", "started"],
-)
-def test_seat_is_kept_when_no_card_is_expected_any_more(helloasso, event, way_out):
-    way_out(sign_up(event).fee)
-    assert after(61) == ["confirmed"]
-
-
 def test_card_settles_the_invoice_that_staff_issued_meanwhile(helloasso, event):
     start(sign_up(event).fee)
     invoice = invoice_by_staff(event)
     helloasso.pay()
     read_open_checkouts()
     assert list(Invoice.objects.with_balance().values_list("pk", "state")) == [(invoice.pk, "paid")]
-
-
-def test_giving_up_a_held_seat_after_the_cancellation_deadline_costs_nothing(helloasso, event):
-    with time_machine.travel(event.starts_at - timedelta(hours=5)):
-        registration = sign_up(event)
-        cancel(registration=registration, reason="mistake")
-    assert not Fee.objects.get().is_cancelled_late
-
-
-def test_order_is_one_payment_and_one_invoice_for_the_seats_it_still_has(helloasso, event):
-    order = create_confirmed_order(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
-    other = create_confirmed_order(
-        event, "Hugy", "Vidy", email="autre@chu.invalid", fee=FEE | {"by_card": True}
-    )
-    first = order.registrations.earliest("pk")
-    assert how_to_pay(first) is None
-    start(how_to_pay(order=order).card.link.target)
-    cancel(registration=first, reason="work")
-    assert after(61, card.release_unpaid_seats)[1:3] == ["confirmed"] * 2
-    helloasso.pay()
-    after(80)
-    assert (get_states(order), get_states(other)) == (
-        ["cancelled", "confirmed", "confirmed"],
-        ["cancelled"] * 2,
-    )
-    invoice = Invoice.objects.with_balance().get()
-    assert (Payment.objects.get().amount, invoice.paid, invoice.lines.count()) == (540, 360, 2)
-    assert get_refunds() == [(None, 180)]
-
-
-@pytest.mark.parametrize("is_representative", [False, True])
-def test_only_its_representative_pays_on_the_account_of_a_hospital(helloasso, event, is_representative):
-    hospital, director = create_employer(order_number="MARCHE-7", service_code="SVC-9")
-    verify_email(director.user, OFFICE if is_representative else "direction@exemple.invalid")
-    order = create_confirmed_order(event, "Barault", organisation=hospital, fee={"payer": "employer"})
-    start(how_to_pay(order=order).card.link.target)
-    helloasso.pay()
-    read_open_checkouts()
-    invoice = Invoice.objects.with_balance().get()
-    assert (invoice.customer_lines, invoice.siret, invoice.outstanding) == (hospital.billing_lines, SIRET, 0)
-    assert (invoice.organisation, invoice.order_number, invoice.service_code) == (
-        (hospital, "", "SVC-9") if is_representative else (None, "", "")
-    )
-    assert Payment.objects.get().organisation == invoice.organisation
-
-
-def test_who_pays_for_herself_in_an_order_is_a_purchase_of_her_own(helloasso, event):
-    order = create_confirmed_order(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
-    own = order.registrations.earliest("pk")
-    correct_fee(fee=own.fee, payer="person", billed_to="3 rue Privée\n81000 Albi")
-    assert (how_to_pay(order=order).card.amount_due, how_to_pay(own).card.amount_due) == (360, 180)
-    assert how_to_pay(own).card.deadline is None
-    start(how_to_pay(own).card.link.target)
-    helloasso.pay()
-    read_open_checkouts()
-    assert [link.target.person for link in how_to_pay(own).invoices] == [own.person]
-    assert (how_to_pay(order=order).invoices, how_to_pay(order=order).card.amount_due) == ([], 360)
-    assert after(61) == ["confirmed", "cancelled", "cancelled"]
 
 
 def test_payer_does_not_change_during_a_checkout(helloasso, event):
@@ -271,30 +171,6 @@ def test_credited_seat_is_neither_offered_nor_invoiced_again(helloasso, event):
     helloasso.pay()
     read_open_checkouts()
     assert Invoice.objects.latest("pk").total == Payment.objects.get().amount == 50
-
-
-def test_unpaid_person_who_has_checked_in_keeps_her_seat_and_blocks_nobody(helloasso, event):
-    sign_up(event).marks.create(slot=event.slots.first(), present=True)
-    sign_up(event, 2)
-    assert after(61) == ["confirmed", "cancelled"]
-
-
-def test_order_pays_for_its_seats_then_for_the_one_that_was_waiting(helloasso, event):
-    CourseSession.objects.update(capacity=2)
-    order = create_confirmed_order(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
-    start(how_to_pay(order=order).card.link.target)
-    helloasso.pay()
-    assert after(120) == ["confirmed", "confirmed", "waiting"]
-    assert how_to_pay(order=order).card.amount_due == 0
-    registering.place(registration=order.registrations.latest("pk"), one_more=True)
-    assert after(240) == ["confirmed"] * 3
-    start_for_invoice(order)
-    helloasso.pay()
-    read_open_checkouts()
-    assert [(link.target.total, link.target.paid) for link in how_to_pay(order=order).invoices] == [
-        (540, 540)
-    ]
-    assert not get_refunds()
 
 
 @pytest.mark.parametrize("zone", [UTC, ZoneInfo("Europe/Paris")], ids=str)
@@ -407,23 +283,6 @@ def test_credited_or_cancelled_seat_is_not_shown_as_owed(event, client):
 
 
 @pytest.mark.parametrize("names", [["Martin"], ["Martin", "Aubry"]])
-@pytest.mark.parametrize("is_paid", [True, False])
-def test_card_treats_somebody_who_is_registered_already_like_any_line(helloasso, event, names, is_paid):
-    person = create_person(first_name="Anne", last_name="Martin", email="martin@chu.invalid")
-    register(session=event, person=person, fee={"payer": "person"})
-    order = create_confirmed_order(event, *names, fee=FEE | {"by_card": True})
-    offer = how_to_pay(order=order).card
-    assert (offer.amount_due, bool(offer.deadline)) == (180 * len(names), True)
-    if is_paid:
-        start(offer.link.target)
-        helloasso.pay()
-    assert after(120)[0] == "confirmed"
-    assert {line.state for line in get_lines_for_orderer(order)} == {"confirmed" if is_paid else "cancelled"}
-    payment = how_to_pay(order=order)
-    assert (payment.card.amount_due, payment.order_credit) == (0, 180 if is_paid else 0)
-
-
-@pytest.mark.parametrize("names", [["Martin"], ["Martin", "Aubry"]])
 def test_return_page_thanks_for_a_payment_before_it_explains_the_unbilled_part(
     helloasso, event, client, names
 ):
@@ -510,24 +369,6 @@ def test_participant_is_told_of_the_refund_when_the_employer_takes_over(helloass
     assert card.get_own_credit(registration) == 0
 
 
-@pytest.mark.parametrize("paid", [0, 100])
-def test_cancelled_order_is_promised_only_what_it_paid(event, paid):
-    order = create_confirmed_order(event, "Barault", fee=FEE)
-    invoice = invoice_by_staff(event)
-    if paid:
-        pay(invoice, paid)
-    cancel(registration=order.registrations.get(), reason="work")
-    assert how_to_pay(order=order).order_credit == paid
-
-
-def test_card_payment_of_a_transferred_seat_is_promised_back_to_who_paid(helloasso, event):
-    first = sign_up(event)
-    pay_by_card(helloasso, first.fee)
-    second = replace(registration=first, person=create_professional(2))
-    cancel(registration=second, reason="work")
-    assert (card.get_own_credit(first), card.get_own_credit(second)) == (180, 0)
-
-
 def test_payment_of_two_seats_is_promised_back_by_the_one_that_released_it(event):
     first = sign_up(event, fee={"payer": "person"})
     later = create_session(event.course, days=60)
@@ -607,25 +448,6 @@ def test_card_payment_of_an_order_settles_the_claim_that_becomes_a_seat(helloass
     assert_paid_once(order, 180)
 
 
-def test_card_payment_settles_a_seat_that_joins_once_the_invoice_is_credited(helloasso, event):
-    own = register_nurse(event)
-    order = order_by_card(helloasso, event, "Martin", "Aubry")
-    cancel(registration=order.registrations.get(state="confirmed"), reason="work")
-    answer(order, own)
-    assert_paid_once(order, 180)
-    assert get_refunds() == [(None, 180)]
-
-
-def test_card_payment_follows_a_corrected_name_but_not_another_payer(helloasso, event):
-    own = register_nurse(event)
-    order = order_by_card(helloasso, event, "Martin")
-    correct_order_payer(order=order, details=get_order_payer(order) | {"billed_to": "CH d’Albi\n81000 Albi"})
-    answer(order, own)
-    assert_paid_once(order, 180)
-    reissue = correct_registration(registration=own, payer_details={"payer": "fund", "fund": "ANFH\nLabège"})
-    assert (reissue.to_pay, reissue.to_refund) == (180, 180)
-
-
 @pytest.mark.parametrize("is_representative", [False, True])
 def test_seat_that_joins_goes_on_the_account_that_the_card_paid_for(helloasso, event, is_representative):
     hospital, director = create_employer()
@@ -651,13 +473,6 @@ def test_declined_line_that_a_card_paid_is_to_refund(helloasso, event, client, a
     assert "vous remboursera 180,00" in page
     assert "enverra la facture" not in page
     assert "vous remboursera 180,00" in " ".join(get_emails_to(OFFICE)[-1].text.split())
-
-
-def test_release_waits_for_a_checkout_on_any_seat_of_the_order(helloasso, event):
-    order = create_confirmed_order(event, "Barault", "Costier", fee=FEE | {"by_card": True})
-    start(order.registrations.latest("pk").fee)
-    assert after(70) == ["confirmed"] * 2
-    assert after(86) == ["cancelled"] * 2
 
 
 def test_credited_invoice_of_a_seat_that_joined_leaves_the_other_claims_to_pay(helloasso, event):

@@ -9,23 +9,19 @@ from association.finance.card.services import start_checkout
 from association.finance.factur_x import _describe_invoice
 from association.finance.journal.models import JournalLine
 from association.finance.models import Invoice, Payment
-from association.finance.services.invoices import issue_credit_note, write_off
 from association.finance.services.payments import record_payment
 from association.finance.services.sending import store_and_send_invoice
 from association.finance.tasks import read_open_checkouts
 from cms.core.dated import today
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
-from tests.training.billing.helpers import create_employer, register_employees
 from tests.training.registration.helpers import create_professional
-from tests.training.registration.test_orders import FEE, create_confirmed_order
-from training.billing.models import BillingDocument, Fee
+from training.billing.models import Fee
 from training.billing.services.corrections import get_live_lines, reissue_documents
-from training.billing.services.fees import PAYER_DETAIL_FIELDS, correct_fee
+from training.billing.services.fees import correct_fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course, CourseSession
-from training.registration.models import Registration
 from training.registration.services.registering import register
 
 pytestmark = pytest.mark.django_db
@@ -78,35 +74,6 @@ def test_payments_follow_any_sequence_of_prices_and_stay_with_their_payer(event)
     assert_books_balance()
 
 
-def test_order_ends_with_one_invoice_and_keeps_its_discount(event):
-    order = create_confirmed_order(event, "Barault", "Costier", fee=FEE)
-    invoice = issue_document(event)
-    issue_credit_note(invoice=invoice, amount=Decimal(30), reason="Remise", send=False)
-    pay(invoice, 330)
-    first = order.registrations.earliest("pk")
-    details = {name: getattr(first.fee, name) for name in PAYER_DETAIL_FIELDS}
-    added, _ = register(
-        session=event, person=create_professional(), organisation=first.organisation, fee=details
-    )
-    Registration.objects.filter(pk=added.pk).update(order=order)
-    added.refresh_from_db()
-    [new] = reissue_documents(registrations=[added], reason="Ajout", notify=False).invoices
-    assert (new.total, new.outstanding, new.lines.count()) == (510, 180, 3)
-    assert not correct(first).summary
-    assert_books_balance()
-
-
-def test_seat_that_staff_give_back_to_its_order_waits_for_the_invoice_of_the_order(event):
-    seat = create_confirmed_order(event, "Barault", "Costier", fee=FEE).registrations.earliest("pk")
-    correct(seat, payer="person")
-    [payer] = [payer for payer in get_session_payers(event) if payer.person]
-    pay(issue(session=event, payer=payer.key, kind="invoice", send=False), 180)
-    result = correct(seat, payer="employer")
-    assert (len(result.credit_notes), result.invoices, result.to_refund) == (1, [], 180)
-    assert issue_document(event).total == 360
-    assert_books_balance()
-
-
 def test_invoice_that_is_cancelled_before_it_leaves_says_so(event):
     registration, _ = register(session=event, person=create_professional(1), fee={"payer": "person"})
     issue_document(event)
@@ -121,14 +88,6 @@ def test_invoice_that_is_cancelled_before_it_leaves_says_so(event):
     assert "annulé" not in last.subject and "Merci de régler 120,00" in last.text
 
 
-def test_loss_stays_written_off_when_the_price_falls(event):
-    [registration] = register_employees(create_employer()[0], event)
-    write_off(invoice=issue_document(event), reason="Liquidation")
-    [invoice] = correct(registration, price=Decimal(100)).invoices
-    assert (invoice.written_off, invoice.outstanding) == (100, 0)
-    assert_books_balance()
-
-
 def test_card_payment_in_progress_settles_the_new_invoice(helloasso, event):
     registration, _ = register(session=event, person=create_professional(), fee={"payer": "person"})
     old = issue_document(event)
@@ -137,12 +96,3 @@ def test_card_payment_in_progress_settles_the_new_invoice(helloasso, event):
     helloasso.pay()
     read_open_checkouts()
     assert Invoice.objects.with_balance().get(pk=new.pk).outstanding == 25
-
-
-def test_agreement_is_amended_for_all_its_trainees(session):
-    first, _ = register_employees(create_employer()[0], session, 2)
-    old = issue_document(session, "agreement")
-    assert not correct(first).summary
-    [amended] = correct(first, price=Decimal(0)).documents
-    assert (amended.total, amended.lines.count()) == (180, 2)
-    assert BillingDocument.objects.get(pk=old.pk).replaced_by == amended

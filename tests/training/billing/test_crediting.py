@@ -6,14 +6,12 @@ from unittest import mock
 import pytest
 from django.db import transaction
 
-from association.finance.models import Invoice, Payment
+from association.finance.models import Invoice
 from association.finance.services import invoices, payments
-from tests.association.finance.factories import pay, reload_invoice
-from tests.association.finance.test_card import get_balance
+from tests.association.finance.factories import pay
 from tests.concurrency import run_race
 from tests.shared_fixtures import shared_fixture
-from tests.training.billing.test_card import invoice_by_staff
-from tests.training.registration.test_orders import FEE, create_confirmed_order
+from tests.training.registration.helpers import FEE, create_confirmed_order
 from training.billing.services import fees
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
@@ -27,21 +25,6 @@ pytestmark = pytest.mark.django_db
 def event(session):
     Course.objects.update(kind=Course.Kind.EVENT)
     return CourseSession.objects.get()
-
-
-def test_write_off_shrinks_with_each_cancelled_seat_until_the_payment_is_a_refund(event):
-    first, second = create_confirmed_order(event, "Barault", "Costier", fee=FEE).registrations.all()
-    invoice = invoice_by_staff(event)
-    pay(invoice, amount=100)
-    invoices.write_off(invoice=invoice, reason="Litige")
-    fees.credit_seats([first], "Inscription annulée")
-    assert (
-        reload_invoice(invoice).written_off,
-        reload_invoice(invoice).outstanding,
-        get_balance("write_off"),
-    ) == (80, 0, 80)
-    fees.credit_seats([second], "Session annulée")
-    assert (Payment.objects.unallocated().get().credit, get_balance("write_off")) == (100, 0)
 
 
 @pytest.mark.postgresql

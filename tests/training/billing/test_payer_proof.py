@@ -16,15 +16,13 @@ from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import get_emails_to
 from tests.training.billing.helpers import create_employer, mark_attended, register_employees
-from tests.training.registration.helpers import create_professional
-from tests.training.registration.test_orders import FEE, OFFICE, create_confirmed_order
+from tests.training.registration.helpers import FEE, OFFICE, create_confirmed_order, create_professional
 from training.billing.models import Fee
 from training.billing.payer_proof import CANCELLED_FOLDER, PayerProof
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.registration.models import Certificate
 from training.registration.services import attendance
-from training.registration.services.certificates import get_partly_present_ids
 from training.registration.services.guests import OrderLink
 from training.registration.services.registering import register
 
@@ -138,15 +136,3 @@ def test_representative_downloads_a_session_or_a_year_and_the_invoice_its_seats(
     assert client.get(url, {"annee": year - 1}).status_code == 404
     client.force_login(create_professional(2).user)
     assert client.get(url, {"session": session.pk}).status_code == 404
-
-
-def test_order_knows_who_came_to_only_a_part_of_the_session(session):
-    order = create_confirmed_order(session, "Barault", "Costier", fee=FEE)
-    partial = order.registrations.get(person__last_name="Costier")
-    advance_clock(session.ends_at)
-    for index, slot in enumerate(session.slots.all()):
-        for row in order.registrations.all():
-            row.marks.create(slot=slot, present=index == 0 or row != partial)
-        attendance.sign(slot=slot, signatory="Dr Anne Martin")
-    attendance.close(session=session, user=factories.UserFactory())
-    assert get_partly_present_ids(order) == {partial.pk}

@@ -6,7 +6,6 @@ from django.urls import reverse
 from association.people.models import Person
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from cms.core.french import euros
 from tests import factories
 from tests.cms.mail.helpers import get_emails_to
@@ -14,11 +13,9 @@ from tests.training import factories as training_factories
 from tests.training.billing.helpers import SIRET, create_employer, register_employees
 from tests.training.registration.helpers import create_professional
 from training.billing.models import Fee
-from training.billing.services.issuing import issue
-from training.billing.services.payers import get_payer_warnings, get_session_payers
+from training.billing.services.payers import get_session_payers
 from training.registration.models import Registration
 from training.registration.services.registering import register
-from training.registration.services.replacing import replace
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
@@ -104,27 +101,6 @@ def test_seats_sold_leave_out_the_waiting_list(staff_client, session):
     assert payments.bars[0].title.endswith(euros(360))
 
 
-def test_employer_pays_for_substitute_colleague(session):
-    organisation, _ = create_employer()
-    (first,) = register_employees(organisation, session)
-    Fee.objects.update(price=150)
-    colleague = replace(registration=first, person=create_professional(2), organisation=organisation)
-    assert (colleague.fee.price, colleague.fee.payer, colleague.fee.siret) == (150, "employer", SIRET)
-
-
-@pytest.mark.parametrize("to_confirm", ["identity", "work"])
-def test_payer_typed_by_unverified_account_does_not_pass_to_substitute(session, to_confirm):
-    organisation, _ = create_employer()
-    (first,) = register_employees(organisation, session)
-    Person.objects.filter(pk=first.person_id).update(to_confirm=to_confirm)
-    Fee.objects.update(billed_to="Un inconnu\n81000 Albi")
-    first = Registration.objects.get(pk=first.pk)
-    assert (
-        replace(registration=first, person=create_professional(2), organisation=organisation).fee.billed_to
-        == ""
-    )
-
-
 def test_staff_are_warned_before_invoicing_hospital_for_unknown_person(client, session, create_staff_user):
     hospital, _ = create_employer()
     person = create_professional()
@@ -172,97 +148,11 @@ def test_typed_payer_name_must_be_checked_by_staff(client, session, create_staff
     assert [row["ticked"] for row in page.context["rows"]] == [False]
 
 
-def test_self_payer_own_name_comes_first_whatever_was_typed(session):
-    person = factories.create_person(last_name="Toulouse")
-    register(session=session, person=person, fee={"payer": "person", "billed_to": "CHU de Toulouse\nPurpan"})
-    assert get_session_payers(session)[0].lines[0] == person.formal_name
-
-
-def test_document_is_refused_if_payer_name_changed_since_display(session):
-    person = create_professional(1)
-    register(session=session, person=person, fee={"payer": "person", "billed_to": "1 rue X\nAlbi"})
-    [displayed_payer] = get_session_payers(session)
-    Person.objects.filter(pk=person.pk).update(last_name="CHU de Toulouse")
-    with pytest.raises(BusinessRuleError, match="Le payeur a été modifié"):
-        issue(session=session, payer=displayed_payer.key, kind="quote")
-
-
-def test_free_seat_and_fund_do_not_pass_to_substitute(session):
-    organisation, _ = create_employer()
-    (first,) = register_employees(organisation, session)
-    Fee.objects.update(price=0, payer="fund", fund="OPCO Santé", order_number="Dossier 12")
-    fee = replace(registration=first, person=create_professional(2), organisation=organisation).fee
-    assert (fee.price, fee.payer, fee.fund, fee.order_number) == (180, "", "", "")
-
-
 def test_erasing_accountant_keeps_payer_of_other_registrations(session):
     register_employees(create_employer()[0], session)
     Fee.objects.update(billing_email="compta@chu.invalid", order_number="BC 12")
     erase_person(person=factories.create_person(email="compta@chu.invalid"))
     assert list(Fee.objects.values_list("billing_email", "order_number")) == [("", "BC 12")]
-
-
-def test_self_payer_agreed_price_does_not_pass_to_substitute(session):
-    organisation, _ = create_employer()
-    (first,) = register_employees(organisation, session)
-    Fee.objects.update(price=1, payer="person")
-    assert (
-        replace(registration=first, person=create_professional(2), organisation=organisation).fee.price == 180
-    )
-
-
-def test_other_hospital_as_payer_is_flagged_and_not_passed_to_substitute(session):
-    sender = create_employer()[0]
-    other = factories.OrganisationFactory(siret="35600000000048")
-    (first,) = register_employees(sender, session)
-    factories.create_affiliation(first.person, other)
-    Fee.objects.update(siret=other.siret, billed_to="", order_number="BC-1")
-    assert list(get_payer_warnings(get_session_payers(session)).values()) == [
-        "inscription faite au nom d’une autre organisation"
-    ]
-    assert (
-        replace(registration=first, person=create_professional(2), organisation=sender).fee.order_number == ""
-    )
-
-
-def test_payer_key_changes_when_participant_name_changes(session):
-    (first,) = register_employees(create_employer()[0], session)
-    displayed_key = get_session_payers(session)[0].key
-    Person.objects.filter(pk=first.person_id).update(last_name="Directeur")
-    assert get_session_payers(session)[0].key != displayed_key
-
-
-def test_person_cannot_be_own_substitute(session):
-    (first,) = register_employees(create_employer()[0], session)
-    with pytest.raises(BusinessRuleError, match="déjà cette place"):
-        replace(registration=first, person=first.person)
-
-
-def test_document_is_refused_if_price_changed_since_display(session):
-    register_employees(create_employer()[0], session)
-    [displayed_payer] = get_session_payers(session)
-    Fee.objects.update(price=1)
-    with pytest.raises(BusinessRuleError, match="Le payeur a été modifié"):
-        issue(session=session, payer=displayed_payer.key, kind="quote")
-
-
-@pytest.mark.parametrize("is_own", [True, False])
-def test_person_who_transfers_seat_is_not_sent_its_invoice(session, is_own):
-    organisation, _ = create_employer()
-    (first,) = register_employees(organisation, session)
-    email = first.person.preferred_email if is_own else "compta@chu.invalid"
-    Fee.objects.update(billing_email=email)
-    fee = replace(registration=first, person=create_professional(2), organisation=organisation).fee
-    assert fee.billing_email == ("" if is_own else email)
-
-
-def test_self_payer_registered_by_someone_else_is_flagged(session):
-    register(
-        session=session, person=factories.create_person(), fee={"payer": "person", "billed_to": "1 rue X"}
-    )
-    assert not get_payer_warnings(get_session_payers(session))
-    Registration.objects.update(asked_by=factories.UserFactory())
-    assert get_payer_warnings(get_session_payers(session))
 
 
 def test_order_number_that_looks_like_a_bank_account_is_accepted(client, session):

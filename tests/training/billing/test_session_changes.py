@@ -13,8 +13,7 @@ from cms.site.pages.models import NetworkSettings
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import get_emails_to
 from tests.training.billing.helpers import create_employer, register_employees
-from tests.training.registration.helpers import create_professional
-from tests.training.registration.test_orders import FEE, OFFICE, create_confirmed_order
+from tests.training.registration.helpers import FEE, OFFICE, create_confirmed_order, create_professional
 from training.billing.documents import get_billing_pdf
 from training.billing.models import BillingDocument
 from training.billing.services.issuing import accept_document, issue
@@ -64,21 +63,6 @@ def agreements(session):
     return issue_to_all()
 
 
-def test_payers_are_notified_once_per_move_even_back_to_the_first_date(session, agreements):
-    assert count_notices() == [0, 0, 0]
-    move_session(session, 7)
-    assert count_notices() == count_notices() == [1, 1, 0]
-    assert agreements[0].content["session"]["when"] in get_emails_to(FUND)[-1].text.replace("\n", " ")
-    move_session(session, -7)
-    assert count_notices() == [2, 2, 0] and not issue_to_all()
-
-
-def test_payer_without_a_document_is_not_notified(session):
-    register_employees(create_employer()[0], session)
-    move_session(session, 7)
-    assert count_notices() == [0, 0, 0]
-
-
 def test_manager_notifies_participants_and_whoever_ordered_at_once_and_only_once(session, staff_client):
     create_confirmed_order(session, "Barault", "Costier", fee=FEE)
     manager = staff_client(Role.TRAINING_MANAGER)
@@ -108,18 +92,6 @@ def test_amended_agreement_names_and_closes_the_previous_one(session):
         accept_document(document=first, by="Claude Petit")
 
 
-@pytest.mark.parametrize("is_accepted", [True, False])
-def test_agreement_replaces_a_quote_that_is_outdated_or_unanswered(session, is_accepted):
-    register_employees(create_employer()[0], session)
-    [quote] = issue_to_all("quote")
-    if is_accepted:
-        accept_document(document=quote, by="Claude Petit")
-        move_session(session, 7)
-    [agreement] = issue_to_all()
-    assert BillingDocument.objects.get(kind="quote").replaced_by == agreement
-    assert not get_session_payers(session)[0].outdated_documents
-
-
 def test_cancellation_notifies_payers_and_closes_their_documents(session, agreements):
     cancel_session(session=session, reason="Grève")
     assert count_notices() == [1, 1, 0] and "Grève" in get_emails_to(FUND)[-1].text
@@ -127,11 +99,6 @@ def test_cancellation_notifies_payers_and_closes_their_documents(session, agreem
         assert document.status_display == "Session annulée"
         with pytest.raises(BusinessRuleError, match="session annulée"):
             send_again(document=document)
-
-
-def test_only_payers_with_an_account_are_sent_to_mon_espace(agreements):
-    assert "Mon espace" in get_emails_to(HOSPITAL)[-1].text
-    assert "/espace/" not in get_emails_to(FUND)[-1].text and get_emails_to(FUND)[-1].attachments.count() == 1
 
 
 @pytest.mark.parametrize("send", [True, False])

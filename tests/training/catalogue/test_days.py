@@ -18,7 +18,6 @@ from tests.cms.backoffice.helpers import get_html
 from tests.public_site import add_page
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
-from training.catalogue import services
 from training.catalogue.models import CourseSession, CourseTrainer, SessionSlot
 from training.catalogue.timetable import format_sitting_days, group_into_sittings
 
@@ -86,24 +85,6 @@ def test_a_course_is_found_in_each_of_its_departments(session, client):
     training_factories.create_session(other, department=tarn)
     for code, expected_text in (("81", "2 formations"), ("12", "1 formation ")):
         assert expected_text in get_html(client.get(f"/formations/?departement={code}"))
-
-
-def test_repeated_session_copies_days_and_venues(session):
-    repeated = services.repeat_session(session=session, first_day=SATURDAY + timedelta(days=70))
-    assert [sitting.place for sitting in repeated.sittings] == [
-        "Salle Garonne, Albi",
-        "Hôpital d’essai, Rodez",
-    ]
-    assert repeated.sittings[1].trainers == session.sittings[1].trainers != []
-
-
-def test_removed_trainer_is_assigned_to_no_half_day(session):
-    session.course.team.all().delete()
-    CourseTrainer.objects.create(
-        course=session.course, trainer=training_factories.create_trainer(email="autre@exemple.invalid")
-    )
-    services.unassign_former_trainers(session.course)
-    assert session.sittings[1].trainers == []
 
 
 def test_trainer_records_can_be_merged_and_unmerged(session):

@@ -5,7 +5,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.people.models import Profession
-from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.training import factories as training_factories
 from training.catalogue import services
@@ -40,14 +39,6 @@ def test_user_submits_need_and_reads_answer(anne, client):
 def test_needs_of_other_users_are_hidden():
     own, _ = (services.record_need(person=factories.create_person(), subject="Annoncer") for _ in range(2))
     assert list(get_own_needs(own.person)) == [own]
-
-
-def test_meeting_need_requires_course_and_declining_requires_reason():
-    need = services.record_need(person=factories.create_person(), subject="Annoncer")
-    with pytest.raises(BusinessRuleError, match="Choisissez la formation"):
-        services.settle_need(need=need, state="met")
-    with pytest.raises(BusinessRuleError, match="Indiquez le motif"):
-        services.settle_need(need=need, state="declined")
 
 
 def test_requested_topics_without_course_come_first(site):

@@ -1,6 +1,6 @@
 """The one form and the one page of an event, publishing on one person's declaration, and duplicating."""
 
-from datetime import date, time, timedelta
+from datetime import timedelta
 
 import pytest
 import time_machine
@@ -8,8 +8,6 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
-from hypothesis import given
-from hypothesis import strategies as st
 
 from association.finance.models import FinanceSettings
 from cms.backoffice.roles import Role
@@ -24,7 +22,7 @@ from tests.factories import PersonFactory, UserFactory
 from tests.images import make_photograph
 from tests.training import factories as training_factories
 from training.billing.backoffice.prerequisites import list_invoicing_prerequisites
-from training.catalogue import publishing, rules
+from training.catalogue import publishing
 from training.catalogue.models import CataloguePage, Course, CourseSession, TrainingProvider
 from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import publish_on_declaration
@@ -32,15 +30,6 @@ from training.charter.services.verification import VerificationReport, verify_si
 from training.charter.services.versions import update_charter
 from training.registration.models import Option, Question, SignUpTerms
 from training.registration.services.registering import register
-
-MINUTES = st.builds(time, st.integers(0, 23), st.integers(0, 59))
-
-
-@given(st.sets(MINUTES, min_size=2, max_size=2).map(sorted))
-def test_any_hours_split_into_valid_half_days(hours):
-    slots = rules.split_into_slots(rules.Slot(date(2027, 3, 4), *hours))
-    assert not rules.get_slots_error(slots)
-    assert [slots[0].start, slots[-1].end] == hours
 
 
 @pytest.fixture

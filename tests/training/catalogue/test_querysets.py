@@ -108,3 +108,53 @@ def test_teaching_team_leaves_out_reviewers():
     for role in CourseTrainer.Role:
         CourseTrainer.objects.create(course=course, trainer=trainer, role=role)
     assert set(CourseTrainer.objects.teaching().values_list("role", flat=True)) == {"speaker", "lead"}
+
+
+def test_course_is_finished_once_it_has_sessions_and_none_is_to_come(now):
+    finished, running, undated, _ = (draft(title) for title in ("Finie", "En cours", "Sans date", "Vide"))
+    create_bare_session(finished, days=-1, ends_at=now)
+    create_bare_session(finished, cancelled_on=today())
+    create_bare_session(running, days=-1, ends_at=now + SECOND)
+    create_bare_session(undated, days=None)
+    assert list(Course.objects.finished()) == [finished]
+
+
+def test_session_is_held_once_it_has_ended_unless_it_was_cancelled(now):
+    course = draft()
+    held = create_bare_session(course, days=-1, ends_at=now)
+    running = create_bare_session(course, days=-1, ends_at=now + SECOND)
+    cancelled = create_bare_session(course, days=-1, cancelled_on=today())
+    create_bare_session(course, days=None)
+    assert list(CourseSession.objects.held()) == [held]
+    assert set(CourseSession.objects.dated()) == {held, running, cancelled}
+
+
+def test_course_has_a_page_under_its_signed_title_while_online_or_once_it_took_place():
+    course = training_factories.create_published_course("Signé")
+    other = draft()
+    session = create_bare_session(course)
+    create_bare_session(other, days=-1)
+    Course.objects.filter(pk=course.pk).update(title="Pas signé")
+
+    def has_page():
+        flags = dict(Course.objects.with_page_flag().values_list("pk", "has_page"))
+        assert not flags[other.pk]
+        expected = {course.pk: "Signé"} if flags[course.pk] else {}
+        assert {pk: programme.title for pk, programme in Course.objects.page_programmes().items()} == expected
+        assert dict(CourseSession.objects.with_page().values_list("course", "signed_title")) == expected
+        assert [row.pk for row in Course.objects.with_page()] == list(expected)
+        return flags[course.pk]
+
+    assert has_page()
+    course.charters.update(state="closed")
+    assert not has_page()
+    session.delete()
+    create_bare_session(course, days=-1)
+    assert has_page()
+
+
+def test_each_session_has_the_signed_title_of_its_own_course():
+    for title in ("Première", "Seconde"):
+        create_bare_session(training_factories.create_published_course(title))
+    titles = CourseSession.objects.with_page().values_list("course__title", "signed_title")
+    assert set(titles) == {("Première", "Première"), ("Seconde", "Seconde")}

@@ -15,9 +15,7 @@ from hypothesis import strategies as st
 
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.mail import kinds
 from tests import factories
-from tests.cms.mail.helpers import get_emails_to
 from tests.training import factories as training_factories
 from training.charter import register
 from training.charter.backoffice.funder_kind import FunderForm
@@ -240,20 +238,6 @@ def test_no_manipulation_hides_company_funding():
             transaction.set_rollback(True)
         course.refresh_from_db()
     assert failures == []
-
-
-@pytest.mark.django_db
-def test_president_is_told_when_somebody_else_signs():
-    training_factories.get_president_pk()
-    charter = training_factories.complete_charter(
-        training_factories.create_course(), payers=[training_factories.create_funder()]
-    )
-    impostor = approval.Signer("Dr Anne Martin", "présidente", "complice@exemple.invalid")
-    training_factories.read_and_sign(training_factories.send_for_signature(charter, signer=impostor))
-    message = get_emails_to("presidente@exemple.invalid")[-1]
-    assert message.kind in kinds.get_warning_codes(), "nobody cancels it"
-    assert "Laboratoire Exemple" in message.text
-    assert "complice@exemple.invalid" in message.text
 
 
 references = st.sampled_from(["FI00001", "FI00002", "FI00003"])

@@ -7,12 +7,11 @@ from django.urls import reverse
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from tests.cms.mail.helpers import extract_link, get_emails_to
-from tests.factories import UserFactory
 from tests.training import factories as training_factories
 from tests.training.charter.test_charter_lifecycle import LINK
 from training.charter.backoffice.course_part import CharterPart
 from training.charter.models import FundingLine
-from training.charter.services import approval, interests
+from training.charter.services import interests
 from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import publish_on_declaration, require_review
 from training.charter.shipped_text import DEFAULT_COMMITMENTS
@@ -122,14 +121,3 @@ def test_first_sponsor_of_a_live_course_is_announced_while_the_page_stays(site, 
     assert "Fictiva" in page
     assert "Aucun financement industriel" not in page
     assert "Fictiva" in Client().get("/financements/").text
-
-
-def test_latest_signer_is_proposed_until_a_president_is_on_file():
-    author = UserFactory()
-    treasurer = approval.Signer("Luc Rey", "trésorier", "luc@exemple.invalid")
-    signed = training_factories.complete_charter(training_factories.create_course())
-    training_factories.read_and_sign(training_factories.send_for_signature(signed, signer=treasurer))
-    charter = latest_charter(training_factories.create_course("L’an prochain"))
-    assert approval.propose_signer(charter, author) == treasurer
-    training_factories.get_president_pk()
-    assert approval.propose_signer(charter, author) == training_factories.SIGNER

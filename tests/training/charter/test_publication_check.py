@@ -25,7 +25,6 @@ from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services import approval, versions
 from training.charter.services.content import latest_charter
-from training.charter.services.verification import VerificationReport, verify_signed_charters
 
 pytestmark = pytest.mark.django_db
 
@@ -146,19 +145,3 @@ def test_no_form_field_publishes_course(staff_client):
     }
     staff_client(Role.TRAINING_MANAGER).post(reverse("course:edit", args=[course.pk]), form_data)
     assert not Course.objects.online().exists()
-
-
-@pytest.mark.parametrize("what", ["content", "end", "document"])
-def test_change_after_signature_is_detected(what, capsys):
-    charter = training_factories.publish_with_charter(training_factories.create_course())
-    assert verify_signed_charters() == VerificationReport(problems={}, checked_count=1)
-    if what == "content":
-        FundingCharter.objects.filter(pk=charter.pk).update(content=charter.content | {"title": "Promotion"})
-    elif what == "end":
-        _forced(charter, valid_until=today() + timedelta(days=999))
-    else:
-        with charter.document.storage.open(charter.document.name, "ab") as document:
-            document.write(b" ")
-    [(flagged, reason)] = verify_signed_charters().problems.items()
-    assert flagged == charter
-    assert "depuis la signature" in reason

@@ -1,25 +1,20 @@
 """Tests that a second person checks funding data before it is published."""
 
-from decimal import Decimal
-
 import pytest
 from django.test import Client
 from django.urls import reverse
 
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from training.catalogue.models import Trainer
-from training.charter.models import Funder, FundingCharter, FundingLine
+from training.charter.models import Funder, FundingLine
 from training.charter.register import get_dossiers
-from training.charter.rules.checksum import compute_checksum
-from training.charter.services import approval, funding, received
+from training.charter.services import approval, funding
 from training.charter.services.approval import SigningLink
 from training.charter.services.content import get_year_funding, latest_charter
-from training.charter.services.self_declaration import publish_on_declaration
 
 pytestmark = pytest.mark.django_db
 
@@ -90,58 +85,6 @@ def test_signer_confirms_from_a_link_that_a_withdrawn_sponsor_paid_nothing(line,
     assert get_dossiers(course=course)[0].industry_funding.industry == 0
     assert [line["counted"] for line in get_year_funding(latest_charter(course))] == ["0.00"]
     assert "Aucun montant reçu n’attend" in client.get(path).text
-
-
-def test_pending_amounts_pass_to_the_amendment(line, manager):
-    replaced = received.record_received_amounts(
-        charter=line.charter, received={line.reference: 400}, source="Relevé", user=manager
-    )
-    funding.change_line(line=line, amount=Decimal(2000))
-    charter = training_factories.publish_next_charter(replaced.course)
-    assert (charter.received_pending, charter.received_noted_by) == ({line.reference: "400.00"}, manager)
-    checksum = compute_checksum(charter.received_pending)
-    with pytest.raises(BusinessRuleError, match="est remplacée"):
-        received.review_as_signer(charter=replaced, agrees=True, expected_checksum=checksum)
-
-
-@pytest.mark.parametrize(
-    "account",
-    [{"email": training_factories.SIGNER.email}, {"first_name": "Anne", "last_name": "Martin"}],
-    ids=["address", "name"],
-)
-def test_signer_does_not_confirm_the_amounts_that_they_entered(line, account):
-    signer = factories.UserFactory(**account)
-    charter = received.record_received_amounts(
-        charter=line.charter, received={line.reference: 0}, source="Relevé", user=signer
-    )
-    checksum = compute_checksum(charter.received_pending)
-    with pytest.raises(BusinessRuleError, match="par une autre personne"):
-        received.review_as_signer(charter=charter, agrees=True, expected_checksum=checksum)
-
-
-def test_amounts_that_the_signer_refuses_are_dropped_and_their_author_is_told(line, manager, secretary):
-    FundingCharter.objects.update(opened_by=secretary)
-    secretary.groups.set(manager.groups.all())
-    charter = received.record_received_amounts(
-        charter=line.charter, received={line.reference: 0}, source="Relevé", user=manager
-    )
-    checksum = compute_checksum(charter.received_pending)
-    charter = received.review_as_signer(charter=charter, agrees=False, expected_checksum=checksum)
-    assert (charter.received, charter.received_pending) == ({}, {})
-    assert any(
-        email.subject.startswith("Montants reçus à corriger") for email in get_emails_to(manager.email)
-    )
-
-
-def test_public_grant_of_a_self_declared_course_needs_no_second_person(site, manager):
-    course = training_factories.create_course()
-    agency = training_factories.create_funder(name="Agence régionale", kind="public")
-    grant = training_factories.add_funding_line(course, agency)
-    charter = publish_on_declaration(charter=grant.charter, user=manager)
-    charter = received.record_received_amounts(
-        charter=charter, received={grant.reference: 900}, source="Relevé", user=manager
-    )
-    assert (charter.received, charter.received_pending) == ({grant.reference: "900.00"}, {})
 
 
 def seen(client, address):

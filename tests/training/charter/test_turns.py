@@ -6,7 +6,6 @@ import pytest
 from django.contrib.auth.models import Group
 
 from association.people.models import InterestDeclaration
-from association.people.services.declarations import declare_interests
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from tests.cms.mail.helpers import extract_link, get_emails_to
@@ -40,18 +39,6 @@ def with_same_speaker(course, *, days=30):
     return update_charter(course=other)
 
 
-def count_requests(charter):
-    return len(interests.request_missing_declarations(charter=charter).sent)
-
-
-def test_declaration_serves_for_courses_held_within_its_year():
-    course = training_factories.create_course()
-    training_factories.declare_team_interests(latest_charter(course))
-    InterestDeclaration.objects.update(valid_until=today() + timedelta(days=40))
-    assert count_requests(with_same_speaker(course, days=30)) == 0
-    assert count_requests(with_same_speaker(course, days=50)) == 1
-
-
 def test_speaker_asked_to_renew_a_declaration_gets_the_form(client, site):
     course = training_factories.create_course()
     interests.request_missing_declarations(charter=latest_charter(course))
@@ -62,25 +49,6 @@ def test_speaker_asked_to_renew_a_declaration_gets_the_form(client, site):
     answered = latest_charter(course).interests.get()
     assert "est enregistrée" in client.get(interests.InterestsLink(answered).path).text
     assert "Déclarez vos liens" in client.get(interests.InterestsLink(request).path).text
-
-
-def test_private_declaration_is_not_reused():
-    course = training_factories.create_course()
-    training_factories.declare_team_interests(latest_charter(course))
-    declare_interests(person=course.team.get().trainer.person, nothing_to_declare=True, source="space")
-    assert with_same_speaker(course).interests.get().declaration is None
-
-
-def test_one_answer_serves_every_waiting_course_and_notifies_once():
-    manager = staff_member()
-    course = training_factories.create_course()
-    other = with_same_speaker(course)
-    training_factories.add_funding_line(other.course, training_factories.create_funder())
-    assert count_requests(other) == 1
-    for _click in range(2):
-        training_factories.declare_team_interests(latest_charter(course))
-    assert count_requests(other) == 0
-    assert get_subjects(manager) == ["Déclarations d’intérêts reçues"]
 
 
 def test_interest_declared_after_self_declaration_is_shown_and_opens_nothing(client, site):

@@ -5,8 +5,6 @@ from decimal import Decimal
 
 import pytest
 from django.urls import reverse
-from hypothesis import given
-from hypothesis import strategies as st
 
 from association.correspondence.models import Correspondence
 from cms.backoffice.roles import Role
@@ -24,60 +22,13 @@ from training.charter.backoffice.charters import charters_to_publish_panel, unde
 from training.charter.backoffice.missing_items import describe_missing_items
 from training.charter.models import Funder, IndependenceThresholds
 from training.charter.points_to_check import get_points_to_check, get_warnings_since_signature
-from training.charter.rules.company_names import find_companies, identify_employer
-from training.charter.rules.sessions import choose_funding_year
 from training.charter.services import approval, funding
 from training.charter.services.content import get_unmet_requirements, latest_charter
-from training.charter.services.self_declaration import get_review_reason, publish_on_declaration
+from training.charter.services.self_declaration import get_review_reason
 from training.charter.services.versions import update_charter
 from training.registration.services.registering import register
 
 COMPANY = "Laboratoires Fictiva"
-
-
-@pytest.mark.parametrize(
-    ("text", "expected"),
-    [
-        ("Soirée offerte par Laboratoires Fictiva", [COMPANY]),
-        ("Merci à FICTIVA.", [COMPANY]),
-        ("Merci à Fictivа", [COMPANY]),
-        ("avec les laboratoires fictiva", [COMPANY]),
-        ("Avec le soutien institutionnel de Roche et de MSD France", ["MSD", "Roche"]),
-        ("Keytruda en première ligne : soirée MSD", ["MSD"]),
-        ("Dîner d’AstraZeneca, de bioMérieux et de Sanofi-Aventis", ["AstraZeneca", "Sanofi", "bioMérieux"]),
-        ("Merci aux laboratoires Pierre Fabre", ["Pierre Fabre"]),
-        ("Dr Anne Petit, Roche", ["Roche"]),
-        ("Inscription sur https://www.msd-france.invalid/soiree?a=1", ["MSD"]),
-        ("compta@fictiva.invalid", [COMPANY]),
-        ("Claire.Roche@chu.invalid ; https://visio.invalid/Roche/BMS", []),
-        ("Dr Roche, Pr Anne Servier, Mme Bayer, avenue Pierre Fabre, CHD de LA ROCHE SUR YON", []),
-        ("Buffet offert par Toulouse Métropole", []),
-        ("Buffet offert par les Laboratoires Inconnua", ["Inconnua"]),
-        ("Une approche solide comme la roche, à La Roche-sur-Yon", []),
-        ("Repas offert par le réseau aux laboratoires de biologie", []),
-    ],
-)
-def test_companies_are_found_in_text(text, expected):
-    assert find_companies(text, [COMPANY, "Roche"]) == expected
-
-
-@pytest.mark.parametrize(
-    ("name", "siret", "expected"),
-    [
-        ("roche sas", "", "Roche"),
-        ("Autre nom", SIRET, "Roche"),
-        ("Clinique de la Roche", "", ""),
-        ("Pfizer France", "", "Pfizer"),
-    ],
-)
-def test_employer_is_a_company_by_whole_name_or_siren(name, siret, expected):
-    assert identify_employer(name, siret, {"Roche": SIRET[:9]}) == expected
-
-
-@given(st.sets(st.integers(2020, 2030)))
-def test_course_counts_in_a_year_when_it_takes_place(years):
-    year = choose_funding_year(years, 2025)
-    assert year in years if max(years, default=0) >= 2024 else year == 2025
 
 
 def test_company_named_after_signature_is_shown_until_reviewed(site, client):
@@ -96,12 +47,6 @@ def test_company_named_after_signature_is_shown_until_reviewed(site, client):
     training_factories.publish_next_charter(course)
     assert not funding_register.RegisterSearch({}).under_review
     assert update_charter(course=course) is None
-
-
-@pytest.mark.django_db
-def test_one_person_cannot_publish_text_that_names_an_unknown_company():
-    course = training_factories.create_course(price_note="Soirée offerte par les Laboratoires Inconnua")
-    assert "Inconnua" in get_review_reason(latest_charter(course))
 
 
 @pytest.mark.django_db
@@ -223,14 +168,6 @@ def test_excess_share_stops_the_submission_and_a_raised_budget_is_shown_to_the_s
     assert "en financeraient 25" in " ".join(
         get_points_to_check(training_factories.send_for_signature(charter))
     )
-
-
-@pytest.mark.django_db
-def test_declaration_of_one_person_covers_promotion():
-    charter = publish_on_declaration(
-        charter=latest_charter(training_factories.create_course()), user=UserFactory()
-    )
-    assert "aucune promotion" in charter.signed_content["commitments"][0][0]
 
 
 @pytest.mark.django_db

@@ -3,8 +3,6 @@
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
-from hypothesis import given
-from hypothesis import strategies as some
 
 from tests.cms.backoffice.helpers import get_edit_data
 from tests.queries import CapturedQueries
@@ -13,7 +11,7 @@ from training.quality import board
 from training.quality.models import AddedProof, WelcomeDocument
 from training.quality.national_reference import CRITERION_TITLES, get_indicators
 from training.quality.results import results_by_course
-from training.quality.rules import IndicatorStatus, get_indicator_status
+from training.quality.rules import IndicatorStatus
 from training.quality.session_proofs import get_past_year_proofs
 from training.registration.models import FeedbackAnswer
 
@@ -29,22 +27,6 @@ def test_national_standard_has_33_indicators_of_which_23_apply():
     assert [board_row.number for board_row in rows] == list(range(1, 34))
     assert {board_row.criterion for board_row in rows} == set(CRITERION_TITLES)
     assert sum(not board_row.not_applicable_reason for board_row in rows) == 23
-
-
-@given(*[some.booleans()] * 5)
-def test_indicator_is_unproven_with_defect_or_without_evidence(
-    is_not_applicable, has_evidence, has_gaps, needs_manual_evidence, added
-):
-    status = get_indicator_status(
-        is_not_applicable=is_not_applicable,
-        has_evidence=has_evidence,
-        has_gaps=has_gaps,
-        needs_manual_evidence=needs_manual_evidence,
-        added=added,
-    )
-    if status == IndicatorStatus.PROVED:
-        assert not has_gaps and (added or (has_evidence and not needs_manual_evidence))
-    assert (status == IndicatorStatus.ASIDE) == (is_not_applicable and not added)
 
 
 @pytest.mark.django_db

@@ -6,8 +6,6 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 from django.utils import timezone
-from hypothesis import given
-from hypothesis import strategies as some
 
 from tests import factories
 from tests.cms.mail.helpers import extract_link, get_emails_to
@@ -17,25 +15,7 @@ from training.catalogue.models import CourseSession
 from training.quality import services
 from training.quality.models import PartnerOpinion
 from training.registration.models import FeedbackAnswer, Registration
-from training.registration.rules.feedback import (
-    MIN_ANSWERS_TO_PUBLISH,
-    compute_average_ratings,
-    compute_objective_progress,
-)
 from training.registration.services import feedback
-
-answers = some.lists(some.dictionaries(some.sampled_from("abc"), some.none() | some.integers(1, 5)))
-
-
-@given(answers, answers)
-def test_average_needs_enough_responses_and_lies_within_their_range(before, after):
-    for question, average in compute_average_ratings(after).items():
-        ratings = [answer[question] for answer in after if answer.get(question)]
-        assert len(ratings) >= MIN_ANSWERS_TO_PUBLISH
-        assert min(ratings) <= average <= max(ratings)
-    assert {
-        progress.objective for progress in compute_objective_progress(before, after)
-    } == compute_average_ratings(before).keys() & compute_average_ratings(after).keys()
 
 
 @pytest.mark.django_db

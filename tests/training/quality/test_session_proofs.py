@@ -9,8 +9,6 @@ import pytest
 import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
-from hypothesis import given
-from hypothesis import strategies as some
 
 from cms.backoffice.roles import Role
 from tests import factories
@@ -22,26 +20,13 @@ from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Trainer
 from training.quality.models import Complaint
-from training.quality.rules import SessionEvidence, find_missing_proofs
 from training.quality.session_folder import GENERATED_DOCUMENTS
 from training.quality.session_proofs import get_past_year_proofs
 from training.registration.models import SessionDocument, SlotSignature
-from training.registration.rules.signed_documents import SignedDocumentKind
 from training.registration.services import attendance
 from training.registration.services.changes import mark_as_notified
 from training.registration.services.notifications import notify
 from training.registration.services.walk_ins import add_walk_in
-
-numbers = some.integers(0, 2)
-uploaded_kinds = some.sets(some.sampled_from([str(kind) for kind in SignedDocumentKind]))
-
-
-@given(some.builds(SessionEvidence, *[numbers] * 10, uploaded_kinds))
-def test_attachment_does_not_replace_unrecorded_names_or_attendance(evidence):
-    if not find_missing_proofs(evidence):
-        assert evidence.named_participants and not (
-            evidence.unnamed_seats or evidence.unsigned_slots or evidence.open_attendances
-        )
 
 
 @pytest.fixture

@@ -2,14 +2,11 @@
 
 from datetime import date, time, timedelta
 from decimal import Decimal
-from types import SimpleNamespace
 
 import pytest
 import time_machine
 from django.urls import reverse
 from django.utils import timezone
-from hypothesis import given
-from hypothesis import strategies as some
 
 from association.people.models import Person
 from tests.training import factories as training_factories
@@ -24,24 +21,11 @@ from training.quality.backoffice.yearly import YearlyReport
 from training.quality.rules import (
     RevenueSource,
     TraineeCategory,
-    get_fee_revenue_source,
-    get_totals_by,
-    get_trainee_status,
 )
 from training.quality.yearly_figures import get_trainee_rows, get_trainer_rows
 from training.registration.models import Registration
 from training.registration.services.attendance import conclude_registration
 from training.registration.services.certificates import sync_certificate
-
-hours = some.decimals(0, 40, places=2)
-
-
-@given(some.lists(some.tuples(some.sampled_from([*TraineeCategory, None]), hours)))
-def test_report_rows_account_for_every_hour(rows):
-    rows = [SimpleNamespace(status=status, hours=duration) for status, duration in rows]
-    status_totals = get_totals_by(rows, lambda row: row.status).values()
-    assert sum(line.number for line in status_totals) == len(rows)
-    assert sum(line.hours for line in status_totals) == sum(row.hours for row in rows)
 
 
 @pytest.fixture
@@ -98,18 +82,6 @@ def test_self_payer_counts_as_individual_in_trainees_and_revenue(manager_client,
     lines = {label: rest for _, part_rows in page.context["parts"] for label, *rest in part_rows}
     assert lines[TraineeCategory.INDIVIDUAL.label] == [1, 7, None]
     assert lines[RevenueSource.INDIVIDUALS.label] == [None, None, 180]
-
-
-@given(some.sampled_from(["S", "L", "B", ""]), some.sampled_from(["public", "private", "non_profit", ""]))
-def test_revenue_source_and_trainee_status_agree_on_self_payers(mode, sector):
-    """These are parts C and F of the yearly report."""
-    for payer in ("person", "employer", "fund"):
-        is_individual = get_fee_revenue_source(payer, sector or None) == RevenueSource.INDIVIDUALS
-        assert (
-            is_individual
-            == (get_trainee_status(payer, mode, sector) == TraineeCategory.INDIVIDUAL)
-            == (payer == "person")
-        )
 
 
 @pytest.mark.django_db

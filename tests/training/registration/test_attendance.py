@@ -15,7 +15,6 @@ from association.people.models import Person
 from association.people.services.own_profile import edit_own_profile
 from association.people.services.public_profiles import confirm_identity
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.documents.archives import MANIFEST_FILE_NAME
 from tests import factories
@@ -24,21 +23,17 @@ from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
-from training.catalogue.models import Course, CourseSession, TrainingProvider
+from training.catalogue.models import CourseSession, TrainingProvider
 from training.catalogue.services import cancel_session as cancel_session
 from training.quality.session_folder import build_session_zip
-from training.quality.yearly_figures import get_trainee_rows
 from training.registration.certificate_files import certificate_pdf
 from training.registration.espace_menu import new_certificate_panels
 from training.registration.models import AttendanceMark, Certificate, FeedbackAnswer, SlotSignature
-from training.registration.rules.certificate_codes import format_certificate_code
-from training.registration.services import attendance, cancelling, feedback
+from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import (
     AttendanceSheetLink,
     get_session_trainers,
-    send_attendance_sheet_links,
 )
-from training.registration.services.certificates import find_certificate
 from training.registration.services.links import make_badge_code
 from training.registration.services.session_documents import add_session_document
 from training.registration.tasks import store_certificates
@@ -178,50 +173,6 @@ def test_half_day_is_signed_only_when_attendance_is_complete(client, session):
         )
 
 
-def test_correction_after_signature_requires_reason(session):
-    with travel_after(session):
-        complete_session(session, True, True)
-        row = attendance.get_expected_registrations(session)[0]
-        slot = session.slots.first()
-        user = factories.UserFactory()
-        with pytest.raises(BusinessRuleError, match="indiquez le motif"):
-            attendance.record_attendance(
-                registration=row, slot=slot, present=False, method="paper", user=user
-            )
-        reason = "Partie à dix heures"
-        attendance.record_attendance(
-            registration=row, slot=slot, present=False, method="paper", reason=reason, user=user
-        )
-    certificates = Certificate.objects.filter(registration=row).order_by("pk")
-    in_force = [(issued.content["hours"], issued.revoked_at is None) for issued in certificates]
-    assert in_force == [("7", False), ("3.5", True)]
-    attached = [email.attachments.get().content for email in get_emails_to("pro1@exemple.invalid")[-2:]]
-    for content, issued in zip(attached, certificates, strict=True):
-        assert format_certificate_code(issued.code) in parse_pdf(bytes(content)).words
-    assert "Certificat corrigé" in get_emails_to("pro1@exemple.invalid")[-1].subject
-
-
-def test_attendance_correction_is_notified_once_a_day(session):
-    def correct(present, **later):
-        with travel_after(session, **later):
-            row = attendance.get_expected_registrations(session)[1]
-            for slot in session.slots.all():
-                correction = {"present": present, "method": "paper", "reason": "Homonyme", "user": user}
-                attendance.record_attendance(registration=row, slot=slot, **correction)
-        subjects = [
-            email.subject
-            for email in get_emails_to("pro2@exemple.invalid")
-            if "Certificat corrigé" in email.subject
-        ]
-        return len(subjects), Certificate.objects.filter(registration=row, revoked_at=None).count()
-
-    user = factories.UserFactory()
-    with travel_after(session):
-        complete_session(session, True, True)
-    assert correct(False) == (1, 0)
-    assert correct(True, days=2) == (2, 1)
-
-
 def test_only_attendees_get_certificate(client, session):
     with travel_after(session):
         assert complete_session(session, True, False) == 1
@@ -303,35 +254,6 @@ def test_certificate_is_stored_even_if_its_holder_was_erased_in_the_meantime(ses
     assert Certificate.objects.get().file
 
 
-def test_certificate_is_stored_anew_once_its_declared_name_is_verified(session):
-    person = attendance.get_expected_registrations(session)[0].person
-    Person.objects.filter(pk=person.pk).update(to_confirm="identity")
-    TrainingProvider.objects.update(signatory="Léa Roux, présidente")
-    advance_clock(session.ends_at + timedelta(hours=1))
-    complete_session(session, True, False)
-    store_certificates()
-    assert "Identité déclarée" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
-    confirm_identity(person=person)
-    store_certificates()
-    TrainingProvider.objects.update(signatory="Paul Blanc, président")
-    words = parse_pdf(certificate_pdf(find_certificate(Certificate.objects.get().code))).words
-    assert "Léa Roux" in words and "Identité déclarée" not in words
-
-
-def test_event_is_closed_without_signatures_once_each_half_day_is_marked(session):
-    Course.objects.update(kind=Course.Kind.EVENT)
-    registration = session.registrations.first()
-    user = factories.UserFactory()
-    with travel_after(session):
-        for slot in session.slots.all():
-            with pytest.raises(BusinessRuleError, match="Il manque les présences"):
-                attendance.close(session=session)
-            attendance.record_attendance(
-                registration=registration, slot=slot, present=True, method="paper", user=user
-            )
-        assert attendance.close(session=session) == 1
-
-
 def test_a_certificate_verifies_and_a_forged_code_does_not(client, session):
     advance_clock(session.ends_at + timedelta(hours=1))
     complete_session(session, True, False)
@@ -396,24 +318,6 @@ def test_evaluation_is_submitted_once_and_anonymous(client, session):
     assert not columns & {"registration", "person", "user"}
 
 
-def test_two_responses_show_no_statistics(session):
-    FeedbackAnswer.objects.bulk_create(
-        FeedbackAnswer(session=session, stage="hot", useful=5) for _ in range(2)
-    )
-    assert feedback.get_feedback_summary(session, "hot").rows == []
-    FeedbackAnswer.objects.create(session=session, stage="hot", useful=2, influence=True)
-    summary = feedback.get_feedback_summary(session, "hot")
-    assert [value for _, value in summary.rows] == ["4,0 sur 5", "1 sur 3"]
-    assert summary.is_alarming
-
-
-def test_follow_up_survey_is_sent_once_after_three_months(session):
-    with travel_after(session):
-        complete_session(session, True, False)
-    with travel_after(session, days=91):
-        assert [feedback.send_follow_up_questionnaires(), feedback.send_follow_up_questionnaires()] == [1, 0]
-
-
 def test_session_archive_has_all_evidence_and_matching_checksums(session):
     with travel_after(session):
         complete_session(session, True, False)
@@ -436,26 +340,6 @@ def test_session_archive_has_all_evidence_and_matching_checksums(session):
     assert all(name.endswith(".pdf") for name in checksums), "an auditor opens them all"
 
 
-def test_yearly_figures_match_certificates(session):
-    with travel_after(session):
-        complete_session(session, True, True)
-    rows = get_trainee_rows(session.starts_at.year)
-    assert [str(row.hours) for row in rows] == ["7", "7"]
-    assert get_trainee_rows(session.starts_at.year - 1) == []
-
-
-def test_attended_session_cannot_be_cancelled(session):
-    registration, *_ = attendance.get_expected_registrations(session)
-    with during(session):
-        attendance.record_attendance(
-            registration=registration, slot=session.slots.first(), present=True, method="paper"
-        )
-        with pytest.raises(BusinessRuleError, match="présences y sont enregistrées"):
-            cancel_session(session=session, reason="Salle indisponible")
-        with pytest.raises(BusinessRuleError, match="présence est déjà enregistrée"):
-            cancelling.cancel(registration=registration, reason="staff", by_staff=True)
-
-
 def test_video_link_stays_available_until_session_ends(client, session):
     CourseSession.objects.update(modality="remote", remote_link="https://visio.invalid/salle")
     person = attendance.get_expected_registrations(session)[0].person
@@ -465,10 +349,3 @@ def test_video_link_stays_available_until_session_ends(client, session):
         assert "Rejoindre la visioconférence" in client.get(url).text
     with travel_after(session):
         assert "Rejoindre la visioconférence" not in client.get(url).text
-
-
-def test_content_reviewer_is_not_sent_attendance_sheet_link(session):
-    reviewer = training_factories.create_trainer(email="relit@exemple.invalid")
-    session.course.team.model.objects.create(course=session.course, trainer=reviewer, role="reviewer")
-    assert send_attendance_sheet_links(session=session)
-    assert get_emails_to("relit@exemple.invalid") == []

@@ -15,7 +15,6 @@ from tests.cms.backoffice.helpers import get_edit_data
 from tests.training import factories as training_factories
 from training.catalogue.models import CourseSession
 from training.registration.models import AttendanceMark
-from training.registration.rules.connection_durations import parse_duration_minutes
 from training.registration.services import attendance, feedback
 from training.registration.services.registering import register
 
@@ -193,25 +192,6 @@ def build_half_days_data(session):
         slot_data = {"id": slot.pk, "day": slot.day, "start": slot.start, "end": slot.end}
         data |= {f"slots-{number}-{name}": value for name, value in slot_data.items()}
     return data
-
-
-@pytest.mark.parametrize(
-    ("text", "minutes"),
-    [
-        ("83", 83),
-        ("1 h 23 min 5 s", 83),
-        ("1h 23m 5s", 83),
-        ("01:23:05", 83),
-        ("45 min 59 s", 45),
-        ("30s", 0),
-        ("2 heures", 120),
-        ("", None),
-        ("oui", None),
-        ("٣٣", None),
-    ],
-)
-def test_platform_duration_formats_are_parsed(text, minutes):
-    assert parse_duration_minutes(text) == minutes
 
 
 def test_on_site_attendee_is_not_marked_absent_by_connection_log(manager, session):

@@ -1,20 +1,17 @@
 """Tests that Teams, Zoom and Webex reports are parsed as downloaded and checked against the half-day."""
 
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import UTC, date, time
 from zoneinfo import ZoneInfo
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
-from hypothesis import given
-from hypothesis import strategies as st
 
-from association.people.models import Person
 from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 from training.catalogue.models import SessionSlot
 from training.registration.connection_log import PossibleMatch, read_log
 from training.registration.models import Registration
-from training.registration.rules.connection_durations import ONE_MINUTE, Connection, count_minutes
 
 pytestmark = pytest.mark.django_db
 
@@ -126,12 +123,18 @@ WEBEX = (
 TOTALS = "Annonce;29/01/2027 09:00;29/01/2027 12:30\nNom;Minutes;"
 
 
+@shared_fixture
+def registrations():
+    people = (
+        factories.create_person(first_name="Anne", last_name="Martin"),
+        factories.create_person(first_name="Zoé", last_name="Durand", email="durand@exemple.invalid"),
+    )
+    return [Registration(pk=person.pk, person=person) for person in people]
+
+
 @pytest.fixture
-def read():
+def read(registrations):
     """Return a function that reads a log for Anne Martin and Zoé Durand, from 9:00 to 12:30."""
-    factories.create_person(first_name="Anne", last_name="Martin")
-    factories.create_person(first_name="Zoé", last_name="Durand", email="durand@exemple.invalid")
-    registrations = [Registration(pk=person.pk, person=person) for person in Person.objects.all()]
 
     def read(*lines, encoding="utf-8", day=date(2027, 1, 29), zone=None):
         file = SimpleUploadedFile("releve.csv", "\n".join(lines).replace("\n", "\r\n").encode(encoding))
@@ -302,15 +305,3 @@ def test_ambiguous_date_read_month_first_gives_warning(read):
 def test_log_with_unreadable_line_is_refused(read, line, message):
     with pytest.raises(BusinessRuleError, match=message):
         read(ZOOM_HEADINGS, HOST, line)
-
-
-@given(st.lists(st.tuples(st.integers(-100, 400), st.integers(0, 300)), max_size=6))
-def test_each_minute_of_the_half_day_counts_once_however_many_devices(spans):
-    start = datetime(2027, 1, 29, 9, tzinfo=UTC)
-    connections = [
-        Connection(start + first * ONE_MINUTE, start + (first + length) * ONE_MINUTE, length * ONE_MINUTE)
-        for first, length in spans
-    ]
-    covered = {minute for first, length in spans for minute in range(first, first + length)} & set(range(210))
-    minutes = count_minutes(connections, start, start + timedelta(minutes=210))
-    assert minutes.minimum == minutes.maximum == len(covered)

@@ -1,7 +1,6 @@
 """Staff and participants correct a booking, and the network withdraws or reprices an option."""
 
 from datetime import datetime
-from decimal import Decimal
 
 import pytest
 from django.urls import reverse
@@ -9,16 +8,14 @@ from django.urls import reverse
 from association.finance.models import Invoice, Payment
 from association.finance.services.files import get_invoice_pdf
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from cms.site.pages.templatetags.french_dates import deadline
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
-from tests.training.billing.helpers import configure_invoicing, create_employer, mark_attended
+from tests.training.billing.helpers import configure_invoicing, create_employer
 from tests.training.billing.test_corrections import assert_books_balance, issue_document, pay
 from tests.training.registration.congress import make_congress
-from tests.training.registration.helpers import create_professional
-from tests.training.registration.test_orders import FEE, create_confirmed_order
+from tests.training.registration.helpers import FEE, create_confirmed_order, create_professional
 from training.billing.models import BillingDocument, Fee, InvoicedSeat
 from training.billing.services.corrections import get_live_lines
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
@@ -30,7 +27,6 @@ from training.registration.services.links import RegistrationLink
 from training.registration.services.options import Actor, change_choices
 from training.registration.services.order_amendments import correct_order_payer
 from training.registration.services.registering import register
-from training.registration.services.replacing import replace
 
 pytestmark = pytest.mark.django_db
 
@@ -74,29 +70,6 @@ def test_staff_correct_everything_on_one_screen_and_a_second_click_does_nothing(
     assert not get_emails_to("pro1@exemple.invalid")
 
 
-def test_remote_ticket_drops_the_options_and_keeps_its_limit(congress):
-    course = congress.session.course
-    first = sign_up(congress, 1, congress.pain, congress.lunch)
-    second = sign_up(congress, 2)
-    course.ticket_types.update(is_remote=True)
-    remote = TicketType.objects.create(course=course, label="Visio", price=30, capacity=1, is_remote=True)
-    correct_registration(registration=first, ticket_type=remote)
-    first = Registration.objects.get(pk=first.pk)
-    assert (first.agreed_price, first.options.count()) == (30, 0)
-    with pytest.raises(BusinessRuleError, match="plus de billet"):
-        correct_registration(registration=second, ticket_type=remote)
-
-
-def test_only_price_payer_and_name_change_once_attendance_is_closed(congress):
-    registration = sign_up(congress, 1)
-    issue_document(congress.session)
-    mark_attended(registration)
-    with pytest.raises(BusinessRuleError, match="clôturées"):
-        correct_registration(registration=registration, options=[congress.pain])
-    [invoice] = correct_registration(registration=registration, names={"last_name": "Lefèvre"}).invoices
-    assert "Lefèvre" in invoice.customer_name
-
-
 def test_order_keeps_one_invoice_through_the_corrections_of_staff_and_orderer(congress):
     first, second = create_confirmed_order(congress.session, "Aubry", "Brun", fee=FEE).registrations.all()
     pay(issue_document(congress.session), 160)
@@ -109,36 +82,6 @@ def test_order_keeps_one_invoice_through_the_corrections_of_staff_and_orderer(co
     Option.objects.filter(pk=congress.lunch.pk).update(is_withdrawn=True)
     assert remove_withdrawn_options(course=congress.session.course) == 1
     assert sum("ne propose plus" in email.text for email in get_emails_to(second.order.email)) == 1
-
-
-def test_withdrawn_option_is_given_back_at_its_agreed_price(congress):
-    dinner = Option.objects.create(question=congress.lunch.question, label="Dîner", price=Decimal(40))
-    registration = sign_up(congress, 1, congress.lunch, dinner)
-    pay(issue_document(congress.session), 145)
-    Option.objects.filter(pk=dinner.pk).update(price=60)
-    Option.objects.filter(pk=congress.lunch.pk).update(is_withdrawn=True)
-    for _ in range(2):
-        remove_withdrawn_options(course=congress.session.course)
-    assert Payment.objects.with_credit().get().credit == 25
-    [email] = [email for email in get_emails_to("pro1@exemple.invalid") if "plus proposé" in email.text]
-    assert "vous remboursera 25,00" in email.text
-    assert "plus proposé" in email.subject and "une erreur" not in email.text
-    assert list(registration.options.all()) == [dinner]
-    assert congress.lunch not in QuestionFields(session=congress.session).options
-    assert_books_balance()
-
-
-def test_transferred_seat_is_never_charged_again_to_its_new_holder(congress):
-    first = sign_up(congress, 1, congress.lunch)
-    pay(issue_document(congress.session), 105)
-    seat = replace(registration=first, person=create_professional(2))
-    reissue = correct_registration(registration=seat, options=[])
-    assert ([note.total for note in reissue.credit_notes], reissue.invoices) == ([25], [])
-    assert (reissue.to_refund, reissue.for_person(seat.person_id).to_refund) == (25, 0)
-    with pytest.raises(BusinessRuleError, match="facture libre"):
-        correct_registration(registration=seat, options=[congress.lunch])
-    assert not correct_registration(registration=seat, options=[congress.lunch], price=Decimal(80)).summary
-    assert [line.remainder for line in get_live_lines()] == [80]
 
 
 def correct_payer(order, **values):

@@ -7,7 +7,7 @@ import time_machine
 from django.urls import reverse
 
 from association.merging.services.merging import merge
-from association.people.models import Person, Profession
+from association.people.models import Person
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
@@ -15,10 +15,9 @@ from tests import factories
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
-from training.registration.models import Certificate, Registration
-from training.registration.services import attendance, cancelling, orders, registering
+from training.registration.models import Registration
+from training.registration.services import attendance, cancelling, registering
 from training.registration.services.registering import register
-from training.registration.services.replacing import replace_by_colleague
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
@@ -26,20 +25,6 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 @shared_fixture
 def session(site, course):
     return training_factories.create_session(course, capacity=1)
-
-
-def anne(address):
-    """Return the form data that names a new person."""
-    profession = Profession.objects.get(code="10")
-    return {"last_name": "Martin", "first_name": "Anne", "email": address, "profession": profession}
-
-
-def test_stale_tab_does_not_cancel_seat_taken_since(session):
-    [registration] = register_people(session, create_professional())
-    with pytest.raises(BusinessRuleError, match="Aucune place ne vous est proposée"):
-        cancelling.decline(registration=registration)
-    registration.refresh_from_db()
-    assert registration.state == "confirmed"
 
 
 def test_finished_session_seat_cannot_be_taken(session):
@@ -61,26 +46,6 @@ def test_waiting_person_without_email_gets_freed_seat_and_is_flagged(session, cl
     assert without_email.state == "confirmed"
     client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     assert "à prévenir autrement" in client.get(session.get_backoffice_url()).text
-
-
-def test_seat_transfers_by_email_link_are_limited_per_day(session, monkeypatch):
-    monkeypatch.setattr(orders, "MAX_PEOPLE_PER_DAY", 2)
-    person = create_professional()
-    organisation = factories.OrganisationFactory()
-    factories.create_affiliation(person, organisation)
-    type(session).objects.update(capacity=5)
-
-    def give_to(number, session):
-        row, _ = register(session=session, person=person, organisation=organisation)
-        newcomer = anne(f"anne{number}@exemple.invalid") | {"last_name": f"Martin{number}"}
-        replace_by_colleague(registration=row, newcomer=newcomer, user=None)
-
-    give_to(1, session)
-    with pytest.raises(BusinessRuleError, match="déjà transféré une place"):
-        give_to(2, session)
-    give_to(2, training_factories.create_session(session.course))
-    with pytest.raises(BusinessRuleError, match="Continuez demain"):
-        give_to(3, training_factories.create_session(session.course))
 
 
 def test_participant_can_state_needs_later(session, client):
@@ -128,21 +93,3 @@ def test_duplicate_attendee_records_are_merged(site, course):
         attendance.close(session=session, user=user)
         merge(model=Person, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     assert sorted(survivor.registrations.values_list("state", flat=True)) == ["attended", "cancelled"]
-
-
-def test_attendance_evidence_survives_erasure(site, course):
-    session = training_factories.create_session(course)
-    [registration] = register_people(session, create_professional())
-    with time_machine.travel(session.ends_at + timedelta(hours=1)):
-        for slot in session.slots.all():
-            attendance.record_attendance(
-                registration=registration,
-                slot=slot,
-                present=True,
-                method="paper",
-                user=factories.UserFactory(),
-            )
-        cancelling.erase(Registration.objects.filter(pk=registration.pk), {})
-    registration.refresh_from_db()
-    assert (registration.state, registration.person) == ("attended", None)
-    assert Certificate.objects.get().content["hours"] == "7"

@@ -116,13 +116,3 @@ def test_no_action_sequence_overbooks_or_loses_registration(actions):
             check(history.session, max_seats)
         assert registered_people == set(history.session.registrations.values_list("person", flat=True))
         transaction.set_rollback(True)
-
-
-def test_the_waiting_list_keeps_its_order():
-    history = History()
-    for number in range(PEOPLE):
-        history.register(number)
-    history.cancel(0)
-    history.cancel(4)
-    history.cancel(1)
-    assert [history.of(number).state for number in (2, 3, 5)] == ["offered", "offered", "waiting"]

@@ -10,11 +10,11 @@ from tests import factories
 from tests.association.people.accounts.test_sign_in_codes import enter_code, request_code
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
-from tests.training.registration.helpers import create_registration
-from tests.training.registration.test_orders import (
+from tests.training.registration.helpers import (
     OFFICE,
     build_details,
     create_confirmed_order,
+    create_registration,
     verify_email,
 )
 from training.registration.models import Registration, SignUpRequest

@@ -1,11 +1,10 @@
 """Tests of workshops, paid options and the members' price."""
 
 import csv
-from datetime import time, timedelta
+from datetime import time
 from importlib import import_module
 
 import pytest
-import time_machine
 from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.forms import model_to_dict
@@ -16,7 +15,6 @@ from association.merging.models import Merge
 from association.merging.services.merging import merge
 from association.merging.services.undoing import get_undo_blockers
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.factories import UserFactory
 from tests.shared_fixtures import shared_fixture
@@ -31,7 +29,7 @@ from training.registration.backoffice.check_in import CheckInRow
 from training.registration.backoffice.terms import terms as terms_viewset
 from training.registration.models import Option, Question, Registration, SignUpTerms
 from training.registration.question_fields import QuestionAndPayerFields, QuestionFields
-from training.registration.services import cancelling, changes, notifications, replacing
+from training.registration.services import cancelling, changes, notifications
 from training.registration.services.options import change_choices
 from training.registration.services.registering import register
 
@@ -46,37 +44,6 @@ def congress(course):
 def choose(congress, number, *options, **fields):
     person = create_professional(number, user=None)
     return register(session=congress.session, person=person, options=options, **fields)[0]
-
-
-def test_full_workshop_is_refused_until_somebody_cancels(congress):
-    first = choose(congress, 1, congress.pain)
-    with pytest.raises(BusinessRuleError, match="plus de place pour .*Douleur"):
-        choose(congress, 2, congress.pain)
-    cancelling.cancel(registration=first, reason="work")
-    assert choose(congress, 3, congress.pain).get_answers() == [("Atelier de 14 h", "Douleur")]
-
-
-def test_answers_can_change_until_cancellation_although_own_workshop_is_full(congress):
-    holder = choose(congress, 1, congress.pain)
-    change_choices(registration=holder, options=[congress.pain], answers=[["Service", "Oncologie"]])
-    assert Registration.objects.get(pk=holder.pk).answers == [["Service", "Oncologie"]]
-    cancelling.cancel(registration=holder, reason="work")
-    with pytest.raises(BusinessRuleError, match="ne peut plus être modifiée"):
-        change_choices(registration=holder, options=[congress.food], answers=[])
-
-
-def test_paid_option_can_be_added_but_not_removed_after_the_cancellation_deadline(congress):
-    registration = choose(congress, 1)
-    with time_machine.travel(congress.session.starts_at - timedelta(days=2)):
-        change_choices(registration=registration, options=[congress.lunch], answers=[])
-        with pytest.raises(BusinessRuleError, match="délai d’annulation est passé"):
-            change_choices(registration=registration, options=[], answers=[])
-
-
-def test_workshop_places_are_counted_per_session(congress):
-    choose(congress, 1, congress.pain)
-    congress.session = training_factories.create_session(congress.session.course, days=60)
-    assert choose(congress, 2, congress.pain).holds_seat
 
 
 def test_waiting_person_keeps_workshop_place_and_is_counted_apart(congress):
@@ -109,26 +76,6 @@ def test_members_price_on_an_unconfirmed_post_is_pointed_out(congress, staff_cli
         ({"export": "csv"}, "poste non confirmé"),
     ):
         assert manager.get(url, query | {"session": congress.session.pk}).getvalue().decode().count(text) == 1
-
-
-def test_changing_choices_moves_place_and_adjusts_fee(congress):
-    registration = choose(congress, 1, congress.pain)
-    other = choose(congress, 2, congress.food)
-    with pytest.raises(BusinessRuleError, match="Douleur"):
-        change_choices(registration=other, options=[congress.pain], answers=[])
-    for _ in range(2):
-        change_choices(registration=registration, options=[congress.pain, congress.lunch], answers=[])
-    assert Registration.objects.get(pk=registration.pk).agreed_price == 105
-    change_choices(registration=registration, options=[congress.food], answers=[])
-    change_choices(registration=other, options=[congress.pain], answers=[])
-    assert Registration.objects.get(pk=registration.pk).agreed_price == 80
-
-
-def test_replacement_takes_over_options_and_their_price(congress):
-    registration = choose(congress, 1, congress.pain, congress.lunch)
-    replacement = replacing.replace(registration=registration, person=create_professional(2))
-    assert set(replacement.options.all()) == {congress.pain, congress.lunch}
-    assert replacement.agreed_price == 105
 
 
 def test_required_question_becomes_optional_when_every_workshop_is_full(congress):

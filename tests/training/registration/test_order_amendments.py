@@ -8,7 +8,6 @@ import time_machine
 from django.urls import reverse
 
 from association.finance.models import Invoice, InvoiceLine
-from association.finance.services.invoices import write_off
 from association.finance.services.payments import record_payment
 from association.people.models import Profession
 from cms.backoffice.roles import Role
@@ -21,22 +20,20 @@ from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import configure_invoicing
 from tests.training.billing.test_session_changes import move_session
 from tests.training.registration.congress import make_congress
-from tests.training.registration.test_orders import FEE, OFFICE, build_details, create_confirmed_order
+from tests.training.registration.helpers import FEE, OFFICE, build_details, create_confirmed_order
 from training.billing.models import Fee
 from training.billing.services.fees import get_order_documents, get_order_payer
-from training.billing.services.issuing import create_document, issue
+from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
-from training.catalogue.models import Course, CourseSession
-from training.registration.models import Option, Registration, SignUpTerms
-from training.registration.services import order_amendments, orders
-from training.registration.services.cancelling import cancel
+from training.catalogue.models import Course
+from training.registration.models import Option, Registration
+from training.registration.services import order_amendments
 from training.registration.services.correcting import correct_registration
 from training.registration.services.guests import OrderLink
 from training.registration.services.links import RegistrationLink
-from training.registration.services.options import change_choices
 from training.registration.services.order_claims import get_lines_for_orderer
 from training.registration.services.orders import OrderLine
-from training.registration.services.registering import approve, register
+from training.registration.services.registering import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 NURSE = "martin@chu.invalid"
@@ -102,18 +99,6 @@ def test_author_adds_a_colleague_changes_a_line_and_corrects_the_number_with_one
     assert "inférieur à ce total" not in client.get(link).text
 
 
-def test_added_line_of_a_stranger_still_needs_approval(congress):
-    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
-    SignUpTerms.objects.update(is_moderated=True)
-    order = OrderLink.get_queryset().get()
-    line = OrderLine(build_details("Blanc"), {})
-    invoice_order(order)
-    added = order_amendments.add_to_order(order=order, line=line)
-    assert (added.state, get_live_invoice().total) == ("pending", 80)
-    approve(registration=added)
-    assert get_live_invoice().total == 160
-
-
 def test_staff_amend_an_order_until_attendance_is_closed(client, congress, own, create_staff_user):
     session = congress.session
     order = create_confirmed_order(session, "Aubry", fee=FEE)
@@ -144,33 +129,6 @@ def test_order_for_a_registered_person_looks_ordinary_but_takes_and_bills_no_sea
     assert "a commandé une place à votre nom" in get_emails_to(NURSE)[-1].text
 
 
-@pytest.mark.parametrize("action", ["change", "replace", "cancel"])
-def test_stranger_does_not_reach_her_seat_through_the_line(congress, own, action):
-    order = create_confirmed_order(congress.session, "Martin", fee=FEE)
-    line = order.registrations.get()
-    before = Registration.objects.values().get(pk=own.pk)
-    if action == "change":
-        order_amendments.change_line(line=line, options=[congress.lunch])
-        assert describe(order) == [("Anne Martin", "confirmed", 105)]
-    elif action == "replace":
-        order_amendments.replace_line(order=order, line=line, newcomer=build_details("Blanc"))
-        assert describe(order) == [("Anne Blanc", "confirmed", 80)]
-    else:
-        order_amendments.cancel_line(line=line)
-        assert describe(order) == [("Anne Martin", "cancelled", 80)]
-    assert Registration.objects.values().get(pk=own.pk) == before
-    assert not own.options.exists()
-
-
-def test_replacing_by_a_registered_person_reveals_nothing(congress, own):
-    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
-    order_amendments.replace_line(
-        order=order, line=order.registrations.get(), newcomer=build_details("Martin")
-    )
-    assert describe(order) == [("Anne Martin", "confirmed", 80)]
-    assert list(congress.session.registrations.holding()) == [own]
-
-
 @pytest.mark.parametrize(("operation", "total"), [("join_order", 160), ("stay_apart", 80)])
 def test_she_decides_whether_her_seat_goes_on_the_order(client, congress, own, operation, total):
     order = create_confirmed_order(congress.session, "Aubry", "Martin", fee=FEE)
@@ -184,48 +142,6 @@ def test_she_decides_whether_her_seat_goes_on_the_order(client, congress, own, o
     invoice = get_live_invoice()
     assert invoice.total == total and not invoice.lines.filter(label__contains="Dr").exists()
     assert describe(order)[0][1] == "confirmed" and len(describe(order)) == 2
-
-
-def test_she_keeps_her_lunch_once_the_author_has_ordered_it(congress, own):
-    change_choices(registration=own, options=[congress.lunch])
-    claim = create_confirmed_order(congress.session, "Martin", fee=FEE).registrations.get()
-    with pytest.raises(BusinessRuleError, match="d’y ajouter vos choix"):
-        order_amendments.answer_claim(claim=claim, accept=True)
-    order_amendments.change_line(line=claim, options=[congress.lunch])
-    assert describe(claim.order) == [("Anne Martin", "confirmed", 105)]
-    order_amendments.answer_claim(claim=Registration.objects.get(pk=claim.pk), accept=True)
-    assert describe(claim.order) == [("Anne MARTIN", "confirmed", 105)]
-
-
-def test_only_staff_put_a_dearer_seat_on_an_order(congress, own):
-    claim = create_confirmed_order(congress.session, "Martin", fee=FEE).registrations.get()
-    type(own.fee).objects.filter(registration=own).update(price=105)
-    with pytest.raises(BusinessRuleError, match="la commande prévoit"):
-        order_amendments.answer_claim(claim=claim, accept=True)
-    order_amendments.answer_claim(claim=claim, accept=True, by_staff=True)
-    assert describe(claim.order) == [("Anne Martin", "confirmed", 105)]
-    [notice] = Message.objects.filter(kind="registration.put_on_order")
-    assert f"({OFFICE}). Vous gardez" in " ".join(notice.text.split())
-    assert list(congress.session.registrations.without_claims()) == [own]
-
-
-@pytest.mark.parametrize("is_ordered", [True, False])
-def test_seat_on_the_invoice_of_a_third_party_changes_order_only_by_cancellation(congress, own, is_ordered):
-    first = create_confirmed_order(congress.session, "Aubry", "Blanc", fee=FEE)
-    invoice = invoice_order(first)
-    second = create_confirmed_order(congress.session, "Blanc", email="x@else.invalid", fee=FEE)
-    seat = first.registrations.get(person__last_name="Blanc")
-    if not is_ordered:
-        first.registrations.update(order=None)
-    with pytest.raises(BusinessRuleError, match="annulez l’inscription actuelle"):
-        order_amendments.answer_claim(claim=second.registrations.get(), accept=True)
-    with pytest.raises(BusinessRuleError, match="Annulez d’abord"):
-        line = OrderLine(build_details("Blanc"), {})
-        order_amendments.add_to_order_by_staff(order=second, line=line, user=None)
-    cancel(registration=seat, reason="mistake")
-    assert second.registrations.get().state == "confirmed"
-    assert invoice not in get_order_documents(second)
-    assert "mise à jour" in get_emails_to("x@else.invalid")[-1].text
 
 
 def test_seat_given_to_another_employer_is_neither_copied_nor_corrected_by_the_order(congress):
@@ -244,85 +160,11 @@ def test_seat_given_to_another_employer_is_neither_copied_nor_corrected_by_the_o
     assert "CH Castres" not in {document.customer_name for document in get_order_documents(order)}
 
 
-@pytest.mark.parametrize("outcome", ["accept", "replace", "cancel_own"])
-def test_late_replacement_by_a_registered_person_is_billed_once(congress, own, outcome):
-    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
-    invoice_order(order)
-    Fee.objects.update(notice_days=7)
-    SignUpTerms.objects.update(cancellation_notice_days=7)
-    with time_machine.travel(congress.session.starts_at - timedelta(days=2)):
-        order_amendments.replace_line(
-            order=order, line=order.registrations.get(), newcomer=build_details("Martin")
-        )
-        assert order.registrations.filter(fee__is_cancelled_late=True).exists()
-        claim = order.registrations.get(person=own.person)
-        if outcome == "accept":
-            order_amendments.answer_claim(claim=claim, accept=True)
-        elif outcome == "replace":
-            order_amendments.replace_line(order=order, line=claim, newcomer=build_details("Blanc"))
-        else:
-            cancel(registration=own, reason="mistake")
-    assert (get_live_invoice().total, len(describe(order))) == (80, 1)
-
-
 def test_unanswered_claim_is_explained_once_she_has_attended(client, congress, own):
     order = create_confirmed_order(congress.session, "Martin", fee=FEE)
     Registration.objects.filter(pk=own.pk).update(state="attended")
     page = client.get(OrderLink(order).path).text
     assert "rien n’est dû pour cette ligne" in page and "Annulée" not in page
-
-
-@pytest.mark.parametrize("obstacle", ["limit", "write_off"])
-def test_only_staff_replace_an_invoice_that_is_written_off_or_often_replaced(congress, monkeypatch, obstacle):
-    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
-    invoice = invoice_order(order)
-    if obstacle == "limit":
-        monkeypatch.setattr(orders, "MAX_ONLINE_REISSUES", 0)
-    else:
-        write_off(invoice=invoice, reason="Irrécouvrable")
-    line = order.registrations.get()
-    details = get_order_payer(order) | {"order_number": "BC-13"}
-    for amend in (
-        lambda: order_amendments.correct_order_payer(order=order, details=details),
-        lambda: order_amendments.add_to_order(order=order, line=OrderLine(build_details("Blanc"), {})),
-        lambda: order_amendments.change_line(line=line, options=[congress.lunch]),
-        lambda: order_amendments.replace_line(order=order, line=line, newcomer=build_details("Blanc")),
-    ):
-        with pytest.raises(BusinessRuleError, match="écrivez à"):
-            amend()
-    assert order_amendments.correct_order_payer(order=order, details=details, by_staff=True)
-
-
-def test_author_neither_gives_up_a_seat_paid_by_its_holder_nor_changes_one_after_the_start(congress):
-    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
-    line = order.registrations.get()
-    correct_registration(registration=line, payer_details={"payer": "person"})
-    with pytest.raises(BusinessRuleError, match="autre payeur"):
-        order_amendments.replace_line(order=order, line=line, newcomer=build_details("Blanc"))
-    with pytest.raises(BusinessRuleError, match="autre payeur"):
-        order_amendments.cancel_line(line=line)
-    with time_machine.travel(congress.session.ends_at), pytest.raises(BusinessRuleError, match="a commencé"):
-        order_amendments.change_line(line=line, options=[])
-
-
-def test_cancelling_a_line_amends_the_agreement(congress):
-    order = create_confirmed_order(congress.session, "Aubry", "Blanc", fee=FEE)
-    [payer] = get_session_payers(congress.session)
-    agreement = create_document(congress.session, payer, payer.fees, "agreement", today(), None)
-    order_amendments.cancel_line(line=order.registrations.get(person__last_name="Aubry"))
-    agreement.refresh_from_db()
-    assert [line.label for line in agreement.replaced_by.lines.all()] == ["Anne Blanc"]
-
-
-def test_outdated_quote_is_to_issue_again_only_until_its_seats_are_invoiced(congress):
-    order = create_confirmed_order(congress.session, "Aubry", fee=FEE)
-    [payer] = get_session_payers(congress.session)
-    create_document(congress.session, payer, payer.fees, "quote", today(), None)
-    congress.session.place = "Salle Pastel"
-    congress.session.save()
-    assert get_session_payers(CourseSession.objects.get())[0].can_be_issued("quote")
-    invoice_order(order)
-    assert not get_session_payers(CourseSession.objects.get())[0].can_be_issued("quote")
 
 
 def test_invoice_with_former_dates_is_replaced_by_choice_and_keeps_its_payment(congress, staff_client):

@@ -1,13 +1,8 @@
 """Tests of one order for several people: its form, who it reaches, its limits, its payer and its page."""
 
-from datetime import timedelta
-
 import pytest
-import time_machine
-from allauth.account.models import EmailAddress
 from django.test import Client
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.datastructures import MultiValueDict
 
 from association.people.models import Person, Profession
@@ -19,27 +14,34 @@ from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.billing.helpers import configure_invoicing, create_employer
 from tests.training.registration.congress import make_congress
-from tests.training.registration.helpers import create_professional, create_registration, register_people
+from tests.training.registration.helpers import (
+    FEE,
+    OFFICE,
+    build_details,
+    create_confirmed_order,
+    create_professional,
+    create_registration,
+    get_states,
+    register_people,
+    verify_email,
+)
 from training.billing.services.fees import get_order_documents
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course
 from training.registration.backoffice.detail_parts import RegistrationsPart
-from training.registration.models import Option, Registration, SignUpRequest, SignUpTerms
+from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.order_forms import OrderForm
-from training.registration.rules.seats import is_large_order
-from training.registration.services import guests, orders, replacing
+from training.registration.services import orders, replacing
 from training.registration.services.guests import OrderLink
 from training.registration.services.links import RegistrationLink
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
-OFFICE = "formation@chu.invalid"
 NAMES = [
     f"{start}{end}"
     for start in ("Bar", "Cost", "Delm", "Hug", "Vid")
     for end in ("ault", "ier", "onnet", "y")
 ]
-FEE = {"payer": "employer", "billed_to": "Clinique du Parc\n81000 Albi", "order_number": "BC-12"}
 
 
 @shared_fixture
@@ -51,27 +53,6 @@ def session(site, course):
 def congress(site, course):
     configure_invoicing()
     return make_congress(course)
-
-
-def build_details(name, email=None):
-    email = f"{name.lower()}@chu.invalid" if email is None else email
-    return {"first_name": "Anne", "last_name": name, "email": email, "profession": None}
-
-
-def create_confirmed_order(session, *people, email=OFFICE, choices=None, **values):
-    """Confirm an order for some last names or details, and return it."""
-    order = SignUpRequest.objects.create(session=session, email=email, ordered_by="Claude Petit")
-    lines = [
-        orders.OrderLine(build_details(person) if isinstance(person, str) else person, choices or {})
-        for person in people
-    ]
-    orders.confirm_order(order=order, lines=lines, **values)
-    order.refresh_from_db()
-    return order
-
-
-def get_states(order):
-    return list(order.registrations.order_by("pk").values_list("state", flat=True))
 
 
 def build_order_data(*people, **answers):
@@ -87,11 +68,6 @@ def build_order_data(*people, **answers):
 def build_form(session, data):
     lists = {name: value if isinstance(value, list) else [value] for name, value in data.items()}
     return OrderForm(MultiValueDict(lists), session=session)
-
-
-def verify_email(user, email):
-    EmailAddress.objects.update_or_create(user=user, email=email, defaults={"verified": True})
-    return user
 
 
 def confirm(client, link, page):
@@ -225,94 +201,6 @@ def test_order_for_the_general_public_asks_only_names_and_stays_out_of_the_addre
 # Seats and limits.
 
 
-def test_twenty_people_get_seats_and_their_emails_even_at_the_address_of_the_order(session):
-    order = create_confirmed_order(session, *NAMES[:10], *(build_details(name, "") for name in NAMES[10:]))
-    assert get_states(order) == ["confirmed"] * 20
-    assert [message.state for message in get_emails_to(OFFICE)] == ["queued"] * 11
-    assert "Claude Petit a effectué votre inscription" in get_emails_to("barault@chu.invalid")[0].text
-    assert not Person.objects.filter(emails__verified_at__isnull=False, emails__address=OFFICE).exists()
-    assert orders.confirm_order(order=order, lines=[orders.OrderLine(build_details("Roux"), {})]) == []
-    assert order.registrations.count() == 20
-
-
-@pytest.mark.parametrize(("capacity", "largest"), [(8, 10), (30, 15), (350, 30)])
-def test_large_order_is_over_ten_people_and_half_of_the_seats_or_thirty(capacity, largest):
-    assert [is_large_order(largest + extra, capacity) for extra in (0, 1)] == [False, True]
-    assert not is_large_order(999, None)
-
-
-def test_mailbox_that_would_take_the_session_waits_for_staff_unless_it_is_the_employer(site, course):
-    session = training_factories.create_session(course, capacity=14)
-    (hospital, representative) = create_employer()
-    assert set(get_states(create_confirmed_order(session, *NAMES[:8]))) == {"confirmed"}
-    user = verify_email(representative.user, OFFICE)
-    values = {"organisation": hospital, "user": user}
-    assert set(
-        get_states(create_confirmed_order(session, *NAMES[8:11], email="formation+2@chu.invalid", **values))
-    ) == {"pending"}
-    assert set(get_states(create_confirmed_order(session, *NAMES[11:14], **values))) == {"confirmed"}
-
-
-def test_moderated_course_moderates_orders_and_their_replacements(session):
-    SignUpTerms.objects.create(course=session.course, is_moderated=True)
-    order = create_confirmed_order(session, "Aubry")
-    assert get_states(order) == ["pending"]
-    order.registrations.update(state="confirmed", seat=1)
-    with pytest.raises(BusinessRuleError, match="ne peut pas être transférée"):
-        replacing.replace_by_colleague(registration=Registration.objects.get(), newcomer={}, order=order)
-
-
-def test_full_workshop_or_closed_session_registers_nobody(congress):
-    with pytest.raises(BusinessRuleError, match="plus de place"):
-        create_confirmed_order(congress.session, "Aubry", "Blanc", choices={"options": [congress.pain]})
-    assert not Person.objects.filter(last_name="Aubry").exists()
-    known = register_people(
-        congress.session, factories.create_person(first_name="Anne", last_name="Roux", email=OFFICE)
-    )
-    with (
-        time_machine.travel(congress.session.ends_at + timedelta(days=1)),
-        pytest.raises(BusinessRuleError, match="a eu lieu"),
-    ):
-        create_confirmed_order(congress.session, build_details("Roux", ""))
-    assert list(Registration.objects.all()) == known
-
-
-def test_mailbox_names_a_limited_number_of_people_a_day(session, monkeypatch):
-    monkeypatch.setattr(orders, "MAX_PEOPLE_PER_DAY", 2)
-    order = create_confirmed_order(session, "Aubry", "Blanc")
-    with pytest.raises(BusinessRuleError, match="Continuez demain"):
-        create_confirmed_order(
-            training_factories.create_session(session.course), "Costes", email="formation+2@chu.invalid"
-        )
-    with pytest.raises(BusinessRuleError, match="Continuez demain"):
-        replacing.replace_by_colleague(
-            registration=order.registrations.first(), newcomer=build_details("Costes"), order=order
-        )
-    create_confirmed_order(session, "Costes", email="autre@chu.invalid")
-    with time_machine.travel(timezone.now() + timedelta(hours=25)):
-        create_confirmed_order(session, "Delmas")
-
-
-def test_only_the_employer_gives_priority_on_the_waiting_list(session):
-    SignUpTerms.objects.create(course=session.course, priority="members")
-    hospital, representative = create_employer()
-    by_stranger = create_confirmed_order(session, "Aubry", email="x@ailleurs.invalid", organisation=hospital)
-    by_employer = create_confirmed_order(
-        session, "Blanc", organisation=hospital, user=verify_email(representative.user, OFFICE)
-    )
-    assert [order.registrations.get().priority for order in (by_stranger, by_employer)] == [0, 1]
-
-
-def test_unconfirmed_order_expires_and_is_not_opened_as_a_guest_form(session):
-    unconfirmed = guests.request_sign_up(
-        session=session, email=OFFICE, form_data={}, ip_key="", ordered_by="X"
-    )
-    tokens = [OrderLink(order).token for order in (create_confirmed_order(session, "Aubry"), unconfirmed)]
-    assert guests.SignUpLink.load(guests.SignUpLink(unconfirmed).token) is None
-    with time_machine.travel(timezone.now() + guests.CONFIRMATION_DELAY):
-        assert [bool(OrderLink.load(token)) for token in tokens] == [True, False]
-
-
 # Whom an order reaches.
 
 
@@ -344,27 +232,6 @@ def test_representative_reaches_their_staff_and_sees_their_registrations(client,
     assert "Anne Nouvelle" in client.get(reverse("espace_trainings")).text
 
 
-def test_existing_registration_of_whoever_orders_is_left_out_of_the_order(session):
-    [own] = register_people(
-        session, factories.create_person(first_name="Anne", last_name="Roux", email=OFFICE)
-    )
-    order = SignUpRequest.objects.create(session=session, email=OFFICE, ordered_by="Anne Roux")
-    lines = [
-        orders.OrderLine(build_details("Roux", OFFICE), {}),
-        orders.OrderLine(build_details("Aubry", ""), {}),
-    ]
-    assert orders.confirm_order(order=order, lines=lines) == [own]
-    assert order.registrations.get().person.last_name == "Aubry"
-
-
-def test_same_order_sent_twice_registers_nobody_twice(session):
-    register_people(
-        session, factories.create_person(first_name="Anne", last_name="Blanc", email="blanc@chu.invalid")
-    )
-    create_confirmed_order(session, "Aubry", "Blanc")
-    assert get_states(create_confirmed_order(session, "Aubry", "Blanc")) == []
-
-
 # The payer, and the page afterwards.
 
 
@@ -385,27 +252,6 @@ def test_order_has_one_payer_whose_documents_go_to_its_author_and_name_nobody_el
         query = {"document": document.number}
         assert client.get(OrderLink(order).path, query)["Content-Type"] == "application/pdf"
         assert client.get(OrderLink(imitation).path, query).status_code == 404
-
-
-@pytest.mark.parametrize("by_staff", [False, True])
-def test_replacement_stays_in_the_order_with_seat_price_payer_and_workshops(congress, by_staff):
-    values = {"fee": FEE | {"payer": "fund", "fund": "ANFH\nToulouse"}, "workplace": "Clinique du Parc"}
-    order = create_confirmed_order(
-        congress.session, build_details("Aubry", ""), "Blanc", choices={"options": [congress.food]}, **values
-    )
-    Course.objects.update(price=200)
-    leaving = order.registrations.get(seat=1)
-    if by_staff:
-        person = factories.create_affiliation(create_professional(), create_employer()[0], main=True).person
-        new = replacing.replace(registration=leaving, person=person)
-    else:
-        new = replacing.replace_by_colleague(
-            registration=leaving, newcomer=build_details("Costes"), order=order
-        )
-    assert (new.order, new.seat, new.fee.price, new.workplace) == (order, 1, 80, "Clinique du Parc")
-    assert list(new.options.all()) == [congress.food]
-    [payer] = get_session_payers(congress.session)
-    assert (payer.email, len(payer.fees)) == (OFFICE, 2)
 
 
 def test_link_replaces_and_cancels_only_the_people_of_its_order(client, session):

@@ -3,23 +3,21 @@
 from datetime import timedelta
 
 import pytest
-import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
 from training.billing.models import Fee
 from training.catalogue.backoffice.sessions import CANCELLATION_REASONS
-from training.catalogue.models import Course, CourseSession
+from training.catalogue.models import Course
 from training.catalogue.services import update_session_dates
 from training.charter.models import FundingCharter
 from training.charter.services import approval
-from training.registration.services import cancelling, changes
+from training.registration.services import changes
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
@@ -73,20 +71,6 @@ def test_staff_see_free_seat_when_waiting_list_is_empty(tomorrow, manager):
     assert "la place sera libérée" in page.text
 
 
-def test_offer_expires_without_email_once_session_has_started(site, course):
-    session = training_factories.create_session(course, capacity=1)
-    leaving, offered = register_people(session, create_professional(1), create_professional(2))
-    cancelling.cancel(registration=leaving, reason="work")
-    CourseSession.objects.filter(pk=session.pk).update(starts_at=timezone.now() - timedelta(hours=1))
-    with pytest.raises(BusinessRuleError, match="a commencé"):
-        cancelling.accept(registration=offered)
-    email_count = len(get_emails_to("pro2@exemple.invalid"))
-    cancelling.expire_overdue_offers(timezone.now() + timedelta(days=20))
-    offered.refresh_from_db()
-    assert offered.state == "cancelled"
-    assert len(get_emails_to("pro2@exemple.invalid")) == email_count
-
-
 def test_change_is_notified_automatically_and_allows_late_cancellation(site, course, manager, client):
     session = training_factories.create_session(course)
     [registration] = register_people(session, create_professional())
@@ -110,15 +94,6 @@ def test_change_is_notified_automatically_and_allows_late_cancellation(site, cou
     assert (
         "est annulée" in client.post(link, {"operation": "cancel", "reason": "other_date"}, follow=True).text
     )
-
-
-def test_quickly_reverted_change_notifies_nobody(site, course):
-    session = training_factories.create_session(course, place="Salle Garonne")
-    register_people(session, create_professional())
-    for place in ("Salle Garone", "Salle Garonne"):
-        session.place = place
-        session.save()
-    assert changes.notify_all_session_changes(later()) == 0
 
 
 def test_unpublishing_course_notifies_participants_on_request(site, course, manager, client):
@@ -173,12 +148,3 @@ def test_price_is_shown_before_and_after_sign_up(site, course, client):
     assert "320&nbsp;€" in client.get(reverse("session_sign_up", args=[session.pk])).text
     register_people(session, person)
     assert "320 €" in last_mail(1).text
-
-
-def test_offer_made_friday_evening_lasts_until_tuesday(site, course):
-    with time_machine.travel("2027-03-05 18:00+01:00", tick=False):
-        session = training_factories.create_session(course, days=30, capacity=1)
-        leaving, offered = register_people(session, create_professional(1), create_professional(2))
-        cancelling.cancel(registration=leaving, reason="work")
-        offered.refresh_from_db()
-        assert f"{timezone.localtime(offered.offered_until):%A %H:%M}" == "Tuesday 18:00"

@@ -6,16 +6,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from association.people.models import PersonEmail
 from association.people.services.public_profiles import confirm_identity
-from cms.mail.rules import MAX_UNVERIFIED_EMAILS_PER_DAY
 from tests import factories
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
 from training.billing.models import Fee
-from training.catalogue import services
 from training.catalogue.models import CataloguePage, CourseSession
 from training.registration.models import Question, Registration, SignUpTerms
 from training.registration.services import cancelling, notifications
@@ -111,33 +108,6 @@ def test_closed_session_shows_reason(client, session):
     assert not Registration.objects.exists()
 
 
-def test_session_cancellation_notifies_everybody(session):
-    register_people(session, create_professional(1), create_professional(2))
-    services.cancel_session(session=session, reason="Intervenante empêchée")
-    for number in (1, 2):
-        message = get_emails_to(f"pro{number}@exemple.invalid")[-1]
-        assert "Session annulée" in message.subject
-        assert "Intervenante empêchée" in message.text
-    assert CourseSession.objects.get().registered_seats == 0
-
-
-def test_reminders_are_sent_one_week_and_one_day_before(session):
-    register_people(session, create_professional())
-    start = CourseSession.objects.get().starts_at
-    sent_counts = [
-        notifications.send_session_reminders(start - timedelta(days=days)) for days in (8, 7, 6, 1, 0.5)
-    ]
-    assert sent_counts == [0, 1, 0, 1, 0]
-
-
-@pytest.mark.parametrize(("signed_up_days", "job_days"), [(6.9, 6.5), (30, 5)])
-def test_reminder_is_skipped_if_due_before_the_sign_up_or_a_day_late(session, signed_up_days, job_days):
-    register_people(session, create_professional())
-    start = CourseSession.objects.get().starts_at
-    Registration.objects.update(changed_at=start - timedelta(days=signed_up_days))
-    assert notifications.send_session_reminders(start - timedelta(days=job_days)) == 0
-
-
 def test_job_sends_notifications_missed_on_commit(session, monkeypatch):
     monkeypatch.setattr(notifications, "send_registration_email", lambda *args, **kwargs: 1 / 0)
     register_people(session, create_professional())
@@ -158,15 +128,6 @@ def test_one_seat_per_mailbox_until_staff_verify_identity(client, session):
     assert "avec la même adresse e-mail" in sign_up(client, session, other).text
     confirm_identity(person=first_person)
     assert "Votre place est réservée" in sign_up(client, session, other).text
-
-
-def test_emails_to_person_named_by_member_are_limited(session, course):
-    person = create_professional(source=PersonEmail.FROM_TRAINING)
-    person.emails.update(source=PersonEmail.FROM_TRAINING)
-    for _ in range(MAX_UNVERIFIED_EMAILS_PER_DAY + 2):
-        register_people(training_factories.create_session(course), person)
-    states = [message.state for message in get_emails_to("pro1@exemple.invalid")]
-    assert states.count("rejected") == 2
 
 
 def test_restricted_catalogue_is_closed_from_mon_espace_too(client, session):

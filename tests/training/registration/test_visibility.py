@@ -35,10 +35,6 @@ def person():
     return factories.create_person(user=factories.UserFactory())
 
 
-def get_states(registrations):
-    return set(registrations.values_list("state", flat=True))
-
-
 def get_page_context(registration, **submitted):
     class Page(RegistrationActionsMixin, ContextMixin):
         pass
@@ -47,45 +43,6 @@ def get_page_context(registration, **submitted):
     page.registration = registration
     page.request = RequestFactory().post("/", submitted)
     return page.get_context_data()
-
-
-def test_user_sees_only_their_own_registrations(course, person):
-    session = create_bare_session(course)
-    own = create_registration(session, person=person)
-    create_registration(session, asked_by=person.user)
-    create_registration(session, person=None)
-    assert list(Registration.objects.visible_to(person.user)) == [own]
-
-
-def test_representative_reaches_only_the_named_registrations_of_their_organisation(course, person):
-    session = create_bare_session(course)
-    hospital = factories.create_representative(person).organisation
-    employee = create_registration(session, organisation=hospital)
-    create_registration(session, organisation=hospital, person=None)
-    create_registration(session, organisation=factories.create_representative().organisation)
-    assert list(Registration.objects.sent_by_organisations_of(person.user)) == [employee]
-
-
-def test_registrations_are_upcoming_until_the_session_ends_then_past_if_they_had_a_seat(course, now):
-    running, ended = (create_bare_session(course, days=-1, ends_at=end) for end in (now + SECOND, now))
-    for state in State:
-        create_registration(running, state)
-        create_registration(ended, state)
-    assert get_states(running.registrations.upcoming()) == {"pending", "confirmed", "waiting", "offered"}
-    assert get_states(ended.registrations.past()) == {"confirmed", "offered", "attended", "absent"}
-    assert get_states(ended.registrations.not_withdrawn()) == set(State) - {"cancelled", "refused"}
-    assert not running.registrations.past() and not ended.registrations.upcoming()
-    assert create_registration(create_bare_session(course, days=None)) in Registration.objects.upcoming()
-
-
-def test_jobs_find_notifications_until_the_session_ends_and_offers_from_their_deadline(course, now):
-    session = create_bare_session(course, days=-1, ends_at=now + SECOND)
-    overdue = create_registration(session, "offered", offered_until=now, needs_notification=True)
-    running = create_registration(session, "offered", offered_until=now + SECOND)
-    assert list(Registration.objects.needing_notification()) == [overdue]
-    assert not Registration.objects.needing_notification(now + SECOND)
-    assert list(Registration.objects.with_expired_offer()) == [overdue]
-    assert set(Registration.objects.with_expired_offer(now + SECOND)) == {overdue, running}
 
 
 def test_home_of_mon_espace_announces_own_seats_and_offers_before_the_session(course, person, rf, now):

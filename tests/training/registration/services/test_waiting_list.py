@@ -1,6 +1,6 @@
 """Tests of the order of the waiting list, and of offering, accepting and expiring its seats."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 import pytest
 
@@ -9,12 +9,27 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
+from tests.effects import record_effects
 from tests.training import factories as training_factories
-from tests.training.factories import create_bare_session
-from tests.training.registration.helpers import create_registration, create_seat_hold, get_counts, get_seats
+from tests.training.factories import (
+    create_bare_session,
+)
+from tests.training.registration.helpers import (
+    create_registration,
+    create_seat_hold,
+    get_counts,
+    get_seats,
+)
+from tests.training.rows import (
+    create_seat,
+    sent,
+    update,
+)
 from training.billing.models import Fee
-from training.catalogue.models import CourseSession
-from training.registration.models import SignUpTerms
+from training.catalogue.models import Course, CourseSession
+from training.registration.models import (
+    SignUpTerms,
+)
 from training.registration.rules.deadlines import MIN_RESPONSE_TIME
 from training.registration.services import cancelling, registering, waiting_list
 from training.registration.services.waiting_list import OfferMode
@@ -205,3 +220,19 @@ def test_job_updates_upcoming_sessions_with_a_waiting_list_or_a_wrong_count(cour
     make("waiting", days=0)
     make("waiting", cancelled_on=today())
     assert set(waiting_list.get_sessions_to_update()) == expected
+
+
+def test_offer_is_emailed_to_the_first_only_and_ends_the_call_to_everybody(event, now):
+    session = update(event, capacity=1)
+    for name in ("Aubry", "Blanc"):
+        create_seat(session, name, "waiting", offered_to_all_at=now)
+    with record_effects() as effects:
+        waiting_list.offer_free_seats(session)
+    assert (effects.actions, effects.emails) == (["registration.offer"], sent("offered", "Aubry"))
+    assert get_offer_times(session) == [None, None]
+
+
+def test_offer_made_on_friday_evening_lasts_until_tuesday_evening():
+    friday = datetime.fromisoformat("2027-03-05 18:00+01:00")
+    session = CourseSession(course=Course(), starts_at=friday + timedelta(days=30))
+    assert waiting_list.get_offer_deadline(session, friday) == friday + timedelta(days=4)

@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from training.billing.rules import prorate
+from training.billing.rules import get_document_label, prorate
 
 
 @pytest.mark.parametrize(
@@ -13,3 +13,15 @@ from training.billing.rules import prorate
 )
 def test_price_is_prorated_to_the_cent_and_never_exceeded(attended, planned, due):
     assert prorate(Decimal(100), Decimal(attended), Decimal(planned)) == Decimal(due)
+
+
+@pytest.mark.parametrize(
+    ("kind", "payer", "label"),
+    [
+        ("agreement", "person", "Contrat"),
+        ("agreement", "employer", "Convention"),
+        ("quote", "person", "Devis"),
+    ],
+)
+def test_agreement_of_somebody_who_pays_is_a_contract(kind, payer, label):
+    assert get_document_label(kind, payer) == label

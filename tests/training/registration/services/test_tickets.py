@@ -12,14 +12,31 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
-from tests.training.registration.helpers import create_professional
+from tests.training.factories import (
+    create_bare_session,
+)
+from tests.training.registration.helpers import (
+    create_professional,
+)
+from tests.training.rows import (
+    create_seat,
+    create_ticket,
+    refused,
+    reload,
+    update,
+)
 from training.billing.content import describe_options
 from training.catalogue.backoffice.ticket_types import TICKET_TYPES_PANEL
 from training.catalogue.models import Course, CourseSession, TicketType
 from training.catalogue.publishing import duplicate_course
 from training.catalogue.services import apply_ticket_types, update_session_dates
-from training.registration.models import Option, Question, SignUpTerms
+from training.registration.models import (
+    Option,
+    Question,
+    SignUpTerms,
+)
 from training.registration.question_fields import QuestionAndPayerFields, QuestionFields
 from training.registration.services import cancelling, guests, registering, replacing, seats, tickets
 from training.registration.services.changes import get_unnotified_changes
@@ -31,7 +48,7 @@ pytestmark = pytest.mark.django_db
 LINK = "https://visio.exemple.invalid/congres"
 
 
-@pytest.fixture
+@shared_fixture
 def event(course):
     """A hybrid session whose room has one seat, with a lunch and a speaker's ticket."""
     session = training_factories.create_session(
@@ -211,3 +228,56 @@ def test_ticket_that_was_taken_cannot_be_deleted(event):
     form = form_class(data, instance=event.session.course)
     assert not form.is_valid()
     assert "Sur invitation" in form.formsets["ticket_types"].non_form_errors()[0]
+
+
+@pytest.mark.parametrize(
+    ("kinds", "is_asked"),
+    [
+        ([{}], False),
+        ([{}, {"access": "members"}], False),
+        ([{}, {}], True),
+        ([{"access": "staff"}, {"access": "members"}], True),
+        ([{}, {"access": "members", "capacity": 5}], True),
+        ([{}, {"access": "members", "is_remote": True}], True),
+        ([{}, {"access": "members"}, {}], True),
+    ],
+)
+def test_ticket_is_asked_unless_there_is_one_or_a_plain_price_for_members(kinds, is_asked):
+    assert tickets.needs_choice([TicketType(**fields) for fields in kinds]) == is_asked
+
+
+def test_member_gets_a_cheaper_ticket_of_the_same_kind_by_default():
+    member = factories.create_member().organisation
+    usual = TicketType(price=80)
+    unfit = [
+        TicketType(price=10),
+        TicketType(price=10, access="members", is_remote=True),
+        TicketType(price=80, access="members"),
+    ]
+    cheaper = TicketType(price=50, access="members")
+    assert tickets.get_default_ticket_type([usual, *unfit], member) is usual
+    assert tickets.get_default_ticket_type([cheaper, usual], member) is cheaper
+    assert tickets.get_default_ticket_type([cheaper, usual], factories.OrganisationFactory()) is usual
+    tickets.check_access(cheaper, member)
+
+
+def test_seat_without_a_ticket_counts_under_the_usual_one_whose_limit_may_be_lower(course):
+    session = create_bare_session(course, capacity=9)
+    create_seat(session, "Aubry")
+    assert (tickets.count_tickets_taken(session), tickets.get_usual_capacity(session)) == ({}, 9)
+    usual = create_ticket(session, "Plein tarif", capacity=4)
+    session = reload(session)
+    assert (tickets.count_tickets_taken(session), tickets.get_usual_capacity(session)) == ({usual.pk: 1}, 4)
+    with refused("plus proposé"):
+        tickets.resolve_ticket_type(session, TicketType(label="Ancien"), None)
+
+
+def test_only_a_hybrid_session_to_come_gets_the_tickets_that_it_lacks(course):
+    session = create_bare_session(course)
+    create_ticket(session, "Orateur", 0, access="staff")
+    update(course, price=80)
+    for other in (session, create_bare_session(course, days=-1, modality="hybrid")):
+        tickets.ensure_ticket_types(other)
+    assert TicketType.objects.count() == 1
+    tickets.ensure_ticket_types(update(session, modality="hybrid"))
+    assert TicketType.objects.values_list("label", "price").get(is_remote=True) == ("À distance", 80)

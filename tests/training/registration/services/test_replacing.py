@@ -1,6 +1,8 @@
 """Tests of who may transfer a seat to somebody else, and of what becomes of the seat."""
 
 from datetime import timedelta
+from decimal import Decimal
+from functools import partial
 
 import pytest
 
@@ -8,12 +10,39 @@ from association.people.models import Profession
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
-from tests.training.factories import create_bare_session
-from tests.training.registration.helpers import create_registration, get_counts, get_seats
-from training.registration.models import SignUpTerms
+from tests.training.factories import (
+    create_bare_session,
+)
+from tests.training.registration.helpers import (
+    build_details,
+    create_registration,
+    get_counts,
+    get_seats,
+)
+from tests.training.rows import (
+    EMPLOYER,
+    FUND,
+    HERSELF,
+    create_line,
+    create_nurse,
+    create_option,
+    create_order,
+    create_seat,
+    create_ticket,
+    issue_for,
+    list_live_invoices,
+    refused,
+    reload,
+    sent,
+    update,
+)
+from training.registration.models import (
+    SignUpTerms,
+)
 from training.registration.rules.attendance import CHECK_IN_BEFORE_START
-from training.registration.services import replacing
+from training.registration.services import orders, replacing
 
 pytestmark = pytest.mark.usefixtures("now")
 
@@ -119,3 +148,80 @@ def test_participant_transfers_one_seat_per_session(course, hospital):
     second = create_registration(session, person=first.person, organisation=hospital)
     with pytest.raises(BusinessRuleError, match="déjà transféré une place"):
         replacing.replace_by_colleague(registration=second, newcomer=newcomer)
+
+
+def test_colleague_takes_the_seat_its_choices_and_its_invoice_at_the_door(event, staff, hospital, stop_clock):
+    lunch = create_option(event, "Repas")
+    holder = create_seat(
+        event,
+        "Aubry",
+        fee=EMPLOYER,
+        options=[lunch],
+        organisation=hospital,
+        ticket_type=create_ticket(event, "Plein tarif"),
+    )
+    issue_for(holder)
+    morning = event.slots.first()
+    stop_clock(morning.ends_at)
+    with record_effects() as effects:
+        seat = replacing.replace_by_staff(
+            registration=holder, person=create_nurse("Blanc"), slot=morning, notify=False, user=staff
+        )
+    assert (seat.organisation, seat.ticket_type, seat.options.get()) == (hospital, holder.ticket_type, lunch)
+    assert (seat.get_attended_slots(), list_live_invoices(), effects.emails) == ([morning], [["Blanc"]], [])
+    with refused("déjà enregistrée"):
+        replacing.replace_by_staff(registration=seat, person=holder.person, user=staff)
+
+
+def test_colleague_of_somebody_who_paid_alone_comes_for_their_own_employer_and_both_are_told(
+    event, staff, hospital
+):
+    create_seat(event, "Costes", fee=EMPLOYER)
+    holder = create_seat(event, "Aubry", fee=HERSELF, organisation=hospital)
+    post = factories.create_affiliation(create_nurse("Blanc"), main=True)
+    with record_effects() as effects:
+        seat = replacing.replace_by_staff(registration=holder, person=post.person, user=staff)
+    assert (seat.organisation, effects.actions) == (
+        post.organisation,
+        ["registration.replace", "registration.ask"],
+    )
+    assert effects.emails == [*sent("cancelled", "Aubry"), *sent("confirmed", "Blanc")]
+
+
+def test_replacement_who_was_waiting_pays_for_themselves(event):
+    holder = create_seat(event, "Aubry", fee=HERSELF)
+    issue_for(holder)
+    replacing.replace(registration=holder, person=create_seat(event, "Blanc", "waiting", fee=HERSELF).person)
+    assert list_live_invoices() == []
+
+
+def test_author_of_an_order_replaces_only_its_own_lines_which_stay_in_it(event):
+    order = create_order(event)
+    line = create_line(order, "Aubry", workplace="Clinique du Parc", fee=FUND | {"price": Decimal(80)})
+    issue_for(line)
+    known = create_nurse("BLANC")
+    replace = partial(replacing.replace_by_colleague, registration=line, newcomer=build_details("Blanc"))
+    with refused("transférée en ligne"):
+        replace(order=create_order(event))
+    seat = reload(replace(order=order))
+    assert (seat.person, seat.order, seat.workplace, seat.ordered_name) == (
+        known,
+        order,
+        "Clinique du Parc",
+        "Anne Blanc",
+    )
+    assert (seat.fee.price, seat.fee.payer, list_live_invoices()) == (80, "fund", [["Blanc"]])
+    SignUpTerms.objects.create(course=event.course, is_moderated=True)
+    with refused("transférée en ligne"):
+        replace(order=order, registration=reload(seat))
+
+
+def test_invitation_is_personal_and_transfers_are_limited_each_day(course, hospital, monkeypatch):
+    monkeypatch.setattr(orders, "MAX_PEOPLE_PER_DAY", 0)
+    session = create_bare_session(course)
+    seat = update(seat_employee(session, hospital), ticket_type=create_ticket(session, "Plein tarif"))
+    with refused("Continuez demain"):
+        replacing.replace_by_colleague(registration=seat, newcomer=build_details("Blanc"))
+    assert not replacing.can_transfer_own_seat(
+        update(seat, ticket_type=create_ticket(session, "Orateur", access="staff"))
+    )

@@ -1,31 +1,48 @@
 """Tests of the counting of seats, and of who gets one when they register or when staff decide."""
 
-from datetime import timedelta
+from datetime import date, timedelta
+from functools import partial
 
 import pytest
 
 from association.organisations.models import Department
+from association.people.models import Person
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.effects import record_effects
 from tests.training import factories as training_factories
-from tests.training.factories import create_bare_session
-from tests.training.registration.helpers import create_registration, create_seat_hold, get_counts, get_seats
-from training.registration.models import SignUpTerms
+from tests.training.factories import (
+    create_bare_session,
+)
+from tests.training.registration.helpers import (
+    create_registration,
+    create_seat_hold,
+    get_counts,
+    get_seats,
+)
+from tests.training.rows import (
+    HERSELF,
+    create_nurse,
+    create_option,
+    create_seat,
+    create_ticket,
+    refused,
+    reload,
+    sent,
+    update,
+)
+from training.registration.models import (
+    SignUpTerms,
+)
 from training.registration.rules.lifecycle import State
-from training.registration.rules.seats import can_hold_seat
-from training.registration.services import registering, seats
+from training.registration.services import registering, seats, transitions
 
 pytestmark = pytest.mark.usefixtures("now")
 
 
 def register(session, person=None, **arguments):
     return registering.register(session=session, person=person or factories.create_person(), **arguments)[0]
-
-
-def test_holds_take_at_most_half_of_a_limited_number_of_seats():
-    assert [can_hold_seat(5, holds) for holds in (1, 2)] == [True, False]
-    assert not can_hold_seat(None, 0)
 
 
 def test_next_seat_fills_gaps_and_counts_seats_booked_elsewhere(course):
@@ -192,3 +209,97 @@ def test_priority_needs_a_verified_post_unless_somebody_else_registers_the_perso
     assert [get_priority(local, by) for by in requesters] == [1, 1, 1]
     assert [get_priority(local, by, to_confirm="work") for by in requesters] == [0, 0, 1]
     assert [get_priority(None, by) for by in requesters] == [0, 0, 1]
+
+
+def test_registration_is_priced_logged_and_confirmed_to_its_person_alone(event):
+    create_seat(event, "Blanc")
+    person = create_nurse("Aubry", source=Person.GENERAL_PUBLIC)
+    with record_effects() as effects:
+        seat = register(event, person, options=[create_option(event, "Repas", 30)], fee=HERSELF)
+    assert (reload(seat).seat, reload(seat).agreed_price, reload(person).source) == (2, 130, Person.SIGNED_UP)
+    assert (effects.actions, effects.emails) == (["registration.ask"], sent("confirmed", "Aubry"))
+
+
+def test_member_of_the_public_stays_out_of_the_address_book_at_an_event_for_the_public(event):
+    update(event.course, audience="patients")
+    person = create_nurse("Aubry", source=Person.GENERAL_PUBLIC)
+    register(reload(event), person)
+    assert reload(person).source == Person.GENERAL_PUBLIC
+
+
+def test_staff_register_a_person_for_their_present_main_employer_unless_another_sends_them(event):
+    person = create_nurse("Aubry")
+    factories.create_affiliation(person, main=True, start_on=date(2020, 1, 1), end_on=date(2021, 1, 1))
+    other = factories.create_affiliation(person).organisation
+    assert registering.get_employment_fields(person)["organisation"] is None
+    main = factories.create_affiliation(person, main=True).organisation
+    assert registering.get_employment_fields(person, other)["organisation"] == other
+    assert registering.register_by_staff(session=event, person=person)[0].organisation == main
+
+
+@pytest.mark.parametrize(("has_hold_for_it", "state"), [(True, "confirmed"), (False, "waiting")])
+def test_hold_comes_before_those_who_wait_only_for_the_ticket_that_it_holds(event, has_hold_for_it, state):
+    usual, student = create_ticket(event, "Plein tarif"), create_ticket(event, "Étudiant", capacity=1)
+    create_seat(event, "Blanc", "waiting", ticket_type=student)
+    hold = update(create_seat_hold(event), ticket_type=student if has_hold_for_it else usual)
+    assert register(reload(event), ticket_type=student, sign_up_request=hold).state == state
+
+
+def test_preferences_change_until_the_registration_ends_and_stay_out_of_the_log(event):
+    seat, ended = create_seat(event, "Aubry"), create_seat(event, "Blanc", "cancelled")
+    remote = create_seat(event, "Costes", ticket_type=create_ticket(event, "Visio", is_remote=True))
+    with record_effects() as effects:
+        for row, needs in ((seat, "Rampe"), (ended, "Boucle"), (remote, "Sous-titres")):
+            registering.update_preferences(registration=row, needs=needs, diet="Sans porc")
+    assert [(row.needs, row.diet) for row in map(reload, (seat, ended, remote))] == [
+        ("Rampe", "Sans porc"),
+        ("", ""),
+        ("Sous-titres", ""),
+    ]
+    assert [(entry.action, entry.values) for entry in effects.entries] == [("registration.say", None)] * 2
+
+
+def test_transition_is_checked_logged_and_notified_unless_it_is_silent(event):
+    seat = create_seat(event, "Aubry", "pending")
+    apply = partial(transitions.apply_transition, seat, "approve")
+    with pytest.raises(ValueError, match="does not lead"):
+        apply("offered")
+    with record_effects() as effects:
+        apply("waiting", notify=False)
+        assert not reload(seat).needs_notification
+        transitions.save_transition(seat)
+    assert (reload(seat).change_count, effects.actions, effects.emails) == (
+        2,
+        ["registration.approve"],
+        sent("waiting", "Aubry"),
+    )
+    with refused("liste d’attente"):
+        apply("waiting")
+
+
+def test_late_seat_is_an_anonymous_one_after_the_session_or_else_an_added_one(course):
+    session = create_bare_session(course, days=-1, capacity=1, external_seats_taken=1)
+    with record_effects() as effects:
+        assert (seats.allocate_late_seat(session), get_counts(session)) == (1, (1, 0, 0))
+        create_seat(session, "Aubry")
+        assert (seats.add_seat(session), get_counts(session)) == (2, (2, 0, 0))
+    assert effects.actions == ["registration.name_place", "registration.add_place"]
+
+
+def test_visitors_see_the_seats_left_in_the_session_and_in_its_public_tickets(course):
+    session = create_bare_session(course, capacity=9, external_seats_taken=1)
+    create_seat_hold(session)
+    assert seats.count_available_seats(session) == 7
+    create_ticket(session, "Orateur", access="staff")
+    for label in ("Sur place", "Visio"):
+        create_ticket(session, label, capacity=3)
+    assert [seats.count_available_seats(update(session, capacity=capacity)) for capacity in (None, 9, 4)] == [
+        5,
+        5,
+        2,
+    ]
+    create_ticket(session, "Libre")
+    assert [seats.count_available_seats(update(session, capacity=capacity)) for capacity in (None, 9)] == [
+        None,
+        7,
+    ]

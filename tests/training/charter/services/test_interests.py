@@ -1,0 +1,178 @@
+"""Requesting, receiving and examining the declarations of interests of a team."""
+
+from datetime import timedelta
+from functools import partial
+
+import pytest
+from django.utils import timezone
+
+from association.people.services.declarations import declare_interests
+from cms.core.dated import today
+from tests import factories
+from tests.effects import record_effects
+from tests.training.charter.services.helpers import LINK, TURN
+from tests.training.factories import create_course, create_trainer
+from tests.training.rows import refused, reload, update
+from training.catalogue.models import CourseTrainer
+from training.charter.services import content, interests, versions
+from training.charter.services.content import latest_charter
+from training.charter.services.interests import InterestsLink
+from training.charter.services.self_declaration import publish_on_declaration
+
+DAY = timedelta(days=1)
+
+REQUEST = ("charter.interests", "intervenante@exemple.invalid")
+
+
+def answer(charter, links=()):
+    """Answer for the only speaker, and return the e-mails that it causes."""
+    with record_effects() as effects:
+        interests.answer_by_link(interest=charter.interests.get(), nothing_to_declare=not links, links=links)
+    return effects.emails
+
+
+def open_with_same_speaker(charter, title):
+    course = create_course(title, team=False)
+    CourseTrainer.objects.create(course=course, trainer=charter.course.team.get().trainer)
+    return versions.update_charter(course=course)
+
+
+def test_request_is_emailed_each_time_and_a_new_address_ends_the_earlier_links(draft):
+    interest = draft.interests.get()
+    with record_effects() as effects:
+        token = InterestsLink(interests.request_declaration(interest=interest)).token
+        interests.request_declaration(interest=interest)
+    assert (effects.actions, effects.emails) == (["charter.ask_interests"] * 2, [REQUEST] * 2)
+    assert ["Rappel" in message.subject for message in effects.messages] == [False, True]
+    assert InterestsLink.load(token)
+    interest.person.emails.update(address="autre@exemple.invalid")
+    assert (interests.request_declaration(interest=interest).emails_sent, InterestsLink.load(token)) == (
+        3,
+        None,
+    )
+    interest.person.emails.all().delete()
+    with refused("pas d’adresse"):
+        interests.request_declaration(interest=interest)
+
+
+def test_only_missing_declarations_are_requested_and_again_only_if_asked(submitted):
+    for email in ("nouveau@exemple.invalid", None):
+        member = CourseTrainer.objects.create(course=submitted.course, trainer=create_trainer(email=email))
+    charter = versions.update_charter(course=submitted.course)
+    requests = [
+        interests.request_missing_declarations(charter=charter, again=again) for again in (False, False, True)
+    ]
+    assert [len(request.sent) for request in requests] == [1, 0, 1]
+    assert requests[0].without_email == [member.trainer.person]
+
+
+def test_link_and_answers_end_with_the_signature(published):
+    interest = update(published.interests.get(), email="intervenante@exemple.invalid")
+    assert not InterestsLink(interest).is_valid()
+    with refused("est signé"):
+        answer(published)
+
+
+def test_link_needs_a_request_and_a_person_who_has_not_left(draft):
+    stale = draft.interests.get()
+    assert InterestsLink.load(InterestsLink(stale).token) is None
+    token = InterestsLink(interests.request_declaration(interest=stale)).token
+    with refused("remplacé"):
+        interests.answer_by_link(interest=stale, nothing_to_declare=True)
+    update(stale.person, departed_on=today(), departure_reason="left")
+    assert InterestsLink.load(token) is None
+
+
+@pytest.mark.parametrize(
+    ("budget", "was_asked", "links", "is_told"),
+    [(100, True, [], True), (100, False, [], False), (100, False, [LINK], True), (None, True, [LINK], False)],
+)
+def test_preparers_of_a_funded_course_are_told_once_of_interests_or_of_the_last_answer(
+    draft, budget, was_asked, links, is_told
+):
+    update(draft, budget=budget)
+    draft.interests.update(asked_at=timezone.now() if was_asked else None)
+    assert answer(draft, links) == ([TURN] if is_told else [])
+    assert answer(draft, links) == []
+
+
+def test_new_declaration_clears_the_examination_and_returns_a_sent_charter_to_its_preparers(submitted):
+    submitted.interests.update(relevance="related", mitigation="announced", examined_on=today())
+    assert answer(submitted) == [TURN]
+    assert (reload(submitted).state, submitted.interests.get().relevance) == ("draft", "")
+    assert answer(submitted, [LINK]) == [TURN]
+    interests.examine(interest=submitted.interests.get(), relevance="none")
+    assert answer(submitted, [LINK]) == [TURN]
+
+
+def test_answer_serves_the_other_open_courses_of_that_speaker_unless_it_tells_them_nothing(published):
+    first, other = (open_with_same_speaker(published, title) for title in ("Première", "Autre"))
+    stranger = latest_charter(create_course("Ailleurs"))
+
+    def count_served():
+        declaration = first.interests.get().declaration
+        return [row.interests.filter(declaration=declaration).count() for row in (published, other, stranger)]
+
+    answer(first)
+    assert count_served() == [0, 0, 0]
+    for links in ([LINK], []):
+        answer(first, links)
+        assert count_served() == [0, 1, 0]
+
+
+def test_self_declared_course_shows_a_later_answer_and_its_link_follows_its_updates(draft, manager):
+    charter = publish_on_declaration(charter=draft, user=manager)
+    token = InterestsLink(charter.interests.get()).token
+    course = update(draft.course, title="Autre titre")
+    with record_effects() as effects:
+        versions.update_charter(course=course)
+    charter = InterestsLink.load(token).target.charter
+    assert (charter.version, effects.emails, answer(charter, [LINK])) == (2, [], [])
+    [member] = content.get_published_team(course, charter.content)
+    assert (member["interests"][0]["company"], reload(charter).state) == (LINK["company"], "published")
+
+
+def test_only_a_valid_paper_declaration_is_reused_and_its_reading_is_logged(draft, manager):
+    interest = draft.interests.get()
+    use = partial(interests.use_paper_declaration, interest=interest, user=manager)
+    with refused("pas de déclaration"):
+        use()
+    declaration = declare_interests(person=interest.person, nothing_to_declare=True, source="space")
+    with refused("sans accepter"):
+        use()
+    update(declaration, source="paper", declared_on=today() - DAY, valid_until=today())
+    with refused("pas de déclaration"):
+        use()
+    update(declaration, valid_until=today() + DAY)
+    with record_effects() as effects:
+        use()
+    assert (reload(interest).declaration.accesses.get().reader, effects.actions[-1]) == (
+        manager,
+        "charter.keep_interests",
+    )
+
+
+def test_somebody_else_examines_the_declaration_that_they_read_and_mitigates_a_related_interest(
+    draft, manager
+):
+    interest = draft.interests.get()
+    examine = partial(interests.examine, interest=interest, relevance="related", mitigation="announced")
+    with refused("rien déclaré"):
+        examine()
+    answer(draft, [LINK])
+    speaker = update(interest.person, user=factories.UserFactory()).user
+    for values, words in (
+        ({"seen": 0}, "a modifié"),
+        ({"user": speaker}, "vos propres"),
+        ({"mitigation": ""}, "mesure prise"),
+    ):
+        with refused(words):
+            examine(**values)
+    with record_effects() as effects:
+        examine(user=manager)
+    assert (reload(interest).mitigation, reload(interest).examined_by, effects.actions) == (
+        "announced",
+        manager,
+        ["charter.examine_interests"],
+    )
+    assert examine(relevance="none").mitigation == ""
