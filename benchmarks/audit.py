@@ -55,7 +55,7 @@ def main():
 
 def audit(env, pages):
     """Print the scores of the pages, given as paths by title, and return their problems."""
-    with tempfile.TemporaryDirectory() as name, serving.gunicorn("cms.wsgi", env) as port:
+    with tempfile.TemporaryDirectory() as name, serving.gunicorn("cms.wsgi", **env) as port:
         folder = Path(name)
         statuses = {}
         for rank, (title, path) in enumerate(pages.items()):

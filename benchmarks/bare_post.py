@@ -1,8 +1,8 @@
-"""The site plus baseline URLs: one ignores a POST, one verifies a personal link, one inserts a row.
+"""The site plus baseline URLs: one ignores a POST, the other inserts a row.
 
     gunicorn benchmarks.bare_post:application
 
-All go through the same middleware as any page, including sessions and CSRF.
+Both go through the same middleware as any page, including sessions and CSRF.
 """
 
 from django.conf import settings
@@ -19,13 +19,6 @@ def bare(request):
     return HttpResponse("ok")
 
 
-def verify_link(request, token):
-    """Identify a voter and do nothing else, as the middleware does for a signed-in user."""
-    from association.governance.meetings.services.voting_links import VotingLink
-
-    return HttpResponse(status=200 if VotingLink.load(token) else 404)
-
-
 def insert(request):
     """Insert one row into the benchmark's table, which is the minimum cost of a form that stores data."""
     with connection.cursor() as cursor:
@@ -35,7 +28,6 @@ def insert(request):
 
 urlpatterns = [
     path("vue-nue/", bare),
-    path("lien-nu/seances/<str:token>/voter/", verify_link),
     path("ecriture-nue/", insert),
     path("", include("cms.urls")),
 ]

@@ -1,8 +1,8 @@
 """Time of the back office's pages on the demonstration, beside the median entry of the menu.
 
-    make bench-backoffice        (python -m benchmarks.bench_backoffice [part of a URL ...])
+    make bench-backoffice
 
-It works on a copy of the demonstration of DATA_DIR, or loads one. A superuser opens four groups of pages:
+A superuser opens four groups of pages, or those whose URL contains a word of BENCH_URLS:
 
     menu      the home page and the links of the sidebar
     tabs      the other screens of the menu: tabs, reports, imports and settings
@@ -10,12 +10,12 @@ It works on a copy of the demonstration of DATA_DIR, or loads one. A superuser o
     editors   Wagtail's editor on the home page and on the longest guideline
 
 Each figure is the median processor time of several whole requests, in milliseconds, so that other work on the
-machine matters little. The bare view returns two words through Django's own middleware.
+machine matters little.
 
-median_ms, p95_ms: the median and the 95th percentile of the menu. median_ratio, p95_ratio: the same over the
-bare view. home_to_median (target 2), max_to_median (target 4), slowest: for the menu and its tabs. The
-details and the editors have their own `max_to_median` and `slowest`, over the same median (target 3 for
-the details). A detail page is timed as it opens, without the tabs that are loaded when opened.
+median_ms, p95_ms: the median and the 95th percentile of the menu. home_to_median (target 2), max_to_median
+(target 4), slowest: for the menu and its tabs. The details and the editors have their own `max_to_median` and
+`slowest`, over the same median (target 3 for the details).
+A detail page is timed as it opens, without the tabs that are loaded when opened.
 """
 
 import gc
@@ -23,61 +23,32 @@ import json
 import os
 import re
 import statistics
-import sys
-import tempfile
 import time
 from collections import Counter
 from types import SimpleNamespace
 
-import django
 from django.apps import apps
-from django.conf import settings
-from django.http import HttpResponse
-from django.test import Client, override_settings
-from django.test.client import ClientHandler
-from django.urls import path, reverse
+from django.test import Client
+from django.urls import reverse
 
-from benchmarks import serving
-from benchmarks.measuring import SMOKE, progress
+from association.people.models import User
+from benchmarks.measuring import get_size, progress
+from cms.backoffice.menu import get_screens
+from cms.backoffice.views.listing import RecordIndexView
+from cms.ops.jobs.registry import get_jobs
 
-ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 3))
+ROUNDS = get_size("BENCH_ROUNDS", 3, smoke=1)
 SIDEBAR = re.compile(r'<script id="wagtail-sidebar-props"[^>]*>(.*?)</script>', re.DOTALL)
 JOBS = ("home_overviews", "observatory.curves")
 HOME = "/admin/"
 HEADERS = {"host": "localhost"}
 
-urlpatterns = [path("", lambda request: HttpResponse("hello world"))]
 
-
-class BareHandler(ClientHandler):
-    """Request handler that knows only the bare view and Django's own middleware."""
-
-    def load_middleware(self, is_async=False):
-        names = [name for name in settings.MIDDLEWARE if name.startswith("django.")]
-        with override_settings(MIDDLEWARE=names):
-            super().load_middleware(is_async)
-
-    def get_response(self, request):
-        request.urlconf = __name__
-        return super().get_response(request)
-
-
-def main():
-    with tempfile.TemporaryDirectory() as folder:
-        env = {
-            "DATABASE_URL": "",
-            "DATA_DIR": folder,
-            "DJANGO_SETTINGS_MODULE": "cms.settings.dev",
-            "DEMO": "0" if SMOKE else "1",
-            "LOG_LEVEL": "ERROR",
-        }
-        serving.prepare_demonstration(os.environ | env)
-        os.environ.update(env)
-        django.setup()
-        user, client = sign_in()
-        run_jobs()
-        groups = find_pages(user, client, sys.argv[1:])
-        times, bare_ms = measure(client, [url for urls in groups.values() for url in urls])
+def measure():
+    user, client = sign_in()
+    run_jobs()
+    groups = find_pages(user, client, os.environ.get("BENCH_URLS", "").split())
+    times = time_pages(client, [url for urls in groups.values() for url in urls])
     menu = sorted(times[url] for url in groups["menu"])
     median_ms = statistics.median(menu)
     p95_ms = menu[len(menu) * 95 // 100]
@@ -97,22 +68,17 @@ def main():
         }
 
     figures = {
-        "bare_ms": bare_ms,
         "median_ms": median_ms,
         "p95_ms": p95_ms,
-        "median_ratio": median_ms / bare_ms,
-        "p95_ratio": p95_ms / bare_ms,
         "home_to_median": times[HOME] / median_ms,
     }
     figures = {name: round(value, 2) for name, value in figures.items()}
     apart = {name: summarise(groups[name]) for name in ("details", "editors")}
-    print(json.dumps(figures | summarise(groups["menu"] + groups["tabs"]) | apart))
+    return figures | summarise(groups["menu"] + groups["tabs"]) | apart
 
 
 def run_jobs():
     """Run the jobs that compute figures ahead, as the worker of a running site has."""
-    from cms.ops.jobs.registry import get_jobs
-
     for job in get_jobs():
         if job.name in JOBS:
             progress(f"Running the job {job.name}")
@@ -125,7 +91,6 @@ def find_pages(user, client, url_parts):
     Args:
         url_parts: If there are any, only the home page and the URLs that contain one of them are kept.
     """
-    from cms.backoffice.menu import get_screens
 
     def open_pages(name, urls):
         kept = [url for url in urls if url == HOME or not url_parts or any(part in url for part in url_parts)]
@@ -143,8 +108,6 @@ def find_pages(user, client, url_parts):
 
 def find_largest_record(response):
     """Return the detail URL of a list's record to which the most rows refer, or None if it is not a list."""
-    from cms.backoffice.views.listing import RecordIndexView
-
     view = (getattr(response, "context_data", None) or {}).get("view")
     if not isinstance(view, RecordIndexView):
         return None
@@ -164,25 +127,19 @@ def find_editors():
     return [reverse("wagtailadmin_pages:edit", args=[page.pk]) for page in pages]
 
 
-def measure(client, urls):
-    """Return the milliseconds of each page by URL, and those of the bare view."""
-    bare_client = Client(headers=HEADERS)
-    bare_client.handler = BareHandler()
+def time_pages(client, urls):
+    """Return the milliseconds of each page by URL."""
     times = {url: [] for url in urls}
-    bare_times = []
     gc.freeze()  # Otherwise, a full collection of the loaded code would be charged to a page at random.
     for number in range(1, ROUNDS + 1):
         progress(f"Round {number} of {ROUNDS}: {len(times)} pages")
         for url, samples in times.items():
             samples.append(time_request(client, url))
-            bare_times += [time_request(bare_client, "/") for _ in range(2)]
-    return {url: statistics.median(samples) for url, samples in times.items()}, statistics.median(bare_times)
+    return {url: statistics.median(samples) for url, samples in times.items()}
 
 
 def sign_in():
     """Return the first superuser, who is created if the site is empty, and a client signed in as them."""
-    from association.people.models import User
-
     user = User.objects.filter(is_superuser=True, is_active=True).order_by("pk").first()
     user = user or User.objects.create(email="mesure@demo.invalid", is_superuser=True)
     client = Client(headers=HEADERS)
@@ -211,7 +168,3 @@ def time_request(client, url):
     start = time.process_time()
     get_page(client, url)
     return (time.process_time() - start) * 1000
-
-
-if __name__ == "__main__":
-    main()

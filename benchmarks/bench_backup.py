@@ -1,6 +1,6 @@
 """A benchmark of backup and restore, with BENCH_PEOPLE (5,000) people and their files.
 
-    make bench-backup        (python -m benchmarks.bench_backup)
+    make bench-backup
 
 It runs the real commands in subprocesses, as an administrator would, and checks that every table and file
 keeps its checksum. `ratio_to_bare_copy` compares the round trip with a plain copy of the archive (cp and
@@ -9,35 +9,24 @@ fsync).
 
 import hashlib
 import os
-import secrets
 import subprocess
-import sys
 
-from benchmarks import databases
+from django.conf import settings
+from django.core.cache import cache
+from django.db import connection
+
 from benchmarks.measuring import SMOKE, get_size, progress, timed
+from benchmarks.people import fill
+from benchmarks.serving import python
+from cms.ops.backup import postgresql, sqlite
 
 PEOPLE = get_size("BENCH_PEOPLE", 5_000, smoke=100)
 FILES = 4 if SMOKE else 400
 FILE_BYTES = 100_000
 
 
-def main():
-    databases.run(benchmark, SECRET_KEY=secrets.token_urlsafe(60))
-
-
-def benchmark():
-    with databases.scratch_database(serving=True) as environment:
-        from django.conf import settings
-
-        return measure_round_trip(settings.DATA_DIR, environment)
-
-
-def measure_round_trip(folder, environment):
-    from django.core.cache import cache
-    from django.db import connection
-
-    from benchmarks.people import fill
-
+def measure():
+    folder = settings.DATA_DIR
     fill(PEOPLE)
     media = folder / "media" / "documents"
     media.mkdir(parents=True)
@@ -48,11 +37,11 @@ def measure_round_trip(folder, environment):
     connection.close()
 
     progress("Backing up")
-    backup = timed(lambda: manage(environment, "backup", "--to", str(folder / "out")))
+    backup = timed(lambda: python(os.environ, "manage.py", "backup", "--to", str(folder / "out")))
     archive = next((folder / "out").iterdir())
     copied = timed(lambda: bare_copy(archive, folder / "copy"))
     progress("Restoring")
-    restore = timed(lambda: manage(environment, "restore", str(archive), "--force"))
+    restore = timed(lambda: python(os.environ, "manage.py", "restore", str(archive), "--force"))
     after = get_checksums(folder)
     assert after == before, [name for name in before if before[name] != after.get(name)]
     rows = sum(content[0] for content in before["tables"].values())
@@ -77,10 +66,6 @@ def measure_round_trip(folder, environment):
 
 def get_checksums(folder):
     """The checksum of every table and of every file."""
-    from django.db import connection
-
-    from cms.ops.backup import postgresql, sqlite
-
     if connection.vendor == "postgresql":
         tables = postgresql.get_table_checksums()
     else:
@@ -92,17 +77,7 @@ def get_checksums(folder):
     return {"tables": tables, "files": files}
 
 
-def manage(environment, *arguments):
-    subprocess.run(
-        [sys.executable, "manage.py", *arguments], env=environment, check=True, stdout=subprocess.DEVNULL
-    )
-
-
 def bare_copy(source, target):
     subprocess.run(["cp", str(source), str(target)], check=True)
     with target.open("rb") as file:
         os.fsync(file.fileno())
-
-
-if __name__ == "__main__":
-    main()

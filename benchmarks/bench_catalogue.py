@@ -1,67 +1,52 @@
 """A benchmark of the catalogue, the funding register and the independence report at two sizes.
 
-    make bench-catalogue     (python -m benchmarks.bench_catalogue)
+    make bench-catalogue
 
-Each page is requested by a signed-in user, without caching, and compared with a minimal view. Times are
-medians in milliseconds. `ratio_to_bare` is that of the catalogue at BENCH_SESSIONS (500)
-sessions, beside 10.
+Each page is requested by a signed-in user, without caching, and compared with a minimal view. The sizes are
+10 and BENCH_SESSIONS (500) sessions.
 """
 
 from datetime import time, timedelta
 
-from benchmarks import databases, measuring
+from django.utils import timezone
+
+from benchmarks import measuring
 from benchmarks.measuring import SMOKE
+from tests.public_site import make_site, publish
+from tests.training import factories as training_factories
+from training.catalogue.models import CataloguePage, Course, CourseSession, SessionSlot
+from training.charter.models import Funder, FundingCharter, FundingRegisterPage
 
 SIZES = (10, measuring.get_size("BENCH_SESSIONS", 500, smoke=20))
 COURSES = max(20, SIZES[1] // 10)
 RUNS = 1 if SMOKE else 9
 PAGES = {
-    "bare": "/robots.txt",
     "catalogue": "/formations/",
     "register": "/financements/",
     "meter": "/admin/reports/independance-formation/",
 }
 
 
-def benchmark():
-    with databases.scratch_database(serving=True):
-        from django.db import connection
-
-        create_site()
-        times = measuring.growth(measure, SIZES)
-        ratio = times["catalogue"][str(SIZES[1])] / times["bare"][str(SIZES[1])]
-        return {"database": connection.vendor, "times_ms": times, "ratio_to_bare": round(ratio, 1)}
+def measure():
+    create_site()
+    return measuring.compare_sizes(prepare, SIZES, RUNS)
 
 
 def create_site():
     """Create the two public pages and the adopted charter text."""
-    from tests.public_site import make_site, publish
-    from tests.training import factories as training_factories
-    from training.catalogue.models import CataloguePage
-    from training.charter.models import FundingRegisterPage
-
     home = make_site().home
     publish(home, CataloguePage(title="Formations", slug="formations"))
     publish(home, FundingRegisterPage(title="Financements", slug="financements"))
     training_factories.get_or_adopt_text()
 
 
-def measure(size):
+def prepare(size):
     fill(size)
-    client = measuring.reader()
-    actions = {name: measuring.page(client, path) for name, path in PAGES.items()}
-    queries = measuring.count_warm_queries(actions)
-    return measuring.medians(actions, RUNS), queries
+    return measuring.pages(measuring.reader(), PAGES)
 
 
 def fill(size):
     """Create sessions up to `size`, over at most COURSES courses that each have a funder."""
-    from django.utils import timezone
-
-    from tests.training import factories as training_factories
-    from training.catalogue.models import Course, CourseSession, SessionSlot
-    from training.charter.models import Funder, FundingCharter
-
     wanted = min(size, COURSES)
     payer = Funder.objects.first() or training_factories.create_funder()
     if not Course.objects.exists():
@@ -93,8 +78,3 @@ def fill(size):
         SessionSlot(session=session, day=session.starts_at.date(), start=time(9), end=time(12))
         for session in created
     )
-    measuring.vacuum()
-
-
-if __name__ == "__main__":
-    databases.run(benchmark)

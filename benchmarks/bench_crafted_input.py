@@ -1,6 +1,6 @@
 """Texts crafted to make a parser slow, beside ordinary texts of the same length.
 
-    make bench-crafted-input        (python -m benchmarks.bench_crafted_input)
+    make bench-crafted-input
 
 Each case once held a web process for seconds, because a pattern or a parser took quadratic time. Figures are
 medians in milliseconds. worst_ms is that of the slowest crafted text (goal: 2,000 at most), and worst_ratio
@@ -8,14 +8,26 @@ is that time over the ordinary text's. No test checks these cases, since only a 
 """
 
 import email
-import json
 from contextlib import suppress
 from functools import partial
 
-import django
-
-from benchmarks import databases, measuring
+from association.people.rules.duplicates import compare_name_keys
+from benchmarks import measuring
 from benchmarks.measuring import SMOKE
+from cms.core.cleaners import clean_email, fold_text
+from cms.imports.widgets import EuroCellWidget, stem_french_words
+from cms.mail.bounce_reports import parse_bounce
+from cms.mail.bounces import ShortHeaderPolicy
+from cms.ops.logs import redact_personal_data
+from cms.privacy.mentions import Mentions
+from cms.privacy.subjects import Subject
+from cms.security.export_counts import ExportCounter
+from cms.site.pages.editing.placeholders import get_placeholder_errors
+from cms.site.pages.templatetags.typography import typographic
+from knowledge.other_networks import feeds
+from knowledge.other_networks.html_cleaning import sanitize_imported_html
+from knowledge.other_networks.items import to_plain_line
+from observatory.reports.rules import fill_placeholders
 
 RUNS = 1 if SMOKE else 3
 #: Characters of a typed text, and of what another site or a mail server may send.
@@ -26,21 +38,6 @@ SITE = "https://voisins.invalid/"
 
 def get_cases():
     """Return {name: (function that reads a text, crafted text)}."""
-    from association.people.rules.duplicates import compare_name_keys
-    from cms.core.cleaners import clean_email, fold_text
-    from cms.imports.widgets import EuroCellWidget, stem_french_words
-    from cms.mail.bounce_reports import parse_bounce
-    from cms.mail.bounces import ShortHeaderPolicy
-    from cms.ops.logs import redact_personal_data
-    from cms.privacy.mentions import Mentions
-    from cms.privacy.subjects import Subject
-    from cms.security.export_counts import ExportCounter
-    from cms.site.pages.editing.placeholders import get_placeholder_errors
-    from cms.site.pages.templatetags.typography import typographic
-    from knowledge.other_networks import feeds
-    from knowledge.other_networks.html_cleaning import sanitize_imported_html
-    from knowledge.other_networks.items import to_plain_line
-    from observatory.reports.rules import fill_placeholders
 
     def read_html(html):
         return (
@@ -86,7 +83,7 @@ def repeat(piece, length=LENGTH):
     return piece * (length // len(piece))
 
 
-def measure(read, crafted):
+def time_case(read, crafted):
     def read_or_refuse(text):
         with suppress(ValueError):
             read(text)
@@ -97,12 +94,10 @@ def measure(read, crafted):
     return {f"{name}_ms": round(value, 2) for name, value in times.items()} | {"ratio": round(ratio, 1)}
 
 
-if __name__ == "__main__":
-    django.setup()
+def measure():
     cases = {}
     for name, case in get_cases().items():
         measuring.progress(name)
-        cases[name] = measure(*case)
-    print(*databases.format_figures(cases), sep="\n")
+        cases[name] = time_case(*case)
     worst = max(cases.values(), key=lambda case: case["crafted_ms"])
-    print(json.dumps({"cases": cases, "worst_ms": worst["crafted_ms"], "worst_ratio": worst["ratio"]}))
+    return {"cases": cases, "worst_ms": worst["crafted_ms"], "worst_ratio": worst["ratio"]}

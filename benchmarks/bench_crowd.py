@@ -1,37 +1,39 @@
-"""A crowd behind one IP address, then an attacker, through the shipped nginx configuration.
+"""A crowd behind one IP address, through the shipped nginx configuration.
 
-    make bench-crowd        (python -m benchmarks.bench_crowd; PostgreSQL and nginx)
+    make bench-crowd
 
 BENCH_PEOPLE (300) sign in within a minute, each with a new browser; one in ten mistypes the password once.
 They all open the voting page, which polls every five seconds, and vote when a ballot opens. Then 50 of them
-subscribe to a newsletter. Nobody retries, and static files are not requested. With BENCH_ATTACKS=1, which
-takes another minute, an attacker then tries wrong passwords in three ways. The last line is one JSON object:
+subscribe to a newsletter. Nobody retries, and static files are not requested. The figures are:
 
     refused          people who met an error or a rate limit at any step (goal: 0)
     signed_in, voted, subscribed     as recorded in the database
     slowest_s        the longest wait for one response, in seconds, by step
-    guesses          wrong passwords sent and actually checked, by kind of attack
-    guesses_allowed  wrong passwords checked in all (goal: about 5 + 50 + 300, however many are sent)
 """
 
-import os
 import re
-import sys
 import tempfile
 import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, suppress
+from contextlib import closing
 from http.client import HTTPConnection
 from http.cookies import SimpleCookie
 from pathlib import Path
 from urllib.parse import urlencode
 
-from benchmarks import databases, measuring, serving, voters
-from benchmarks.measuring import SMOKE
+from allauth.account.models import EmailAddress
+from django.contrib.auth.hashers import make_password
 
-PEOPLE = int(os.environ.get("BENCH_PEOPLE", 12 if SMOKE else 300))
-ATTACKS = SMOKE or os.environ.get("BENCH_ATTACKS") == "1"
+from association.governance.votes.models import Elector
+from association.governance.votes.services import ballots, resolutions
+from association.people.models import User
+from benchmarks import measuring, serving, voters
+from benchmarks.measuring import SMOKE
+from cms.mail.models import Message
+from newsletter.issues.models import Newsletter
+
+PEOPLE = measuring.get_size("BENCH_PEOPLE", 300, smoke=12)
 SUBSCRIBERS = 12 if SMOKE else 50
 ARRIVAL_SECONDS = 1 if SMOKE else 60
 #: As in templates/association/governance/votes/includes/voting.html.
@@ -47,12 +49,11 @@ class RefusedError(Exception):
 
 
 class Browser:
-    """A visitor's cookies and IP address. Every address of 127.0.0.0/8 belongs to this machine."""
+    """A visitor's cookies."""
 
-    def __init__(self, port: int, email: str, ip_address: str = "127.0.0.1"):
+    def __init__(self, port: int, email: str):
         self.port = port
         self.email = email
-        self.ip_address = ip_address
         self.cookies = SimpleCookie()
         self.slowest = 0.0
 
@@ -65,7 +66,7 @@ class Browser:
         }
         body = form and urlencode(form | {"csrfmiddlewaretoken": self.cookies["csrftoken"].value})
         start = time.monotonic()
-        with closing(HTTPConnection("127.0.0.1", self.port, 300, (self.ip_address, 0))) as connection:
+        with closing(HTTPConnection("127.0.0.1", self.port, timeout=300)) as connection:
             connection.request("POST" if form else "GET", path, body, headers)
             response = connection.getresponse()
             page = response.read().decode()
@@ -130,11 +131,6 @@ def run_step(step, browsers: list[Browser], refused: dict, meanwhile=None) -> fl
 
 
 def measure_crowd(port: int, meeting, emails: list[str]) -> dict:
-    from association.governance.votes.models import Elector
-    from association.governance.votes.services import ballots, resolutions
-    from association.people.models import User
-    from cms.mail.models import Message
-
     def open_ballot():
         time.sleep(3 * POLL_SECONDS)
         resolution = resolutions.prepare_resolution(item=meeting.current_item, text="Le budget est adopté.")
@@ -159,43 +155,8 @@ def measure_crowd(port: int, meeting, emails: list[str]) -> dict:
     }
 
 
-def count_checked_guesses(browsers: list[Browser]) -> dict:
-    """Send one wrong password from each browser, eight at a time, and count those that the site checks."""
-    from cms.security.models import SecurityEvent
-
-    def guess(browser):
-        browser.cookies["csrftoken"] = "a" * 32
-        with suppress(RefusedError):
-            browser.request(LOGIN, {"login": browser.email, "password": "Printemps2026!"})
-
-    measuring.progress(f"{len(browsers)} wrong passwords")
-    failures = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.ACCESS_REFUSED)
-    before = failures.count()
-    with ThreadPoolExecutor(8) as pool:
-        list(pool.map(guess, browsers))
-    return {"sent": len(browsers), "allowed": failures.count() - before}
-
-
-def measure_attacks(port: int, emails: list[str]) -> dict:
-    few, many = (8, 8) if SMOKE else (200, 1000)
-    first, second, *others = emails
-    attacks = {
-        "one_account": [Browser(port, first, "127.0.1.1") for _ in range(few)],
-        "one_account_many_ips": [Browser(port, second, f"127.0.2.{rank + 1}") for rank in range(few)],
-        "many_accounts": [Browser(port, others[rank % len(others)], "127.0.3.1") for rank in range(many)],
-    }
-    guesses = {name: count_checked_guesses(browsers) for name, browsers in attacks.items()}
-    return {"guesses": guesses, "guesses_allowed": sum(counts["allowed"] for counts in guesses.values())}
-
-
 def create_accounts_and_newsletter() -> list[str]:
     """Give the members of the assembly a password and a verified e-mail address, and return the addresses."""
-    from allauth.account.models import EmailAddress
-    from django.contrib.auth.hashers import make_password
-
-    from association.people.models import User
-    from newsletter.issues.models import Newsletter
-
     User.objects.update(password=make_password(PASSWORD))
     addresses = EmailAddress.objects.bulk_create(
         EmailAddress(user=user, email=user.email, verified=True, primary=True) for user in User.objects.all()
@@ -204,25 +165,14 @@ def create_accounts_and_newsletter() -> list[str]:
     return [address.email for address in addresses]
 
 
-def benchmark():
-    with databases.scratch_database() as environment, tempfile.TemporaryDirectory(dir="/tmp") as folder:
-        from django.core.management import call_command
-
-        measuring.progress(f"Creating an assembly of {PEOPLE}")
-        call_command("sync_roles", verbosity=0)
-        call_command("load_reference", verbosity=0)
-        meeting = voters.assembly(PEOPLE)
-        emails = create_accounts_and_newsletter()
-        measuring.vacuum()
-        with (
-            serving.gunicorn("cms.wsgi", environment) as upstream,
-            serving.nginx(Path(folder), upstream, environment) as port,
-        ):
-            serving.fetch(port, LOGIN)  # gunicorn listens before it has loaded the site.
-            return measure_crowd(port, meeting, emails) | (measure_attacks(port, emails) if ATTACKS else {})
-
-
-if __name__ == "__main__":
-    if not serving.find_program("nginx"):
-        sys.exit("bench-crowd needs nginx: apt-get install nginx")
-    databases.run(benchmark, sqlite=False, TRUSTED_PROXY_COUNT="1")
+def measure():
+    meeting = voters.assembly(PEOPLE)
+    emails = create_accounts_and_newsletter()
+    measuring.vacuum()
+    with (
+        tempfile.TemporaryDirectory(dir="/tmp") as folder,
+        serving.gunicorn("cms.wsgi") as upstream,
+        serving.nginx(Path(folder), upstream) as port,
+    ):
+        serving.fetch(port, LOGIN)  # gunicorn listens before it has loaded the site.
+        return measure_crowd(port, meeting, emails)

@@ -1,6 +1,6 @@
 """A benchmark of the preview and confirmation of an import, against a plain bulk_create.
 
-    make bench-import        (python -m benchmarks.bench_import)
+    make bench-import
 
 The file has BENCH_ROWS (2,000) facilities; a region's real one has 569. Each figure is the median of three
 interleaved runs. `ratio_to_bulk_create` is our rate over that of a bulk_create of the same rows, prepared in
@@ -9,29 +9,25 @@ memory, into the same tables (organisations, staged rows, effects, audit log).
 
 import resource
 
-from benchmarks import databases, measuring
+from django.core.management import call_command
+
+from benchmarks import contenders, measuring
+from benchmarks.facilities import generated_rows
 from benchmarks.measuring import SMOKE
 
 ROWS = measuring.get_size("BENCH_ROWS", 2_000, smoke=20)
 RUNS = 1 if SMOKE else 3
 
 
-def benchmark():
-    with databases.scratch_database():
-        from django.core.management import call_command
-
-        from benchmarks.facilities import generated_rows
-
-        call_command("load_reference", verbosity=0)
-        file = generated_rows(ROWS)
-        _, medians = measuring.rounds(RUNS, lambda: one_round(*file))
+def measure():
+    call_command("load_reference", verbosity=0)
+    headings, rows = generated_rows(ROWS)
+    _, medians = measuring.rounds(RUNS, lambda: one_round(headings, rows))
     peak_mb = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
     return {"rows": ROWS, **medians, "peak_mb": round(peak_mb)}
 
 
 def one_round(headings, rows):
-    from benchmarks import contenders
-
     ours = contenders.ours(headings, rows)
     stored = contenders.read_imported()
     again = contenders.ours_again(headings, rows)
@@ -42,7 +38,3 @@ def one_round(headings, rows):
         "unchanged_rows_per_s": round(ROWS / again),
         "ratio_to_bulk_create": round(bare / ours, 2),
     }
-
-
-if __name__ == "__main__":
-    databases.run(benchmark)

@@ -1,6 +1,6 @@
 """A benchmark of newsletter sending to a fast local SMTP server, against a plain smtplib loop.
 
-    make bench-newsletter        (python -m benchmarks.bench_newsletter; PostgreSQL, durable commits)
+    make bench-newsletter
 
 BENCH_EMAILS (2,000) personalised e-mails of typical size are sent by one process, then by two. Each
 delivery attempt is committed before its content is sent. The baseline, measured before and after, is one
@@ -20,23 +20,24 @@ import time
 from contextlib import contextmanager
 from pathlib import Path
 
-from benchmarks import databases
+from django.db import connection
+from django.db.models import Count, Max, Min
+
+from benchmarks.mailing_drill import campaign as exercise
 from benchmarks.measuring import get_size, progress
 from benchmarks.writing import measure_writing
+from newsletter.sending.mime import get_composer
+from newsletter.sending.models import Delivery
 
 EMAIL_COUNT = get_size("BENCH_EMAILS", 2_000, smoke=20)
 
 
-def benchmark():
-    with databases.scratch_database(serving=True) as environment, sink() as port:
-        from django.db import connection
-
-        from benchmarks.mailing_drill import campaign as exercise
-
+def measure():
+    with sink() as port:
         with connection.cursor() as cursor:
             cursor.execute("SHOW fsync")
             fsync = cursor.fetchone()[0]
-        environment |= {"EMAIL_URL": f"smtp://127.0.0.1:{port}"}
+        environment = os.environ | {"EMAIL_URL": f"smtp://127.0.0.1:{port}"}
         progress(f"Preparing {EMAIL_COUNT} e-mails")
         exercise.start_drill_campaign(EMAIL_COUNT, paragraphs=12)
         emails = build_messages(500)
@@ -79,9 +80,6 @@ def sink():
 
 def build_messages(number):
     """Return the bytes of the first `number` e-mails, as they will be sent."""
-    from newsletter.sending.mime import get_composer
-    from newsletter.sending.models import Delivery
-
     return [
         get_composer(delivery.campaign_id).message(delivery, delivery.address)
         for delivery in Delivery.objects.all()[:number]
@@ -99,10 +97,6 @@ def measure_smtplib(port, messages):
 
 def measure_senders(processes, environment):
     """Run sender processes and return (e-mails per second after the first, peak memory in MB)."""
-    from django.db.models import Count, Max, Min
-
-    from newsletter.sending.models import Delivery
-
     progress(f"Sending with {processes} of our processes")
     command = [sys.executable, "manage.py", "send_mail", "--once"]
     running = [
@@ -119,7 +113,3 @@ def measure_senders(processes, environment):
     )
     assert totals["number"] == Delivery.objects.count()
     return (totals["number"] - 1) / (totals["last"] - totals["first"]).total_seconds(), max(peaks)
-
-
-if __name__ == "__main__":
-    databases.run(benchmark, sqlite=False)

@@ -1,6 +1,6 @@
 """Guests signing up for trainings over HTTP, beside a bare view that writes a row of the same form.
 
-    make bench-registration        (python -m benchmarks.bench_registration; PostgreSQL)
+    make bench-registration
 
 200 people without an account ask for the 20 places of one session, 16 at once and from one IP address,
 through gunicorn as in production (gunicorn.conf.py). They then confirm through their e-mailed link: 20 have a
@@ -15,47 +15,44 @@ session or a kind of ticket is oversold. Medians of BENCH_ROUNDS (3):
     ratio_to_bare_post                             the same over bare inserts a minute (goal: 0.35 at least)
 """
 
-import os
 from collections import Counter
-from urllib.parse import urlencode
 
-from benchmarks import databases, measuring, serving
+from django.core.management import call_command
+from django.db import connection
+
+from association.people.models import Profession
+from benchmarks import measuring, serving
 from benchmarks.measuring import SMOKE
-from benchmarks.posting import map_concurrently, send_request
+from benchmarks.serving import map_concurrently, post_form
+from tests.training import factories as training_factories
+from training.catalogue.models import TicketType
+from training.registration.models import SignUpRequest
+from training.registration.services.guests import SignUpLink
 
 PEOPLE, PLACES, SESSIONS, MANY = (10, 4, 2, 20) if SMOKE else (200, 20, 50, 400)
-ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 3))
+ROUNDS = measuring.get_size("BENCH_ROUNDS", 3, smoke=1)
 #: The limit of each kind of ticket. Together they exceed PLACES.
 TICKETS = {"Sur place": PLACES // 2, "Étudiant": PLACES // 4, "À distance": PLACES // 2}
 BARE = "/ecriture-nue/"
-CSRF_TOKEN = "a" * 32
 
 
-def benchmark():
-    with databases.scratch_database(serving=True) as environment:
-        from django.core.management import call_command
-        from django.db import connection
-
-        from association.people.models import Profession
-        from tests.training import factories as training_factories
-        from training.catalogue.models import TicketType
-
-        measuring.progress("Creating the course")
-        call_command("load_reference", verbosity=0)
-        course = training_factories.create_published_course()
-        for rank, (label, capacity) in enumerate(TICKETS.items()):
-            TicketType.objects.create(course=course, label=label, capacity=capacity, sort_order=rank)
-        answers = {
-            "first_name": "Anne",
-            "last_name": "Martin",
-            "profession": Profession.objects.get(code="10").pk,
-            "organisation": "Cabinet du Tarn",
-        }
-        with connection.cursor() as cursor:
-            cursor.execute("CREATE TABLE bare_row (id bigserial PRIMARY KEY, text varchar(50))")
-        measuring.vacuum()
-        with serving.gunicorn("benchmarks.bare_post:application", environment) as port:
-            rounds, medians = measuring.rounds(ROUNDS, lambda: one_round(port, course, answers))
+def measure():
+    measuring.progress("Creating the course")
+    call_command("load_reference", verbosity=0)
+    course = training_factories.create_published_course()
+    for rank, (label, capacity) in enumerate(TICKETS.items()):
+        TicketType.objects.create(course=course, label=label, capacity=capacity, sort_order=rank)
+    answers = {
+        "first_name": "Anne",
+        "last_name": "Martin",
+        "profession": Profession.objects.get(code="10").pk,
+        "organisation": "Cabinet du Tarn",
+    }
+    with connection.cursor() as cursor:
+        cursor.execute("CREATE TABLE bare_row (id bigserial PRIMARY KEY, text varchar(50))")
+    measuring.vacuum()
+    with serving.gunicorn("benchmarks.bare_post:application") as port:
+        rounds, medians = measuring.rounds(ROUNDS, lambda: one_round(port, course, answers))
     if oversold := sum(result["oversold"] for result in rounds):
         raise AssertionError(f"{oversold} seats or tickets were oversold")
     summed_names = ("asked", "confirmed", "waiting", "errors", "oversold")
@@ -67,22 +64,7 @@ def benchmark():
     }
 
 
-def post(port, path, form, hospital=0):
-    """Post a form from the IP address of a hospital, and return whether the answer is a redirection."""
-    headers = {
-        "Cookie": f"csrftoken={CSRF_TOKEN}",
-        "Content-Type": "application/x-www-form-urlencoded",
-        "X-Forwarded-For": f"192.0.2.{hospital}",
-    }
-    body = urlencode(form | {"csrfmiddlewaretoken": CSRF_TOKEN})
-    return send_request(port, "POST", path, headers, body)[0].status == 302
-
-
 def one_round(port, course, answers):
-    from tests.training import factories as training_factories
-    from training.registration.models import SignUpRequest
-    from training.registration.services.guests import SignUpLink
-
     tickets = list(course.ticket_types.values_list("pk", flat=True))
 
     def sign_up(session, rank, path=None):
@@ -90,7 +72,7 @@ def one_round(port, course, answers):
             "email": f"invite{session.pk}.{rank}@demo.invalid",
             "ticket_type": tickets[rank % len(tickets)],
         }
-        return post(port, path or f"/formation/session/{session.pk}/", form, hospital=rank // PEOPLE)
+        return post_form(port, path or f"/formation/session/{session.pk}/", form, visitor=rank // PEOPLE)
 
     SignUpRequest.objects.all().delete()  # Unconfirmed requests count against their IP address.
     contested, *others = [
@@ -98,7 +80,7 @@ def one_round(port, course, answers):
     ]
     asked, _ = map_concurrently(lambda rank: sign_up(contested, rank), range(PEOPLE))
     links = [SignUpLink(request).path for request in contested.sign_up_requests.order_by("?")]
-    confirmed, confirming = map_concurrently(lambda link: post(port, link, {}), links)
+    confirmed, confirming = map_concurrently(lambda link: post_form(port, link, {}), links)
     states = Counter(contested.registrations.values_list("state", flat=True))
     sold = Counter(contested.registrations.holding().values_list("ticket_type__label", flat=True))
     oversold_tickets = sum(max(0, sold[label] - capacity) for label, capacity in TICKETS.items())
@@ -114,7 +96,3 @@ def one_round(port, course, answers):
         "per_minute": round(MANY * 60 / spent),
         "bare_per_minute": round(MANY * 60 / bare),
     }
-
-
-if __name__ == "__main__":
-    databases.run(benchmark, sqlite=False, TRUSTED_PROXY_COUNT="1")

@@ -1,6 +1,6 @@
 """The public site during a rush of sign-ups, beside the same site when nobody signs up.
 
-    make bench-rush        (python -m benchmarks.bench_rush)
+    make bench-rush
 
 On the demonstration, SQLite, gunicorn as in production (gunicorn.conf.py), without nginx. Eight connections
 read 30 public pages in turn: the home page, the agenda, the catalogue, the course being filled, and one page
@@ -17,27 +17,30 @@ A page gives the number of free seats only when few are left. So the session is 
 benchmark adds seats between two samples.
 """
 
-import json
-import os
 import re
 import statistics
-import tempfile
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from http.client import HTTPConnection
 from itertools import count, cycle
-from urllib.parse import urlencode
 
+from django.apps import apps
+from django.db import connection
+from django.utils import timezone
+
+from association.people.models import Profession
 from benchmarks import serving
-from benchmarks.measuring import SMOKE, progress
-from benchmarks.posting import send_request
+from benchmarks.measuring import SMOKE, get_size, progress
+from cms.site.pages.models.base import BasePage
+from tests.training import factories as training_factories
+from training.catalogue.models import CataloguePage, CourseSession
+from training.registration.services.guests import SignUpLink
 
-ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 5))
-SECONDS = int(os.environ.get("BENCH_SECONDS", 2 if SMOKE else 10))
+ROUNDS = get_size("BENCH_ROUNDS", 5, smoke=1)
+SECONDS = get_size("BENCH_SECONDS", 10, smoke=2)
 PAGES = 30
-CSRF_TOKEN = "a" * 32
 FREE_SEATS_PATTERN = re.compile(r'tag--madder">(\d+)\splace')
 FIRST_TYPES = ("pages.HomePage", "pages.EventIndexPage", "catalogue.CataloguePage")
 
@@ -96,22 +99,11 @@ class Rush:
         return durations
 
     def post(self, path, form, guest):
-        headers = {
-            "Cookie": f"csrftoken={CSRF_TOKEN}",
-            "Content-Type": "application/x-www-form-urlencoded",
-            "X-Forwarded-For": f"192.0.2.{guest % 250}",
-        }
-        body = urlencode(form | {"csrfmiddlewaretoken": CSRF_TOKEN})
-        if send_request(self.port, "POST", path, headers, body)[0].status != 302:
+        if not serving.post_form(self.port, path, form, visitor=guest):
             raise ValueError(f"{path} refused the form")
 
     def sign_up(self, due, lock):
         """At a given time, send the form, confirm by the e-mailed link, and read the course page again."""
-        from django.db import connection
-
-        from association.people.models import Profession
-        from training.registration.services.guests import SignUpLink
-
         time.sleep(max(0, due - time.monotonic()))
         guest = next(self.guests)
         form = {
@@ -149,15 +141,7 @@ class Rush:
 
 def find_session_and_paths():
     """Return an open session that is alone in its course, and the paths to read, that of the course first."""
-    from django.apps import apps
-    from django.utils import timezone
-
-    from cms.site.pages.models.base import BasePage
-    from training.catalogue.models import CataloguePage, CourseSession
-
     if SMOKE:
-        from tests.training import factories as training_factories
-
         training_factories.create_session(training_factories.create_published_course(), days=60, capacity=20)
         if not CataloguePage.objects.exists():
             home = apps.get_model("pages.HomePage").objects.get()
@@ -176,7 +160,7 @@ def find_session_and_paths():
     return session, [course, *paths][:PAGES]
 
 
-def measure(rush):
+def compare(rush):
     alone = []
     busy = []
     for number in range(1, ROUNDS + 1):
@@ -196,28 +180,8 @@ def measure(rush):
     return figures | counts | {"ratio": round(figures["rush_rps"] / figures["alone_rps"], 2)}
 
 
-def main():
-    import django
-
-    with tempfile.TemporaryDirectory() as folder:
-        env = os.environ | {
-            "DATA_DIR": f"{folder}/data",
-            "PAGES_DIR": f"{folder}/pages",
-            "DATABASE_URL": "",
-            "DJANGO_SETTINGS_MODULE": "cms.settings.dev",
-            "DEMO": "0" if SMOKE else "1",
-            "LOG_LEVEL": "ERROR",
-            "TRUSTED_PROXY_COUNT": "1",
-            "PYTHONPATH": str(serving.ROOT),
-        }
-        serving.prepare_demonstration(env)
-        os.environ.update(env)
-        django.setup()
-        session, paths = find_session_and_paths()
-        progress(f"Reading {' '.join(paths)}")
-        with serving.gunicorn("cms.wsgi", env) as port:
-            print(json.dumps(measure(Rush(port, session, paths))))
-
-
-if __name__ == "__main__":
-    main()
+def measure():
+    session, paths = find_session_and_paths()
+    progress(f"Reading {' '.join(paths)}")
+    with serving.gunicorn("cms.wsgi") as port:
+        return compare(Rush(port, session, paths))

@@ -1,6 +1,6 @@
 """A benchmark of the site search: how often it finds the page, and what it costs on a large site.
 
-    make bench-search     (python -m benchmarks.bench_search for SQLite; BENCH_MISSES=1 lists the misses)
+    make bench-search        (BENCH_MISSES=1 lists the misses)
 
 On the demonstration, each file of search_queries/ gets the percentage of its queries that have a target among
 the first three results (benchmarks/search_quality.py). The goal is 85 on held_out.tsv. Work with the misses
@@ -20,8 +20,19 @@ import statistics
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
-from benchmarks import databases, measuring, search_quality
+from django.core.management import call_command
+from django.db import connection
+from django.test import Client
+from wagtail.documents import get_document_model
+from wagtail.models import Collection as FileCollection
+
+from benchmarks import measuring, search_quality
 from benchmarks.measuring import SMOKE, progress
+from cms.site.pages.models import NewsPage
+from cms.site.search import french_words, indexing, registry
+from cms.site.search.document_source import DOCUMENT_SEARCH_KIND
+from cms.site.search.models import DocumentText, SearchEntry
+from tests.public_site import add_news, make_site
 
 QUERY_FILES = sorted(Path(__file__).with_name("search_queries").glob("*.tsv"))
 DOCUMENTS = measuring.get_size("BENCH_DOCUMENTS", 1200, smoke=5)
@@ -35,26 +46,19 @@ RARE_WORDS_PER_DOCUMENT = 300
 RARE_WORDS = 30_000
 
 
-def benchmark() -> dict[str, object]:
-    with databases.scratch_database():
-        from django.db import connection
-
-        fill_site()
-        progress("Scoring the queries")
-        scores = search_quality.score_files(QUERY_FILES, list_misses=os.environ.get("BENCH_MISSES") == "1")
-        progress(f"Indexing {DOCUMENTS} documents")
-        indexing_seconds = round(add_documents(), 1)
-        progress("Timing the searches")
-        figures = {"database": connection.vendor, "found_percent": scores, "documents": DOCUMENTS}
-        return figures | {"indexing_seconds": indexing_seconds} | time_searches()
+def measure() -> dict[str, object]:
+    fill_site()
+    progress("Scoring the queries")
+    scores = search_quality.score_files(QUERY_FILES, list_misses=os.environ.get("BENCH_MISSES") == "1")
+    progress(f"Indexing {DOCUMENTS} documents")
+    indexing_seconds = round(add_documents(), 1)
+    progress("Timing the searches")
+    figures = {"database": connection.vendor, "found_percent": scores, "documents": DOCUMENTS}
+    return figures | {"indexing_seconds": indexing_seconds} | time_searches()
 
 
 def fill_site() -> None:
     """Load the demonstration, or a site with one article for the smoke test."""
-    from django.core.management import call_command
-
-    from tests.public_site import add_news, make_site
-
     if SMOKE:
         add_news(make_site(), 1)
     else:
@@ -65,13 +69,6 @@ def fill_site() -> None:
 
 def add_documents() -> float:
     """Store documents as if their files had been read, and return the seconds taken to index them."""
-    from wagtail.documents import get_document_model
-    from wagtail.models import Collection as FileCollection
-
-    from cms.site.search import french_words, indexing, registry
-    from cms.site.search.document_source import DOCUMENT_SEARCH_KIND
-    from cms.site.search.models import DocumentText, SearchEntry
-
     generator = random.Random(0)
     texts = SearchEntry.objects.order_by("source", "record_id").values_list("text", flat=True)
     sentences = list(dict.fromkeys(part for text in texts for part in re.split(r"\n|(?<=\.) ", text) if part))
@@ -117,10 +114,6 @@ def write_text(generator: random.Random, sentences: list[str], rare_words: list[
 
 def time_searches() -> dict[str, float]:
     """Time each query, then the article, so that the load of the machine affects both equally."""
-    from django.test import Client
-
-    from cms.site.pages.models import NewsPage
-
     client = Client(headers={"host": "localhost"})
     news = NewsPage.objects.live().public().order_by("path")
     read_article = measuring.page(client, (news.exclude(image=None).first() or news[0]).url)
@@ -140,7 +133,3 @@ def time_searches() -> dict[str, float]:
         "ratio_to_article": round(statistics.median(searches) / article, 2),
         "p90_to_article": round(statistics.quantiles(searches, n=10)[-1] / article, 2),
     }
-
-
-if __name__ == "__main__":
-    databases.run(benchmark, DEMO="0" if SMOKE else "1", DEMO_SIZE="small", PAGE_CACHE_MB="0")

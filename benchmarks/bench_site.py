@@ -1,6 +1,6 @@
 """What a visitor's page costs: bare Django, uncached, from the cache, through nginx, and nginx alone.
 
-    make bench-site        (python -m benchmarks.bench_site; needs nginx, better with wrk)
+    make bench-site        (needs nginx, better with wrk)
 
 On the demonstration's own site, SQLite, gunicorn as in production (gunicorn.conf.py), eight connections.
 Samples of all contenders are interleaved in one run; each figure is the median of BENCH_ROUNDS (3) samples of
@@ -23,18 +23,16 @@ queries of a page rendered uncached, and
 
 import json
 import os
-import sys
 import tempfile
 import time
 from contextlib import ExitStack
 from pathlib import Path
 
 from benchmarks import serving
-from benchmarks.databases import format_figures
-from benchmarks.measuring import SMOKE, progress
-from benchmarks.posting import send_request
+from benchmarks.measuring import SMOKE, get_size, progress
+from benchmarks.serving import send_request
 
-ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 3))
+ROUNDS = get_size("BENCH_ROUNDS", 3, smoke=1)
 SECONDS = float(os.environ.get("BENCH_SECONDS", 0.2 if SMOKE else 1))
 STATIC_SERVER = """
 server {{
@@ -46,47 +44,22 @@ server {{
 """
 
 
-def main():
-    if not serving.find_program("nginx"):
-        sys.exit("bench-site needs nginx: apt-get install nginx")
-    with tempfile.TemporaryDirectory(dir="/tmp") as name, ExitStack() as stack:
-        folder = Path(name)
-        env = environment(folder)
-        pages = prepare(env)
-        contenders = start(stack, folder, env, pages)
-        figures = measure(contenders, pages)
-    for page, row in figures.items():
-        print(f"=== {page}", *format_figures(row), sep="\n")
-    print(json.dumps(figures))
-
-
-def environment(folder):
-    return os.environ | {
-        "DATA_DIR": str(folder / "data"),
-        "PAGES_DIR": str(folder / "pages"),
-        "DATABASE_URL": "",
-        "DJANGO_SETTINGS_MODULE": "cms.settings.dev",
-        "DEMO": "0" if SMOKE else "1",
-        "LOG_LEVEL": "ERROR",
-        "PYTHONPATH": str(serving.ROOT),
-    }
-
-
-def prepare(env):
-    """Prepare the demonstration; return {name: (path, queries of a first visit)}."""
-    serving.prepare_demonstration(env)
+def measure():
     progress("Choosing the pages")
-    return json.loads(serving.python(env | {"PAGE_CACHE_MB": "0"}, "-m", "benchmarks.demo_pages", "site"))
+    uncached = os.environ | {"PAGE_CACHE_MB": "0"}
+    pages = json.loads(serving.python(uncached, "-m", "benchmarks.demo_pages", "site"))
+    with tempfile.TemporaryDirectory(dir="/tmp") as folder, ExitStack() as stack:
+        return load_all(start(stack, Path(folder), pages), pages)
 
 
-def start(stack, folder, env, pages):
+def start(stack, folder, pages):
     """The servers of each contender: {name: port}."""
     progress("Starting the servers")
-    hello = stack.enter_context(serving.gunicorn("benchmarks.hello:application", env))
+    hello = stack.enter_context(serving.gunicorn("benchmarks.hello:application"))
     # Only the server that started last in a folder writes files there: each has its own.
     without_cache = {"PAGE_CACHE_MB": "0", "PAGES_DIR": str(folder / "uncached")}
-    uncached = stack.enter_context(serving.gunicorn("cms.wsgi", env | without_cache))
-    cached = stack.enter_context(serving.gunicorn("cms.wsgi", env | {"PAGE_FILES": "1"}))
+    uncached = stack.enter_context(serving.gunicorn("cms.wsgi", **without_cache))
+    cached = stack.enter_context(serving.gunicorn("cms.wsgi", PAGE_FILES="1"))
     for path, _ in pages.values():
         target = folder / "html" / path.partition("?")[0].strip("/") / "index.html"
         target.parent.mkdir(parents=True, exist_ok=True)
@@ -99,11 +72,11 @@ def start(stack, folder, env, pages):
         unlimited = shipped.replace("rate=300r/s", "rate=5000000r/s")
         return unlimited + STATIC_SERVER.format(folder=folder, port=static)
 
-    proxied = stack.enter_context(serving.nginx(folder, cached, env, edit))
+    proxied = stack.enter_context(serving.nginx(folder, cached, edit))
     return {"hello": hello, "uncached": uncached, "cached": cached, "proxied": proxied, "nginx": static}
 
 
-def measure(contenders, pages):
+def load_all(contenders, pages):
     """Every contender on every page, one after the other, again and again."""
     time.sleep(1.5)  # After this delay, pages may be served from files.
     for path, _ in pages.values():
@@ -147,7 +120,3 @@ def compare(samples, queries):
         "cached_to_hello": round(rps["cached"] / rps["hello"], 2),
         "proxied_to_nginx": round(rps["proxied"] / rps["nginx"], 2),
     }
-
-
-if __name__ == "__main__":
-    main()

@@ -1,6 +1,6 @@
 """How long `make run` takes to show the first page, from an empty folder and then with its data.
 
-    make bench-start        (python -m benchmarks.bench_start)
+    make bench-start
 
 `make run` serves the demonstration from an empty DATA_DIR, in SQLite, is stopped, and serves it again
 BENCH_STARTS (3) times. The packages are already installed. The last line is one JSON object:
@@ -10,7 +10,6 @@ BENCH_STARTS (3) times. The packages are already installed. The last line is one
     second_start_s          the same, the data being there (median; goal: 15 at most)
 """
 
-import json
 import os
 import signal
 import statistics
@@ -23,10 +22,9 @@ from http.client import HTTPException
 from pathlib import Path
 
 from benchmarks import serving
-from benchmarks.databases import format_figures
-from benchmarks.measuring import SMOKE, progress
+from benchmarks.measuring import SMOKE, get_size, progress
 
-STARTS = int(os.environ.get("BENCH_STARTS", 1 if SMOKE else 3))
+STARTS = get_size("BENCH_STARTS", 3, smoke=1)
 #: Seconds to wait for the site to start.
 START_TIMEOUT_SECONDS = 900
 #: Variables from make or the shell that must not reach the measured site.
@@ -36,14 +34,12 @@ EXCLUDED_VARIABLES = {
 }  # fmt: skip
 
 
-def main():
+def measure():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("stopped"))  # so that what was started is stopped too
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         env = {key: value for key, value in os.environ.items() if key not in EXCLUDED_VARIABLES}
-        figures = starts(folder, env)
-    print(*format_figures(figures), sep="\n")
-    print(json.dumps(figures))
+        return starts(folder, env)
 
 
 def starts(folder, env):
@@ -131,7 +127,3 @@ def web_memory(data, port):
             lines = (process / "smaps_rollup").read_text().splitlines()
             sizes += [int(line.split()[1]) / 1024 for line in lines if line.startswith("Pss:")]
     return max(sizes)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,6 +1,6 @@
 """A secret ballot of a whole assembly from its telephones, beside a bare view that is posted the same forms.
 
-    make bench-vote        (python -m benchmarks.bench_vote; PostgreSQL)
+    make bench-vote
     BENCH_VOTERS=2000 BENCH_ROUNDS=1 make bench-vote
 
 BENCH_VOTERS (200), who are not signed in, read the voting page of their personal link and send its form
@@ -13,51 +13,43 @@ ballot each:
     lost, double         votes accepted and not counted, votes counted and not accepted, of all the rounds
     votes_per_s, p95_ms  the votes alone, until they are recorded; not the pages around them
     ratio_to_bare_post   votes a second over bare posts a second (goal: 0.2 at least)
-    ratio_to_link_post   the same over posts to a view that only verifies the link
 """
 
-import os
 import statistics
 import threading
 import time
 from collections import Counter
 from contextlib import contextmanager
 
-from benchmarks import databases, measuring, serving, voters
+from association.governance.meetings.services.voting_links import VotingLink
+from association.governance.votes.services import ballots, counting, resolutions
+from benchmarks import measuring, serving, voters
 from benchmarks.measuring import SMOKE
-from benchmarks.posting import map_concurrently, send_request
+from benchmarks.serving import map_concurrently, send_request
 
-VOTERS = int(os.environ.get("BENCH_VOTERS", 12 if SMOKE else 200))
+VOTERS = measuring.get_size("BENCH_VOTERS", 200, smoke=12)
 RESUBMIT_INTERVAL = 10
 #: The polling interval in seconds, as in the console.html template.
 POLL_SECONDS = 0.2 if SMOKE else 4
-ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 5))
+ROUNDS = measuring.get_size("BENCH_ROUNDS", 5, smoke=1)
 BARE = "/vue-nue/"
 CHOICES = ("for", "against", "for", "blanc")
 
 
-def benchmark():
-    with databases.scratch_database() as environment:
-        from django.core.management import call_command
-
-        from association.governance.meetings.services.voting_links import VotingLink
-
-        measuring.progress(f"Creating an assembly of {VOTERS}")
-        call_command("sync_roles", verbosity=0)
-        call_command("load_reference", verbosity=0)
-        meeting = voters.assembly(VOTERS)
-        people = meeting.participants.select_related("person")
-        phones = [
-            voters.Browser(VotingLink(voter, voter.person).path, choix=CHOICES[rank % len(CHOICES)])
-            for rank, voter in enumerate(people)
-        ]
-        console = voters.signed_in(voters.secretary())
-        measuring.vacuum()
-        with serving.gunicorn("benchmarks.bare_post:application", environment) as port:
-            return measure(port, meeting, phones, console)
+def measure():
+    meeting = voters.assembly(VOTERS)
+    people = meeting.participants.select_related("person")
+    phones = [
+        voters.Browser(VotingLink(voter, voter.person).path, choix=CHOICES[rank % len(CHOICES)])
+        for rank, voter in enumerate(people)
+    ]
+    console = voters.signed_in(voters.secretary())
+    measuring.vacuum()
+    with serving.gunicorn("benchmarks.bare_post:application") as port:
+        return measure_ballots(port, meeting, phones, console)
 
 
-def measure(port, meeting, phones, console):
+def measure_ballots(port, meeting, phones, console):
     with polled(port, meeting, console) as polls:
         rounds, medians = measuring.rounds(ROUNDS, lambda: one_round(port, meeting, phones))
     print(f"  the console meanwhile: {len(polls)} times, {statistics.median(polls):.0f} ms")
@@ -66,13 +58,11 @@ def measure(port, meeting, phones, console):
         "lost": sum(result["lost"] for result in rounds),
         "double": sum(result["double"] for result in rounds),
         "ratio_to_bare_post": round(medians["votes_per_s"] / medians["bare_posts_per_s"], 2),
-        "ratio_to_link_post": round(medians["votes_per_s"] / medians["link_posts_per_s"], 2),
     }
 
 
 def one_round(port, meeting, phones):
     """A ballot, from its opening to its result."""
-    from association.governance.votes.services import ballots, counting, resolutions
 
     def vote(phone):
         """(whether it was taken, milliseconds)."""
@@ -84,7 +74,6 @@ def one_round(port, meeting, phones):
     ballot = ballots.open_ballot(resolution=text, secret=True, by_phone=True)
     map_concurrently(lambda phone: phone.opens(port), phones)
     _, bare = map_concurrently(lambda phone: phone.sends(port, BARE), phones)
-    _, verifying = map_concurrently(lambda phone: phone.sends(port, f"/lien-nu{phone.path}"), phones)
     answers, spent = map_concurrently(vote, phones)
     map_concurrently(vote, phones[::RESUBMIT_INTERVAL])
     sent = zip(phones, answers, strict=True)
@@ -99,7 +88,6 @@ def one_round(port, meeting, phones):
         "votes_per_s": round(len(phones) / spent, 1),
         "p95_ms": round(statistics.quantiles((took for _, took in answers), n=20)[-1], 1),
         "bare_posts_per_s": round(len(phones) / bare, 1),
-        "link_posts_per_s": round(len(phones) / verifying, 1),
     }
 
 
@@ -126,7 +114,3 @@ def polled(port, meeting, console):
     finally:
         stop.set()
         poller.join()
-
-
-if __name__ == "__main__":
-    databases.run(benchmark, sqlite=False)

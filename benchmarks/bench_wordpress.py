@@ -1,6 +1,6 @@
 """A benchmark of the WordPress import: 600 posts and 1,100 files must take less than five minutes.
 
-    make bench-wordpress        (python -m benchmarks.bench_wordpress)
+    make bench-wordpress
 
 The files are 900 PDFs of 300 kB and 200 photographs of 1,600 × 1,067 pixels. `seconds` is the preview plus
 the import. BENCH_POSTS changes the size. `ratio_to_publish` compares the time for a post and its files with
@@ -11,10 +11,16 @@ report, are not included.
 import os
 from io import BytesIO
 
+from django.db.models.signals import post_save
 from PIL import Image
 
-from benchmarks import databases
+from association.people.models import User
 from benchmarks.measuring import SMOKE, get_size, progress, timed
+from cms.site.pages.models import NewsIndexPage, NewsPage
+from cms.site.wordpress import services
+from cms.site.wordpress.models import ImportedItem, WordPressImport
+from tests import wordpress_export as sample
+from tests.public_site import publish
 
 POSTS = get_size("BENCH_POSTS", 600, smoke=12)
 DOCUMENTS = POSTS * 3 // 2
@@ -23,8 +29,6 @@ BARE_POSTS = 2 if SMOKE else 20
 
 
 def make_files():
-    from tests import wordpress_export as sample
-
     Image.effect_noise((400, 267), 60).resize((1600, 1067)).convert("RGB").save(photo := BytesIO(), "JPEG")
     files = {f"2024/03/guide{number}.pdf": sample.PDF + os.urandom(300_000) for number in range(DOCUMENTS)}
     files |= {f"2024/03/photo{number}.jpg": photo.getvalue() for number in range(PHOTOS)}
@@ -39,18 +43,7 @@ def make_files():
     return {"export": sample.make_export(items), "archive": sample.make_archive(files)}
 
 
-def benchmark():
-    with databases.scratch_database():
-        return measure()
-
-
 def measure():
-    from association.people.models import User
-    from cms.site.pages.models import NewsIndexPage, NewsPage
-    from cms.site.wordpress import services
-    from cms.site.wordpress.models import WordPressImport
-    from tests.public_site import publish
-
     index = NewsIndexPage.objects.get()  # `migrate` has set the site up.
     progress(f"Writing an export of {POSTS} posts")
     user = User.objects.create(email="mesure@demo.invalid", is_superuser=True)
@@ -74,16 +67,9 @@ def measure():
 
 def report_progress():
     """Announce every two hundredth record that is imported from now on."""
-    from django.db.models.signals import post_save
-
-    from cms.site.wordpress.models import ImportedItem
 
     def report(instance, created, **kwargs):
         if created and instance.pk % 200 == 0:
             progress(f"{instance.pk} records imported")
 
     post_save.connect(report, ImportedItem, weak=False)
-
-
-if __name__ == "__main__":
-    databases.run(benchmark)

@@ -1,99 +1,124 @@
-"""Runner that executes a benchmark on PostgreSQL if DATABASE_URL is set, and otherwise on SQLite.
+"""The temporary sites on which benchmarks run.
 
-The benchmark has its own process, folder and scratch database. The last line printed is a JSON object with
-its figures.
+Each sets Django up and puts its settings in the environment, where the servers and commands that a benchmark
+starts find them. Keywords in capitals are further environment variables.
 """
 
 import gc
-import json
 import logging
 import os
-import subprocess
+import shutil
+import sqlite3
 import sys
 import tempfile
-from contextlib import contextmanager
+from collections.abc import Iterator
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from benchmarks.measuring import progress
+import django
+from django.db import connection
+from django.test.utils import setup_databases, setup_test_environment, teardown_databases
 
+from benchmarks.measuring import SMOKE, progress
+from benchmarks.serving import ROOT, python
 
-def run(benchmark, *, sqlite=True, **environment):
-    """Run a benchmark function and print its output and figures.
-
-    Args:
-        sqlite: Whether it can run on SQLite.
-        environment: Extra environment variables for the subprocess.
-
-    Returns:
-        The figures, or None inside the subprocess.
-    """
-    if sys.argv[1:] == ["--subprocess"]:
-        print(json.dumps(benchmark()))
-        return None
-    url = os.environ.get("DATABASE_URL", "")
-    if not sqlite and not url:
-        sys.exit("This benchmark needs PostgreSQL: set DATABASE_URL")
-    with tempfile.TemporaryDirectory() as folder:
-        result = _run_in_subprocess("PostgreSQL" if url else "SQLite", folder, url, environment)
-    progress("Done")
-    print(json.dumps(result))
-    return result
-
-
-def _run_in_subprocess(name, folder, url, environment):
-    variables = {
-        "DATA_DIR": str(Path(folder) / name.lower()),
-        "DATABASE_URL": url,
-        "DJANGO_SETTINGS_MODULE": "cms.settings.dev",
-        "LOG_LEVEL": "ERROR",
-    }
-    command = [sys.executable, "-m", sys.modules["__main__"].__spec__.name, "--subprocess"]
-    output = subprocess.run(
-        command, env=os.environ | variables | environment, check=True, stdout=subprocess.PIPE, text=True
-    ).stdout
-    *output_lines, figures = output.rstrip().splitlines()
-    figures = json.loads(figures)
-    print(f"=== {name}", *output_lines, *format_figures(figures), "", sep="\n")
-    return figures
-
-
-def format_figures(figures):
-    """Yield one line of text per measurement, with its related figures side by side."""
-    for name, value in figures.items():
-        if not isinstance(value, dict):
-            yield f"  {name:26} {value}"
-        elif any(isinstance(figure, dict) for figure in value.values()):
-            yield from format_figures(value)
-        else:
-            yield f"  {name:26} " + "   ".join(f"{label} {figure}" for label, figure in value.items())
+SQLITE_FILE = "maillage.sqlite3"
 
 
 @contextmanager
-def scratch_database(*, serving=False):
-    """Create a temporary database and yield the environment variables that other processes need to use it.
+def no_database() -> Iterator[None]:
+    """Only load the code."""
+    with _data_folder(DATABASE_URL=""):
+        _load_django()
+        yield
+
+
+@contextmanager
+def empty_database(
+    *, needs_postgresql: bool = False, test_client: bool = False, **variables: str
+) -> Iterator[None]:
+    """Migrate a new database, on the server of DATABASE_URL if it is set, and otherwise on SQLite.
 
     Args:
-        serving: Whether the benchmark uses Django's test client.
+        test_client: Whether the benchmark uses Django's test client with its default host.
     """
-    import django
+    server = os.environ.get("DATABASE_URL", "")
+    if needs_postgresql and not server.startswith("postgres"):
+        sys.exit("This benchmark needs PostgreSQL: set DATABASE_URL")
+    with _data_folder(DATABASE_URL=server, **variables):
+        progress("Creating the database")
+        _load_django()
+        if test_client:
+            setup_test_environment()
+        created = setup_databases(verbosity=0, interactive=False, serialized_aliases=())
+        name = connection.settings_dict["NAME"]
+        if connection.vendor == "sqlite":
+            os.environ["DATABASE_URL"] = f"sqlite:///{name}"
+        else:
+            os.environ["DATABASE_URL"] = urlsplit(server)._replace(path=f"/{name}").geturl()
+        try:
+            yield
+        finally:
+            teardown_databases(created, verbosity=0)
 
-    progress("Creating the database")
+
+@contextmanager
+def demonstration(**variables: str) -> Iterator[None]:
+    """Prepare the full-size demonstration on SQLite, or an empty site for a smoke run.
+
+    If `make run DEMO_SIZE=full` has loaded it, it is copied and never written to. Otherwise it is loaded.
+    """
+    source = ROOT / "var/demo-full"
+    with _data_folder(DATABASE_URL="", DEMO="0" if SMOKE else "1", **variables) as folder:
+        if not SMOKE and _holds_demonstration(source / SQLITE_FILE):
+            progress(f"Copying the demonstration of {source}")
+            _copy_site(source, folder)
+        progress("Preparing the site")
+        python(os.environ | {"DEMO_SIZE": "full"}, "manage.py", "prepare")
+        _load_django()
+        yield
+
+
+@contextmanager
+def _data_folder(**variables: str) -> Iterator[Path]:
+    # In /tmp, and readable by all, because nginx serves pages from it under another account.
+    with tempfile.TemporaryDirectory(dir="/tmp") as name:
+        folder = Path(name)
+        folder.chmod(0o755)
+        (folder / "data").mkdir(mode=0o700)
+        os.environ.update(
+            DATA_DIR=str(folder / "data"),
+            PAGES_DIR=str(folder / "pages"),
+            DJANGO_SETTINGS_MODULE="cms.settings.dev",
+            LOG_LEVEL="ERROR",
+            PYTHONPATH=str(ROOT),
+            **variables,
+        )
+        yield folder / "data"
+
+
+def _load_django() -> None:
     gc.disable()  # As gunicorn.conf.py does while it loads the code.
     django.setup()
     gc.freeze()
     gc.enable()
     logging.disable(logging.INFO)  # The security log ignores LOG_LEVEL.
-    from django.db import connection
-    from django.test.utils import setup_databases, setup_test_environment, teardown_databases
 
-    if serving:
-        setup_test_environment()
-    old = setup_databases(verbosity=0, interactive=False, serialized_aliases=())
-    name = connection.settings_dict["NAME"]
-    server = os.environ["DATABASE_URL"]
-    url = urlsplit(server)._replace(path=f"/{name}").geturl() if server else f"sqlite:///{name}"
-    try:
-        yield os.environ | {"DATABASE_URL": url}
-    finally:
-        teardown_databases(old, verbosity=0)
+
+def _holds_demonstration(database: Path) -> bool:
+    if not database.exists():
+        return False
+    with closing(sqlite3.connect(database)) as link, suppress(sqlite3.OperationalError):
+        return bool(link.execute("SELECT 1 FROM people_user WHERE email LIKE '%@demo.invalid'").fetchone())
+    return False
+
+
+def _copy_site(source: Path, target: Path) -> None:
+    ignored = shutil.ignore_patterns(f"{SQLITE_FILE}*", "pages")
+    shutil.copytree(source, target, dirs_exist_ok=True, ignore=ignored)
+    with (
+        closing(sqlite3.connect(source / SQLITE_FILE)) as original,
+        closing(sqlite3.connect(target / SQLITE_FILE)) as copy,
+    ):
+        original.backup(copy)

@@ -4,6 +4,8 @@ from datetime import date, datetime, time, timedelta
 
 from django.utils import timezone
 
+from association.groups.models import GroupMeeting, GroupRole, Invitee, StatusPeriod, WorkingGroup
+from association.people.models import Affiliation
 from benchmarks import measuring, people
 
 GROUPS = 22
@@ -14,9 +16,6 @@ PRESENCES = ("on_site", "remote", "on_site", "excused", "absent", "")
 
 def fill(number):
     """That many people, each in a group since 2023, one in fifty to lead it, and its meetings."""
-    from association.groups.models import GroupMeeting, GroupRole, Invitee, StatusPeriod, WorkingGroup
-    from association.people.models import Affiliation
-
     for model in (Invitee, GroupMeeting, GroupRole, WorkingGroup):
         model.objects.all().delete()
     people.fill(number)

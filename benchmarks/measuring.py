@@ -1,4 +1,4 @@
-"""Helpers shared by the benchmarks to measure durations and query counts."""
+"""How the benchmarks time their work against a baseline, and print their figures."""
 
 import os
 import statistics
@@ -51,25 +51,33 @@ def count_warm_queries(actions):
     return counts
 
 
-def growth(measure, sizes):
-    """Return, by name, the milliseconds at both sizes, their ratio (growth) and the query count.
+def compare_sizes(prepare, sizes, runs):
+    """Time the same actions on little and on much data. They must make as many queries on both.
 
-    `measure(size)` returns the milliseconds and the query counts by name. The counts must be equal at both
-    sizes.
+    Args:
+        prepare: A function that fills the database up to a size, and returns the actions by name. The action
+            named "bare" is the baseline.
+
+    Returns:
+        For each action, its milliseconds at both sizes, their ratio (growth), its time over the baseline's at
+        the larger size (to_bare), and its number of queries.
     """
     results = []
     for size in sizes:
         progress(f"Measuring at {size}")
-        results.append(measure(size))
-    (small, few), (large, many) = results
+        actions = prepare(size)
+        vacuum()
+        results.append((count_warm_queries(actions), medians(actions, runs)))
+    (few, small), (many, large) = results
     assert few == many, f"More is asked of more rows: {few}, then {many}"
     return {
         name: {
             str(sizes[0]): round(small[name], 2),
             str(sizes[1]): round(large[name], 2),
             "growth": round(large[name] / small[name], 2),
+            "to_bare": round(large[name] / large["bare"], 1),
+            "queries": many[name],
         }
-        | ({"queries": many[name]} if name in many else {})
         for name in small
     }
 
@@ -107,6 +115,20 @@ def reader():
     return client
 
 
+def uncached_visitor():
+    """Return a test client whose cookie makes it bypass the page cache."""
+    from django.test import Client
+
+    client = Client()
+    client.cookies["mesure"] = "1"
+    return client
+
+
+def pages(client, addresses):
+    """Return the actions that request these addresses, by name, and the bare view as their baseline."""
+    return {name: page(client, address) for name, address in ({"bare": "/robots.txt"} | addresses).items()}
+
+
 def page(client, address, query=None):
     """Return a function that requests the page and returns its content."""
 
@@ -116,3 +138,15 @@ def page(client, address, query=None):
         return response.getvalue()
 
     return read
+
+
+def format_figures(figures, prefix=""):
+    """Yield one line of text per measurement, with its related figures side by side."""
+    for name, value in figures.items():
+        title = f"{prefix}{name}"
+        if not isinstance(value, dict):
+            yield f"  {title:32} {value}"
+        elif any(isinstance(figure, dict) for figure in value.values()):
+            yield from format_figures(value, f"{title}.")
+        else:
+            yield f"  {title:32} " + "   ".join(f"{label} {figure}" for label, figure in value.items())

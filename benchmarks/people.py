@@ -2,6 +2,10 @@
 
 from datetime import date
 
+from django.core.management import call_command
+
+from association.organisations.models import Department, Organisation
+from association.people.models import Affiliation, Person, PersonEmail, Profession, Specialty
 from benchmarks import measuring
 from demo.association.people.identities import FIRST_NAMES, LAST_NAMES, make_rpps
 
@@ -18,11 +22,6 @@ def fill(number):
 
 
 def _fill(number):
-    from django.core.management import call_command
-
-    from association.organisations.models import Department, Organisation
-    from association.people.models import Affiliation, Person, PersonEmail, Profession, Specialty
-
     call_command("load_reference", verbosity=0)
     for model in (Person, Organisation):
         model.objects.all().delete()
@@ -74,8 +73,6 @@ def _fill(number):
 
 def build_person(rank):
     """Build a deterministic, unsaved person. The last of each hundred duplicates the previous one."""
-    from association.people.models import Person
-
     is_duplicate = rank % DUPLICATE_INTERVAL == DUPLICATE_INTERVAL - 1
     index = rank - 1 if is_duplicate else rank
     first = index % len(FIRST_NAMES)

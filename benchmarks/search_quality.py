@@ -19,6 +19,7 @@ from typing import NamedTuple
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 import django
+from django.test import Client
 from lxml import html
 
 FIRST_RESULTS = 3
@@ -39,8 +40,6 @@ def read_queries(path: Path) -> list[Query]:
 
 def find_first_links(text: str) -> list[str]:
     """Return where the titles of the first results lead."""
-    from django.test import Client
-
     response = Client(headers={"host": "localhost"}).get("/recherche/", {"q": text})
     assert response.status_code == 200, (text, response.status_code)
     return html.fromstring(response.content).xpath("//*[@class='result__title']/a/@href")[:FIRST_RESULTS]

@@ -5,22 +5,22 @@ import re
 import shutil
 import signal
 import socket
-import sqlite3
 import statistics
 import subprocess
 import sys
 import threading
 import time
-from contextlib import closing, contextmanager, suppress
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from http.client import HTTPConnection
 from pathlib import Path
-
-from benchmarks.measuring import progress
+from urllib.parse import urlencode
 
 ROOT = Path(__file__).resolve().parent.parent
 CONNECTIONS = 8
-DATABASE = "maillage.sqlite3"
+CONCURRENT_CLIENTS = 16
+CSRF_TOKEN = "a" * 32
 #: The main configuration file of nginx, with the connection limits that deploy/install sets.
 NGINX = """
 daemon off;
@@ -88,23 +88,26 @@ def running(command, port, env=None):
 
 
 @contextmanager
-def gunicorn(application, env):
-    """A gunicorn as in production, on its application; yields its port."""
+def gunicorn(application, **variables):
+    """Run gunicorn as in production, with these further environment variables, and yield its port."""
     port = free_port()
-    with running([sys.executable, "-m", "gunicorn", application], port, env | {"PORT": str(port)}):
+    env = os.environ | variables | {"PORT": str(port)}
+    with running([sys.executable, "-m", "gunicorn", application], port, env):
         yield port
 
 
 @contextmanager
-def nginx(folder, upstream, env, edit=None):
+def nginx(folder, upstream, edit=None):
     """Run nginx with the shipped configuration in front of the port `upstream`, and yield its own port.
 
     Args:
         edit: A function that returns a changed copy of the configuration.
     """
+    if not find_program("nginx"):
+        sys.exit("This benchmark needs nginx: apt-get install nginx")
     port = free_port()
     addresses = ["--plain", f"127.0.0.1:{port}", "--upstream", f"127.0.0.1:{upstream}"]
-    shipped = python(env, "manage.py", "nginx_conf", *addresses, "--logs", str(folder))
+    shipped = python(os.environ, "manage.py", "nginx_conf", *addresses, "--logs", str(folder))
     folder.chmod(0o755)
     (folder / "maillage.conf").write_text(edit(shipped) if edit else shipped)
     (folder / "nginx.conf").write_text(NGINX.format(folder=folder))
@@ -128,39 +131,44 @@ def fetch(port, path):
     return body
 
 
+def send_request(port, method, path, headers, body=None):
+    """Send a request and return (response, body text). Raises ValueError for a status of 400 or more.
+
+    Each request opens a new connection, as behind nginx (deploy/nginx): the server may have closed an idle
+    one, and a POST is never retried.
+    """
+    with closing(HTTPConnection("127.0.0.1", port, timeout=300)) as connection:
+        connection.request(method, path, body, headers | {"Host": "localhost"})
+        response = connection.getresponse()
+        page = response.read().decode()
+    if response.status >= 400:
+        raise ValueError(f"{path} answered {response.status}")
+    return response, page
+
+
+def map_concurrently(function, items):
+    """Apply a function to the items in a thread pool and return (results, total seconds)."""
+    with ThreadPoolExecutor(CONCURRENT_CLIENTS) as pool:
+        start = time.perf_counter()
+        return list(pool.map(function, items)), time.perf_counter() - start
+
+
+def post_form(port, path, form, *, visitor=0):
+    """Post a form from the IP address of the numbered visitor, and return whether the answer redirects."""
+    headers = {
+        "Cookie": f"csrftoken={CSRF_TOKEN}",
+        "Content-Type": "application/x-www-form-urlencoded",
+        "X-Forwarded-For": f"192.0.2.{visitor % 250}",
+    }
+    body = urlencode(form | {"csrfmiddlewaretoken": CSRF_TOKEN})
+    response, _ = send_request(port, "POST", path, headers, body)
+    return response.status == 302
+
+
 def python(env, *arguments):
     """Run Python at the root of the project. Returns what it prints."""
     command = [sys.executable, *arguments]
     return subprocess.run(command, env=env, cwd=ROOT, check=True, stdout=subprocess.PIPE, text=True).stdout
-
-
-def prepare_demonstration(env):
-    """Fill the folder env["DATA_DIR"] with the full-size demonstration, on SQLite, and bring it up to date.
-
-    If `make run DEMO_SIZE=full` has loaded it, it is copied and never written to. Otherwise it is loaded.
-    With DEMO=0 in `env`, the site is prepared empty.
-    """
-    source = ROOT / "var/demo-full"
-    target = Path(env["DATA_DIR"])
-    if env.get("DEMO") == "1" and _holds_demonstration(source / DATABASE):
-        progress(f"Copying the demonstration of {source}")
-        shutil.copytree(
-            source, target, dirs_exist_ok=True, ignore=shutil.ignore_patterns(f"{DATABASE}*", "pages")
-        )
-        original = sqlite3.connect(source / DATABASE)
-        copy = sqlite3.connect(target / DATABASE)
-        with closing(original), closing(copy):
-            original.backup(copy)
-    progress("Preparing the site")
-    python(env | {"DEMO_SIZE": "full"}, "manage.py", "prepare")
-
-
-def _holds_demonstration(database):
-    if not database.exists():
-        return False
-    with closing(sqlite3.connect(database)) as link, suppress(sqlite3.OperationalError):
-        return bool(link.execute("SELECT 1 FROM people_user WHERE email LIKE '%@demo.invalid'").fetchone())
-    return False
 
 
 def load(port, path, seconds):

@@ -4,21 +4,31 @@ import re
 from datetime import date, timedelta
 from urllib.parse import urlencode
 
+from django.conf import settings
+from django.core.management import call_command
+from django.test import Client
+from django.utils import timezone
+
+from association.governance.bodies.services.proposed_bodies import create_default_bodies
+from association.governance.meetings.models.participants import Participant, Presence
+from association.governance.meetings.services import opening_and_closing
+from association.governance.meetings.services.agendas import plan_meeting
+from association.governance.models import Body, ItemKind, Meeting
+from association.membership.models import College
+from association.membership.representatives.models import Representative
+from association.organisations.models import Organisation
+from association.people.models import Person, User
+from association.people.services.staff import grant_role
+from benchmarks.measuring import progress
 from benchmarks.people import build_person
-from benchmarks.posting import send_request
+from benchmarks.serving import send_request
+from cms.backoffice.roles import Role
 
 COLLEGES = 4
 
 
 def open_assembly(colleges):
     """Create an open assembly without participants and this many colleges, and return both."""
-    from django.utils import timezone
-
-    from association.governance.bodies.services.proposed_bodies import create_default_bodies
-    from association.governance.meetings.services.agendas import plan_meeting
-    from association.governance.models import Body, Meeting
-    from association.membership.models import College
-
     now = timezone.now()
     meeting = plan_meeting(
         body=create_default_bodies(on=timezone.localdate())[Body.Kind.ASSEMBLY],
@@ -35,13 +45,9 @@ def open_assembly(colleges):
 
 def assembly(number):
     """An open assembly of so many members, all in the room, on its first item to decide."""
-    from django.utils import timezone
-
-    from association.governance.meetings.models.participants import Participant, Presence
-    from association.governance.meetings.services import opening_and_closing
-    from association.governance.models import ItemKind, Meeting
-    from association.membership.representatives.models import Representative
-
+    progress(f"Creating an assembly of {number}")
+    call_command("sync_roles", verbosity=0)
+    call_command("load_reference", verbosity=0)
     meeting, colleges = open_assembly(COLLEGES)
     lines = Participant.objects.bulk_create(
         Participant(
@@ -65,9 +71,6 @@ def assembly(number):
 
 def represented(number):
     """Create and return (organisation, representative) pairs. Each representative has an account."""
-    from association.organisations.models import Organisation
-    from association.people.models import Person, User
-
     organisations = [
         Organisation(
             name=f"MEMBRE {rank}",
@@ -90,10 +93,6 @@ def represented(number):
 
 def secretary():
     """The account of somebody who runs the meetings."""
-    from association.people.models import User
-    from association.people.services.staff import grant_role
-    from cms.backoffice.roles import Role
-
     account = User.objects.create(email="secretariat@demo.invalid")
     grant_role(user=account, role=Role.GOVERNANCE_SECRETARY, by=None)
     return account
@@ -101,9 +100,6 @@ def secretary():
 
 def signed_in(account):
     """Sign the account in to a new session and return its cookie."""
-    from django.conf import settings
-    from django.test import Client
-
     client = Client()
     client.force_login(account)
     return f"{settings.SESSION_COOKIE_NAME}={client.cookies[settings.SESSION_COOKIE_NAME].value}"

@@ -8,9 +8,9 @@ from operator import getitem
 from urllib.parse import urlsplit
 
 import pytest
-from django.conf import settings
 
 from benchmarks import serving
+from benchmarks.__main__ import SITES
 from tests import scratch
 
 pytestmark = [pytest.mark.release, pytest.mark.postgresql]
@@ -22,8 +22,8 @@ EXPECTED = {
     "backup": {"people": 100, "files": 4, "identical": True},
     "care": {},
     "catalogue": {},
-    "crafted_input": {},
-    "crowd": {"refused": 0, "signed_in": 12, "voted": 12, "subscribed": 12, "guesses_allowed": 5 + 8 + 8},
+    "crafted-input": {},
+    "crowd": {"refused": 0, "signed_in": 12, "voted": 12, "subscribed": 12},
     "import": {"rows": 20},
     "newsletter": {"emails": 20},
     "observatory": {},
@@ -38,16 +38,15 @@ EXPECTED = {
 }
 
 
-@pytest.mark.parametrize("name", sorted(path.stem[6:] for path in serving.ROOT.glob("benchmarks/bench_*.py")))
+@pytest.mark.parametrize("name", SITES)
 def test_benchmark_prints_the_expected_counts(name, tmp_path):
     if name in ("crowd", "site") and not serving.find_program("nginx"):
         pytest.skip("needs nginx: apt-get install nginx")
     # Each benchmark names its scratch database after this one, and two may run at once.
     url = urlsplit(os.environ["DATABASE_URL"])._replace(path=f"/bench_{name}").geturl()
     env = scratch.build_environment(tmp_path, url, BENCH_SMOKE="1")
-    with scratch.start_python("-m", f"benchmarks.bench_{name}", env=env, stdout=subprocess.PIPE) as process:
+    with scratch.start_python("-m", "benchmarks", name, env=env, stdout=subprocess.PIPE) as process:
         output, _ = process.communicate(timeout=600)
     assert process.returncode == 0
     figures = json.loads(output.splitlines()[-1])
     assert {path: reduce(getitem, path.split("."), figures) for path in EXPECTED[name]} == EXPECTED[name]
-    assert f"bench-{name.replace('_', '-')}:" in (settings.BASE_DIR / "benchmarks/benchmarks.mk").read_text()

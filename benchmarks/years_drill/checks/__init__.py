@@ -1,11 +1,11 @@
 """What must hold after each simulated month.
 
 A check works out by itself what is expected, from the rows of the database, from what the site serves, and
-from `memory.Memory`. It calls no rule or service of the product. `tests/project/years_drill_faults.py`
-plants a fault for each. The page cache is checked during the month, by `public_pages.watching()`.
+from `memory.Memory`. It calls no rule or service of the product. The page cache is checked during the month,
+by `public_pages.watching()`.
 
 Links, tasks and pages are samples. A check that stops on an error, even a refusal, is a violation. To add a
-check, list it in `CHECKS` and plant its fault.
+check, list it in `CHECKS`.
 """
 
 from collections.abc import Callable
