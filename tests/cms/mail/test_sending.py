@@ -88,8 +88,8 @@ def test_connection_refusal_is_not_counted_against_messages(sink, make_message, 
     assert again(message).state == State.ACCEPTED
 
 
-def test_unreachable_server_keeps_messages_queued(sink, make_message, settings):
-    settings.SMTP_PORT = 1
+def test_unreachable_server_keeps_messages_queued(sink, make_message, settings, refusing_port):
+    settings.SMTP_PORT = refusing_port
     message = make_message()
     with pytest.raises(ServerUnreachableError):
         drain(message_queue)

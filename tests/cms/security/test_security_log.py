@@ -202,10 +202,8 @@ def test_siem_receives_length_prefixed_events_over_tcp():
     assert json.loads(message.decode().partition(" - ")[2])["event"] == "refused"
 
 
-def test_syslog_handler_does_not_raise_when_siem_is_down(capsys):
-    with socket.create_server(("127.0.0.1", 0)) as server:
-        port = server.getsockname()[1]
-    handler = logs.make_syslog_handler(f"tcp://127.0.0.1:{port}")
+def test_syslog_handler_does_not_raise_when_siem_is_down(capsys, refusing_port):
+    handler = logs.make_syslog_handler(f"tcp://127.0.0.1:{refusing_port}")
     handler.emit(make_log_line())
     handler.close()
 

@@ -66,7 +66,7 @@ def serving_certificate(settings, folder, *, valid_until):
     context.num_tickets = 0  # The client hangs up before it would receive them.
     context.load_cert_chain(folder / "tls.pem")
     with context.wrap_socket(socket.create_server(("127.0.0.1", 0)), server_side=True) as server:
-        settings.SITE_URL = f"https://localhost:{server.getsockname()[1]}"
+        settings.SITE_URL = f"https://127.0.0.1:{server.getsockname()[1]}"
         thread = Thread(target=lambda: server.accept()[0].close(), daemon=True)
         thread.start()
         yield
@@ -108,8 +108,9 @@ def test_status_is_printed_when_the_database_refuses_to_write(subjects, settings
 def test_certificate_that_can_no_longer_be_read_has_no_line(subjects, settings):
     record_result(Operation.CERTIFICATE, summary="valable")
     advance_clock(timedelta(days=3))
-    settings.SITE_URL = "https://localhost:1"
-    certificate.record_certificate_expiry()
+    settings.SITE_URL = "https://reseau.invalid"
+    with patch.object(socket, "create_connection", side_effect=ConnectionRefusedError):
+        certificate.record_certificate_expiry()
     assert get_certificate_lines() == []
 
 

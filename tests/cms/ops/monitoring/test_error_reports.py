@@ -17,7 +17,6 @@ from django.db import OperationalError
 from django.utils import timezone
 
 from association.people.declaration_link_views import RequestedDeclarationView
-from benchmarks.serving import free_port
 from cms.ops.jobs import heartbeat
 from cms.ops.jobs.models import Operation, Worker
 from cms.ops.jobs.results import get_last_result, recording
@@ -126,10 +125,10 @@ def test_failed_job_and_its_health_check_make_one_email(db, inbox, add_handler, 
 
 
 @pytest.fixture
-def report_from(inbox, settings, tmp_path):
+def report_from(inbox, settings, tmp_path, refusing_port):
     """Return a function that reports one error from a new machine, while the named caches are down."""
     settings.SEVERAL_MACHINES = True
-    dead_cache = get_shared_cache_config(f"redis://127.0.0.1:{free_port()}/0")
+    dead_cache = get_shared_cache_config(f"redis://127.0.0.1:{refusing_port}/0")
     backend = "django.core.cache.backends.locmem.LocMemCache"
     working = {
         alias: {"BACKEND": backend, "LOCATION": f"{tmp_path}{alias}"} for alias in ("default", "shared")
@@ -154,17 +153,17 @@ def test_each_machine_reports_when_both_caches_are_down(report_from):
     assert [report_from(machine, "default", "shared") for machine in ("web1", "web2")] == [1, 2]
 
 
-def test_report_that_one_machine_could_not_send_is_sent_by_another(report_from, settings):
+def test_report_that_one_machine_could_not_send_is_sent_by_another(report_from, settings, refusing_port):
     port = settings.SMTP_PORT
-    settings.SMTP_PORT = free_port()
+    settings.SMTP_PORT = refusing_port
     assert report_from("web1") == 0
     settings.SMTP_PORT = port
     assert report_from("web2") == 1
 
 
-def test_error_is_emailed_later_after_mail_outage(inbox, settings):
+def test_error_is_emailed_later_after_mail_outage(inbox, settings, refusing_port):
     port = settings.SMTP_PORT
-    settings.SMTP_PORT = free_port()
+    settings.SMTP_PORT = refusing_port
     report(EmailHandler())
     assert inbox.read() == []
     settings.SMTP_PORT = port
@@ -191,7 +190,7 @@ def test_failing_health_check_is_emailed_once_worker_has_caught_up(db, inbox, ad
     assert [message["Subject"] for message in inbox.read()] == ["[testserver] Le disque est presque plein"]
 
 
-def test_test_email_is_sent_at_once_and_its_result_recorded(db, inbox, settings):
+def test_test_email_is_sent_at_once_and_its_result_recorded(db, inbox, settings, refusing_port):
     call_command("send_test_email")
     call_command("send_test_email", "eva@chu.invalid")
     assert [message["To"] for message in inbox] == ["root@reseau.example", "eva@chu.invalid"]
@@ -203,7 +202,7 @@ def test_test_email_is_sent_at_once_and_its_result_recorded(db, inbox, settings)
     ):
         call_command("send_test_email", "faute@chu.invalid")
     assert get_last_result(Operation.MAIL).is_working
-    settings.SMTP_PORT = free_port()
+    settings.SMTP_PORT = refusing_port
     with pytest.raises(CommandError, match=f"Connection refused.*:{settings.SMTP_PORT}.*injoignable"):
         call_command("send_test_email")
     assert "Connection refused" in get_last_result(Operation.MAIL).error

@@ -143,7 +143,9 @@ def run_as_root(settings, tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-def test_script_reads_the_followed_branch_and_passes_on_no_secret_or_text(run_as_root, tmp_path):
+def test_script_reads_the_followed_branch_and_passes_on_no_secret_or_text(
+    run_as_root, tmp_path, refusing_port
+):
     assert "archive ZIP" in run_as_root("true")
     origin = tmp_path / "origin"
     origin.mkdir()
@@ -166,5 +168,6 @@ def test_script_reads_the_followed_branch_and_passes_on_no_secret_or_text(run_as
     assert "autre faille" not in message.text
     assert not (tmp_path / "run").exists()
 
-    run_as_root("git -C repository.git config remote.origin.url http://jeton@127.0.0.1:1/maillage.git")
+    unreachable = f"http://jeton@127.0.0.1:{refusing_port}/maillage.git"
+    run_as_root(f"git -C repository.git config remote.origin.url {unreachable}")
     assert LastResult.objects.get().error == "le dépôt n’a pas pu être lu"

@@ -2,6 +2,7 @@
 
 import ipaddress
 import socket
+from socket import create_connection, getaddrinfo
 
 import pytest
 from hypothesis import given
@@ -19,8 +20,28 @@ from cms.site.editorial.rules import FAILURES_BEFORE_DEAD, describe_http_failure
 from tests.cms.site.editorial.external_site import serve_external_site, serve_slow_site
 
 
+@pytest.fixture(autouse=True)
+def _without_network(monkeypatch):
+    """Resolve no name and open no connection, even if a guard fails."""
+    monkeypatch.setattr(socket, "getaddrinfo", resolve_without_dns)
+    monkeypatch.setattr(socket, "create_connection", lambda *args: pytest.fail("it was asked"))
+
+
+def resolve_without_dns(host, *args, **options):
+    return getaddrinfo(
+        "127.0.0.1" if host == "localhost" else host, *args, **options, flags=socket.AI_NUMERICHOST
+    )
+
+
 @pytest.fixture
-def test_server_is_public(monkeypatch):
+def test_server_is_public(_without_network, monkeypatch):
+    """Let the client reach the server that the test starts on 127.0.0.1."""
+
+    def connect(address, *args):
+        assert address[0] == "127.0.0.1"
+        return create_connection(address, *args)
+
+    monkeypatch.setattr(socket, "create_connection", connect)
     monkeypatch.setattr(
         external_links, "is_public", lambda address: address == "127.0.0.1" or is_public(address)
     )
@@ -56,16 +77,14 @@ def test_any_private_ip_address_is_rejected(address):
     "url", ["http://127.0.0.1/", "http://localhost:8000/", "http://[::1]/", "http://169.254.169.254/latest/",
             "http://2130706433/", "http://0x7f.1/"]
 )  # fmt: skip
-def test_internal_network_is_not_requested(url, monkeypatch):
-    monkeypatch.setattr(socket, "create_connection", lambda *args: pytest.fail("it was asked"))
-    with pytest.raises(UnreachableURLError):
+def test_internal_network_is_not_requested(url):
+    with pytest.raises(UnreachableURLError, match="réseau privé"):
         fetch_status(url)
 
 
 def test_host_with_one_private_ip_address_is_not_requested(monkeypatch):
     dns_records = [(2, 1, 6, "", ("1.1.1.1", 80)), (2, 1, 6, "", ("10.0.0.1", 80))]
     monkeypatch.setattr(socket, "getaddrinfo", lambda *args, **options: dns_records)
-    monkeypatch.setattr(socket, "create_connection", lambda *args: pytest.fail("it was asked"))
     with pytest.raises(UnreachableURLError, match="réseau privé"):
         fetch_status("http://exemple.invalid/")
 
@@ -181,7 +200,15 @@ def test_url_is_dead_after_three_consecutive_failures(answers):
 
 
 @pytest.mark.parametrize(
-    ("status", "failed"), [(200, 0), (301, 0), (403, 0), (429, 0), (404, 1), (410, 1), (503, 1)]
+    ("status", "failed"), [(200, 0), (301, 0), (400, 1), (403, 0), (429, 0), (404, 1), (410, 1), (503, 1)]
 )
 def test_404_410_and_503_are_failures_but_403_and_429_are_not(status, failed):
     assert bool(describe_http_failure(status)) == bool(failed)
+
+
+def test_missing_page_is_told_from_a_site_in_error():
+    assert ["n’existe plus" in describe_http_failure(status) for status in (404, 410, 503)] == [
+        True,
+        True,
+        False,
+    ]

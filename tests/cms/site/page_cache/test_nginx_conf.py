@@ -135,11 +135,11 @@ def test_300_simultaneous_requests_from_one_ip_address_all_reach_the_site(tmp_pa
 @needs_nginx
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ["/", "/admin/", "/espace/activite/deposer/", "/media/image.png"])
-def test_nginx_serves_french_502_and_429_pages(tmp_path, localhost, path):
+def test_nginx_serves_french_502_and_429_pages(tmp_path, localhost, path, refusing_port):
     def allow_two_requests(text):
         return re.sub(r"burst=\d+", "burst=1", re.sub(r"rate=\d+r/s", "rate=1r/m", text))
 
-    with nginx_proxy(free_port(), tmp_path, allow_two_requests) as port:
+    with nginx_proxy(refusing_port, tmp_path, allow_two_requests) as port:
         pages = [get(port, path) for _ in range(3)]
     assert [response.status for response, _ in pages] == [502, 502, 429]
     assert "<h1>Le site est momentanément indisponible</h1>" in pages[0][1]

@@ -144,9 +144,10 @@ def test_visitor_of_several_machines_counts_once_even_after_the_cache_restarts(m
         assert estimate() == 1
 
 
-def test_machine_makes_no_salt_of_its_own_while_the_shared_cache_is_down(move_to, settings):
+def test_machine_makes_no_salt_of_its_own_while_the_shared_cache_is_down(move_to, settings, refusing_port):
     move_to("web1")
-    settings.CACHES = settings.CACHES | {"shared": get_shared_cache_config("redis://127.0.0.1:1/0")}
+    dead_cache = get_shared_cache_config(f"redis://127.0.0.1:{refusing_port}/0")
+    settings.CACHES = settings.CACHES | {"shared": dead_cache}
     monthly_visitors.count_visitor("203.0.113.7", FIREFOX)
     assert list(buffer.get_directory().iterdir()) == []
 
