@@ -1,4 +1,4 @@
-"""Tests of running, repeating and undoing a WordPress import. tests/browser checks the old URLs."""
+"""Tests of running, repeating and undoing a WordPress import. test_screens.py checks the old URLs."""
 
 import sys
 from datetime import date
