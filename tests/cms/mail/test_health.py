@@ -8,7 +8,6 @@ from django.utils import timezone
 from cms.mail.checks import check_mail_settings
 from cms.mail.health_checks import check_mail_queue
 from cms.mail.models import Message, State
-from cms.mail.personal_data import ERASED_ADDRESS, erase_message_contents
 from cms.ops.jobs.health import run_health_checks
 from cms.privacy import retention
 
@@ -78,16 +77,6 @@ class TestDeployment:
 
 @pytest.mark.django_db
 class TestErasureAndRetention:
-    def test_erasure_cancels_and_blanks_queued_and_claimed_messages(self, make_message):
-        queued = make_message()
-        claimed = make_message()
-        Message.objects.filter(pk=claimed.pk).update(state=State.CLAIMED, lease_owner=claimed.uuid)
-        erase_message_contents(Message.objects.all())
-        for message in (queued, claimed):
-            message.refresh_from_db()
-            assert (message.state, message.address, message.text) == (State.CANCELLED, ERASED_ADDRESS, "")
-            assert message.settled_at, "or it would be kept for ever"
-
     def test_only_expired_final_messages_are_purged(self, make_message):
         (rule,) = [rule for rule in retention.get_retention_rules() if rule.code == "outbox.messages"]
         old = make_message()

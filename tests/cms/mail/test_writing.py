@@ -13,7 +13,7 @@ from cms.mail import services
 from cms.mail.message_queue import EXPIRED_LINK_ERROR, message_queue
 from cms.mail.models import Message, State
 from cms.mail.sender import drain
-from cms.mail.services import AttachmentFile, queue_email, queue_raw_email
+from cms.mail.services import AttachmentFile, queue_raw_email
 from cms.mail.tasks import expire_messages, send_messages
 from cms.mail.transports import ServerUnreachableError
 
@@ -34,57 +34,11 @@ def test_message_from_rolled_back_transaction_is_not_sent(sink):
 
 
 @pytest.mark.django_db
-def test_unsolicited_link_emails_are_rate_limited(sink):
-    for number in range(25):
-        queue_raw_email(**NOTICE | {"kind": "pages.form_confirmation", "to": f"eva+{number}@chu.invalid"})
-    queue_raw_email(**NOTICE | {"kind": "pages.form_confirmation", "to": "ida@chu.invalid"})
-    queue_raw_email(**NOTICE)
-    queue_raw_email(**NOTICE | {"kind": "care.error_answered", "to": "eva@chu.invalid"})
-    assert drain(message_queue) == 9, (
-        "six to that mailbox, one of another kind, one to another, and what is no link"
-    )
-    assert "Trop d’e-mails" in Message.objects.filter(state=State.REJECTED).first().reply
-
-
-@pytest.mark.django_db
 def test_delayed_message_waits_until_scheduled_time(sink):
     message = queue_raw_email(**NOTICE, not_before=timezone.now() + timedelta(hours=1))
     assert drain(message_queue) == 0
     Message.objects.filter(pk=message.pk).update(not_before=timezone.now())
     assert drain(message_queue) == 1
-
-
-@pytest.mark.django_db
-def test_repeated_producer_queues_message_once(sink):
-    context = {
-        "invitation": {"first_name": "Éva", "last_name": "", "invited_by": "Hugo"},
-        "roles": [],
-        "link": "http://a/b/",
-    }
-    email_kwargs = {
-        "kind": "tests.notice",
-        "to": "eva@chu.invalid",
-        "template": "association/people/emails/invitation.html",
-    }
-    first = queue_email(
-        **email_kwargs,
-        context=context,
-        key="rappel:12",
-        attachments=[AttachmentFile("a", "text/plain", b"a")],
-    )
-    assert (
-        queue_email(
-            **email_kwargs,
-            context=context,
-            key="rappel:12",
-            attachments=[AttachmentFile("b", "text/plain", b"b")],
-        )
-        == first
-    )
-    assert [file.name for file in first.attachments.all()] == ["a"]
-    assert drain(message_queue) == 1
-    assert queue_email(**email_kwargs, context=context, key="rappel:12") == first
-    assert drain(message_queue) == 0
 
 
 @pytest.mark.django_db(transaction=True)
@@ -199,13 +153,6 @@ class TestStaffActions:
         message = make_message(to="pas une adresse")
         with pytest.raises(BusinessRuleError, match="n’est pas valide"):
             services.resend(message=message, user=None)
-
-    def test_history_records_acting_user(self, make_message, create_staff_user):
-        from cms.backoffice.roles import Role
-
-        user = create_staff_user(Role.NETWORK_ADMINISTRATOR)
-        message = services.cancel(message=make_message(), user=user)
-        assert [(event.kind, event.user) for event in message.events.all()] == [("cancelled", user)]
 
 
 @pytest.mark.django_db

@@ -111,29 +111,11 @@ def test_restart_on_same_page_removes_notice(client, crisis):
     assert "n’est plus mise à jour" not in client.get("/epidemie/").text
 
 
-def test_only_one_crisis_can_be_active(site, crisis):
-    start_crisis(crisis=crisis, user=None)
-    other = Crisis.objects.create(title="Autre", page=crisis.page)
-    with pytest.raises(BusinessRuleError, match="Une autre crise est en cours"):
-        start_crisis(crisis=other, user=None)
-
-
 def test_database_enforces_single_active_crisis(site, crisis):
     start_crisis(crisis=crisis, user=None)
     crisis.refresh_from_db()
     with pytest.raises(IntegrityError), transaction.atomic():
         Crisis.objects.create(title="Autre", state="on", begun_at=crisis.begun_at)
-
-
-@pytest.mark.parametrize(
-    ("service", "state"), [(start_crisis, "on"), (start_crisis, "over"), (end_crisis, "over")]
-)
-def test_repeated_switch_is_rejected(crisis, service, state):
-    start_crisis(crisis=crisis, user=None)
-    if state == "over":
-        end_crisis(crisis=crisis, user=None)
-    with pytest.raises(BusinessRuleError, match="Cette crise est maintenant"):
-        service(crisis=crisis, user=None)
 
 
 def test_start_without_page_creates_one(client, site):

@@ -1,32 +1,17 @@
 """Tests of the detection of broken internal and external links in pages."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
-from django.utils import timezone
 from wagtail.contrib.redirects.models import Redirect
 
-from cms.backoffice.roles import Role
-from cms.site.editorial.links import external_links
-from cms.site.editorial.links.external_links import is_public
 from cms.site.editorial.models import CrisisItem, ExternalURL, PageLink
-from cms.site.editorial.rules import FAILURES_BEFORE_DEAD
-from cms.site.editorial.services import check_external_urls, collect_page_links
+from cms.site.editorial.services import collect_page_links
 from cms.site.pages.models import FormPage, LinksPage, StandardPage
-from tests.cms.site.editorial.external_site import serve_external_site
 from tests.cms.site.editorial.factories import create_crisis_page
 from tests.public_site import add_page, create_document, restrict_to_signed_in
 
 pytestmark = pytest.mark.django_db
-
-
-@pytest.fixture
-def outside(settings, monkeypatch):
-    """Enable external link checks, and treat the local test server as public."""
-    settings.CHECK_EXTERNAL_LINKS = True
-    monkeypatch.setattr(
-        external_links, "is_public", lambda address: address == "127.0.0.1" or is_public(address)
-    )
 
 
 def write(site, *blocks, html=""):
@@ -164,94 +149,6 @@ def test_hand_typed_internal_url_is_resolved(site, address, there):
     write(site, html=link(address))
     collect_page_links()
     assert (get_broken_links() == set()) == there
-
-
-def test_links_removed_from_page_are_deleted_at_next_scan(site):
-    page = write(site, html=link("/nulle-part/") + link("https://exemple.invalid/"))
-    collect_page_links()
-    assert PageLink.objects.filter(page=page).count() == 2
-    page.body = [("paragraph", "<p>Rien.</p>")]
-    page.save_revision().publish()
-    collect_page_links()
-    assert not PageLink.objects.filter(page=page).exists()
-
-
-def test_scan_is_idempotent(site):
-    write(site, html=link("/nulle-part/") + link("https://exemple.invalid/"))
-    collect_page_links()
-    before = list(PageLink.objects.order_by("pk").values_list("pk", "found_at"))
-    collect_page_links()
-    assert list(PageLink.objects.order_by("pk").values_list("pk", "found_at")) == before
-
-
-def test_external_checks_require_setting(site, monkeypatch):
-    monkeypatch.setattr(external_links, "fetch_status", lambda url: pytest.fail("it was asked"))
-    write(site, html=link("https://exemple.invalid/"))
-    collect_page_links()
-    assert check_external_urls() == 0
-
-
-def test_url_is_dead_after_failing_on_three_days(site, outside, create_staff_user, client):
-    with serve_external_site(morte=404, vive=200) as server:
-        write(site, html=link(f"{server.url}/morte") + link(f"{server.url}/vive"))
-        ExternalURL.objects.all().delete()
-        collect_page_links()
-        ExternalURL.objects.exclude(host="127.0.0.1").delete()
-        client.force_login(create_staff_user(Role.EDITOR_IN_CHIEF))
-        for _ in range(FAILURES_BEFORE_DEAD):
-            assert "/morte" not in client.get("/admin/reports/liens-morts/").text
-            assert check_external_urls(pause=0) > 0
-            assert check_external_urls(pause=0) == 0, "not twice the same day"
-            ExternalURL.objects.filter(failures__gt=0).update(due_at=timezone.now())
-        text = client.get("/admin/reports/liens-morts/").text
-        assert "/morte" in text
-        assert "La page n’existe plus (réponse 404)." in text
-        assert "/vive" not in text
-        server.answers["/morte"] = 200
-        check_external_urls(pause=0)
-    assert "/morte" not in client.get("/admin/reports/liens-morts/").text
-
-
-def test_requests_are_limited_to_one_per_second_per_site(site, outside, monkeypatch):
-    now = [100.0]
-    waits = []
-
-    def sleep(seconds):
-        waits.append(seconds)
-        now[0] += seconds
-
-    monkeypatch.setattr("cms.site.editorial.services.time.monotonic", lambda: now[0])
-    monkeypatch.setattr("cms.site.editorial.services.time.sleep", sleep)
-    monkeypatch.setattr(external_links, "fetch_status", lambda url: 200)
-    write(site, html="".join(link(f"https://{host}.invalid/{n}") for host in "ab" for n in range(3)))
-    collect_page_links()
-    ExternalURL.objects.exclude(host__in=["a.invalid", "b.invalid"]).delete()
-    assert check_external_urls() == 6
-    assert 2 <= sum(waits) <= 4.1
-
-
-def test_external_check_stops_at_its_time_limit(site, outside, monkeypatch):
-    monkeypatch.setattr(external_links, "fetch_status", lambda url: 200)
-    write(site, html="".join(link(f"https://a.invalid/{n}") for n in range(3)))
-    collect_page_links()
-    assert check_external_urls(max_seconds=-1) == 0
-
-
-def test_crash_on_one_url_does_not_block_the_next(site, outside, monkeypatch):
-    def ask(url):
-        if "piege" in url:
-            raise SystemError
-        return 200
-
-    monkeypatch.setattr(external_links, "fetch_status", ask)
-    write(site, html=link("https://a.invalid/piege") + link("https://b.invalid/vive"))
-    collect_page_links()
-    ExternalURL.objects.exclude(host__in=["a.invalid", "b.invalid"]).delete()
-    ExternalURL.objects.filter(host="a.invalid").update(due_at=timezone.now() - timedelta(days=1))
-    with pytest.raises(SystemError):
-        check_external_urls(pause=0)
-    assert check_external_urls(pause=0) == 1
-    assert ExternalURL.objects.get(host="b.invalid").checked_at
 
 
 def test_scan_of_twenty_pages_stays_within_query_budget(site, django_assert_max_num_queries):

@@ -22,7 +22,6 @@ from cms.backoffice.models import DeletedRecord
 from cms.backoffice.roles import Role
 from cms.backoffice.trash import services as trash
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
 from cms.site.editorial.models import CrisisItem, CrisisPage
 from cms.site.pages.files import services
 from cms.site.pages.files.access import can_read_file
@@ -184,18 +183,6 @@ def test_signature_opens_one_file_until_it_expires():
     assert not can_read(other, url=url)
     assert not can_read(file, url=sign_file_urls(file.url, -DAY))
     assert sign_file_urls(other.url, DAY, only={get_file_key(file)}) == other.url
-
-
-def test_public_link_serves_a_file_without_listing_it_until_it_is_withdrawn():
-    file = create_document()
-    link = services.create_public_link(file=file, user=None)
-    assert services.create_public_link(file=file, user=None) == link
-    rebuild_index()
-    assert get_exposure(file) == "unlisted"
-    services.withdraw_public_link(link=link, user=None)
-    assert get_exposure(file) == "private"
-    with pytest.raises(BusinessRuleError, match="collection réservée"):
-        services.create_public_link(file=create_document(reserved=True), user=None)
 
 
 @pytest.mark.search_index

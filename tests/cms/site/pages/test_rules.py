@@ -99,3 +99,45 @@ TITLES = (
 def test_file_name_is_distinguished_from_title():
     assert [name for name in FILE_NAMES if not is_file_name(name)] == []
     assert [title for title in TITLES if is_file_name(title)] == []
+
+
+@pytest.mark.parametrize(
+    ("values", "ticks"),
+    [
+        ([0], [0, 1]),
+        ([5], [0, 1, 2, 3, 4, 5]),
+        ([6], [0, 2, 4, 6]),
+        ([-30, 40], [-40, -20, 0, 20, 40]),
+        ([-2], [-2, -1.5, -1, -0.5, 0]),
+    ],
+)
+def test_axis_has_the_smallest_round_step(values, ticks):
+    assert rules.get_axis_ticks([Decimal(value) for value in values]) == ticks
+
+
+def test_map_is_centred_in_its_margins_with_the_north_at_the_top():
+    projection = rules.make_projection([(1, 59), (3, 61)], width=220, margin=10)
+    assert projection.height == 220
+    assert projection.project((1, 61)) == pytest.approx((60, 10))
+    assert projection.project((3, 59)) == pytest.approx((160, 210))
+    assert rules.to_svg_path([(1, 61), (3, 59)], projection.project) == "M60 10 160 210Z"
+
+
+def test_map_of_one_place_shows_its_surroundings():
+    projection = rules.make_projection([(2, 60)], width=220, margin=10)
+    assert projection.project((2, 60)) == pytest.approx((110, 110))
+    assert projection.project((2, 60.1)) == pytest.approx((110, 10))
+
+
+def test_pasted_table_loses_its_empty_columns_and_is_cut_just_over_its_limits():
+    assert rules.parse_table("a;;b;;\n ; \nc") == [["a", "", "b"], ["c", "", ""]]
+    rows = rules.parse_table(("a;" * 20 + "\n") * 100)
+    assert (len(rows), len(rows[0])) == (rules.MAX_TABLE_ROWS + 1, rules.MAX_TABLE_COLUMNS + 1)
+
+
+def test_period_includes_its_start_and_excludes_its_end():
+    later = FIRST + timedelta(days=1)
+    assert rules.is_in_period(FIRST, FIRST, later)
+    assert not rules.is_in_period(later, FIRST, later)
+    assert rules.get_next_period_boundary(FIRST, FIRST, later) == later
+    assert rules.get_next_period_boundary(FIRST, later, later) is None

@@ -148,3 +148,38 @@ def test_bursts_are_the_clicks_of_every_period_that_reaches_a_limit(clicks):
             if len({click.link_id for click in period}) >= link_count:
                 expected |= period
     assert rules.find_bursts(clicks) == expected
+
+
+@pytest.mark.parametrize(
+    ("last", "size", "counted"), [(99, 100, True), (98, 100, False), (99, None, False), (0, 0, False)]
+)
+def test_explicit_range_counts_if_it_reaches_the_end_of_the_file(last, size, counted):
+    headers = {"User-Agent": "Mozilla/5.0", "Range": f"bytes=0-{last}"}
+    assert is_download("GET", headers, "empreinte", size) is counted
+
+
+def test_either_header_opts_out_of_tracking():
+    headers = [{"DNT": "1"}, {"Sec-GPC": "1"}, {"DNT": "0"}, {}]
+    assert [*map(rules.has_tracking_opt_out, headers)] == [True, True, False, False]
+
+
+def test_prefetching_and_prerendering_are_recognised():
+    headers = [{"Purpose": "prefetch"}, {"Sec-Purpose": "prerender"}, {}]
+    assert [*map(rules.is_prefetch, headers)] == [True, True, False]
+
+
+def test_burst_includes_a_click_on_its_last_second():
+    clicks = {rules.Click(0, 1), rules.Click(0.5, 2), rules.Click(1, 3)}
+    assert rules.find_bursts(clicks) == clicks
+
+
+def test_register_holds_the_rank_of_the_first_set_bit():
+    assert rules.get_register_and_value(2**62 + 5) == rules.RegisterUpdate(register=5, value=2)
+
+
+def test_large_sketch_with_an_empty_register_is_not_estimated_from_its_empty_registers():
+    assert rules.estimate_visitors(bytes([0] + [6] * (rules.REGISTER_COUNT - 1))) > 80_000
+
+
+def test_small_sketch_without_an_empty_register_has_an_estimate():
+    assert rules.estimate_visitors(bytes([1] * rules.REGISTER_COUNT)) == 2953
