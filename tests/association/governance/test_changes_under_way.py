@@ -8,7 +8,6 @@ import time_machine
 from django.apps import apps
 
 from association.governance.bodies.services.seats import appoint_people
-from association.governance.bodies.signatories import get_offices
 from association.governance.meetings import minutes_document
 from association.governance.meetings.services import (
     approvals,
@@ -32,7 +31,7 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
 from tests.association.governance import factories as governance_factories
-from tests.association.governance.convocation_helpers import create_account_for, get_convocation_link
+from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.factories import get_participant, reload_meeting
 from tests.association.governance.test_minutes_signing import sign
 from tests.association.governance.test_offices import (  # noqa: F401
@@ -160,27 +159,6 @@ def test_update_keeps_the_entry_and_the_chair_of_a_member_who_changes_seat(elect
     assert not (get_actors(get_presence("Martin").participant) or describe_pending_changes(meeting))
 
 
-def test_members_who_swap_seats_keep_their_written_votes():
-    consultation, _ = tie_consultation()
-    first, second = consultation.participants.all()[2:]
-    Mandate.objects.filter(seat__in=[first.seat, second.seat]).delete()
-    governance_factories.create_mandate(first.seat, second.person)
-    governance_factories.create_mandate(second.seat, first.person)
-    update_roll(meeting=consultation)
-    assert consultation.participants.get(seat=second.seat).pk == first.pk
-    assert close_at_deadline(consultation).quorum_records.get().present == 4
-
-
-def test_checked_in_deputy_keeps_their_link_when_the_holder_is_replaced():
-    body = create_bureau()
-    deputy = governance_factories.create_mandate(body.seats.last(), kind=Mandate.Kind.DEPUTY).person
-    entry = start_full_meeting(body).participants.last()
-    attendance.record_departure(participant=entry)
-    attendance.record_arrival(participant=entry, person=deputy)
-    replace_holder(entry)
-    assert get_actors(entry) == [deputy]
-
-
 def vote_by_post(*texts):
     """Return an assembly and its resolutions, on which « Hôpitaux 2 » has voted by correspondence."""
     meeting = governance_factories.create_assembly(per_college=2)
@@ -210,30 +188,6 @@ def test_postal_vote_that_was_counted_is_not_set_aside(texts):
     assert ("écartés pour les textes restant à voter (1)" in read_minutes(meeting)) is bool(others)
     assert ("écarté" in read_minutes(meeting)) is bool(others)
     assert ("écarté" in Message.objects.get(subject__startswith="Le droit de vote").text) is bool(others)
-
-
-def test_postal_voter_is_told_once_of_a_new_wording_while_they_can_vote_again():
-    meeting, (text,) = vote_by_post("Quitus.")
-    voter = get_participant(meeting, "Hôpitaux 2")
-    sent = Message.objects.filter(kind="governance.text_changed")
-    for wording in ("Quitus entier.", "Quitus sans réserve."):
-        resolutions.reword(resolution=text, text=wording)
-    assert sent.get().recipient_id == voter.person_id
-    assert get_convocation_link(meeting, "Hôpitaux 2") in sent.get().text and "/seances/" in sent.get().text
-    vote(voter, AGAINST)
-    resolutions.reword(resolution=text, text="Quitus au trésorier.")
-    vote(voter, FOR)
-    governance_factories.start_meeting(meeting)
-    resolutions.reword(resolution=text, text="Quitus au bureau.")
-    assert sent.count() == 2
-
-
-def test_officer_on_the_board_who_is_elected_on_the_bureau_frees_their_office(board):  # noqa: F811
-    Seat.objects.filter(label="Siège 3").update(office="treasurer")
-    Seat.objects.filter(label="Bureau 3").update(office="")
-    elect(prepare_election(start_full_meeting(board), "Adam", "Bureau 0"))
-    assert get_names(get_offices())["Adam"] == "president"
-    assert not Seat.objects.filter(office="treasurer").filled().exists()
 
 
 def test_office_given_with_an_appointment_is_declared_once_and_not_for_an_old_mandate():

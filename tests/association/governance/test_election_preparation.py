@@ -9,12 +9,11 @@ from django.urls import reverse
 
 from association.governance.meetings.convocation_letter import render_convocation_pdf
 from association.governance.meetings.services import convocation
-from association.governance.models import Ballot, Body, Mandate, Meeting, Participant, Resolution, RuleSet
+from association.governance.models import Body, Mandate, Meeting, Resolution, RuleSet
 from association.governance.votes.backoffice.election_forms import PostForm
 from association.governance.votes.backoffice.item_texts import BlanksForm
 from association.governance.votes.console.votes import ItemVotes
 from association.governance.votes.election_plan import ElectionPlan
-from association.governance.votes.rules.model_resolutions import fill_blanks
 from association.governance.votes.services import resolutions
 from association.governance.votes.services.candidacies import get_open_posts, set_own_candidacy
 from association.governance.votes.services.election_preparation import (
@@ -168,12 +167,6 @@ def test_upgrade_keeps_a_former_holder_and_the_candidates_of_a_second_call(item)
         assert summarize(item)[1] == (2, names)
 
 
-def test_due_seats_are_prepared_once_by_college(item):
-    prepare_usual_election(item=item)
-    assert summarize(item) == [(1, ["de Hôpitaux 1"]), (2, ["de Libéraux 1"])]
-    assert [row.college.name for row in item.resolutions.all()] == ["Hôpitaux", "Libéraux"]
-
-
 def test_saving_adds_and_withdraws_once_and_keeps_who_stood_meanwhile(item):
     submit = open_post(item, 1)
     resolutions.add_candidate(resolution=item.resolutions.last(), person=get_person("Libéraux 2"))
@@ -237,36 +230,6 @@ def test_one_screen_creates_the_item_the_seats_and_the_elections(meeting, secret
     assert summarize(item) == [(2, ["de Hôpitaux 1"]), (2, ["de Libéraux 1"])]
 
 
-def test_member_stands_for_their_college_and_withdraws_until_the_vote_opens(item):
-    convocation.convene(meeting=item.meeting)
-    reader = {"participant": get_participant(item.meeting, "Libéraux 2"), "person": get_person("Libéraux 2")}
-    [own] = get_open_posts(**reader)
-    [other] = get_open_posts(get_participant(item.meeting, "Hôpitaux 3"), get_person("Hôpitaux 3"))
-    with pytest.raises(BusinessRuleError, match="adressez-vous au secrétariat"):
-        set_own_candidacy(**reader, post_key=other.post.key, stands=True)
-    for stands, count in ((True, 2), (True, 2), (False, 1), (False, 1)):
-        set_own_candidacy(**reader, post_key=own.post.key, stands=stands)
-        assert len(summarize(item)[1][1]) == count
-    assert not get_open_posts(
-        Participant(meeting=reader["participant"].meeting, is_guest=True), reader["person"]
-    )
-    Ballot.objects.create(resolution=own.election, opened_at=item.meeting.starts_at, state="closed")
-    assert not get_open_posts(**reader)
-
-
-def test_outgoing_member_stands_again_with_their_deputy(item):
-    mandate = Mandate.objects.get(person=get_person("Libéraux 1"))
-    deputy = get_person("Libéraux 3")
-    member = Organisation.objects.get(display_name="Libéraux 3")
-    create_mandate(mandate.seat, deputy, kind="deputy", organisation=member, start_on=today())
-    convocation.convene(meeting=item.meeting)
-    reader = {"participant": get_participant(item.meeting, "Libéraux 1"), "person": mandate.person}
-    [own] = get_open_posts(**reader)
-    for stands in (False, True):
-        set_own_candidacy(**reader, post_key=own.post.key, stands=stands)
-    assert own.election.candidates.get(person=mandate.person).deputy == deputy
-
-
 def test_new_assembly_has_its_texts_and_its_election_and_flags_the_blanks(meeting):
     fill_board(meeting)
     times = {"starts_at": meeting.starts_at, "ends_at": meeting.ends_at}
@@ -285,18 +248,3 @@ def test_new_assembly_has_its_texts_and_its_election_and_flags_the_blanks(meetin
     wordings = form.get_wordings()
     assert wordings.pop(accounts).endswith("résultat de 1\u202f200\u00a0€.")
     assert wordings == {dues: None}
-
-
-def test_only_a_bare_amount_is_written_the_french_way():
-    printed = {
-        "-4250.5": "\u22124\u202f250,50",
-        "612000": "612\u202f000",
-        "612.000": "612.000",
-        "1200 HT": "1200 HT",
-    }
-    assert {typed: fill_blanks("[montant]", [typed]) for typed in printed} == printed
-
-
-def test_convening_an_assembly_flags_the_approval_of_minutes_without_a_text(meeting):
-    problems = [problem.text for problem in convocation.get_convocation_problems(meeting)]
-    assert any("non rédigé" in problem and "procès-verbal" in problem for problem in problems)

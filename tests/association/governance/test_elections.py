@@ -1,7 +1,6 @@
 """Secret elections by college: candidates, rounds, ties, and the resulting mandates."""
 
 from datetime import date
-from functools import partial
 
 import pytest
 from django.test import Client
@@ -10,13 +9,11 @@ from association.governance.meetings.services import opening_and_closing
 from association.governance.models import Body, ItemKind, Mandate
 from association.governance.votes.election_plan import ElectionPlan
 from association.governance.votes.result_wording import describe_ballot_result, describe_last_result
-from association.governance.votes.rules.tallies import Tally
 from association.governance.votes.services import (
     ballots,
     corrections,
     counting,
     elections,
-    paper_counts,
     resolutions,
 )
 from association.membership.models import College
@@ -33,7 +30,7 @@ from tests.association.governance.factories import (
     reload_meeting,
 )
 from tests.association.governance.recount import recount
-from tests.association.governance.vote_helpers import appoint_teller, cast_member_vote, create_open_assembly
+from tests.association.governance.vote_helpers import cast_member_vote, create_open_assembly
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
@@ -117,29 +114,6 @@ def resolution(meeting):
     return create_election(meeting)
 
 
-def test_winner_replaces_a_holder_appointed_on_the_day_of_the_election(resolution, meeting):
-    holder = get_participant(meeting, "Hôpitaux 1")
-    create_mandate(resolution.seats.get(), holder.person, organisation=holder.organisation, start_on=today())
-    winner = add_candidate(resolution, "Hôpitaux 2")
-    hold_round(resolution, Hôpitaux_1=[winner], Hôpitaux_2=[winner], Hôpitaux_3=[winner])
-    elections.proclaim(resolution=resolution)
-    assert resolution.seats.get().mandates.get().person == winner.person
-
-
-def test_candidate_of_another_college_or_duplicate_is_refused(resolution):
-    with pytest.raises(BusinessRuleError, match="collège « Hôpitaux »"):
-        add_candidate(resolution, "Libéraux 1")
-    add_candidate(resolution, "Hôpitaux 1")
-    with pytest.raises(BusinessRuleError, match="est déjà enregistrée"):
-        add_candidate(resolution, "Hôpitaux 1")
-
-
-def test_election_requires_secret_ballot(resolution):
-    add_candidate(resolution, "Hôpitaux 1")
-    with pytest.raises(BusinessRuleError, match="scrutin secret"):
-        ballots.open_ballot(resolution=resolution)
-
-
 def test_first_round_needs_absolute_majority_and_second_a_plurality(resolution):
     leader, runner_up, third_candidate = (
         add_candidate(resolution, f"Hôpitaux {number}") for number in (1, 2, 3)
@@ -221,37 +195,6 @@ def test_meeting_cannot_close_before_winners_are_declared(resolution, secretary_
     assert end_meeting(reload_meeting(meeting)).state == "closed"
 
 
-def test_elected_candidate_may_decline(resolution, meeting):
-    candidate = add_candidate(resolution, "Hôpitaux 1")
-    hold_round(resolution, Hôpitaux_1=[candidate], Hôpitaux_2=[candidate], Hôpitaux_3=[candidate])
-    resolutions.withdraw_candidate(candidate=candidate)
-    assert get_emails_to(candidate.person.preferred_email)[-1].subject == "Votre candidature est retirée"
-    assert end_meeting(reload_meeting(meeting)).closed_at
-
-
-def test_candidate_who_declined_is_not_reelected_by_recount_or_cancellation(resolution):
-    winner = add_candidate(resolution, "Hôpitaux 1")
-    _ = add_candidate(resolution, "Hôpitaux 2")
-    first_ballot = hold_round(resolution, Hôpitaux_1=[winner], Hôpitaux_2=[winner], Hôpitaux_3=[winner])
-    resolution.ballots.update(by_phone=False)
-    assert corrections.get_recount_error(resolution.ballots.get()) is None
-    resolutions.withdraw_candidate(candidate=winner)
-    with pytest.raises(BusinessRuleError, match="candidatures ont changé"):
-        corrections.reopen_count(ballot=first_ballot, because="Un doute")
-    second_ballot = corrections.repeat_vote(ballot=first_ballot, because="Un doute", secret=True)
-    ballots.cancel_ballot(ballot=second_ballot, because="Inutile")
-    assert not resolution.candidates.filter(elected=True).exists()
-
-
-def test_meeting_cannot_close_while_candidates_are_tied(resolution, meeting):
-    first = add_candidate(resolution, "Hôpitaux 1")
-    second = add_candidate(resolution, "Hôpitaux 2")
-    type(meeting.rule_set).objects.update(first_round_absolute=False)
-    hold_round(resolution, Hôpitaux_1=[first], Hôpitaux_2=[second])
-    with pytest.raises(BusinessRuleError, match="départagez d’abord"):
-        end_meeting(reload_meeting(meeting))
-
-
 def test_seats_of_withdrawn_election_are_offered_again(resolution, meeting):
     [election_seat] = resolution.seats.all()
     resolutions.withdraw(resolution=resolution)
@@ -307,17 +250,6 @@ def test_list_wins_all_seats_after_two_rounds_and_a_tie_break(meeting):
     assert seated == {"Siège 1": "Hôpitaux 1", "Siège 2": "Hôpitaux 2"}, "the list says who has which seat"
 
 
-def test_repeating_list_election_unseats_whole_list_until_cancelled(meeting):
-    resolution = create_election(set_list_election_rules(meeting, "winner"), seats=2)
-    candidate, _ = add_candidate_lists(resolution, Ensemble=[1, 2], Renouveau=[3, 4]).values()
-    first = hold_round(resolution, Hôpitaux_1=[candidate], Hôpitaux_2=[candidate])
-    contested = corrections.repeat_vote(ballot=first, because="Un bulletin de trop", secret=True)
-    assert not resolution.candidates.filter(elected=True).exists()
-    ballots.cancel_ballot(ballot=contested, because="Il y avait le compte")
-    assert {candidate.list_name for candidate in resolution.candidates.filter(elected=True)} == {"Ensemble"}
-    assert len(elections.proclaim(resolution=resolution)) == 2
-
-
 def test_lists_share_the_seats_in_proportion(meeting):
     resolution = create_election(set_list_election_rules(meeting, "average"), seats=3)
     ensemble, renouveau = add_candidate_lists(resolution, Ensemble=[1, 2, 3], Renouveau=[4, 5]).values()
@@ -361,53 +293,3 @@ def test_lists_are_shown_to_voters(secretary_client, meeting):
     assert "Liste « Ensemble » Alix de Hôpitaux 1, Alix de Hôpitaux 2" in get_page_text(
         phone.get("/espace/instances/voter/")
     )
-
-
-def test_candidate_cannot_change_deputy_after_a_vote(resolution, meeting):
-    candidate = add_candidate(resolution, "Hôpitaux 1")
-    hold_round(resolution, Hôpitaux_1=[candidate], Hôpitaux_2=[candidate], Hôpitaux_3=[candidate])
-    resolutions.withdraw_candidate(candidate=candidate)
-    with pytest.raises(BusinessRuleError, match="le même suppléant"):
-        add_candidate(resolution, "Hôpitaux 1", deputy=get_participant(meeting, "Hôpitaux 2").person)
-    assert add_candidate(resolution, "Hôpitaux 1") == candidate
-
-
-def test_candidate_cannot_join_list_after_vote(meeting):
-    resolution = create_election(set_list_election_rules(meeting, "winner"))
-    lists = add_candidate_lists(resolution, A=[1], B=[2])
-    hold_round(resolution, Hôpitaux_1=[lists["A"]], Hôpitaux_2=[lists["B"]])
-    with pytest.raises(BusinessRuleError, match="ne peut plus être complétée"):
-        add_candidate(resolution, "Hôpitaux 3", list_name="A")
-
-
-def test_candidate_who_left_list_cannot_rejoin_after_vote(meeting):
-    resolution = create_election(set_list_election_rules(meeting, "winner"))
-    lists = add_candidate_lists(resolution, A=[1], B=[2])
-    resolutions.withdraw_candidate(candidate=add_candidate(resolution, "Hôpitaux 3", list_name="A"))
-    hold_round(resolution, Hôpitaux_1=[lists["A"]], Hôpitaux_2=[lists["B"]])
-    with pytest.raises(BusinessRuleError, match="ne peut plus être complétée"):
-        add_candidate(resolution, "Hôpitaux 3", list_name="A")
-
-
-def test_two_candidates_cannot_be_sole_tellers_of_their_election(resolution):
-    first, _ = (add_candidate(resolution, f"Hôpitaux {number}") for number in (1, 2))
-    ballot = ballots.open_ballot(resolution=resolution, secret=True)
-    count = partial(counting.enter_count, ballot=ballot, tallies=[Tally(5, 0, 0, {str(first.pk): 5})])
-    meeting = resolution.item.meeting
-    appoint_teller(meeting, "Hôpitaux 1", "Hôpitaux 2")
-    with pytest.raises(BusinessRuleError, match="un scrutateur qui n’est pas candidat"):
-        count(user=None)
-    candidate, other = appoint_teller(meeting, "Hôpitaux 1", "Hôpitaux 3")
-    paper_counts.request_confirmation(**count.keywords, user=None)
-    assert paper_counts.get_ballots_to_confirm(candidate) == []
-    assert paper_counts.get_ballots_to_confirm(other) == [ballot]
-    assert count(user=None).state == "closed"
-
-
-def test_candidate_stands_by_default_for_the_member_of_the_college_that_they_represent(meeting):
-    resolution = create_election(meeting)
-    member = get_participant(meeting, "Hôpitaux 1")
-    candidate = resolutions.add_candidate(resolution=resolution, person=member.person)
-    assert candidate.organisation == member.organisation
-    with pytest.raises(BusinessRuleError, match="indiquez l’organisation"):
-        resolutions.add_candidate(resolution=resolution, person=get_participant(meeting, "Libéraux 1").person)

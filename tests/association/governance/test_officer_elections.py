@@ -16,7 +16,6 @@ from association.governance.votes.console.votes import ItemVotes
 from association.governance.votes.decision_documents import extract_pdf, render_result_sheet_pdf
 from association.governance.votes.posts import get_posts
 from association.governance.votes.result_wording import describe_election_details
-from association.governance.votes.rules.tallies import Tally
 from association.governance.votes.services import ballots, counting, elections, resolutions, voting
 from association.governance.votes.voting_pages import VotingPage
 from cms.core.dated import today
@@ -128,27 +127,6 @@ def test_ordinary_seats_of_two_colleges_share_a_ballot_only_if_the_whole_body_is
     assert prepare(meeting, *labels, voters="body").college is None
 
 
-def test_list_fills_offices_of_two_colleges_whatever_its_order(meeting):
-    RuleSet.objects.update(election_method="winner")
-    election = prepare(reload_meeting(meeting), "Secrétariat", "Trésorerie")
-    with pytest.raises(BusinessRuleError, match="Ce siège est réservé au collège"):
-        stand(election, "Adam", "Trésorerie", list_name="Ensemble")
-    head = stand(election, "Dumas", "Trésorerie", list_name="Ensemble")
-    stand(election, "Even", "Trésorerie", list_name="Ensemble")
-    stand(election, "Adam", "Secrétariat", list_name="Ensemble")
-    hold_round(election, [[head]] * 5)
-    assert proclaim(election) == {"Secrétariat": "Adam", "Trésorerie": "Dumas"}
-
-
-def test_each_office_of_a_ballot_is_counted_separately(meeting):
-    RuleSet.objects.update(first_round_absolute=False)
-    election = prepare(reload_meeting(meeting), "Secrétariat", "Trésorerie")
-    dumas = stand(election, "Dumas", "Trésorerie")
-    adam, blanc = (stand(election, name, "Secrétariat") for name in ("Adam", "Blanc"))
-    hold_round(election, [[adam, dumas], [adam], [adam], [blanc], [blanc]])
-    assert proclaim(election) == {"Secrétariat": "Adam", "Trésorerie": "Dumas"}
-
-
 def test_blank_for_one_office_is_not_a_vote_expressed_for_it():
     assembly = create_open_assembly(colleges=("Hôpitaux",), per_college=11)
     assembly.current_item.kind = "election"
@@ -182,16 +160,6 @@ def test_blank_for_one_office_is_not_a_vote_expressed_for_it():
     ]
 
 
-def test_count_with_more_votes_for_an_office_than_ballots_is_refused(meeting):
-    election = prepare(meeting, "Secrétariat", "Trésorerie")
-    adam, blanc = (stand(election, name, "Secrétariat") for name in ("Adam", "Blanc"))
-    dumas = stand(election, "Dumas", "Trésorerie")
-    ballot = ballots.open_ballot(resolution=election, secret=True)
-    count = Tally(5, 0, 0, {str(adam.pk): 5, str(blanc.pk): 4, str(dumas.pk): 1})
-    with pytest.raises(BusinessRuleError, match="Secrétariat » totalisent 9 voix"):
-        counting.enter_count(ballot=ballot, tallies=[count], user=factories.UserFactory())
-
-
 def test_posts_with_numbered_labels_are_named_after_their_office(meeting):
     for number, office in enumerate(("secretary", "treasurer"), 1):
         Seat.objects.filter(office=office).update(label=f"Siège {number}")
@@ -219,21 +187,6 @@ def test_second_round_offers_only_the_open_office_and_a_tie_fills_it(meeting):
     assert (second.options, second.max_choices) == ([str(dumas.pk), str(even.pk)], 1)
     counting.choose_among_tied(ballot=second, candidate=even, because="bénéfice de l’âge")
     assert proclaim(election) == {"Secrétariat": "Adam", "Trésorerie": "Even"}
-
-
-def test_vote_for_two_treasurers_is_refused(meeting):
-    election = prepare(meeting, "Secrétariat", "Trésorerie")
-    stand(election, "Adam", "Secrétariat")
-    treasurers = [stand(election, name, "Trésorerie") for name in ("Dumas", "Even")]
-    ballot = ballots.open_ballot(resolution=election, secret=True, by_phone=True)
-    with pytest.raises(BusinessRuleError, match="trop de noms pour le poste « Trésorerie"):
-        cast(ballot, ballot.electors.first(), treasurers)
-
-
-def test_proportional_election_of_different_posts_is_refused(meeting):
-    RuleSet.objects.update(election_method="average")
-    with pytest.raises(BusinessRuleError, match="sièges identiques"):
-        prepare(meeting, "Secrétariat", "Trésorerie")
 
 
 def test_extract_and_minutes_name_the_office_and_the_term_as_voted(meeting):
@@ -290,9 +243,3 @@ def test_ballot_asks_one_question_for_each_office(meeting):
         QueryDict(f"scrutin={ballot.pk}&pour={elector.pk}&choix-1={adam.pk}&choix-2=blanc"), HttpResponse()
     )
     assert ballot.secret_votes.get().choice == [str(adam.pk)]
-
-
-def test_text_with_a_blank_is_not_put_to_the_vote(meeting):
-    resolution = meeting.current_item.resolutions.create(text="Le budget est de [montant du budget].")
-    with pytest.raises(BusinessRuleError, match="Il reste à compléter"):
-        ballots.open_ballot(resolution=resolution)

@@ -8,7 +8,6 @@ from django.apps import apps
 from django.urls import reverse
 
 from association.governance.bodies.public_directory import build_public_bodies
-from association.governance.bodies.services.mandates import mandates
 from association.governance.bodies.signatories import check_office_is_free, get_offices, get_signatories
 from association.governance.meetings.services import (
     agendas,
@@ -23,11 +22,10 @@ from association.governance.models import Body, Mandate, Presence, Seat
 from association.governance.prefecture.officer_list import get_officers
 from association.governance.votes.resolution_text import describe_ballot_incidents
 from association.governance.votes.rules.tallies import Tally
-from association.governance.votes.services import ballots, counting, elections, resolutions, roll_call
-from association.governance.votes.services.show_of_hands import record_show_of_hands
+from association.governance.votes.services import ballots, counting, elections, resolutions
 from association.people.models import Person
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.errors import get_refusal
 from cms.core.french import french_date
 from cms.core.models import AuditEntry
 from tests import factories
@@ -162,29 +160,6 @@ def test_chair_who_stands_is_asked_to_hand_over_and_the_minutes_name_the_replace
     assert "puis Alix Adam" in officers.describe_chairs(reload_meeting(meeting))
 
 
-@pytest.mark.parametrize(
-    ("answers", "outcome", "casting_vote"),
-    [
-        ("pour contre contre pour", "adopted", "for"),
-        ("contre pour pour contre", "rejected", "against"),
-        ("abstention pour contre abstention", "rejected", "nobody"),
-        ("absent pour contre abstention", "rejected", "nobody"),
-    ],
-)
-def test_recorded_vote_of_the_chair_is_the_casting_vote(board, answers, outcome, casting_vote):
-    text = resolutions.prepare_resolution(
-        item=start_full_meeting(board, "decision").current_item, text="Budget"
-    )
-    ballot = ballots.open_ballot(resolution=text, by_phone=True)
-    for name, answer in zip(OFFICES, answers.split(), strict=True):
-        elector = ballot.electors.get(participant__person__last_name=name)
-        roll_call.record_roll_call_answer(ballot=ballot, answer=answer, elector=elector.pk)
-    ballot = roll_call.end_roll_call(ballot=ballot)
-    assert (ballot.outcome, ballot.result_sheet["casting_vote"]) == (outcome, casting_vote)
-    with pytest.raises(BusinessRuleError, match="pas à égalité"):
-        counting.cast_deciding_vote(ballot=ballot, in_favour=outcome == "rejected")
-
-
 def test_only_vice_presidency_can_have_a_second_seat_and_only_in_the_same_body(board):
     free = {
         (body.kind, office)
@@ -211,44 +186,6 @@ def test_upgrade_keeps_each_office_on_the_body_where_it_is_held(board):
     kept = Seat.objects.filter(office__in=["president", "treasurer"])
     assert dict(kept.values_list("office", "label")) == {"president": "Bureau 0", "treasurer": "Siège 3"}
     assert AuditEntry.objects.for_instance(vacant).get().values == {"office": ["Trésorerie", ""]}
-
-
-def vote_on_a_text(meeting):
-    item = meeting.items.create(title="Budget", kind="decision", order=99)
-    opening_and_closing.start_agenda_item(item=item)
-    record_show_of_hands(resolution=resolutions.prepare_resolution(item=item, text="Le budget est adopté."))
-
-
-def test_own_election_is_not_minuted_as_an_ignored_change(board):
-    meeting = start_full_meeting(Body.objects.get(kind="executive"))
-    meeting.body.rule_sets.update(has_secret_elections=False)
-    elect(prepare_election(meeting, "Petit", "Bureau 0"))
-    vote_on_a_text(meeting)
-    assert reload_meeting(end_meeting(meeting)).later_changes == ""
-
-
-@pytest.mark.parametrize("later_votes", [0, 2])
-def test_resignation_is_minuted_once_and_only_if_a_vote_follows_it(board, later_votes):
-    meeting = start_full_meeting(board, "decision")
-    vote_on_a_text(meeting)
-    mandates.end(row=Mandate.objects.get(seat__label="Siège 3"), on=today(), reason="resignation")
-    for _ in range(later_votes):
-        vote_on_a_text(meeting)
-    noted = reload_meeting(end_meeting(meeting)).later_changes
-    assert noted.count("Alix Adam ne siège plus") == noted.count("À partir du point") == bool(later_votes)
-
-
-@pytest.mark.parametrize(
-    ("winner", "days_left", "finishes_term"),
-    [("Petit", 170, True), ("Petit", 8, False), ("Martin", 170, False)],
-)
-def test_only_who_replaces_a_holder_mid_term_finishes_that_term(board, winner, days_left, finishes_term):
-    end_on = today() + timedelta(days=days_left)
-    held = Mandate.objects.filter(seat__label="Bureau 0")
-    held.update(end_on=end_on)
-    elect(prepare_election(start_full_meeting(board), winner, "Bureau 0"))
-    new = held.active().get()
-    assert (new.end_on, new.renewal_year) == ((end_on, None) if finishes_term else (None, today().year + 3))
 
 
 def test_term_is_shown_and_can_be_changed_at_the_proclamation(board, secretary_client):

@@ -18,14 +18,12 @@ from association.governance.prefecture.officer_list import get_officers
 from association.governance.prefecture.services import (
     OfficerDetailsLink,
     record_declaration,
-    request_officer_details,
 )
 from association.membership.models import FoundingText
 from association.people.models import Profession
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
-from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
 from tests import factories
 from tests.association.governance.factories import (
@@ -139,16 +137,6 @@ def test_re_elected_officer_is_named_once(treasurer):
     mandates.end(row=treasurer, on=days_ago(2), reason="term")
     create_mandate(treasurer.seat, treasurer.person, start_on=days_ago(2))
     assert get_descriptions() == [("Mandat renouvelé", "Noé Castan"), ("Trésorerie", "Noé Castan")]
-
-
-def test_only_officers_with_missing_details_are_asked_and_once_a_day(treasurer):
-    other = create_mandate(create_seat(treasurer.seat.body, "Membre")).person
-    OfficerDetails.objects.create(
-        person=other, profession="Juriste", nationality="Belge", home_address="Albi"
-    )
-    request_officer_details()
-    request_officer_details()
-    assert Message.objects.get(kind="governance.officer_details").recipient_id == treasurer.person_id
 
 
 def test_link_takes_details_without_showing_them_and_ends_with_the_mandate(client, treasurer):

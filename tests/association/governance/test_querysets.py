@@ -5,18 +5,21 @@ import pytest
 from association.governance.bodies.rules.statutes import VersionStatus
 from association.governance.models import (
     AgendaItem,
+    Answer,
     Ballot,
     Body,
     Mandate,
     Meeting,
     Participant,
     Resolution,
+    RuleSet,
     Seat,
     WrittenVote,
 )
 from tests import factories
 from tests.association.governance import row_factories
 from tests.association.row_factories import (
+    build_period,
     create_member,
     create_membership,
     create_person_with_account,
@@ -224,3 +227,211 @@ def test_user_sees_own_mandates_including_past_ones():
     own = {row_factories.create_mandate(anne), row_factories.create_mandate(anne, end_on=days_from_today(0))}
     row_factories.create_mandate(create_person_with_account())
     assert set(Mandate.objects.visible_to(anne.user)) == own
+
+
+def test_body_is_in_use_until_it_is_retired():
+    current = row_factories.create_body()
+    row_factories.create_body(in_use=False)
+    assert list(Body.objects.in_use()) == [current]
+
+
+def test_rules_are_used_once_a_meeting_was_called_under_them():
+    unused = row_factories.create_body()
+    for state in ("draft", "cancelled"):
+        row_factories.create_meeting(unused, state=state)
+    row_factories.create_meeting(unused, state="approved", is_recorded_afterwards=True)
+    used = row_factories.create_meeting().rule_set
+    assert get_matching_rows(RuleSet.objects.with_version_status(), "is_used") == {used}
+
+
+def test_mandate_without_an_end_is_due_from_the_year_of_its_renewal():
+    day = days_from_today(0)
+    seat = row_factories.create_seat()
+    due = row_factories.create_mandate(renewal_year=day.year, start_on=day)
+    row_factories.create_mandate(renewal_year=day.year + 1)
+    row_factories.create_mandate(renewal_year=day.year, start_on=days_from_today(1))
+    row_factories.create_mandate(on=seat, renewal_year=day.year, end_on=days_from_today(9))
+    assert list(Mandate.objects.due(day)) == [due]
+
+
+def end_term(body, end=0, seat=None, **fields):
+    seat = seat or row_factories.create_seat(body)
+    return row_factories.create_mandate(on=seat, **build_period(-900, end), **fields)
+
+
+def test_dated_term_is_convertible_if_it_ran_its_course_within_a_year():
+    body = row_factories.create_body()
+    convertible = {end_term(body, -364, end_reason="term"), end_term(body, 30)}
+    end_term(body, -365)
+    end_term(body, None)
+    end_term(body, end_reason="resignation")
+    end_term(body, origin="ex_officio")
+    end_term(body, seat=row_factories.create_seat(body, end_on=days_from_today(9)))
+    end_term(body, person=factories.create_person(departed_on=days_from_today(0)))
+    assert set(Mandate.objects.convertible()) == convertible
+
+
+def test_dated_term_is_convertible_unless_it_has_a_successor_or_its_person_another_seat_of_the_body():
+    def follow(kind, next_kind):
+        term = end_term(body, kind=kind)
+        row_factories.create_mandate(on=term.seat, kind=next_kind, **build_period(0))
+        return term
+
+    def move(target):
+        term = end_term(body)
+        row_factories.create_mandate(term.person, row_factories.create_seat(target), **build_period(0))
+        return term
+
+    body = row_factories.create_body()
+    convertible = {follow("holder", "deputy"), move(row_factories.create_body())}
+    follow("deputy", "deputy")
+    follow("deputy", "holder")
+    move(body)
+    assert set(Mandate.objects.convertible()) == convertible
+
+
+def test_officer_has_left_the_board_if_their_seat_there_ended_since_and_they_have_no_other():
+    def appoint(*seats, body=None):
+        """Appoint an officer 30 days ago, who also has these (body, start, end) seats."""
+        office = row_factories.create_mandate(
+            on=row_factories.create_seat(body or executive), **build_period(-30)
+        )
+        for other, start, end in seats:
+            row_factories.create_mandate(
+                office.person, row_factories.create_seat(other), **build_period(start, end)
+            )
+        return office
+
+    board, executive, committee = map(row_factories.create_body, ("board", "executive", "committee"))
+    departed = appoint((board, -90, -29))
+    appoint((board, -90, -30))
+    appoint((board, -90, -29), (board, 0, None))
+    appoint((committee, -90, -29))
+    appoint((board, -90, -29), body=committee)
+    assert get_matching_rows(Mandate.objects.with_board_departure(), "has_left_board") == {departed}
+
+
+def test_delegate_is_announced_by_the_latest_answer_of_a_member_on_the_roll():
+    def answer(*kinds, **fields):
+        participant = row_factories.create_participant(meeting, **fields)
+        return [participant.answers.create(kind=kind) for kind in kinds][-1]
+
+    meeting = row_factories.create_meeting()
+    announced = answer("present", "delegate")
+    answer("delegate", "present")
+    answer("delegate", removed_at=noon_in_days(0))
+    assert list(Answer.objects.announcing_delegate()) == [announced]
+    assert Participant.objects.on_roll().count() == 2
+
+
+def convene_seat(meeting, convened, holder, **fields):
+    """Convene a seat in the name of a person, while it is now held by another, by the same or by nobody."""
+    seat = row_factories.create_seat(meeting.body)
+    if holder:
+        row_factories.create_mandate(holder, seat)
+    return row_factories.create_participant(meeting, seat=seat, person=convened, **fields)
+
+
+def test_seat_is_current_while_it_is_on_the_roll_with_the_same_holder_or_once_the_meeting_has_ended():
+    anne, marc = factories.create_person(), factories.create_person()
+    meeting = row_factories.create_meeting()
+    closed = row_factories.create_meeting(meeting.body, state="closed")
+    current = {
+        convene_seat(meeting, anne, anne),
+        convene_seat(meeting, None, None),
+        convene_seat(closed, anne, marc),
+        row_factories.create_participant(meeting, person=marc, removed_at=noon_in_days(0)),
+    }
+    convene_seat(meeting, anne, marc)
+    convene_seat(meeting, None, marc)
+    convene_seat(meeting, anne, anne, removed_at=noon_in_days(0))
+    now_deputy = convene_seat(meeting, anne, None)
+    row_factories.create_mandate(anne, now_deputy.seat, kind="deputy")
+    assert set(Participant.objects.with_seat_changes().filter(is_current=True)) == current
+
+
+def test_who_is_checked_in_or_holds_another_seat_of_the_body_goes_on_acting_for_a_changed_seat():
+    def attend(participant, **fields):
+        participant.presences.create(person=deputy, arrived_at=noon_in_days(-1), **fields)
+        return participant
+
+    deputy, moved, demoted = (create_person_with_account() for _ in range(3))
+    meeting = row_factories.create_meeting()
+    row_factories.create_mandate(moved, row_factories.create_seat(meeting.body))
+    row_factories.create_mandate(demoted, row_factories.create_seat(meeting.body), kind="deputy")
+    row_factories.create_mandate(demoted)
+    attended = attend(convene_seat(meeting, moved, None))
+    left = attend(convene_seat(meeting, moved, None), left_at=noon_in_days(0))
+    convene_seat(meeting, demoted, None)
+    convene_seat(meeting, moved, None, removed_at=noon_in_days(0))
+    attend(convene_seat(meeting, None, None))
+    participants = Participant.objects.with_seat_changes().filter(remaining_person__isnull=False)
+    assert get_annotations(participants, "remaining_person") == {attended: deputy.pk, left: moved.pk}
+    for person, own in ((deputy, [attended]), (moved, [left]), (demoted, [])):
+        assert list(Participant.objects.visible_to(person.user)) == own
+        assert list(Participant.objects.convening(person)) == own
+
+
+def test_new_holder_of_a_seat_is_neither_shown_nor_sent_the_convocation_of_their_predecessor():
+    anne = create_person_with_account()
+    convene_seat(row_factories.create_meeting(), factories.create_person(), anne)
+    assert not Participant.objects.visible_to(anne.user).exists()
+    assert not Participant.objects.convening(anne).exists()
+
+
+def test_person_is_asked_to_come_as_a_guest_a_representative_or_the_holder_of_a_seat():
+    def convene(**fields):
+        return row_factories.create_participant(meeting, **fields)
+
+    anne, marc = factories.create_person(), factories.create_person()
+    meeting = row_factories.create_meeting()
+    hospital = create_representative(anne)
+    own = {
+        convene(organisation=hospital),
+        convene(seat=row_factories.create_mandate(anne).seat),
+        row_factories.create_guest(anne, meeting),
+    }
+    convene(organisation=create_representative(anne), invited_at=None)
+    convene(organisation=create_representative(anne), removed_at=noon_in_days(0))
+    convene(organisation=create_representative(anne, create_membership(end=0).organisation))
+    convene(organisation=create_representative(marc, kind="deputy"), person=anne)
+    convene(organisation=hospital, seat=row_factories.create_mandate(marc).seat)
+    row_factories.create_guest(marc, meeting, organisation=hospital)
+    assert set(Participant.objects.convening(anne)) == own
+
+
+def test_deputy_is_asked_to_come_if_there_is_no_holder_or_if_the_answer_names_them():
+    def convene(other_kind, **answer):
+        organisation = create_representative(
+            marc, create_representative(anne, kind="deputy"), kind=other_kind
+        )
+        participant = row_factories.create_participant(meeting, organisation=organisation)
+        if answer:
+            participant.answers.create(**answer)
+        return participant
+
+    anne, marc = factories.create_person(), factories.create_person()
+    meeting = row_factories.create_meeting()
+    own = {convene("deputy"), convene("holder", kind="deputy", deputy=anne)}
+    convene("holder")
+    convene("holder", kind="deputy", deputy=factories.create_person())
+    convene("holder", kind="absent", deputy=anne)
+    assert set(Participant.objects.convening(anne)) == own
+
+
+def test_person_convened_for_a_seat_may_answer_although_it_has_a_new_holder():
+    anne, marc = create_person_with_account(), create_person_with_account()
+    meeting = row_factories.create_meeting()
+    own = convene_seat(meeting, anne, marc)
+    convene_seat(meeting, marc, marc)
+    row_factories.create_participant(meeting, organisation=create_representative(marc), person=anne)
+    assert get_matching_rows(Participant.objects.with_right_to_answer(anne.user), "can_answer") == {own}
+
+
+def test_written_vote_awaits_its_ballot_until_one_is_opened_and_not_cancelled():
+    participant = row_factories.create_participant()
+    votes = {}
+    for state in Ballot.State:
+        resolution = row_factories.create_ballot(participant.meeting, state=state).resolution
+        votes[state] = resolution.written_votes.create(participant=participant, text="Texte", choice=[])
+    assert list(WrittenVote.objects.awaiting_ballot()) == [votes["void"]]

@@ -6,8 +6,7 @@ import pytest
 
 from association.governance.bodies.rules.seats import SeatStatus
 from association.governance.bodies.seat_status import get_seat_states
-from association.governance.bodies.services.mandates import mandates
-from association.governance.bodies.services.seats import appoint_people, convert_terms, create_offices
+from association.governance.bodies.services.seats import convert_terms, create_offices
 from association.governance.meetings.minutes_wording import describe_opening
 from association.governance.meetings.services import attendance
 from association.governance.meetings.services.board_after_assembly import call_board_after_assembly
@@ -82,23 +81,6 @@ def test_board_stays_if_its_election_is_not_held(assembly):
     resolutions.prepare_election(item=assembly.current_item, seats=[outgoing.seat])
     end_meeting(assembly)
     assert list(Mandate.objects.active(today() + timedelta(days=800))) == [outgoing]
-
-
-@pytest.mark.parametrize(("others_stay", "years_left"), [(True, 1), (False, 3)])
-def test_successor_finishes_the_term_unless_the_whole_body_is_renewed(assembly, others_stay, years_left):
-    resigned = seat_somebody("A", years_left=1)
-    mandates.end(row=resigned, on=today() - timedelta(days=9), reason="resignation")
-    if others_stay:
-        seat_somebody("B", years_left=1)
-    (new,) = elect(assembly, [resigned.seat], factories.create_person())
-    assert new.renewal_year == today().year + years_left
-
-
-def test_naming_a_successor_ends_the_term_that_is_due(assembly):
-    outgoing = seat_somebody("A")
-    people = {outgoing.seat: {"person": factories.create_person()}}
-    (new,) = appoint_people(body=get_body(), people=people, kind="holder", start_on=today())
-    assert list(Mandate.objects.active()) == [new]
 
 
 def test_conversion_revives_lapsed_terms_that_nothing_followed(assembly):

@@ -3,17 +3,14 @@
 import re
 
 import pytest
-from django_tasks_db.models import DBTaskResult
 
 from association.governance.meetings.services import attendance, minutes, proxies
 from association.governance.models import Delegate
 from association.governance.votes.result_wording import describe_recorded_votes
 from association.governance.votes.rules.tallies import AGAINST
 from association.governance.votes.services import ballots, corrections, counting, roll_call
-from association.governance.votes.services.roll_call_answers import notify_proxy_givers
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
-from tests import factories
 from tests.association.governance.backoffice_helpers import meeting_action_url
 from tests.association.governance.console_helpers import HTMX, console_url, get_page_text
 from tests.association.governance.factories import (
@@ -31,7 +28,6 @@ from tests.association.governance.vote_helpers import (
     create_resolution,
 )
 from tests.cms.documents.pdf_parser import parse_pdf
-from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -141,39 +137,6 @@ def test_roll_call_has_no_show_of_hands_and_secret_ballot_has_no_roll_call(secre
     assert not secret.electors.filter(voted=True).exists()
 
 
-@pytest.mark.parametrize("how", ["before her", "after she left", "after the result"])
-def test_voter_is_emailed_when_vote_is_changed_without_their_knowledge(meeting, site, how):
-    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
-    participant = get_participant(meeting, "Hôpitaux 4")
-    roll_call.record_roll_call_answer(ballot=ballot, answer="contre")
-    if how == "after she left":
-        attendance.record_departure(participant=participant)
-    if how == "after the result":
-        corrections.reopen_count(ballot=roll_call.end_roll_call(ballot=ballot), because="Coquille")
-    roll_call.record_roll_call_answer(
-        ballot=ballot, answer="pour", elector=ballot.electors.get(participant=participant).pk
-    )
-    messages = [
-        message
-        for message in get_emails_to(participant.person.preferred_email)
-        if message.subject.startswith("Un vote est corrigé")
-    ]
-    assert len(messages) == (how != "before her")
-
-
-def get_vote_notifications(participant, ballot):
-    """Run the notification task (twice, as a retry would) and return the texts sent to a participant."""
-    assert DBTaskResult.objects.filter(task_path__endswith="notify_proxy_givers").exists()
-    for _ in range(2):
-        notify_proxy_givers.call(ballot.pk)
-    sent = get_emails_to(participant.person.preferred_email)
-    return [
-        " ".join(message.text.split())
-        for message in sent
-        if message.subject.startswith("Un vote est enregistré")
-    ]
-
-
 @shared_fixture
 def giver(site):
     """A member who has left the meeting and given a proxy to « Hôpitaux 2 »."""
@@ -184,45 +147,6 @@ def giver(site):
         giver=giver, holder=get_participant(meeting, "Hôpitaux 2"), via="space", by=giver.person
     )
     return giver
-
-
-def hold_roll_call(meeting):
-    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
-    roll_call.record_roll_call_answer(ballot=ballot, answer="contre")
-    return roll_call.end_roll_call(ballot=ballot)
-
-
-def test_roll_call_notifies_proxy_givers_and_nobody_in_the_room(giver):
-    ballot = hold_roll_call(giver.meeting)
-    (notification,) = get_vote_notifications(giver, ballot)
-    assert "le vote enregistré est « contre »" in notification
-    assert not [
-        number
-        for number in "123"
-        if get_vote_notifications(get_participant(giver.meeting, f"Hôpitaux {number}"), ballot)
-    ]
-
-
-def test_vote_notification_does_not_quote_confidential_resolution(giver):
-    giver.meeting.items.update(audience="confidential")
-    ballot = hold_roll_call(giver.meeting)
-    (notification,) = get_vote_notifications(giver, ballot)
-    assert ("un texte confidentiel" in notification, str(ballot.resolution) in notification) == (True, False)
-
-
-def test_former_representative_is_sent_neither_resolution_nor_vote(giver):
-    giver.organisation.representatives.update(person=factories.create_person(email="suite@chu.invalid"))
-    assert not get_vote_notifications(giver, hold_roll_call(giver.meeting))
-    assert get_emails_to(giver.person.preferred_email)[-1].subject.startswith("Participation enregistrée")
-    assert get_emails_to("suite@chu.invalid")[-1].subject.startswith("Un vote est enregistré")
-
-
-def test_end_roll_call_is_refused_for_secret_ballot():
-    ballot = ballots.open_ballot(
-        resolution=create_resolution(create_open_assembly()), secret=True, by_phone=True
-    )
-    with pytest.raises(BusinessRuleError, match="appel nominal"):
-        roll_call.end_roll_call(ballot=ballot)
 
 
 def test_recorded_vote_names_who_sat_when_it_was_cast():

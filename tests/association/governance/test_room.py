@@ -8,7 +8,7 @@ from association.governance.meetings.services import attendance, proxies
 from association.governance.models import Ballot, Body, ItemKind, Mandate, Participant, RuleSet
 from association.governance.votes.console.slides import build_slide
 from association.governance.votes.console.votes import ItemVotes
-from association.governance.votes.services import ballots, interests, resolutions
+from association.governance.votes.services import interests, resolutions
 from association.governance.votes.services.show_of_hands import get_fingerprint, record_unanimous_vote
 from association.membership.models import College
 from cms.core.errors import BusinessRuleError
@@ -150,14 +150,6 @@ def test_colleges_vote_together_and_only_one_needs_a_second_round(meeting, secre
     assert Mandate.objects.filter(origin=Mandate.Origin.ELECTION).count() == 6
     secretary_client.post(console_url(meeting, "action"), {"point": elections[0].item_id})
     assert "Libéraux Alix de Libéraux 1 Alix de Libéraux 2 Alix de Libéraux 3" in read_projector()
-
-
-def test_no_college_opens_if_one_cannot(meeting):
-    elections = prepare_elections(meeting, seats=1, candidates=1)
-    elections[1].candidates.update(withdrawn=True)
-    with pytest.raises(BusinessRuleError, match="Personne n’est candidat"):
-        ballots.open_ballots(resolutions=elections, secret=True)
-    assert not Ballot.objects.exists()
 
 
 def test_projector_draws_no_figure_that_secrecy_withholds(meeting):

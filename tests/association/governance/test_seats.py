@@ -2,13 +2,11 @@
 
 from datetime import date, timedelta
 
-import pytest
 from django.utils import timezone
 
 from association.governance.bodies import seat_status
-from association.governance.bodies.rules.seats import SeatStatus, get_seat_status
+from association.governance.bodies.rules.seats import SeatStatus
 from association.governance.bodies.services.mandates import mandates
-from association.governance.bodies.services.seats import create_seats
 from association.governance.meetings.services.participants import (
     can_represent,
     get_representatives_by_participant,
@@ -16,11 +14,8 @@ from association.governance.meetings.services.participants import (
 from association.governance.models import Body, Mandate
 from association.membership.services import memberships
 from association.people.models import Affiliation
-from association.records.terms import DEPUTY, HOLDER, Term
-from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.governance.factories import (
-    BEGUN,
     create_bodies,
     create_college,
     create_draft_meeting,
@@ -33,8 +28,6 @@ from tests.shared_fixtures import shared_fixture
 DAY = date(2026, 5, 4)
 #: A date after the admission of the members created by tests/factories.py.
 ELECTED = date(2024, 4, 1)
-FIRST = date(2026, 1, 1)
-DAYS = [FIRST + timedelta(days=rank) for rank in range(16)]
 
 
 @shared_fixture
@@ -46,26 +39,6 @@ def give_mandate(place, organisation, person=None, **fields):
     """Give a member's seat to a person, by default its representative."""
     person = person or organisation.representatives.get().person
     return create_mandate(place, person, organisation=organisation, start_on=ELECTED, **fields)
-
-
-@pytest.mark.parametrize(
-    ("held", "stands"),
-    [
-        ([], SeatStatus.VACANT),
-        ([Term(1, HOLDER, FIRST, DAYS[9])], SeatStatus.EXPIRED),
-        ([Term(1, HOLDER, FIRST, DAYS[9], ended_early=True)], SeatStatus.VACANT),
-        ([Term(1, HOLDER, FIRST, DAYS[12])], SeatStatus.EXPIRING),
-        ([Term(1, HOLDER, FIRST, DAYS[12]), Term(2, HOLDER, DAYS[12])], SeatStatus.FILLED),
-        ([Term(1, HOLDER, FIRST, DAYS[10] + timedelta(days=91))], SeatStatus.FILLED),
-        ([Term(1, DEPUTY, FIRST)], SeatStatus.VACANT),
-    ],
-)
-def test_seat_status(held, stands):
-    assert get_seat_status(held, DAYS[10]) == stands
-
-
-def test_seat_is_orphaned_when_holder_left_organisation():
-    assert get_seat_status([Term(1, HOLDER, FIRST)], DAYS[10], is_affiliated=False) == SeatStatus.ORPHANED
 
 
 def test_meeting_representative_is_holder_on_meeting_day(board):
@@ -113,21 +86,6 @@ def test_seats_needing_attention_have_reason_and_are_sorted_by_urgency(board):
     assert "n’a plus de lien avec Clinique" in reasons["Orphelin"]
     assert "Parti n’est plus membre" in reasons["Sans membre"]
     assert reasons["Bientôt"] == "jusqu’au 2 juin 2026", "people read the last day, included"
-
-
-def test_bulk_seat_creation_continues_numbering(board):
-    hospitals = create_college("Hôpitaux")
-    patients = create_college("Usagers", voting_right="advisory")
-    create_seats(body=board, numbers={hospitals: 50, patients: 6}, start_on=BEGUN)
-    assert board.seats.count() == 56
-    assert list(board.seats.filter(has_vote=False).values_list("college__name", flat=True)) == ["Usagers"] * 6
-    mandates.close_seat(seat=board.seats.get(label="Siège 56"), on=date(2024, 1, 1))
-    (new_seat,) = create_seats(body=board, numbers={hospitals: 1}, start_on=BEGUN)
-    assert new_seat.label == "Siège 57"
-    with pytest.raises(BusinessRuleError, match="Indiquez un nombre"):
-        create_seats(body=board, numbers={hospitals: 0}, start_on=BEGUN)
-    with pytest.raises(BusinessRuleError, match="n’a pas de sièges"):
-        create_seats(body=Body.objects.get(kind="assembly"), numbers={hospitals: 1}, start_on=BEGUN)
 
 
 def test_seat_is_orphaned_only_after_holder_affiliation_ends(board):

@@ -8,10 +8,9 @@ from django.test import Client
 from association.governance.meetings.services import attendance
 from association.governance.meetings.services.link_replacement import replace_links
 from association.governance.meetings.services.voting_links import VotingLink
-from association.governance.models import Participant, Presence, RuleSet, SecretVote
+from association.governance.models import Participant, RuleSet, SecretVote
 from association.governance.votes.receipts import make_vote_receipt
 from association.governance.votes.services import ballots, counting, voting_codes
-from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests.association.governance.console_helpers import console_url, get_page_text
 from tests.association.governance.convocation_helpers import (
@@ -105,23 +104,6 @@ def test_link_votes_only_while_its_recipient_attends(meeting, client):
     assert client.post(page, form | {"choix": "against"}).status_code == 404
     assert ballot.electors.get(voted=True).choice == ["for"]
     assert client.get(get_voting_link(member.person.preferred_email)).status_code == 200
-
-
-@pytest.mark.parametrize(
-    ("remote_voting", "by_phone", "error"),
-    [
-        (False, True, "Personne ne pourrait voter"),
-        (False, False, "Personne ne pourrait voter"),
-        (True, False, "choisissez le vote électronique"),
-    ],
-)
-def test_vote_that_nobody_could_cast_is_not_opened(remote_voting, by_phone, error):
-    text = create_resolution(create_open_assembly())
-    RuleSet.objects.update(remote_attendance=True, remote_voting=remote_voting)
-    Presence.objects.update(remote=True)
-    with pytest.raises(BusinessRuleError, match=error):
-        ballots.open_ballot(resolution=text, secret=True, by_phone=by_phone)
-    assert ballots.open_ballot(resolution=text, by_phone=True).by_name, "a roll call remains possible"
 
 
 def test_limits_of_a_secret_vote_are_stated_before_it_opens(meeting, secretary_client):

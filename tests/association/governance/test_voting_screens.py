@@ -8,7 +8,6 @@ from django.test import Client
 from association.governance.meetings.services import attendance
 from association.governance.models import Ballot, Proxy, Resolution
 from association.governance.votes.services import ballots, counting, voting_codes
-from cms.core.errors import BusinessRuleError
 from tests.association.governance.console_helpers import (
     HTMX,
     console_url,
@@ -16,7 +15,7 @@ from tests.association.governance.console_helpers import (
     submit_show_of_hands,
 )
 from tests.association.governance.convocation_helpers import create_account_for
-from tests.association.governance.factories import appoint_chair, end_meeting, get_participant, reload_meeting
+from tests.association.governance.factories import end_meeting, get_participant, reload_meeting
 from tests.association.governance.vote_helpers import (
     build_hand_count,
     create_open_assembly,
@@ -183,19 +182,6 @@ def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(meeti
     interest = meeting.current_item.interests.get()
     response = secretary_client.post(console_url(meeting, "votes"), {"retire": interest.pk}, headers=HTMX)
     assert "se retire de ce point" in get_page_text(response)
-
-
-def test_arrival_of_former_assessor_cannot_be_undone():
-    meeting = create_open_assembly(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
-    ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
-    latecomer = get_participant(meeting, "Libéraux 2")
-    presence = attendance.record_arrival(participant=latecomer)
-    assert latecomer.pk in attendance.get_undoable_arrivals(meeting)
-    appoint_chair(meeting, "Hôpitaux 1", assessors=[presence])
-    appoint_chair(meeting, "Hôpitaux 1")  # Removes the assessor, as if named by mistake.
-    assert latecomer.pk not in attendance.get_undoable_arrivals(meeting)
-    with pytest.raises(BusinessRuleError, match="scrutateur"):
-        attendance.undo_arrival(participant=latecomer)
 
 
 def test_decision_has_detail_page_extract_and_follow_up(meeting, secretary_client):

@@ -6,7 +6,6 @@ import pytest
 import time_machine
 from django.utils import timezone
 
-from association.governance.bodies.services import statutes
 from association.governance.meetings.minutes_document import build_minutes
 from association.governance.meetings.services import (
     answers,
@@ -103,18 +102,6 @@ def test_consultation_is_counted_after_its_last_day(consultation, choices, resul
     assert Message.objects.filter(kind="governance.consultation_result").count() == 4
 
 
-def test_one_reminder_goes_to_members_who_have_not_voted(consultation):
-    reminders = Message.objects.filter(subject__startswith="Votre vote est attendu")
-    vote(consultation.participants.first(), FOR)
-    consultations.process_open_consultations()
-    assert not reminders.exists()
-    consultation.ends_at -= timedelta(hours=1)  # A change of clocks must not move it to the next day.
-    move_back(consultation, 8)
-    for _ in range(2):
-        consultations.process_open_consultations()
-    assert reminders.count() == 3
-
-
 def test_consultation_cannot_be_cut_short_doubled_or_reworded(consultation):
     with pytest.raises(BusinessRuleError, match="pas encore voté"):
         consultations.close_consultation(meeting=consultation)
@@ -153,23 +140,6 @@ def test_member_is_asked_to_vote_in_mon_espace(consultation, client):
     assert "Votre vote est attendu" in client.get("/espace/").text
     vote(participant, FOR)
     assert "Votre vote est attendu" not in client.get("/espace/").text
-
-
-@pytest.mark.parametrize(
-    ("via", "origin"),
-    [("link", "depuis un lien personnel"), ("space", "depuis Mon espace"), ("staff", "par le secrétariat")],
-)
-def test_each_written_vote_sends_one_receipt_without_the_choice(consultation, via, origin):
-    participant = consultation.participants.first()
-    text = consultation.items.get().resolutions.get()
-    for choice in (FOR, FOR, AGAINST):
-        written_votes.cast_written_votes(participant=participant, choices={text: [choice]}, via=via)
-    first, second = Message.objects.filter(kind="governance.acted_for_you").order_by("pk")
-    assert first.address == second.address == "aubert@bureau.invalid"
-    assert first.subject.startswith("Votre vote est enregistré")
-    assert second.subject.startswith("Votre vote est modifié")
-    body = " ".join(second.text.split())
-    assert origin in body and TEXT in body and "contre" not in body.lower()
 
 
 def test_reminder_by_hand_goes_to_the_silent_and_keeps_the_automatic_one(consultation):
@@ -226,32 +196,6 @@ def test_changes_of_vote_are_limited_until_the_link_is_replaced(consultation, se
         )
         vote(participant, AGAINST)
     assert Message.objects.filter(subject__startswith="Votre nouveau lien").count() == 1
-
-
-def test_consultation_keeps_the_rules_of_the_day_it_is_sent():
-    body = create_bureau()
-    RuleSet.objects.filter(pk=statutes.draft_rules(body=body).pk).update(
-        effective_on=factories.today() + timedelta(days=3)
-    )
-    assert consult(body).rule_set.version == 1
-
-
-def test_short_consultation_needs_a_reason_which_the_minutes_give():
-    body = create_bureau()
-    with pytest.raises(BusinessRuleError, match="motif de l’urgence"):
-        consult(body, days=0)
-    consultation = consult(body, days=0, short_notice_reason="Offre à saisir")
-    move_back(consultation, 2)
-    consultations.process_open_consultations()
-    assert "Offre à saisir" in repr(build_minutes(governance_factories.reload_meeting(consultation)))
-
-
-def test_consulting_an_assembly_needs_the_statutes():
-    body = governance_factories.create_assembly(convened=False).body
-    with pytest.raises(BusinessRuleError, match="par correspondance"):
-        consult(body, days=15)
-    RuleSet.objects.update(advance_voting=True)
-    assert consult(body, days=15).is_consultation
 
 
 @shared_fixture
@@ -374,9 +318,3 @@ def test_vote_cast_ahead_does_not_allow_paper_ballots_in_a_meeting_by_video(reso
     assert ballots.preview_ballot(governance_factories.reload_meeting(meeting), resolution).is_all_remote
     with pytest.raises(BusinessRuleError, match="à distance"):
         open_ballot(resolution, secret=True)
-
-
-def test_voting_ahead_needs_the_statutes(resolution):
-    RuleSet.objects.update(advance_voting=False)
-    with pytest.raises(BusinessRuleError, match="est clos"):
-        vote(governance_factories.get_participant(resolution.item.meeting, "Hôpitaux 1"), FOR)

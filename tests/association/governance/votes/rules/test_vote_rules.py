@@ -8,7 +8,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.governance.bodies.rules.shares import RequiredFraction
-from association.governance.meetings.rules.proxies import ProxyRule, RollMember
+from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember
+from association.governance.meetings.rules.quorum import QuorumRule, compute_quorum, explain_quorum
 from association.governance.votes.rules.decisions import BallotOutcome, decide_outcome
 from association.governance.votes.rules.elections import ElectionResult, absolute_majority, elect
 from association.governance.votes.rules.electorate import VotingRight, get_electorate
@@ -357,3 +358,13 @@ def test_secret_ballot_is_published_in_the_finest_detail_that_hides_each_vote(co
     boxes = [BallotBox("Urne", weight, tally.ballots) for weight, tally in counts]
     shown = get_publishable_tallies(boxes, [tally for _, tally in counts])
     assert [(box.name, tally) for box, tally in shown] == published
+
+
+def test_quorum_tells_votes_by_correspondence_from_proxies():
+    members = [RollMember(key, 1, 1) for key in range(6)]
+    rule = QuorumRule(RequiredFraction(1, 2))
+    quorum = compute_quorum(
+        members, [0], [GivenProxy(1, 0)], rule=rule, proxies=ProxyRule(1, False), written=[2, 3]
+    )
+    expected = "1 est présent, 1 est représenté et 2 ont voté par correspondance, soit 4"
+    assert expected in explain_quorum(quorum, rule=rule, names={})

@@ -1,0 +1,74 @@
+"""Recording a declaration to the préfecture, and asking the officers for their details."""
+
+from django.core.files.base import ContentFile
+
+from association.governance.models import OfficerDetails, PrefectureDeclaration
+from association.governance.prefecture import services
+from association.governance.prefecture.changes import get_pending_changes
+from cms.core.dated import today
+from tests import factories
+from tests.association.governance.factories import create_bodies
+from tests.association.governance.votes.scenes import (
+    create_named_person,
+    create_seat,
+    hold,
+    read_refusal,
+    update,
+)
+from tests.association.row_factories import days_from_today
+from tests.effects import record_effects
+from tests.shared_fixtures import shared_fixture
+
+DETAILS = {"profession": "Médecin", "nationality": "Française", "home_address": "3 rue Haute, Albi"}
+
+
+@shared_fixture
+def director():
+    """The mandate of Adam, who joined the board ten days ago."""
+    create_bodies()
+    return hold(create_seat("Adam"), create_named_person("Adam"), start_on=days_from_today(-10))
+
+
+def test_declaration_covers_the_changes_up_to_its_day_and_is_completed_on_the_same_day(director):
+    day = director.start_on
+    later = hold(create_seat("Blanc"), factories.create_person(), start_on=days_from_today(-9))
+    with record_effects() as effects:
+        services.record_declaration(declared_on=day, file=ContentFile(b"%PDF-1.4", "recu.pdf"))
+    assert (effects.actions, effects.emails) == (["governance.record_declaration"], [])
+    hold(create_seat("Castan"), factories.create_person(), start_on=day)
+    services.record_declaration(declared_on=day)
+    declaration = PrefectureDeclaration.objects.get()
+    assert (declaration.subject, bool(declaration.file)) == ("Changement de dirigeants", True)
+    assert [change.mandate for change in get_pending_changes()] == [later]
+    assert "futur" in read_refusal(services.record_declaration, declared_on=days_from_today(1))
+
+
+def test_details_are_saved_without_their_values_in_the_log(director):
+    with record_effects() as effects:
+        services.save_officer_details(person=director.person, profession="Juriste")
+        services.save_officer_details(person=director.person, **DETAILS)
+    assert OfficerDetails.objects.values(*DETAILS).get() == DETAILS
+    assert [(entry.action, entry.values) for entry in effects.entries] == [
+        ("governance.change_officer_details", None)
+    ] * 2
+    assert effects.emails == []
+
+
+def test_officers_whose_details_are_missing_are_asked_once_a_day(director):
+    complete = hold(create_seat("Blanc"), create_named_person("Blanc")).person
+    OfficerDetails.objects.create(person=complete, **DETAILS)
+    hold(create_seat("Sans adresse"), factories.create_person())
+    with record_effects() as effects:
+        for _ in range(2):
+            assert services.request_officer_details() == [director.person]
+    assert effects.emails == [("governance.officer_details", "adam@membres.invalid")]
+    assert effects.actions[0] == "governance.request_officer_details"
+    update(director, end_on=today())
+    assert "Personne n’est à relancer" in read_refusal(services.request_officer_details)
+
+
+def test_link_works_for_current_officers_only(director):
+    former = hold(create_seat("Blanc"), factories.create_person(), end_on=today()).person
+    assert services.OfficerDetailsLink.load(services.OfficerDetailsLink(director.person).token)
+    assert list(services.OfficerDetailsLink.get_queryset()) == [director.person]
+    assert former not in services.OfficerDetailsLink.get_queryset()
