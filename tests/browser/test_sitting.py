@@ -1,5 +1,7 @@
 """Two secretaries run one assembly, and each sees the other's changes live."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -16,14 +18,27 @@ from tests.association.governance.factories import (
     start_meeting,
 )
 from tests.browser.conftest import NARROW
-from tests.browser.vote_helpers import open_agenda_item, write_resolution
 
 SECRETARY = Role.GOVERNANCE_SECRETARY
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 #: Milliseconds. The console polls every four seconds, on a machine that may be busy.
 POLL_TIMEOUT_MS = 20_000
+REFRESH = re.compile("/direct/")
+SEARCH = re.compile("/recherche/")
 #: Finds and measures in one step. `bounding_box()` takes two, and a poll may replace the element in between.
 READ_WIDTH = "(selector) => document.querySelector(selector).offsetWidth"
+
+
+def open_agenda_item(page, item):
+    page.get_by_role("button", name=re.compile(f"(Aborder|Point suivant).*{item}")).click()
+    expect(page.locator("[aria-current=step]")).to_contain_text(item)
+
+
+def write_resolution(page, text):
+    page.get_by_role("link", name="Rédiger un texte à voter").click()
+    page.get_by_label("Texte mis aux voix").fill(text)
+    page.get_by_role("button", name="Enregistrer le texte").click()
+    expect(page.get_by_text("prêt à être mis aux voix")).to_be_visible()
 
 
 @pytest.fixture
@@ -86,6 +101,51 @@ def test_click_survives_concurrent_update_by_other_secretary(open_page_as_role, 
     page.mouse.up()
     expect(page.get_by_text("Hôpitaux 1 : arrivée enregistrée")).to_be_visible()
     expect(page.get_by_role("button", name="Parti : Hôpitaux 2")).to_be_visible()
+
+
+def test_slow_search_does_not_replace_a_form_opened_since(open_page_as_role, meeting):
+    for name in ("Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"):
+        attendance.record_arrival(participant=get_participant(meeting, name))
+    page = open_page_as_role(SECRETARY)
+    page.goto(console_url(meeting))
+    held = []
+    page.route(SEARCH, lambda route: held.append(route))
+    with page.expect_request(SEARCH):
+        page.get_by_label("Enregistrer une arrivée").fill("liberaux")
+    page.get_by_role("button", name="Ouvrir la séance").click()
+    confirm_button = page.get_by_role("button", name="Confirmer l’ouverture")
+    expect(confirm_button).to_be_visible()
+    held[0].continue_()
+    expect(page.locator("#console-q.htmx-request")).to_have_count(0)
+    expect(confirm_button).to_be_visible()
+
+
+def test_name_sent_with_enter_is_not_searched_for_afterwards(open_page_as_role, meeting):
+    page = open_page_as_role(SECRETARY)
+    page.clock.install()
+    page.goto(console_url(meeting))
+    page.clock.pause_at(page.evaluate("Date.now() / 1000 + 1"))
+    searches = []
+    page.on("request", lambda request: SEARCH.search(request.url) and searches.append(request))
+    page.keyboard.type("hopitaux 1")
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("Hôpitaux 1 : arrivée enregistrée")).to_be_visible()
+    with page.expect_response(REFRESH):
+        page.clock.run_for(4000)
+    assert searches == []
+
+
+def test_slow_refresh_does_not_replace_what_an_action_has_shown(open_page_as_role, meeting):
+    page = open_page_as_role(SECRETARY)
+    held = []
+    page.route(REFRESH, lambda route: held.append(route))
+    with page.expect_request(REFRESH):
+        page.goto(console_url(meeting))
+    page.get_by_role("button", name="Arrivé : Hôpitaux 1").click()
+    button = page.get_by_role("button", name="Parti : Hôpitaux 1").element_handle()
+    with page.expect_request(REFRESH):  # The next one starts once this one has been dealt with.
+        held[0].continue_()
+    assert button.evaluate("(button) => button.isConnected")
 
 
 def test_item_in_hand_takes_the_main_column(open_page_as_role, meeting, assert_accessible):

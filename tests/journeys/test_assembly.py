@@ -18,7 +18,7 @@ from tests.journeys.test_members import give_colleges_a_vote, go_to, write_workb
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 MAX_CLICKS = 80
-BUSY_PANELS = ".htmx-request:not(#console-live), .htmx-swapping, .htmx-settling"
+BUSY_PANELS = ".htmx-request:not(#console-live)"
 #: For each college, the first word of its members' names, and the directors after whom they are named.
 COLLEGES = {
     "Établissements publics": (

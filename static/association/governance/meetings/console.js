@@ -22,13 +22,18 @@ const seen = () => Number(document.getElementById("console-seen").value);
 
 document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
   const answer = detail.xhr;
+  const version = Number(answer.getResponseHeader("Meeting-Version") || Infinity);
+  const isRefresh = detail.requestConfig.elt === live;
   if (answer.responseURL && !new URL(answer.responseURL).pathname.startsWith("/admin/seances/")) {
     // Signed out meanwhile: the page leads to the door, and comes back.
     detail.shouldSwap = false;
     window.location.reload();
-  } else if (Number(answer.getResponseHeader("Meeting-Version") || Infinity) < seen()) {
+  } else if (version < seen()) {
     detail.shouldSwap = false;
-  } else if (detail.requestConfig.elt === live && live.matches(":active")) {
+  } else if (isRefresh && (version === seen() || live.querySelector(".htmx-request"))) {
+    // An action has brought this news already, or is about to.
+    detail.shouldSwap = false;
+  } else if (isRefresh && live.matches(":active")) {
     // A button that is replaced while it is held down is never clicked: the next refresh brings the news.
     detail.shouldSwap = false;
   } else if (detail.requestConfig.elt === said && live.matches(":active")) {
@@ -120,11 +125,38 @@ document.body.addEventListener("noted", () => {
   }
 });
 
-// After a refusal the text stays, and the next one takes its place. What was being looked for is found already.
+// After a refusal the text stays, and the next one takes its place.
 document.body.addEventListener("submit", (event) => {
   if (event.target.id === "console-door") {
-    htmx.trigger(field, "htmx:abort");
     field.select();
+  }
+});
+
+// A search that is waiting or under way would replace what a later action puts on the desk.
+let isSearchWanted = false;
+
+function cancelSearch() {
+  isSearchWanted = false;
+  if (field) {
+    htmx.trigger(field, "htmx:abort");
+  }
+}
+
+field?.addEventListener("input", () => {
+  isSearchWanted = true;
+});
+
+field?.addEventListener("htmx:confirm", (event) => {
+  if (!isSearchWanted) {
+    event.preventDefault();
+  }
+});
+
+document.addEventListener("submit", cancelSearch, { capture: true });
+
+document.addEventListener("click", (event) => {
+  if (event.target.closest("a[hx-target='#console-desk']")) {
+    cancelSearch();
   }
 });
 
