@@ -1,31 +1,29 @@
-"""Backups exclude sessions and confidential text, and can be encrypted."""
+"""What an archive leaves out, and what a restore holds back. The tests read the outcome of one round trip."""
 
 import uuid
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
-from allauth.account.models import EmailAddress
 from allauth.usersessions.models import UserSession
 from django.contrib.sessions.models import Session
-from django.db import connections
+from django.db import transaction
 from django.utils import timezone
 from wagtail.models import Collection, CollectionViewRestriction
 
 from association.governance.models import AgendaItem, Ballot, Body, Meeting, Resolution, RuleSet, SecretVote
 from association.people.models import User
 from cms.mail.models import Attachment, Message, MessageEvent, State
-from cms.ops.backup.errors import BackupError
-from cms.ops.backup.services import check_archive
 from tests import scratch
-from tests.cms.ops.backup.installation import rebuild_archive
+from tests.cms.ops.backup.installation import Installation
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_databases, pytest.mark.slow, pytest.mark.real_clock]
 
 SESSION = "stolenstolenstolenstolenstolenst"
 LINK = "https://reseau.example/seances/jetonjetonjeton/"
 
 
-def message(secret, state=State.QUEUED, **fields):
+def add_message(secret, state=State.QUEUED, **fields):
     saved_message = Message(
         kind="outbox.other",
         address="eva@chu.invalid",
@@ -46,161 +44,120 @@ def message(secret, state=State.QUEUED, **fields):
     return saved_message
 
 
-@pytest.fixture
-def lived_in(installation):
-    """Add a session and four messages to the installation.
-
-    Returns:
-        The installation, an ordinary message, and secret messages that are queued, claimed and sent.
-    """
-    user = User(email="administration@reseau.example")
-    user.save(using=scratch.ALIAS)
-    tomorrow = timezone.now() + timedelta(days=1)
-    Session(session_key=SESSION, session_data="signed in", expire_date=tomorrow).save(using=scratch.ALIAS)
-    UserSession(user=user, session_key=SESSION, ip="192.0.2.1", user_agent="", data={}).save(
-        using=scratch.ALIAS
-    )
-    ordinary = message(False)
-    queued = message(True)
-    claimed = message(True, State.CLAIMED, lease_owner=uuid.uuid4(), lease_until=tomorrow)
-    sent = message(True, State.ACCEPTED, settled_at=timezone.now())
-    MessageEvent(message=sent, kind="accepted").save(using=scratch.ALIAS)
-    installation.close_connection()
-    return installation, ordinary, queued, claimed, sent
+def add_row(model, **fields):
+    row = model(**fields)
+    row.save(using=scratch.ALIAS)
+    return row
 
 
-def test_archive_excludes_sessions_and_confidential_text(lived_in):
-    installation, ordinary, *confidential = lived_in
-    archive = installation.back_up()
-    assert SESSION.encode() not in archive.read_bytes()
-    # Only the ordinary message keeps the link, in its text, HTML and attachment. PostgreSQL dumps binary
-    # content in hexadecimal.
-    archive_bytes = archive.read_bytes()
-    link = LINK.encode()
-    assert archive_bytes.count(link) + archive_bytes.count(link.hex().encode()) == 3
-    code, output = installation.restore(archive, "--force")
-    assert code == 0, output
-    assert not Session.objects.using(scratch.ALIAS).exists()
-    assert not UserSession.objects.using(scratch.ALIAS).exists()
-    restored_messages = Message.objects.using(scratch.ALIAS).in_bulk()
-    assert restored_messages[ordinary.pk].text == ordinary.text
-    assert restored_messages[ordinary.pk].subject == ordinary.subject
-    assert restored_messages[ordinary.pk].state == State.UNCERTAIN
-    assert [(restored_messages[row.pk].text, restored_messages[row.pk].html) for row in confidential] == [
-        ("", "")
-    ] * 3
-    assert [restored_messages[row.pk].state for row in confidential] == [
-        "cancelled",
-        "cancelled",
-        "accepted",
-    ]
-    attachments = Attachment.objects.using(scratch.ALIAS).order_by("message_id")
-    assert [bytes(row.content) for row in attachments][1:] == [b""] * 3
-    assert LINK.encode() in bytes(attachments[0].content)
-    assert MessageEvent.objects.using(scratch.ALIAS).get().message_id == confidential[-1].pk
-    assert message(False).pk > confidential[-1].pk  # The ID sequence is not reset.
+def reload(row):
+    return type(row).objects.using(scratch.ALIAS).get(pk=row.pk)
 
 
-def test_archive_excludes_shared_password(installation):
+def add_session(tomorrow):
+    user = add_row(User, email="administration@reseau.example")
+    add_row(Session, session_key=SESSION, session_data="signed in", expire_date=tomorrow)
+    add_row(UserSession, user=user, session_key=SESSION, ip="192.0.2.1", user_agent="", data={})
+
+
+def add_secret_messages(tomorrow):
+    queued = add_message(True)
+    claimed = add_message(True, State.CLAIMED, lease_owner=uuid.uuid4(), lease_until=tomorrow)
+    sent = add_message(True, State.ACCEPTED, settled_at=timezone.now())
+    add_row(MessageEvent, message=sent, kind="accepted")
+    return [queued, claimed, sent]
+
+
+def add_shared_password():
     collection = Collection.objects.using(scratch.ALIAS).first()
     restriction = CollectionViewRestriction(
         collection=collection, restriction_type="password", password="Zz-partage"
     )
     CollectionViewRestriction.objects.using(scratch.ALIAS).bulk_create([restriction])
-    assert b"Zz-partage" not in installation.back_up().read_bytes()
 
 
-def test_backup_works_before_new_migrations_are_applied(installation):
-    with connections[scratch.ALIAS].cursor() as cursor:
-        cursor.execute("DROP TABLE full_export_fullexport")
-    assert installation.back_up()
+def add_open_ballots():
+    """Return a secret ballot that has one vote, and a public one."""
+    body = add_row(Body, name="Conseil", slug="conseil")
+    rules = add_row(RuleSet, body=body, version=1)
+    meeting = add_row(Meeting, body=body, rule_set=rules, starts_at=timezone.now(), ends_at=timezone.now())
+    item = add_row(AgendaItem, meeting=meeting, title="Vote")
+    resolution = add_row(Resolution, item=item, text="Adopté")
+    fields = {"resolution": resolution, "box_data": [], "options": ["for"], "opened_at": timezone.now()}
+    secret_ballot = add_row(Ballot, secret=True, round=1, state="open", **fields)
+    add_row(SecretVote, ballot=secret_ballot, box_index=0, choice=["for"])
+    return [secret_ballot, add_row(Ballot, secret=False, round=2, state="open", **fields)]
 
 
-def test_archive_excludes_votes_of_open_secret_ballot(installation):
-    """Rows are dumped in write order, which would link each vote to its voter."""
+@pytest.fixture(scope="module")
+def restored(django_db_setup, django_db_blocker, tmp_path_factory):
+    """Back up and restore an installation. Yield the rows that it had, the archive and the output."""
+    folder = tmp_path_factory.mktemp("installation")
+    tomorrow = timezone.now() + timedelta(days=1)
+    with django_db_blocker.unblock(), scratch.copied_database(folder) as url:
+        installation = Installation(folder, url)
+        add_session(tomorrow)
+        add_shared_password()
+        times = (None, timezone.now(), tomorrow + timedelta(days=1))
+        ordinary_messages = [add_message(False, not_before=time) for time in times]
+        secret_messages = add_secret_messages(tomorrow)
+        ballots = add_open_ballots()
+        archive = installation.back_up()
+        code, output = installation.restore(archive, "--force")
+        assert code == 0, output
+        yield SimpleNamespace(
+            ordinary_messages=ordinary_messages,
+            secret_messages=secret_messages,
+            ballots=ballots,
+            archive=archive.read_bytes(),
+            output=output,
+        )
 
-    def saved(model, **fields):
-        row = model(**fields)
-        row.save(using=scratch.ALIAS)
-        return row
 
-    body = saved(Body, name="Conseil", slug="conseil")
-    rules = saved(RuleSet, body=body, version=1)
-    meeting = saved(Meeting, body=body, rule_set=rules, starts_at=timezone.now(), ends_at=timezone.now())
-    resolution = saved(Resolution, item=saved(AgendaItem, meeting=meeting, title="Vote"), text="Adopté")
-    ballot_fields = {
-        "resolution": resolution,
-        "box_data": [],
-        "options": ["for"],
-        "opened_at": timezone.now(),
-    }
-    secret_ballot, public_ballot = (
-        saved(Ballot, secret=is_secret, round=number, state="open", **ballot_fields)
-        for number, is_secret in enumerate((True, False), 1)
-    )
-    saved(SecretVote, ballot=secret_ballot, box_index=0, choice=["for"])
-    archive = installation.back_up()
-    code, output = installation.restore(archive, "--force")
-    assert code == 0, output
-    assert not SecretVote.objects.using(scratch.ALIAS).exists()
-    restored_ballots = Ballot.objects.using(scratch.ALIAS).in_bulk()
-    assert [restored_ballots[ballot.pk].state for ballot in (secret_ballot, public_ballot)] == [
-        "void",
-        "open",
+def test_archive_excludes_sessions_and_shared_password(restored):
+    assert SESSION.encode() not in restored.archive
+    assert b"Zz-partage" not in restored.archive
+    assert not Session.objects.using(scratch.ALIAS).exists()
+    assert not UserSession.objects.using(scratch.ALIAS).exists()
+
+
+def test_archive_excludes_confidential_text(restored):
+    # Only an ordinary message keeps the link, in its text, HTML and attachment. PostgreSQL dumps binary
+    # content in hexadecimal.
+    link = LINK.encode()
+    link_count = restored.archive.count(link) + restored.archive.count(link.hex().encode())
+    assert link_count == 3 * len(restored.ordinary_messages)
+    ordinary = restored.ordinary_messages[0]
+    assert (reload(ordinary).subject, reload(ordinary).text) == (ordinary.subject, ordinary.text)
+    assert [(row.text, row.html, row.state) for row in map(reload, restored.secret_messages)] == [
+        ("", "", State.CANCELLED),
+        ("", "", State.CANCELLED),
+        ("", "", State.ACCEPTED),
     ]
-    assert "à refaire" in restored_ballots[secret_ballot.pk].void_reason
+    attachments = Attachment.objects.using(scratch.ALIAS)
+    assert [bytes(row.content) for row in attachments.filter(message__is_secret=True)] == [b""] * 3
+    assert link in bytes(attachments.get(message=ordinary).content)
+    sent = restored.secret_messages[-1]
+    assert MessageEvent.objects.using(scratch.ALIAS).get(kind="accepted").message == sent
 
 
-def test_encrypted_archive_is_restored_only_with_its_private_key(installation):
-    import pyrage
-
-    right_key = pyrage.x25519.Identity.generate()
-    wrong_key = pyrage.x25519.Identity.generate()
-    keys = {"mine": right_key, "other": wrong_key}
-    for name, key in keys.items():
-        (installation.folder / name).write_text(f"# public key: {key.to_public()}\n{key}\n")
-    before = installation.state()
-    code, output = installation.manage("backup", BACKUP_PUBLIC_KEY=str(right_key.to_public()))
-    assert code == 0, output
-    (archive,) = installation.backups.iterdir()
-    assert archive.name.endswith(".tar.age")
-    assert archive.stat().st_mode & 0o077 == 0
-    assert b"convention" not in archive.read_bytes()
-    installation.damage()
-    for arguments, expected_error in (
-        ((), "--key"),
-        (("--key", installation.folder / "other"), "une autre clé"),
-        (("--key", installation.folder / "absent"), "n’est pas le fichier"),
-    ):
-        code, output = installation.restore(archive, "--force", *arguments)
-        assert code != 0
-        assert expected_error in output
-    code, output = installation.restore(archive, "--force", "--key", installation.folder / "mine")
-    assert code == 0, output
-    assert installation.state() == before
+def test_messages_possibly_sent_since_backup_are_held_for_review(restored):
+    """The worker, which sends e-mail when no sender runs, must not send them either."""
+    messages = list(map(reload, restored.ordinary_messages))
+    assert [row.state for row in messages] == [State.UNCERTAIN, State.UNCERTAIN, State.QUEUED]
+    assert "restauré" in messages[0].reply
+    assert "ne seront pas renvoyés automatiquement" in restored.output
 
 
-def test_backup_fails_with_invalid_public_key(installation):
-    code, output = installation.manage("backup", BACKUP_PUBLIC_KEY="age1nonsense")
-    assert code != 0
-    assert "BACKUP_PUBLIC_KEY" in output
-    assert list(installation.backups.iterdir()) == []
+def test_ids_of_a_table_that_was_blanked_are_not_reset(restored):
+    with transaction.atomic(using=scratch.ALIAS):
+        assert add_message(False).pk > restored.secret_messages[-1].pk
+        transaction.set_rollback(True, using=scratch.ALIAS)
 
 
-def test_only_a_demonstration_restores_the_archive_of_a_demonstration(installation, settings):
-    user = User(email="medecin@demo.invalid", is_active=False)
-    user.save(using=scratch.ALIAS)
-    EmailAddress(user=user, email=user.email, verified=True).save(using=scratch.ALIAS)
-    archive = installation.back_up()  # The DEMO setting is off: the data alone tells.
-    with pytest.raises(BackupError, match="celle de la démonstration"):
-        check_archive(archive=archive)
-    settings.DEMO = True
-    check_archive(archive=archive)
-
-    # A server's own backups are never marked, so the restored data is read too.
-    unmarked = rebuild_archive(
-        archive,
-        installation.folder / "unmarked.tar",
-        change=lambda manifest: setattr(manifest, "is_demonstration", False),
-    )
-    assert "viennent de la démonstration" in installation.restore(unmarked, "--force")[1]
+def test_archive_excludes_votes_of_open_secret_ballot(restored):
+    """Rows are dumped in write order, which would link each vote to its voter."""
+    secret_ballot, public_ballot = map(reload, restored.ballots)
+    assert not SecretVote.objects.using(scratch.ALIAS).exists()
+    assert (secret_ballot.state, public_ballot.state) == ("void", "open")
+    assert "à refaire" in secret_ballot.void_reason

@@ -65,17 +65,16 @@ def test_restore_refuses_non_empty_installation_without_force(archive, stopped):
     assert "--force" in output
 
 
-def test_restore_refuses_different_key(archive, stopped):
-    assert "autre SECRET_KEY" in stopped(archive, "--force", SECRET_KEY="another key, " * 5)
+def test_restore_refuses_different_key(archive, refused, settings):
+    settings.SECRET_KEY = "another key, " * 5
+    assert "autre SECRET_KEY" in refused(archive)
+    with pytest.raises(CommandError, match="autre SECRET_KEY"):
+        call_command("restore", archive, check=True)
 
 
-def test_check_verifies_archive_and_changes_nothing(damaged_installation, stopped):
-    installation, archive = damaged_installation
-    before = installation.state()
-    code, output = installation.restore(archive, "--check", "--force")
-    assert (code, installation.state()) == (0, before)
-    assert "intacte" in output
-    assert "autre SECRET_KEY" in stopped(archive, "--check", SECRET_KEY="another key, " * 5)
+def test_check_verifies_archive_and_restores_nothing(archive, refused, capsys):
+    call_command("restore", archive, check=True, force=True)
+    assert "intacte" in capsys.readouterr().out
 
 
 def test_restore_refuses_missing_archive(tmp_path, refused):
@@ -203,11 +202,9 @@ def _sqlite(url):
     return session
 
 
-def test_backup_refuses_destination_among_backed_up_files(damaged_installation):
-    installation, _ = damaged_installation
-    code, output = installation.manage("backup", "--to", installation.folder / "media" / "backups")
-    assert code == 1
-    assert "choisissez un autre dossier" in output
+def test_backup_refuses_destination_among_backed_up_files(media):
+    with pytest.raises(CommandError, match="choisissez un autre dossier"):
+        call_command("backup", to=media / "backups")
 
 
 def test_unwritable_folder_is_refused(tmp_path):

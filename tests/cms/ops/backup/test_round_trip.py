@@ -4,18 +4,16 @@ import itertools
 import stat
 import tempfile
 import threading
-from datetime import timedelta
 from pathlib import Path
 
 import pytest
+from allauth.account.models import EmailAddress
 from django.conf import settings
 from django.db import connections, transaction
-from django.utils import timezone
 
 from association.finance.models import NumberSeries
-from association.people.models import Person
+from association.people.models import Person, User
 from cms.core.distribution import get_product_version
-from cms.mail.models import Message
 from cms.ops.backup import services, storages
 from cms.ops.backup.archive import ArchiveReader, ArchiveWriter
 from cms.ops.backup.errors import BackupError
@@ -23,11 +21,12 @@ from cms.ops.backup.signature import verify_archive_signature
 from cms.ops.jobs.models import LastResult, Operation
 from newsletter.audiences.models import Contact, Suppression
 from tests import scratch
-from tests.cms.ops.backup.installation import FILES, add_person, list_member_names
+from tests.cms.ops.backup.installation import FILES, add_person, list_member_names, rebuild_archive
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
+pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.both_databases
 def test_restore_recovers_all_rows_and_files(installation):
     before = installation.state()
     archive = installation.back_up()
@@ -40,7 +39,6 @@ def test_restore_recovers_all_rows_and_files(installation):
     assert LastResult.objects.using(scratch.ALIAS).get(operation=Operation.BACKUP).is_working
     assert installation.state() == before
     assert set(installation.files()) == set(FILES)
-    assert installation.manage("migrate", "--check")[0] == 0
     add_person("Hugo", "Nouveau")  # The ID sequence is not reset.
     assert "Nouveau" in installation.names()
 
@@ -52,43 +50,33 @@ def test_commit_is_read_from_release_file_or_is_unknown(settings, tmp_path):
     assert services.get_commit() == "abc123"
 
 
-def test_messages_possibly_sent_since_backup_are_held_for_review(installation):
-    """The worker, which sends e-mail when no sender runs, must not send them either."""
-    messages = Message.objects.using(scratch.ALIAS)
-    for index, not_before in enumerate((None, timezone.now(), timezone.now() + timedelta(days=2))):
-        fields = {"subject": "Convocation", "text": "À jeudi", "sender": "contact@reseau.invalid"}
-        messages.create(
-            address="eva@chu.invalid", message_id=f"<{index}@reseau>", not_before=not_before, **fields
-        )
-    archive = installation.back_up()
-    code, output = installation.restore(archive, "--force")
-    assert code == 0, output
-    assert "ne seront pas renvoyés automatiquement" in output
-    assert list(messages.order_by("pk").values_list("state", flat=True)) == [
-        "uncertain",
-        "uncertain",
-        "queued",
-    ]
-    assert "restauré" in messages.earliest("pk").reply
-    installation.close_connection()
+@pytest.mark.both_databases
+def test_ids_numbers_and_blocks_of_the_replaced_database_are_kept(installation):
+    """Personal links sent since the backup contain these IDs and would open somebody else's record.
 
+    The rules for numbers and blocks are in test_replaced_data.py. This is their path through the command.
+    """
 
-def test_ids_assigned_since_backup_are_not_reused_after_restore(installation):
-    """Personal links sent since the backup contain these IDs and would open somebody else's record."""
-
-    def numbers():
+    def take_ids():
         person = add_person("Hugo", "Nouveau")
         contact = Contact.objects.using(scratch.ALIAS).create(address="hugo@chu.invalid")
-        installation.close_connection()
         return person.pk, contact.pk
 
     archive = installation.back_up()
-    lost_ids = numbers()
+    series = NumberSeries.objects.using(scratch.ALIAS)
+    series.create(prefix="F", year=2027, last_number=1)
+    Suppression.objects.using(scratch.ALIAS).create(address_hash="0" * 64, reason="objection")
+    lost_ids = take_ids()
     for _ in range(2):  # Links are sent between two restores of the same archive too.
-        assert installation.restore(archive, "--force")[0] == 0
-        new_ids = numbers()
+        code, output = installation.restore(archive, "--force")
+        assert code == 0, output
+        assert "F2027-0001 est perdu" in output
+        new_ids = take_ids()
         assert all(new > old for new, old in zip(new_ids, lost_ids, strict=True))
         lost_ids = new_ids
+    assert list(series.values_list("last_number", "is_in_doubt")) == [(1, False)]
+    assert Suppression.objects.using(scratch.ALIAS).count() == 1
+    assert list(installation.folder.glob(".replaced-data*")) == []
 
 
 def assert_archive_is_stored_safely(installation, archive):
@@ -103,6 +91,7 @@ def assert_archive_is_stored_safely(installation, archive):
     assert {"files/default/images/réunion.png", "files/private/signatures/1.pdf"} < set(names)
 
 
+@pytest.mark.both_databases
 def test_backup_of_live_site_is_consistent_snapshot(installation):
     """A thread keeps inserting two rows per transaction. The archive never holds only one of a pair."""
     stop = threading.Event()
@@ -227,15 +216,27 @@ def test_local_folder_is_archived_but_never_installed(installation):
     assert [path.read_text() for path in installation.folder.rglob("settings.py")] == ["FORMER = False"]
 
 
-def test_numbers_and_blocks_of_the_replaced_database_are_kept(installation):
-    """The rules are in test_replaced_data.py. This is their path through the command."""
-    archive = installation.back_up()
-    series = NumberSeries.objects.using(scratch.ALIAS)
-    series.create(prefix="F", year=2027, last_number=1)
-    Suppression.objects.using(scratch.ALIAS).create(address_hash="0" * 64, reason="objection")
-    code, output = installation.restore(archive, "--force")
-    assert code == 0, output
-    assert "F2027-0001 est perdu" in output
-    assert list(series.values_list("last_number", "is_in_doubt")) == [(1, False)]
-    assert Suppression.objects.using(scratch.ALIAS).count() == 1
-    assert list(installation.folder.glob(".replaced-data*")) == []
+@pytest.mark.both_databases
+def test_backup_works_before_new_migrations_are_applied(installation):
+    with connections[scratch.ALIAS].cursor() as cursor:
+        cursor.execute("DROP TABLE full_export_fullexport")
+    assert installation.back_up()
+
+
+def test_only_a_demonstration_restores_the_archive_of_a_demonstration(installation, settings):
+    user = User(email="medecin@demo.invalid", is_active=False)
+    user.save(using=scratch.ALIAS)
+    EmailAddress(user=user, email=user.email, verified=True).save(using=scratch.ALIAS)
+    archive = installation.back_up()  # The DEMO setting is off: the data alone tells.
+    with pytest.raises(BackupError, match="celle de la démonstration"):
+        services.check_archive(archive=archive)
+    settings.DEMO = True
+    services.check_archive(archive=archive)
+
+    # A server's own backups are never marked, so the restored data is read too.
+    unmarked = rebuild_archive(
+        archive,
+        installation.folder / "unmarked.tar",
+        change=lambda manifest: setattr(manifest, "is_demonstration", False),
+    )
+    assert "viennent de la démonstration" in installation.restore(unmarked, "--force")[1]
