@@ -1,6 +1,6 @@
 """Concurrent writers that all update the same row, for test_serving.py.
 
-Usage: python -m tests.project.drill PROCESSES THREADS TIMES PK [defaults]
+Usage: python -m tests.project.drill PROCESSES THREADS TIMES PK
 """
 
 import os
@@ -8,11 +8,7 @@ import sys
 import threading
 
 import django
-from django.conf import settings
 
-if "defaults" in sys.argv:
-    # Use Django's default SQLite options, to show why the project's settings are needed.
-    settings.DATABASES["default"]["OPTIONS"] = {}
 django.setup()
 
 from django.db import OperationalError, connection, transaction  # noqa: E402

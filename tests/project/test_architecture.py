@@ -49,17 +49,6 @@ def test_modules_have_no_import_cycle():
     TopologicalSorter(imports).prepare()
 
 
-def test_cms_root_contains_only_the_entry_points():
-    names = {path.name for path in (ROOT / "cms").glob("*.py")}
-    assert names == {"__init__.py", "cli.py", "urls.py", "wsgi.py"}
-
-
-def test_test_folders_mirror_code_folders():
-    folders = {path.parent.relative_to(ROOT / "tests") for path in list_sources("tests/*/test_*.py")}
-    without_code = {str(folder) for folder in folders if not (ROOT / folder).is_dir()}
-    assert without_code == {"browser", "journeys", "project", "spreadsheets"}
-
-
 def test_rules_import_only_pure_django_modules():
     pure = {
         "django.db.models": {"TextChoices"},

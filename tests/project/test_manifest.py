@@ -17,6 +17,7 @@ pytestmark = pytest.mark.slow
 def test_pages_use_the_collected_static_files(site, officer_client, settings, tmp_path):
     settings.STATIC_ROOT = tmp_path
     settings.STORAGES = settings.STORAGES | {"staticfiles": base.STORAGES["staticfiles"]}
+    settings.WHITENOISE_SKIP_COMPRESS_EXTENSIONS = ["css", "js", "map", "svg", "woff2"]
     call_command("collectstatic", interactive=False, verbosity=0)
     for path in ("/", site.members.url, "/nulle-part/"):
         names = re.findall(r'(?:src|href)="/static/([^"?#]+)', Client().get(path).text)

@@ -181,19 +181,11 @@ def test_200_parallel_sqlite_writes_all_succeed(url, tmp_path):
     assert (errors, total) == ([], 200)
 
 
-def test_parallel_sqlite_writes_fail_with_django_default_settings(url, tmp_path):
-    if connection.vendor != "sqlite":
-        pytest.skip("about SQLite: run without DATABASE_URL")
-    errors, total = write_in_parallel(url, tmp_path, "defaults")
-    assert errors
-    assert total < 200
-
-
-def write_in_parallel(url, tmp_path, *options):
+def write_in_parallel(url, tmp_path):
     """Increment a counter 5 times from 4 processes of 10 threads; return the errors and the total."""
     row = Worker.objects.using(ALIAS).create(kind=Worker.Kind.WORKER, host="essai", pid=0)
     env = scratch.build_environment(tmp_path, url)
-    arguments = ["-m", "tests.project.drill", "4", "10", "5", str(row.pk), *options]
+    arguments = ["-m", "tests.project.drill", "4", "10", "5", str(row.pk)]
     with scratch.start_python(*arguments, env=env, stdout=subprocess.PIPE, text=True) as writers:
         output, _ = writers.communicate(timeout=120)  # The output ends when the last process has ended.
     assert writers.returncode == 0

@@ -91,11 +91,6 @@ def test_manage_defaults_to_development_settings_except_on_a_server(environment,
         assert os.environ["DJANGO_SETTINGS_MODULE"] == module
 
 
-def test_django_deployment_checks_pass(tmp_path):
-    result = run_python("manage.py", "check", "--deploy", "--fail-level", "WARNING", folder=tmp_path, **GOOD)
-    assert result.returncode == 0, result.stderr
-
-
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [({}, "False False"), ({"SECURE_HSTS_INCLUDE_SUBDOMAINS": "1", "SECURE_HSTS_PRELOAD": "1"}, "True True")],

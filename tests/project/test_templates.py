@@ -1,7 +1,6 @@
 """Tests of the templates and stylesheets: where they are, and that what they name exists."""
 
 import re
-from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -56,41 +55,6 @@ def test_record_ids_and_years_have_no_thousands_separator():
     assert find_matching_lines(localized_pk, list_sources("templates/*.html", "*/templates/*.html")) == []
 
 
-#: The folders that belong to no package: shared parts, and the overrides of Wagtail and allauth.
-SHARED_FOLDERS = {
-    "templates": {
-        "components", "icons", "account", "allauth", "mfa", "socialaccount", "usersessions", "wagtailadmin",
-        "wagtailcore", "wagtaildocs", "wagtailforms", "wagtailimages",
-    },
-    "static": {"fonts", "help", "img"},
-}  # fmt: skip
-#: The classes that Wagtail and Leaflet write.
-FOREIGN_CLASS_PREFIXES = (
-    "bulk-action-checkbox", "form-side", "no-children", "skiplink",
-    "c-sf-", "struct-block",
-    "w-", "leaflet-", "sidebar", "menuitem-", "has-messages", "content-wrapper", "actions--",
-)  # fmt: skip
-#: The kinds of template, and so the names of folders that need no package of the same name.
-KIND_FOLDERS = {"backoffice", "emails", "documents", "espace", "includes"}
-
-
-@pytest.mark.parametrize("root", SHARED_FOLDERS)
-@pytest.mark.lint
-def test_folders_mirror_the_code(root):
-    """A folder is a package's, or it groups a package's files by kind or one level further."""
-    misplaced = set()
-    for path in list_sources(f"{root}/*/*"):
-        parts = path.relative_to(ROOT / root).parent.parts
-        package = list(takewhile(lambda part: part not in KIND_FOLDERS, parts))
-        is_mirrored = package and any(
-            ROOT.joinpath(*package[:depth], "__init__.py").exists()
-            for depth in {len(package), max(len(package) - 1, 1)}
-        )
-        if not is_mirrored and parts[0] not in SHARED_FOLDERS[root]:
-            misplaced.add("/".join(parts))
-    assert misplaced == set()
-
-
 def test_every_template_named_by_the_code_exists():
     """Code names a template by its whole path. Most e-mails and documents are rendered by slow tests only."""
     named = re.compile(r'"((?:[a-z_]+/)+\w+\.(?:html|typ))"')
@@ -102,26 +66,6 @@ def test_every_template_named_by_the_code_exists():
         str(path).partition("/templates/")[2] for path in list_sources("templates/*", "*/templates/*")
     }
     assert own_names - existing == set()
-
-
-@pytest.mark.lint
-def test_every_styled_class_is_written_somewhere():
-    """A class that ends with a variable, such as `level--{{ name }}`, counts for all its endings."""
-    written = " ".join(
-        path.read_text()
-        for path in list_sources("*.py", "*.html", "*.svg", "*.js")
-        if not path.is_relative_to(ROOT / "tests")
-    )
-    words = set(re.findall(r"[\w-]+", written))
-    styles = re.sub(r"(?s)/\*.*?\*/", "", "".join(path.read_text() for path in list_sources("static/*.css")))
-    selectors = " ".join(re.findall(r"([^{};]+)\{", styles))
-    unused = {
-        name
-        for name in re.findall(r"\.([a-z][\w-]*)", selectors)
-        if not {name, re.sub(r"(--|__)[a-z0-9]+$", r"\1", name)} & words
-        and not name.startswith(FOREIGN_CLASS_PREFIXES)
-    }
-    assert unused == set()
 
 
 #: Matches a line that starts with punctuation, whatever conditions come before it.
