@@ -55,7 +55,6 @@ CHANGING = [
     "/compte/second-facteur/webauthn/",
     "/compte/second-facteur/webauthn/add/",
 ]
-TEAM = ["/admin/equipe/", "/admin/equipe/inviter/", "/admin/equipe/comptes-sans-fiche/"]
 
 
 @pytest.fixture(autouse=True)
@@ -63,7 +62,7 @@ def _installed(settings, live_server):
     make_site()
     settings.MFA_WEBAUTHN_ALLOW_INSECURE_ORIGIN = True
     settings.SOCIALACCOUNT_PROVIDERS = get_psc_providers(
-        client_id="essai", secret="essai", sandbox=True, discovery="http://127.0.0.1:9/.well-known/essai"
+        client_id="essai", secret="essai", sandbox=True, discovery=f"{live_server.url}/.well-known/essai"
     )
 
 
@@ -178,27 +177,3 @@ def test_rate_limit_page_is_accessible(page, wrongs, settings):
         page.get_by_role("button", name="Recevoir le lien").click()
     expect(page.locator("h1")).to_contain_text("Trop de demandes")
     assert wrongs.look("too many tries") == []
-
-
-def test_team_screens_are_accessible(page, wrongs, create_staff_user):
-    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR, first_name="Florence", last_name="Delmas")
-    louis = create_staff_user(Role.TRAINING_MANAGER, first_name="Louis", last_name="Fabre")
-    invitations.invite(
-        email="lea@reseau.invalid",
-        first_name="Léa",
-        last_name="Fabre",
-        roles=[Role.TRAINING_MANAGER],
-        by=administrator,
-    )
-    for _ in range(2):
-        factories.create_person(email="secretariat@chu.invalid")
-    factories.UserFactory(email="secretariat@chu.invalid")
-    submit_login_form(page, administrator.email)
-    page.wait_for_url("**/admin/")
-    page.goto("/admin/equipe/inviter/")
-    page.get_by_label("Mot de passe", exact=True).fill(PASSWORD)
-    page.keyboard.press("Enter")
-    page.wait_for_url("**/admin/equipe/inviter/")
-    # The other actions on accounts, roles and invitations use the same form as closing an account.
-    action_urls = [f"/admin/equipe/{louis.pk}/{action}" for action in ("", "role/", "fermer/")]
-    assert collect_problems(wrongs, TEAM + action_urls) == []

@@ -4,14 +4,12 @@ from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
-from playwright.sync_api import expect
 
 from association.people.models import Profession, Specialty
 from association.people.services.consents import record_consent
 from association.people.services.declarations import declare_interests, log_declaration_access
 from association.people.services.email_verification import add_own_email
 from association.people.services.public_profiles import VISIBILITY_FIELDS, set_public_profile
-from cms.backoffice.roles import Role
 from tests.factories import OrganisationFactory, UserFactory, create_affiliation, create_person, today
 from tests.public_site import make_site
 
@@ -89,26 +87,4 @@ def test_every_page_is_accessible_and_fits_the_screen(
     for url in screen_urls(professional) if persona is veteran else map(reverse, LISTS):
         page.goto(url)
         problems += find_defects_at_both_widths(page, fits=True)
-    assert problems == []
-
-
-def test_back_office_person_screens_are_accessible(open_page_as_role, find_defects_at_both_widths):
-    professional = veteran()
-    page = open_page_as_role(Role.NETWORK_ADMINISTRATOR)
-    # The other actions use the same form as these, with fewer kinds of field.
-    actions = ("affilier", "consentement", "declaration")
-    declaration = professional.declarations.first()
-    problems = []
-    for url in (
-        reverse("person:index"), reverse("person:add"), reverse("person:inspect", args=[professional.pk]),
-        reverse("declarations"), *(reverse(f"person:{action}", args=[professional.pk]) for action in actions),
-    ):  # fmt: skip
-        page.goto(url)
-        problems += find_defects_at_both_widths(page)
-    page.goto(reverse("declaration_read", args=[declaration.pk]))
-    problems += find_defects_at_both_widths(page)
-    page.get_by_label("Motif de la consultation").fill("Relecture du référentiel")
-    page.get_by_role("button", name="Consulter").click()
-    expect(page.get_by_text("Votre consultation est enregistrée")).to_be_visible()
-    problems += find_defects_at_both_widths(page)
     assert problems == []

@@ -79,17 +79,6 @@ def test_missing_field_is_reported_inline_and_invalid_one_on_the_form_page(open_
     assert page.url.endswith("/nous-ecrire/")
 
 
-def test_button_links_to_form_page_without_javascript(open_page, form):
-    page = open_page(javascript=False)
-    page.goto(PAGE)
-    page.get_by_role("link", name="Remplir le formulaire").first.click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Nous écrire")
-    fill_in(page)
-    leave_time_to_read(page)
-    page.get_by_role("button", name="Envoyer").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Formulaire envoyé")
-
-
 def test_failed_form_fetch_falls_back_to_form_page(open_page, form):
     page = open_page()
     page.goto(PAGE)

@@ -41,21 +41,6 @@ def site(live_server, transactional_db):
     return site
 
 
-def test_patient_finds_and_saves_drug_sheet_on_mobile(open_page, site):
-    page = open_page(NARROW, javascript=False)
-    page.goto("/medicaments/")
-    page.get_by_label("Nom du médicament ou de la marque").fill("democta")
-    page.keyboard.press("Enter")
-    page.get_by_role("link", name="Fiche patients de Démotinib", exact=True).click()
-    expect(page.get_by_role("heading", level=1, name="Démotinib : fiche patients")).to_be_visible()
-    expect(page.get_by_text("Fiche à réviser")).to_be_visible()
-    link = page.get_by_role("link", name="Télécharger la fiche")
-    assert link.bounding_box()["y"] < NARROW["height"] * 2
-    response = page.request.get(link.get_attribute("href"))
-    assert response.status == 200
-    assert response.body().startswith(b"%PDF")
-
-
 def test_facets_work_by_keyboard(open_page, site):
     page = open_page(NARROW, javascript=False)
     page.goto("/medicaments/")

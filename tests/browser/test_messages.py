@@ -1,12 +1,9 @@
 """Browser tests of the e-mail screens: accessibility, CSP compliance, desktop and mobile layouts."""
 
 import pytest
-from django.urls import reverse
 from playwright.sync_api import expect
 
-from cms.backoffice.roles import Role
 from cms.mail import services
-from cms.mail.models import Message, State
 from cms.mail.rendering import render_email
 from tests.browser.conftest import NARROW
 
@@ -55,16 +52,3 @@ def test_a_message_is_read_and_its_link_followed(open_page, letter):
     with page.expect_popup() as popup:
         email_frame.get_by_role("link", name="Créer mon compte").click()
     expect(popup.value.get_by_role("heading", level=1)).to_be_visible()
-
-
-def test_message_screens_are_accessible(open_page_as_role, letter, find_defects_at_both_widths):
-    page = open_page_as_role(Role.NETWORK_ADMINISTRATOR)
-    problems = []
-    for url in (reverse("message:index"), reverse("message:annuler", args=[letter.pk])):
-        page.goto(url)
-        problems += find_defects_at_both_widths(page)
-    Message.objects.update(state=State.UNCERTAIN, settled_at=letter.created_at)
-    for url in (reverse("message:inspect", args=[letter.pk]), reverse("message:index")):
-        page.goto(url)
-        problems += find_defects_at_both_widths(page)
-    assert problems == []

@@ -4,10 +4,12 @@ import pytest
 from playwright.sync_api import expect
 
 from association.organisations.models import Department
+from cms.site.pages.models import ImageCredit
 from tests import factories
-from tests.browser.conftest import NARROW
+from tests.browser.conftest import NARROW, WIDE
 from tests.full_site import create_members
-from tests.public_site import add_member
+from tests.public_site import add_member, create_image
+from tests.section_blocks import publish_with_blocks
 
 pytestmark = pytest.mark.browser
 
@@ -95,3 +97,16 @@ def test_map_groups_places_at_one_address_and_follows_the_filters(page, site, fi
     page.goto("/adherents/?departement=31", wait_until="networkidle")
     expect(page.locator(".place")).to_have_count(2)
     expect(page.get_by_text("2 lieux sur la carte.")).to_be_visible()
+
+
+def test_hero_photo_is_not_cropped_twice_and_has_its_credit_below(site, page):
+    image = create_image()
+    ImageCredit.objects.create(image=image, author="Claire Exemple")
+    publish_with_blocks(site.home, ("hero", {"image": image, "layout": "side"}))
+    page.goto("/")
+    for viewport in (WIDE, NARROW):
+        page.set_viewport_size(viewport)
+        photo = page.locator(".hero__photo").bounding_box()
+        credit = page.get_by_text("Crédit").bounding_box()
+        assert photo["width"] / photo["height"] == pytest.approx(4 / 3, abs=0.01)
+        assert (credit["x"], credit["y"]) == pytest.approx((photo["x"], photo["y"] + photo["height"]), abs=1)

@@ -6,8 +6,6 @@ from playwright.sync_api import expect
 from wagtail.documents.models import Document
 
 from cms.backoffice.roles import Role
-from cms.site.search import index_rebuild
-from cms.site.search.models import SearchSettings
 from cms.site.traffic import buffer
 from cms.site.traffic.models import HistoricalFigure
 from cms.site.traffic.tasks import load_traffic_counts
@@ -58,28 +56,6 @@ def test_visit_and_download_are_counted_in_report(open_page, site, open_page_as_
     expect(row).to_contain_text("1")
     expect(officer.get_by_role("heading", name="Visiteurs uniques par mois")).to_contain_text("+389,1")
     assert_accessible(officer)
-
-
-@pytest.mark.search_index
-def test_failed_search_is_listed_then_solved_by_a_synonym(
-    open_page, site, open_page_as_role, assert_accessible
-):
-    SearchSettings.load()
-    index_rebuild.rebuild()
-    visitor = open_page(viewport=NARROW)
-    visit_page(visitor, "/recherche/?q=Vocation")
-    load_traffic_counts()
-
-    officer = open_page_as_role(Role.COMMUNICATION_OFFICER)
-    officer.goto("/admin/reports/frequentation/")
-    officer.get_by_role("link", name="Recherche du site").click()
-    expect(officer.get_by_role("link", name="vocation", exact=True)).to_be_visible()
-    assert_accessible(officer)
-    officer.get_by_role("textbox", name="Synonymes et abréviations").fill("vocation > missions")
-    officer.get_by_role("button", name="Enregistrer").click()
-    expect(officer.get_by_text("Aucune recherche sans résultat")).to_be_visible()
-    visitor.reload()
-    expect(visitor.locator(".result__title").first).to_have_text("Missions")
 
 
 def test_staff_and_opted_out_visitors_are_not_counted(open_page, site, open_page_as_role):

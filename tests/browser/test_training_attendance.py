@@ -86,3 +86,33 @@ def test_staff_roll_call_stays_on_screen_without_a_connection(session, open_page
     manager.get_by_role("button", name="Continuer").click()
     expect(manager.get_by_text("2 présences enregistrées")).to_be_visible()
     assert sorted(attendance.get_presences(session).values()) == [True, True]
+
+
+#: When the URL ends with « lent », the page's first request is answered one second after a form is submitted.
+SLOW_FIRST_ANSWER = """
+if (location.search.endsWith("lent")) {
+  const ask = window.fetch.bind(window);
+  const late = new Promise((done) => addEventListener("submit", () => setTimeout(done, 1000)));
+  window.fetch = async (...asked) => {
+    window.fetch = ask;
+    const [answer] = await Promise.all([ask(...asked), late]);
+    document.documentElement.dataset.answered = "";
+    return answer;
+  };
+}
+"""
+
+
+def test_late_answer_does_not_show_signed_attendance_as_unsigned(session, open_page):
+    morning = session.slots.first()
+    for registration in session.registrations.all():
+        attendance.record_attendance(registration=registration, slot=morning, present=True, method="paper")
+    trainer = open_page()
+    trainer.add_init_script(SLOW_FIRST_ANSWER)
+    path = AttendanceSheetLink(session, *get_session_trainers(session)).path
+    with time_machine.travel(morning.ends_at + timedelta(minutes=5)):
+        trainer.goto(f"{path}?demi-journee={morning.pk}&lent")
+        trainer.get_by_role("button", name="Je certifie ces présences").click()
+        trainer.wait_for_selector("html[data-answered]")
+        trainer.wait_for_timeout(300)  # A late response would show the attendance as unsigned again.
+        expect(trainer.get_by_text("Ces présences sont signées")).to_be_visible()

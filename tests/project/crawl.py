@@ -26,6 +26,7 @@ from tests.project.forbidden_data import (
 from tests.project.links import extract_admin_links, get_links_denied_by_table, is_link_denied
 from tests.project.routes import get_routes, iter_page_routes
 from tests.project.sample_urls import build_url, fill_page_subpath
+from tests.project.upload_pages import UPLOAD_PAGES, UPLOAD_PAGES_CHECKED_ELSEWHERE
 from tests.project.visitors import ALLOWED, DENIED, LOGIN, cache_authentication, classify_response
 
 #: Generic POST data that most forms accept.
@@ -276,3 +277,25 @@ def crawl(visitors, method, tried, table):
             for problem in problems
         ]
     return outcomes, faults
+
+
+def differences(results, table):
+    return [
+        f"{method} {label}: {role} meets {mark!r}, "
+        f"the table says {table.get((label, method), {}).get(role)!r}"
+        for (label, method), marks in results.items()
+        for role, mark in marks.items()
+        if table.get((label, method), {}).get(role) != mark
+    ]
+
+
+def find_screen_faults(target, visitor, response, table):
+    """Return how the answer to a GET differs from the table, and its links that refuse the visitor."""
+    text = get_response_text(response)
+    outcome = classify_response(response, target.url)
+    faults = differences({(target.label, "GET"): {visitor.name: outcome}}, table)
+    if 'type="file"' in text and target.label not in UPLOAD_PAGES | UPLOAD_PAGES_CHECKED_ELSEWHERE:
+        faults.append(f"{target.label}: add this page to tests/project/upload_pages.py")
+    return faults + [
+        f"{target.url}: {fault}" for fault in find_denied_links(visitor, text, target.url, table)
+    ]

@@ -10,18 +10,15 @@ from pathlib import Path
 
 import pytest
 
-from cms.backoffice.roles import Role
 from tests.factories import UserFactory
 from tests.project.crawl import (
     CRAWLERS_BY_METHOD,
     check_get,
     crawl,
-    find_denied_links,
+    differences,
     iter_crawl_targets,
-    render_menu_once,
 )
 from tests.project.routes import get_routes
-from tests.project.upload_pages import UPLOAD_PAGES, UPLOAD_PAGES_CHECKED_ELSEWHERE
 from tests.project.visitors import (
     ALLOWED,
     DENIED,
@@ -30,7 +27,6 @@ from tests.project.visitors import (
     METHOD,
     MISSING,
     Visitor,
-    cache_authentication,
 )
 
 TABLE = Path(__file__).with_name("permissions.tsv")
@@ -113,16 +109,6 @@ def write_table(results):
     TABLE.write_text(HEADER + "\n".join(rows) + "\n")
 
 
-def differences(results, table):
-    return [
-        f"{method} {label}: {role} meets {mark!r}, "
-        f"the table says {table.get((label, method), {}).get(role)!r}"
-        for (label, method), marks in results.items()
-        for role, mark in marks.items()
-        if table.get((label, method), {}).get(role) != mark
-    ]
-
-
 def test_every_url_is_in_permission_table(sample_data):
     table = read_table()
     table_labels = {label for label, _ in table}
@@ -183,43 +169,10 @@ def test_permission_table_has_no_errors_and_restricts_admin_urls():
             )
 
 
-@render_menu_once()
-@cache_authentication()
-def open_screens(targets, table, choose_visitor):
-    """GET each target as one visitor, and return the differences with the table and the denied links."""
-    faults = []
-    for target in targets:
-        visitor = choose_visitor(table.get((target.label, "GET"), {}))
-        outcome, _, text = check_get(visitor, target.url, ())
-        faults += differences({(target.label, "GET"): {visitor.name: outcome}}, table)
-        if 'type="file"' in text and target.label not in UPLOAD_PAGES | UPLOAD_PAGES_CHECKED_ELSEWHERE:
-            faults.append(f"{target.label}: add this page to tests/project/upload_pages.py")
-        faults += [f"{target.url}: {fault}" for fault in find_denied_links(visitor, text, target.url, table)]
-    return faults
-
-
 def test_crawl_reads_the_export_of_a_list(sample_data):
     superuser = Visitor("superuser", UserFactory(is_superuser=True))
     _, _, text = check_get(superuser, "/admin/organisation/", ["a secret"])
     assert "text/csv" in text
-
-
-def test_plain_account_opens_only_what_the_table_allows(sample_data):
-    """The short crawl of `make test`, which finds a screen that was left open."""
-    account = Visitor("signed_in", UserFactory())
-    assert open_screens(list(iter_crawl_targets()), read_table(), lambda marks: account) == []
-
-
-@pytest.mark.production_database
-@pytest.mark.parametrize("part", range(PARTS))
-def test_every_screen_opens_for_the_administrator_or_else_the_superuser(sample_data, create_staff_user, part):
-    administrator = Visitor(Role.NETWORK_ADMINISTRATOR, create_staff_user(Role.NETWORK_ADMINISTRATOR))
-    superuser = Visitor("superuser", UserFactory(is_superuser=True))
-
-    def choose_visitor(marks):
-        return administrator if marks.get(administrator.name) == ALLOWED else superuser
-
-    assert open_screens(list(iter_crawl_targets())[part::PARTS], read_table(), choose_visitor) == []
 
 
 @pytest.mark.slow

@@ -1,11 +1,11 @@
-"""Votes cast offline show a notice and are sent once when the connection returns."""
+"""Browser tests of the voting page of a telephone: it follows the meeting, and survives a lost connection."""
 
 import pytest
 from playwright.sync_api import expect
 
 from association.governance.models import SecretVote
 from association.governance.votes.rules.tallies import AGAINST
-from association.governance.votes.services import ballots, voting_codes
+from association.governance.votes.services import ballots
 from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.factories import get_participant
 from tests.association.governance.vote_helpers import (
@@ -59,17 +59,18 @@ def test_offline_vote_is_sent_once_on_reconnection(live_server, open_page_as_use
     assert SecretVote.objects.count() == 2
 
 
-def test_voting_code_allows_voting_without_an_account(live_server, open_page):
+def test_phone_shows_a_new_vote_by_itself_and_lets_it_be_changed(
+    live_server, open_page_as_user, assert_accessible
+):
     meeting = create_open_assembly()
-    code = voting_codes.issue_code(participant=get_participant(meeting, "Hôpitaux 1"))
+    phone = open_page_as_user(create_account_for(get_participant(meeting, "Hôpitaux 1").person), NARROW)
+    phone.goto(PAGE)
+    expect(phone.get_by_text("Aucun vote n’est ouvert")).to_be_visible()
     ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
-    phone = open_page(NARROW)
-    phone.goto("/vote/")
-    phone.get_by_label("Code de vote").fill(code)
-    phone.get_by_role("button", name="Valider").click()
     vote_in_favour(phone)
     expect(phone.get_by_text("Votre vote est enregistré : Pour")).to_be_visible()
     phone.get_by_text("Modifier mon vote").click()
     phone.get_by_label("Contre").check()
     phone.get_by_role("button", name="Remplacer mon vote").click()
     expect(phone.get_by_text("Votre vote est enregistré : Contre")).to_be_visible()
+    assert_accessible(phone, fits=True)

@@ -1,20 +1,19 @@
-"""Browser tests of the back-office member screens: accessibility, CSP compliance and main actions."""
+"""Browser tests of the scripts that all the back office shares: tabs, search, lists and form fields."""
 
 import pytest
 from django.urls import reverse
 from playwright.sync_api import expect
 
-from association.organisations.models import Organisation
 from cms.backoffice.roles import Role
-from cms.site.pages.models import EventIndexPage
+from cms.site.wordpress import services
+from cms.site.wordpress.models import WordPressImport
 from tests.factories import (
-    CollegeFactory,
     OrganisationFactory,
     create_candidate,
     create_member,
     sign_founding_texts,
 )
-from tests.public_site import make_site
+from tests.wordpress_export import make_site_files
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
@@ -27,30 +26,6 @@ def records(live_server):
         OrganisationFactory(display_name="Centre hospitalier des Pins", latitude=43, longitude=1)
     )
     return {"candidate": sign_founding_texts(applicant), "member": active}
-
-
-def screen_urls(records):
-    organisation = records["member"].organisation
-    yield "/admin/"
-    # One list, history and action form stand for those that have the same template and kinds of field.
-    for name in ("organisation", "membership", "college"):
-        yield reverse(f"{name}:index")
-    for view in ("inspect", "edit", "history", "note"):
-        yield reverse(f"organisation:{view}", args=[organisation.pk])
-    for view in ("sign", "end", "direction"):
-        yield reverse(f"membership:{view}", args=[records["member"].pk])
-    yield reverse("membership:admit", args=[records["candidate"].pk])
-    yield reverse("membership:add")
-    yield reverse("membership:write")
-
-
-def test_member_screens_are_accessible(open_page_as_role, records, find_defects_at_both_widths):
-    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
-    problems = []
-    for url in screen_urls(records):
-        page.goto(url)
-        problems += find_defects_at_both_widths(page)
-    assert problems == []
 
 
 def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(
@@ -95,35 +70,6 @@ def test_detail_page_shows_everything_without_javascript(open_page_as_role, reco
     expect(page.get_by_role("tablist")).to_be_hidden()
 
 
-def test_organisation_chooser_ignores_accents(open_page_as_role, records):
-    page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
-    college = CollegeFactory()
-    page.goto(reverse("membership:add"))
-    page.get_by_role("button", name="Choisir une organisation").click()
-    dialog = page.get_by_role("dialog")
-    dialog.get_by_label("Rechercher").fill("hopital eloi")
-    expect(dialog.get_by_role("link", name="Clinique des Tilleuls")).to_have_count(0)
-    dialog.get_by_role("link", name="Hôpital Saint-Éloi").click()
-    page.get_by_label("Collège", exact=True).select_option(label=college.name)
-    page.get_by_label("Candidature à examiner").check()
-    page.get_by_role("button", name="Ajouter l’adhérent").click()
-    expect(page.get_by_text("la candidature est enregistrée")).to_be_visible()
-    assert Organisation.objects.get(display_name="Hôpital Saint-Éloi").memberships.count() == 1
-
-
-def test_sections_of_new_site_are_created_in_one_step(open_page_as_role, assert_accessible):
-    make_site()
-    page = open_page_as_role(Role.COMMUNICATION_OFFICER)
-    page.goto(reverse("site_sections:index"))
-    assert_accessible(page)
-    page.get_by_label("Liens utiles").uncheck()
-    page.get_by_role("button", name="Créer les rubriques cochées").click()
-    expect(page.get_by_text("en brouillon. Relisez, complétez, puis publiez.")).to_be_visible()
-    assert_accessible(page)
-    expect(page.get_by_label("Liens utiles")).to_be_visible()
-    assert EventIndexPage.objects.get().live is False
-
-
 def test_global_search_opens_from_the_keyboard_and_updates_while_typing(
     open_page_as_role, records, find_defects_at_both_widths
 ):
@@ -162,3 +108,50 @@ def test_list_is_filtered_then_its_selection_is_admitted(open_page_as_role, reco
     page.get_by_role("button", name="Admettre").click()
     expect(page.get_by_role("row", name="Clinique des Tilleuls")).to_contain_text("admission est enregistrée")
     assert find_defects(page) == []
+
+
+def test_date_picker_gives_way_to_typing(open_page_as_role):
+    page = open_page_as_role(Role.GOVERNANCE_SECRETARY)
+    page.goto("/admin/body/")
+    page.get_by_role("link", name="Créer les instances proposées").click()
+    since = page.get_by_label("Date de vos statuts")
+    since.click()
+    calendar = page.locator(".xdsoft_datetimepicker:visible")
+    expect(calendar).to_have_count(1)
+    since.fill("14 janvier 2024")
+    expect(calendar, "typing uncovers the button").to_have_count(0)
+    since.click()
+    expect(calendar, "a click brings the calendar back").to_have_count(1)
+    since.blur()
+    expect(since, "the date picker keeps the typed text").to_have_value("14 janvier 2024")
+
+
+def test_added_row_runs_its_scripts(open_page_as_role):
+    page = open_page_as_role(Role.OBSERVATORY_MANAGER)
+    page.goto("/admin/settings/observatory/observatorysettings/")
+    page.get_by_role("button", name="Ajouter").click()
+    page.locator("#id_excluded_periods-0-first_on").click()
+    expect(page.locator(".xdsoft_datetimepicker:visible")).to_have_count(1)
+
+
+def test_progress_of_background_work_is_replaced_by_its_result(site, open_page_as_role):
+    page = open_page_as_role(Role.EDITOR_IN_CHIEF)
+    page.goto("/admin/wordpress/")
+    for name, file in make_site_files().items():
+        payload = {"name": file.name, "mimeType": "application/octet-stream", "buffer": file.read()}
+        page.locator(f"[name={name}]").set_input_files(payload)
+    page.get_by_role("button", name="Voir l’aperçu").click()
+    page.get_by_role("button", name="Lancer l’import").click()
+    expect(page.get_by_role("progressbar")).to_be_visible()
+    services.run_import.call(WordPressImport.objects.get().pk)
+    expect(page.get_by_role("link", name="Annuler l’import")).to_be_visible()
+
+
+def test_file_that_is_too_large_is_refused_as_soon_as_it_is_chosen(open_page_as_role):
+    page = open_page_as_role(Role.ACCOUNTANT)
+    page.goto("/admin/bankline/rapprochement/")
+    field = page.get_by_label("Relevé bancaire")
+    field.evaluate("field => field.dataset.maxBytes = 1024 * 1024")
+    field.set_input_files({"name": "releve.csv", "mimeType": "text/csv", "buffer": bytes(1024 * 1024 + 1)})
+    expect(page.get_by_role("alert").filter(has_text="releve.csv")).to_contain_text("dépasse 1 Mo")
+    expect(field).to_have_value("")

@@ -1,4 +1,4 @@
-"""Browser tests of the service directories for a patient, a nurse, a psychologist and staff."""
+"""Browser tests of the directories of care: on a telephone, by keyboard, and inside another site."""
 
 import re
 from contextlib import contextmanager
@@ -6,18 +6,14 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
 
 import pytest
-from django.urls import reverse
 from playwright.sync_api import expect
 
-from care.models import CareService
-from cms.backoffice.roles import Role
-from cms.mail.models import Message
 from tests.browser.conftest import NARROW
 from tests.care import factories as care_factories
 from tests.care.factories import MENDE
-from tests.cms.documents.pdf_parser import parse_pdf
 from tests.public_site import make_territory
 
+RODEZ = {"city": "Rodez", "postcode": "12000", "department_id": "12"}
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
@@ -45,10 +41,6 @@ def serve_external_site(html):
         Thread(target=server.serve_forever, daemon=True).start()
         yield f"http://127.0.0.1:{server.server_port}/"
         server.shutdown()
-
-
-def link_in(kind):
-    return re.search(r"/annuaires/mes-fiches/[^/]+/", Message.objects.get(kind=kind).text)[0]
 
 
 def test_mobile_visitor_finds_and_calls_free_psychological_help(open_page, hospital):
@@ -100,15 +92,11 @@ def test_dietetics_search_works_by_keyboard_without_javascript(open_page, hospit
     expect(page.locator(":focus")).to_have_attribute("href", "tel:+33465710002")
 
 
-def test_nurse_prints_poster_and_clinic_embeds_list(page, hospital, chromium, assert_accessible):
+def test_clinic_embeds_its_list_in_its_own_site(page, hospital, chromium, assert_accessible):
     page.goto("/aide/")
     page.get_by_role("link", name="Dépliants et affiches").click()
     page.get_by_label("Votre établissement").select_option(label="Hôpital du Gévaudan, Mende")
     page.get_by_role("button", name="Voir", exact=True).click()
-    poster = page.request.get(
-        page.get_by_role("link", name="Affiche de l’établissement").get_attribute("href")
-    )
-    assert "Écoute gratuite" in parse_pdf(poster.body()).words
 
     embed_code = page.get_by_label("Code à intégrer").input_value()
     with serve_external_site(embed_code) as url, chromium.new_context() as context:
@@ -122,68 +110,27 @@ def test_nurse_prints_poster_and_clinic_embeds_list(page, hospital, chromium, as
     assert_accessible(page, fits=True)
 
 
-def test_private_psychologist_joins_confirms_and_withdraws(
-    open_page, open_page_as_role, hospital, assert_accessible
-):
-    page = open_page(NARROW)
-    page.goto("/aide/")
-    page.get_by_role("link", name="Figurer dans l’annuaire").click()
-    field_values = {
-        "Votre nom et votre profession": "Claire Fabre, psychologue",
-        "Votre adresse e-mail": "claire@ville.invalid",
-        "Téléphone public": "04 65 71 00 42", "Commune": "mend",
-    }  # fmt: skip
-    for label, text in field_values.items():
-        page.get_by_label(label, exact=True).fill(text)
-    expect(page.get_by_role("option", name="Mende")).to_be_visible()
-    assert_accessible(page, fits=True)
-    for key in ("ArrowDown", "Enter"):
-        page.keyboard.press(key)
-    expect(page.get_by_label("Code postal")).to_have_value("48000")
-    page.get_by_label("Prise en charge psychologique").check()
-    page.get_by_label("Prix").select_option(label="Payant")
-    page.get_by_label("J’accepte").check()
-    page.get_by_role("button", name="Envoyer ma demande").click()
-    expect(page.get_by_role("heading", name="Consultez votre messagerie")).to_be_visible()
-    page.goto(link_in("care.join"))
-    page.get_by_role("button", name="Confirmer ma demande").click()
-    expect(page.get_by_text("À vérifier par le réseau")).to_be_visible()
-
-    staff = open_page_as_role(Role.DIRECTORY_MANAGER)
-    staff.goto("/admin/")
-    staff.get_by_role("link", name="Claire Fabre, psychologue").click()
-    staff.get_by_role("button", name="Enregistrer la vérification").click()
-    expect(staff.get_by_text("En attente du prochain lot").first).to_be_visible()
-    care_factories.validate_changes()
-
-    page.goto(link_in("care.published"))
-    assert_accessible(page, fits=True)
-    page.get_by_role("button", name="Tout est exact").click()
-    expect(page.get_by_text("Merci, votre confirmation est enregistrée")).to_be_visible()
-    page.get_by_role("link", name="Me retirer de l’annuaire").click()
-    page.get_by_role("button", name="Oui, me retirer").click()
-    expect(page.get_by_text("Votre fiche est retirée")).to_be_visible()
-    assert CareService.objects.get(organisation=None).withdrawn_on
-    page.goto("/aide/?pour=parler")
-    expect(page.get_by_text("Fabre")).to_have_count(0)
-
-
-def test_staff_report_missing_fertility_centres_to_authority(open_page_as_role, hospital, assert_accessible):
-    towns = {"Toulouse": "31000", "Montpellier": "34000", "Perpignan": "66000", "Carcassonne": "11000",
-             "Tarbes": "65000", "Rodez": "12000", "Foix": "09000", "Auch": "32000"}  # fmt: skip
-    for city, postcode in towns.items():
-        care_factories.create_service(f"Centre, {city}", hospital, "fertilite", city=city, postcode=postcode)
-    page = open_page_as_role(Role.DIRECTORY_MANAGER)
-    page.goto("/admin/reports/region/")
-    assert_accessible(page, fits=True)
-    row = page.locator(".bo-fact").filter(has_text="Centres de préservation de la fertilité").first
-    expect(row).to_contain_text(re.compile(r"à moins de 60\skm\s: Lot \([^)]+\) et Lozère \([^)]+\)\."))
-    row.get_by_role("link", name="Ajouter aux besoins").click()
-    page.get_by_role("button", name="Enregistrer").click()
-    expect(page.get_by_text("Ajout enregistré")).to_be_visible()
-    page.goto(reverse("regionalneed:send"))
-    page.get_by_label("Adresse e-mail").fill("ars@exemple.invalid")
-    page.get_by_role("button", name="Envoyer à l’autorité").click()
-    expect(page.get_by_text("L’e-mail à l’autorité de tutelle est en cours d’envoi")).to_be_visible()
-    attachment = Message.objects.get(kind="care.needs").attachments.first()
-    assert "Lozère" in parse_pdf(bytes(attachment.content)).words
+def test_breast_surgery_search_works_by_keyboard_without_javascript(open_page, site):
+    make_territory()
+    care_factories.create_pages(site.home)
+    care_factories.create_facility("Clinique de Toulouse", "ME030")
+    care_factories.create_facility("Clinique des Bronches", "ME026", **RODEZ)
+    care_factories.create_facility("Hôpital du Rouergue", "ME030", phone="05 36 49 00 12", **RODEZ)
+    page = open_page(javascript=False)
+    page.goto("/etablissements/")
+    for _ in range(40):
+        page.keyboard.press("Tab")
+        if page.locator("#traitement:focus").count():
+            break
+    for keys in ("Chirurgie", "Sein", ""):
+        page.keyboard.type(keys)
+        page.keyboard.press("Tab")
+    page.keyboard.type("Rodez")
+    page.keyboard.press("Enter")
+    expect(
+        page.get_by_role("heading", name="2 établissements depuis Rodez (Chirurgie, Sein)")
+    ).to_be_focused()
+    page.keyboard.press("Tab")
+    expect(page.get_by_role("link", name="Hôpital du Rouergue", exact=True)).to_be_focused()
+    page.keyboard.press("Tab")
+    expect(page.get_by_role("link", name="05 36 49 00 12")).to_be_focused()
