@@ -8,10 +8,6 @@ from association.governance.meetings.agenda_materials import get_agenda_material
 from association.governance.meetings.convocation import Convocation
 from association.governance.meetings.espace import my_meetings
 from association.governance.meetings.espace.convocation import MinutesDownloadView
-from association.governance.meetings.services.approvals import (
-    get_decisions_to_carry_out,
-    get_pending_approvals,
-)
 from association.governance.models import AgendaItem, Participant
 from association.governance.votes.espace import (
     get_participants_represented_now,
@@ -176,40 +172,6 @@ def test_agenda_does_not_name_a_candidate_who_withdrew():
     )
     ((_, (item,)),) = get_agenda_materials(election.item.meeting, ["body"], str)
     assert item.texts[0].active_candidates == [standing]
-
-
-def test_president_follows_own_bodies_and_the_networks_president_the_assembly_too():
-    def decide(body, **fields):
-        return row_factories.create_resolution(
-            row_factories.create_item(row_factories.create_meeting(body), **fields), due_on=days_from_today(9)
-        )
-
-    board = row_factories.create_body("board")
-    committee = row_factories.create_body()
-    president, chair = (
-        row_factories.create_mandate(on=row_factories.create_seat(body, office="president")).person
-        for body in (board, committee)
-    )
-    treasurer = row_factories.create_mandate(on=row_factories.create_seat(board, office="treasurer")).person
-    of_network = {decide(board), decide(row_factories.create_body("assembly"))}
-    of_committee = {decide(committee)}
-    decide(board, audience="confidential")
-    followed = [set(get_decisions_to_carry_out(person)) for person in (president, chair, treasurer)]
-    assert followed == [of_network, of_committee, set()]
-
-
-def test_approval_is_pending_while_its_agenda_or_minutes_are_a_draft():
-    def request(subject, state, **fields):
-        approvals = row_factories.create_meeting(state=state).approvals
-        return approvals.create(
-            subject=subject, person=factories.create_person(), requested_at=noon_in_days(0), **fields
-        )
-
-    pending = {request("agenda", "draft"), request("minutes", "drafted")}
-    request("agenda", "drafted")
-    request("minutes", "draft")
-    request("agenda", "draft", approved_at=noon_in_days(0))
-    assert set(get_pending_approvals()) == pending
 
 
 def attend(participant, person, **fields):

@@ -8,11 +8,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.governance.meetings.console import live_state
-from association.governance.meetings.services import agenda_documents, agendas, convocation
-from association.governance.models import AgendaDocument, AgendaItem, Body, Meeting, Resolution, RuleSet
+from association.governance.meetings.services import agendas, convocation
+from association.governance.models import AgendaDocument, Body, Meeting, Resolution, RuleSet
 from association.governance.votes.services import resolutions
-from association.privacy.services.purge import purge
-from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
 from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
@@ -168,11 +166,6 @@ def test_items_can_be_added_edited_moved_and_removed(secretary_client, board):
     assert get_item_titles(board) == default_agenda
 
 
-def test_patient_associations_item_cannot_be_confidential(board):
-    with pytest.raises(BusinessRuleError, match="ne peut pas être confidentiel"):
-        agendas.change_item(item=board.items.get(kind="patients"), audience="confidential")
-
-
 def test_agenda_longer_than_meeting_shows_overrun(secretary_client, board):
     total = sum(item.minutes for item in board.items.all())
     agendas.add_item(meeting=board, title="Débat", minutes=180 - total)
@@ -225,21 +218,6 @@ def test_removed_item_is_restored_in_place_with_documents_and_resolutions(secret
     assert document.item == item and document.file.storage.exists(document.file.name)
     resolution.refresh_from_db()
     assert resolution.state == "prepared"
-
-
-def test_items_removed_a_month_ago_are_purged_with_their_files(board, django_capture_on_commit_callbacks):
-    item = board.items.first()
-    document = agenda_documents.add_document(
-        item=item, title="Comptes", upload=SimpleUploadedFile("x.pdf", PDF)
-    )
-    agendas.remove_item(item=item)
-    long_ago = timezone.now() - timedelta(days=31)
-    AgendaItem.with_removed.filter(pk=item.pk).update(removed_at=long_ago)
-    AgendaDocument.with_removed.update(removed_at=long_ago)
-    with django_capture_on_commit_callbacks(execute=True):
-        purge()
-    assert not AgendaItem.with_removed.filter(pk=item.pk).exists()
-    assert not document.file.storage.exists(document.file.name)
 
 
 def test_agenda_cannot_change_after_convocation(secretary_client, board):

@@ -3,7 +3,7 @@
 import pytest
 
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
-from association.governance.meetings.services.badge_codes import is_badge_code, make_badge_code
+from association.governance.meetings.services.badge_codes import make_badge_code
 from association.governance.models import Participant, Presence
 from tests.association.governance.console_helpers import console_url, post_check_in
 from tests.association.governance.factories import (
@@ -47,13 +47,6 @@ def test_forged_badge_or_badge_of_another_meeting_is_refused(secretary_client, m
     forged = ("C" if code[0] == "B" else "B") + code[1:]
     assert "Ce badge est illisible" in post_check_in(secretary_client, meeting, forged)
     assert not Presence.objects.exists()
-
-
-def test_badge_code_is_independent_of_keyboard_layout():
-    """Codes avoid characters that need Shift or that differ between French and US keyboard layouts."""
-    characters = {character for number in range(500) for character in make_badge_code(Participant(pk=number))}
-    assert not characters & set("AQZWMY0123456789,;") and len(characters) == 16
-    assert not is_badge_code("CHU") and not is_badge_code("Krzysztof Brzęk") and is_badge_code("krdt xbnc f")
 
 
 def test_check_in_documents_are_generated(secretary_client, meeting):

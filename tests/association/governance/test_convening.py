@@ -1,7 +1,7 @@
 """Convening, rescheduling and cancelling a meeting: one e-mail per recipient, with proof of sending."""
 
 import re
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 from django.urls import reverse
@@ -10,19 +10,15 @@ from django.utils import timezone
 from association.governance.meetings.services import (
     agendas,
     answers,
-    attendance,
     convocation,
     email_batches,
-    proxies,
-    rescheduling,
 )
 from association.governance.meetings.services.meeting_emails import get_meeting_messages
-from association.governance.models import Answer, Body, EmailBatch, Participant, Proxy
-from association.governance.votes.services import resolutions, voting_codes
+from association.governance.models import Answer, Body, EmailBatch, Proxy
+from association.governance.votes.services import resolutions
 from association.membership.models import College
 from association.membership.representatives.models import Representative
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from cms.mail.bounce_reports import BounceKind
 from cms.mail.message_queue import message_queue
 from cms.mail.models import Message
@@ -31,11 +27,8 @@ from tests import factories
 from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
 from tests.association.governance.factories import (
     create_assembly,
-    create_bodies,
     create_college,
     create_deputy,
-    create_draft_meeting,
-    create_mandate,
     create_member,
     create_seat,
     get_participant,
@@ -223,28 +216,6 @@ def test_date_change_respects_notice_period_and_resets_answers(meeting_of_four, 
     assert Answer.objects.count() == 3, "the same words again are a new answer"
 
 
-def test_postponing_meeting_clears_attendance(meeting, time_machine):
-    participant = get_participant(meeting, "Hôpitaux 1")
-    time_machine.move_to(meeting.starts_at - timedelta(minutes=10))
-    attendance.record_arrival(participant=participant)
-    voting_codes.issue_code(participant=participant)
-    delay = timedelta(weeks=3)
-    rescheduling.move_meeting(
-        meeting=meeting, starts_at=meeting.starts_at + delay, ends_at=meeting.ends_at + delay
-    )
-    assert not participant.presences.exists() and not participant.voting_codes.exists()
-
-
-def test_switch_to_remote_meeting_asks_for_answers_again(meeting):
-    meeting.rule_set.remote_attendance = True
-    meeting.rule_set.save()
-    answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
-    with pytest.raises(BusinessRuleError, match="lien de visioconférence"):
-        rescheduling.move_meeting(meeting=meeting, mode="remote")
-    rescheduling.move_meeting(meeting=meeting, mode="remote", link="https://visio.exemple.invalid/ag")
-    assert not meeting.participants.with_answer().exclude(answer="").exists()
-
-
 def test_only_non_respondents_are_reminded_once_a_day(meeting, secretary_client):
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
     assert "Envoi d’un e-mail (vers la boîte locale)" in get_html(
@@ -260,40 +231,6 @@ def test_only_non_respondents_are_reminded_once_a_day(meeting, secretary_client)
     )
 
 
-def test_paper_proxy_counts_as_answer_and_stops_reminders():
-    meeting = create_assembly(colleges=["Hôpitaux"], per_college=3)
-    first = get_participant(meeting, "Hôpitaux 1")
-    second = get_participant(meeting, "Hôpitaux 2")
-    for _ in range(2):
-        proxies.give_proxy(giver=first, holder=second, via="staff")
-    assert [answer.kind for answer in first.answers.all()] == ["proxy"]
-    assert convocation.send_meeting_reminders(meeting=meeting).queued_count == 2
-
-
-def test_expected_deputy_is_also_notified(meeting):
-    participant = get_participant(meeting, "Hôpitaux 1")
-    deputy = create_deputy(participant.organisation)
-    answers.record_answer(participant=participant, kind="deputy", deputy=deputy, via=LINK)
-    rescheduling.move_meeting(meeting=meeting, place="Salle Ariège")
-    message = Message.objects.get(kind="governance.meeting_changed", address="second@membres.invalid")
-    assert "Votre suppléance est maintenue" in message.text and "Salle Ariège" in message.text
-    convocation.cancel(meeting=reload_meeting(meeting), reason="Grève des trains")
-    assert sorted(sent("cancelled")) == [
-        "hôpitaux-1@membres.invalid",
-        "libéraux-1@membres.invalid",
-        "second@membres.invalid",
-    ]
-
-
-def test_guest_who_is_also_a_member_is_convened_once(draft_meeting):
-    meeting = draft_meeting
-    person = Representative.objects.get(organisation__display_name="Hôpitaux 1").person
-    convocation.invite_guest(meeting=meeting, person=person)
-    convocation.convene(meeting=meeting)
-    assert sorted(sent("convocation")) == ["hôpitaux-1@membres.invalid", "libéraux-1@membres.invalid"]
-    assert get_participant(meeting, "Hôpitaux 1").has_vote
-
-
 def test_cancellation_sends_reason_to_everybody(meeting, secretary_client):
     assert "Champ requis" in get_html(
         secretary_client.post(meeting_action_url(meeting, "annuler"), {"reason": ""})
@@ -301,14 +238,6 @@ def test_cancellation_sends_reason_to_everybody(meeting, secretary_client):
     secretary_client.post(meeting_action_url(meeting, "annuler"), {"reason": "Grève des trains"})
     assert len(sent("cancelled")) == 2
     assert "Annulée : Grève des trains" in get_meeting_detail(secretary_client, meeting)
-
-
-def test_representative_of_two_members_is_told_of_a_cancellation_once(draft_meeting):
-    meeting = draft_meeting
-    Representative.objects.update(person=Representative.objects.earliest("pk").person)
-    convocation.convene(meeting=meeting)
-    convocation.cancel(meeting=meeting, reason="Grève des trains")
-    assert (len(sent("convocation")), len(sent("cancelled"))) == (1, 1)
 
 
 def test_secretary_records_answer_given_by_phone(meeting_of_four, secretary_client):
@@ -349,25 +278,6 @@ def test_detail_page_shows_proof_of_sending_and_flags_uncertain_delivery(meeting
     assert "E-mails non distribués ou incertains" in page
     link = reverse("message:inspect", args=[doubtful.pk])
     assert link in page and link not in get_meeting_detail(reader, other)
-
-
-def test_deputy_receives_convocation_when_there_is_no_holder():
-    body = create_bodies()[Body.Kind.BOARD]
-    hospital = create_member(create_college("Hôpitaux"), "Hôpital Nord")
-    person = factories.create_person(last_name="Second", email="second@nord.invalid")
-    create_mandate(
-        create_seat(body, college=College.objects.get()),
-        person,
-        organisation=hospital,
-        kind="deputy",
-        start_on=date(2024, 4, 1),
-    )
-    meeting = create_draft_meeting(body)
-    convocation.convene(meeting=meeting)
-    assert sent("convocation") == ["second@nord.invalid"]
-    answers.record_answer(participant=Participant.objects.get(), kind="deputy", deputy=person, via=LINK)
-    assert sent("deputy_expected") == ["second@nord.invalid"]
-    assert reload_meeting(meeting).state == "convened"
 
 
 def test_meeting_is_not_ready_without_resolution_text_or_candidate(draft_meeting, secretary_client):

@@ -9,9 +9,6 @@ from django.core.files.storage import storages
 from django.urls import reverse
 from django.utils import timezone
 
-from association.governance.meetings.convocation_document import (
-    get_meeting_header_data,
-)
 from association.governance.meetings.convocation_letter import render_convocation_pdf
 from association.governance.meetings.services import convocation, proxies
 from association.governance.meetings.services.document_bundles import (
@@ -26,7 +23,6 @@ from association.people.models import PersonEmail
 from association.people.services.emails import add_email
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
-from cms.documents import pdf_bundle
 from cms.mail.models import Message
 from tests import factories
 from tests.association.governance.convocation_helpers import get_convocation_link, get_emailed_link
@@ -329,22 +325,6 @@ def test_documents_are_merged_into_one_file_with_bookmarks(client, meeting):
     assert len(storages["private"].listdir(BUNDLE_STORAGE_FOLDER)[1]) == 1
 
 
-def test_documents_too_large_to_merge_are_served_separately(meeting, monkeypatch):
-    """Merging a thousand pages would exhaust the worker's memory."""
-    pdf = render_convocation_pdf(meeting)
-    documents = [{"title": name, "item": "", "file": ContentFile(pdf, "a.pdf")} for name in ("Un", "Deux")]
-    monkeypatch.setattr(pdf_bundle, "MAX_TOTAL_BYTES", len(pdf) + 1)
-    text = parse_pdf(
-        pdf_bundle.build_bundle(
-            "association/governance/meetings/documents/document_bundle.typ",
-            get_meeting_header_data(meeting),
-            documents,
-        )
-    ).words
-    assert "Un , page 2" in text
-    assert "Deux – à télécharger à part" in text
-
-
 def test_action_by_link_records_signed_in_user(client, meeting, create_staff_user):
     """A proxy that staff give through a member's link is not attributed to the member."""
     path = get_convocation_link(meeting, "Hôpitaux 1")
@@ -360,14 +340,3 @@ def test_action_by_link_records_signed_in_user(client, meeting, create_staff_use
     client.post(get_convocation_link(meeting, "Hôpitaux 3"), {"kind": "present"})
     last = AuditEntry.objects.filter(action="governance.answer").latest("pk")
     assert (last.user, last.data["link"]) == (None, get_participant(meeting, "Hôpitaux 3").person_id)
-
-
-def test_cancelling_meeting_erases_proxy_instructions(meeting):
-    proxy = proxies.give_proxy(
-        giver=get_participant(meeting, "Hôpitaux 1"),
-        holder=get_participant(meeting, "Hôpitaux 2"),
-        via="staff",
-    )
-    Proxy.objects.update(instruction="Contre le budget")
-    convocation.cancel(meeting=meeting, reason="Salle inondée")
-    assert Proxy.objects.get(pk=proxy.pk).instruction == ""

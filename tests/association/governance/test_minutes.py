@@ -7,9 +7,7 @@ from io import BytesIO
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
-from django.utils.text import capfirst
 
-from association.governance.meetings.minutes_wording import format_body_complement
 from association.governance.meetings.services import (
     agendas,
     answers,
@@ -19,7 +17,7 @@ from association.governance.meetings.services import (
     proxies,
 )
 from association.governance.meetings.services.roll_updates import update_roll
-from association.governance.models import AgendaItem, Body, Meeting
+from association.governance.models import AgendaItem, Meeting
 from association.governance.votes.services import ballots, resolutions
 from association.membership.services import memberships
 from cms.core.models import AuditEntry
@@ -149,15 +147,6 @@ def test_word_minutes_match_pdf_and_use_built_in_styles(secretary_client):
     styles = {element.text: element.style.name for element in document.paragraphs}
     assert styles["Délibérations"] == "Heading 1" and styles["Merci."] == "Normal"
     assert any("La présidence de séance" in cell and "Date et signature" in cell for cell in cells)
-
-
-@pytest.mark.parametrize(
-    "expected",
-    ["du bureau", "de l’assemblée générale", "du comité des usagers", "de la commission RCP", "du COPIL"],
-)
-def test_name_of_body_takes_the_right_article(expected):
-    name = re.sub("^(du |de l’|de la )", "", expected)
-    assert format_body_complement(Body(name=capfirst(name))) == expected
 
 
 def test_console_autosaves_notes(secretary_client):

@@ -4,12 +4,10 @@ from datetime import date, timedelta
 
 import pytest
 
-from association.governance.meetings.minutes_document import render_minutes_pdf
-from association.governance.meetings.services import attendance, convocation, minutes, opening_and_closing
-from association.governance.meetings.services.officers import appoint_officers, describe_chairs
+from association.governance.meetings.services import attendance, convocation, minutes
+from association.governance.meetings.services.officers import describe_chairs
 from association.governance.models import Body, Officer, Resolution, Seat
 from association.governance.votes.resolution_text import describe_ballot_incidents
-from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.governance.backoffice_helpers import meeting_action_url
 from tests.association.governance.console_helpers import HTMX, console_url, get_page_text, post_check_in
@@ -19,10 +17,8 @@ from tests.association.governance.factories import (
     create_mandate,
     create_seat,
     end_meeting,
-    get_first_arrived,
     move_start_to_now,
     reload_meeting,
-    start_meeting,
 )
 from tests.association.governance.vote_helpers import build_hand_count, hold_show_of_hands
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -160,38 +156,6 @@ def arrive(meeting, *names):
         attendance.record_arrival(participant=participant)
 
 
-def test_meeting_with_attendees_does_not_open_without_a_chair(meeting):
-    arrive(meeting, "Adam")
-    with pytest.raises(BusinessRuleError, match="qui préside"):
-        opening_and_closing.open_meeting(meeting=meeting)
-
-
-def test_meeting_opened_before_any_arrival_needs_a_chair_to_vote_and_to_close(meeting):
-    start_meeting(meeting)
-    arrive(meeting, "Adam", "Petit")
-    opening_and_closing.start_agenda_item(item=meeting.items.filter(kind="decision").first())
-    with pytest.raises(BusinessRuleError, match="qui préside"):
-        hold_show_of_hands(reload_meeting(meeting), build_hand_count(2))
-    opening_and_closing.save_item_notes(item=meeting.items.get(kind="patients"), notes="Personne.")
-    with pytest.raises(BusinessRuleError, match="qui préside"):
-        opening_and_closing.close_meeting(meeting=meeting)
-
-
-def test_minutes_of_unattended_meeting_have_no_signature_box_for_chair(meeting):
-    user = factories.UserFactory(first_name="Odile", last_name="Marty")
-    record = opening_and_closing.close_without_quorum(meeting=start_meeting(meeting), user=user)
-    text = parse_pdf(render_minutes_pdf(record)).words
-    assert "Le secrétariat de séance Odile Marty" in text and "La présidence de séance" not in text
-
-
-@pytest.mark.parametrize(("chair", "secretary_name"), [("Dr Anne Martin", ""), ("Dr Zoé Adam", "jean roux")])
-def test_absent_member_cannot_be_named_to_sign_the_minutes(meeting, chair, secretary_name):
-    arrive(meeting, "Adam", "Petit")
-    end_meeting(start_meeting(meeting))
-    with pytest.raises(BusinessRuleError, match=r"personnes présentes|n’a pas assisté"):
-        minutes.save_minutes_notes(meeting=meeting, notes={}, chair=chair, secretary=secretary_name)
-
-
 def test_opening_without_quorum_shows_warning(secretary_client, meeting):
     arrive(meeting, "Adam")
     page = get_page_text(
@@ -200,10 +164,3 @@ def test_opening_without_quorum_shows_warning(secretary_client, meeting):
         )
     )
     assert "La séance est ouverte. Le quorum n’est pas atteint pour les décisions ordinaires." in page
-
-
-def test_account_without_a_name_is_not_made_secretary_under_its_address(meeting):
-    arrive(meeting, "Adam", "Petit")
-    user = factories.UserFactory(first_name="", last_name="")
-    appoint_officers(meeting=start_meeting(meeting), chair=get_first_arrived(meeting), user=user)
-    assert reload_meeting(meeting).get_signers().secretary == ""

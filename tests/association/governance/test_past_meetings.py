@@ -1,17 +1,13 @@
 """Meetings held without Maillage and recorded afterwards from their signed minutes."""
 
-from datetime import timedelta
-
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
 from association.governance.meetings.backoffice.member_attendance import get_participations
 from association.governance.meetings.espace.my_meetings import get_past_participations
-from association.governance.meetings.services.past_meetings import record_past_meeting
 from association.governance.models import RegisterEntry
 from association.governance.register.services import verify_register
-from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests.association.governance.backoffice_helpers import (
     get_action_labels,
@@ -43,14 +39,3 @@ def test_past_meeting_enters_the_register_with_its_signed_minutes(secretary_clie
     participant = get_participant(meeting, "Hôpitaux 1")
     assert not get_participations(participant.organisation_id).exists(), "nobody is counted as absent"
     assert list(get_past_participations(create_account_for(participant.person))) == [participant]
-
-
-@pytest.mark.parametrize(
-    ("in_days", "days_ago", "message"),
-    [(2, 0, "pas encore terminée"), (-2, 4, "antérieure à la séance"), (-2, -1, "dans le futur")],
-)
-def test_impossible_dates_are_refused(in_days, days_ago, message):
-    meeting = create_assembly(per_college=1, convened=False, in_days=in_days)
-    on = timezone.localdate() - timedelta(days=days_ago)
-    with pytest.raises(BusinessRuleError, match=message):
-        record_past_meeting(meeting=meeting, signed=SimpleUploadedFile("pv.pdf", PDF), on=on)

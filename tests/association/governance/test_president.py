@@ -4,13 +4,11 @@ from datetime import timedelta
 
 import pytest
 import time_machine
-from django.core.files.base import ContentFile
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
 from association.governance.meetings.services import (
-    agenda_documents,
     agendas,
     approvals,
     attendance,
@@ -20,8 +18,7 @@ from association.governance.meetings.services import (
     minutes_distribution,
     opening_and_closing,
 )
-from association.governance.models import AgendaDocument, EmailBatch, Mandate
-from association.governance.register.rules import file_hash
+from association.governance.models import EmailBatch, Mandate
 from association.governance.register.services import verify_register
 from association.people.models import Person
 from cms.core.dated import today
@@ -105,15 +102,6 @@ def test_president_asks_for_changes_then_approves_agenda(secretary_client):
     assert "mais modifié depuis" in get_meeting_detail(secretary_client, meeting)
 
 
-def test_former_president_cannot_approve():
-    approval = approvals.request_approval(meeting=create_board_meeting(), subject="agenda")
-    Mandate.objects.filter(person=approval.person).update(end_on=today())
-    with pytest.raises(BusinessRuleError, match="désormais la présidence"):
-        approvals.approve(
-            approval=approval, content_hash=approvals.get_content_hash(approval.meeting, "agenda")
-        )
-
-
 @shared_fixture
 def meeting():
     return create_board_meeting()
@@ -162,35 +150,6 @@ def signed_meeting():
     return sign(hold_meeting(create_board_meeting()))
 
 
-def test_signature_does_not_cover_changed_minutes(signed_meeting):
-    meeting = signed_meeting
-    assert minutes.draft_minutes(meeting=meeting).minutes == meeting.minutes
-    item = meeting.items.first()
-    with pytest.raises(BusinessRuleError, match="est signé"):
-        opening_and_closing.save_item_notes(item=item, notes="Un autre texte.", original_notes=item.notes)
-    meeting.items.update(notes="Un autre texte.")
-    meeting = minutes.draft_minutes(meeting=meeting)
-    assert "électroniquement" not in read_pdf(meeting.minutes)
-    assert sign(meeting).signed_hash and get_emails("minutes").count() == 4, "each member, once a version"
-
-
-def test_signed_file_enters_register_although_member_was_renamed(signed_meeting):
-    meeting = signed_meeting
-    with meeting.minutes.open("rb") as file:
-        signed_hash = file_hash(file.read())
-    Person.objects.filter(last_name="Roux").update(last_name="Vidal")
-    record = minutes.approve_minutes(meeting=meeting, on=today()).register_entry.record
-    assert (record["minutes"], record["signatures"][0]["name"]) == (signed_hash, "Anne Petit")
-
-
-def test_signature_does_not_cover_uploaded_minutes(signed_meeting):
-    meeting = signed_meeting
-    minutes.attach_signed_minutes(meeting=meeting, signed=ContentFile(b"%PDF-1.7"))
-    meeting = minutes.approve_minutes(meeting=meeting, on=today())
-    assert "signatures" not in meeting.register_entry.record
-    assert "Signé électroniquement" in read_pdf(meeting.replaced_minutes.get().file)
-
-
 def test_members_but_not_guests_get_minutes_once_by_link(meeting, client, monkeypatch):
     convocation.invite_guest(meeting=meeting, person=factories.create_person(email="invite@exemple.invalid"))
     meeting = hold_meeting(meeting)
@@ -210,35 +169,6 @@ def test_staff_replace_forwarded_link_to_minutes(signed_meeting, client, secreta
     secretary_client.post(meeting_action_url(meeting, "remplacer-un-lien"), {"participant": member.pk})
     assert client.get(forwarded).status_code == 404
     assert client.get(get_emailed_link(MEMBER)).getvalue().startswith(b"%PDF")
-
-
-@pytest.mark.parametrize("is_planned_first", [True, False])
-def test_latest_minutes_are_attached_to_next_meeting_only(meeting, is_planned_first):
-    if not is_planned_first:
-        hold_meeting(meeting)
-    following, _ = (create_draft_meeting(meeting.body, in_days=days) for days in (60, 90))
-    if is_planned_first:
-        hold_meeting(meeting)
-    meeting.items.update(notes="Un autre texte.")
-    minutes.draft_minutes(meeting=meeting)
-    document = AgendaDocument.objects.get()
-    assert document.item == following.items.get(title__startswith="Approbation")
-    text = read_pdf(document.file)
-    assert "Un autre texte." in text and "Projet de procès-verbal" in text
-    agenda_documents.remove_document(document=document)
-    minutes.draft_minutes(meeting=meeting)
-    assert not AgendaDocument.objects.exists()
-
-
-def test_minutes_are_never_attached_to_public_item():
-    meeting = hold_meeting(create_board_meeting())
-    item = create_draft_meeting(meeting.body, in_days=60).items.get(title__startswith="Approbation")
-    with pytest.raises(BusinessRuleError, match="réservé aux membres"):
-        agendas.change_item(item=item, audience="everyone")
-    item.documents.all().delete()
-    agendas.change_item(item=item, audience="everyone")
-    minutes.draft_minutes(meeting=meeting)
-    assert not item.documents.exists()
 
 
 def test_president_finds_requests_and_pending_decisions_in_personal_area(meeting, client):

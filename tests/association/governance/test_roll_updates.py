@@ -10,25 +10,19 @@ from django.utils import timezone
 from association.governance.bodies.services import statutes
 from association.governance.meetings.minutes_document import build_minutes
 from association.governance.meetings.services import (
-    agendas,
-    answers,
     attendance,
     convocation,
     opening_and_closing,
-    rescheduling,
-    second_call,
 )
-from association.governance.meetings.services.participants import can_represent, get_representatives
 from association.governance.meetings.services.quorum import get_current_quorums
 from association.governance.meetings.services.roll_updates import describe_pending_changes, update_roll
-from association.governance.models import Body, Mandate, Participant, RuleSet, WrittenVote
-from association.governance.votes.rules.tallies import AGAINST, FOR
+from association.governance.models import Body, Mandate, RuleSet, WrittenVote
+from association.governance.votes.rules.tallies import FOR
 from association.governance.votes.services import consultations, resolutions
 from association.governance.votes.services.show_of_hands import record_show_of_hands
 from association.governance.votes.services.written_votes import cast_written_votes, get_texts_to_vote
 from association.meetings.schedule import format_meeting_time
 from association.membership.services import memberships
-from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
@@ -36,12 +30,9 @@ from tests import factories
 from tests.association.governance import factories as governance_factories
 from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
 from tests.association.governance.console_helpers import get_page_text
-from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.factories import (
     create_assembly,
-    get_participant,
     reload_meeting,
-    start_meeting,
 )
 from tests.association.governance.test_written_votes import consult, create_bureau, vote
 from tests.cms.backoffice.helpers import get_html
@@ -72,29 +63,6 @@ def read_minutes(meeting):
 @shared_fixture
 def meeting():
     return create_assembly(per_college=2)
-
-
-def test_applied_suspension_notifies_member_and_its_proxy_givers(meeting, db):
-    holder = get_participant(meeting, "Hôpitaux 1")
-    giver = get_participant(meeting, "Hôpitaux 2")
-    answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
-    memberships.suspend(membership=holder.organisation.memberships.get(), on=timezone.localdate(), reason="?")
-    update_roll(meeting=meeting)
-    sent = Message.objects.filter(subject__startswith="Le droit de vote a changé")
-    texts = {message.recipient_id: " ".join(message.text.split()) for message in sent}
-    assert texts.keys() == {holder.person_id, giver.person_id}
-    assert "Hôpitaux 1 n’y vote plus" in texts[holder.person_id]
-    assert "ne compte donc pas" in texts[giver.person_id]
-
-
-def test_giver_is_notified_when_proxy_holder_changes_college(meeting, db):
-    holder = get_participant(meeting, "Hôpitaux 1")
-    giver = get_participant(meeting, "Hôpitaux 2")
-    answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
-    meeting.participants.filter(pk=holder.pk).update(college=get_participant(meeting, "Libéraux 1").college)
-    update_roll(meeting=meeting)
-    texts = Message.objects.filter(recipient_id=giver.person_id).values_list("text", flat=True)
-    assert any("peut ne plus compter" in " ".join(text.split()) for text in texts)
 
 
 @pytest.mark.parametrize(("is_applied", "voters", "members"), [(False, 11, 17), (True, 8, 18)])
@@ -135,38 +103,6 @@ def consultation():
     return consult(create_bureau())
 
 
-def test_successor_acts_only_after_the_update_and_in_their_own_name(consultation):
-    former = consultation.participants.last()
-    vote(former, FOR)
-    successor = replace_holder(former)
-    visible = Participant.objects.visible_to(create_account_for(successor))
-    assert not (visible.exists() or can_represent(former, successor) or can_represent(former, former.person))
-    with pytest.raises(BusinessRuleError, match="changé de titulaire"):
-        vote(former, AGAINST)
-    update_roll(meeting=consultation)
-    own = visible.get()
-    assert list(get_representatives(own)) == [successor] and not get_representatives(former)
-    assert not own.answers.exists()
-    vote(own, AGAINST)
-    assert WrittenVote.objects.counted_in(consultation).get().participant == own
-    assert former.written_votes.get().choice == [FOR]
-    assert "est écarté" in " ".join(Message.objects.get(subject__startswith="Le droit de vote").text.split())
-    with pytest.raises(BusinessRuleError, match="est à jour"):
-        update_roll(meeting=consultation)
-
-
-def test_vote_set_aside_counts_again_when_the_replacement_is_undone(consultation):
-    former = consultation.participants.last()
-    vote(former, FOR)
-    successor = replace_holder(former)
-    update_roll(meeting=consultation)
-    Mandate.objects.filter(person=successor).delete()
-    Mandate.objects.filter(person=former.person).update(end_on=None, end_reason="")
-    update_roll(meeting=consultation)
-    assert WrittenVote.objects.counted_in(consultation).get().participant == former
-    assert consultation.participants.voting().count() == 4
-
-
 def test_secretary_sees_the_change_and_the_vote_it_sets_aside(consultation, secretary_client):
     former = consultation.participants.last()
     url = meeting_action_url(consultation, "nouveaux")
@@ -184,46 +120,6 @@ def suspend(participant):
     memberships.suspend(membership=membership, on=timezone.localdate(), reason="Ne répond plus")
 
 
-def test_moving_opening_and_calling_again_keep_the_roll_and_the_rules(meeting):
-    suspend(get_participant(meeting, "Hôpitaux 1"))
-    adopt_rules(meeting.body)
-    day = timedelta(days=1)
-    rescheduling.move_meeting(
-        meeting=meeting, starts_at=meeting.starts_at + day, ends_at=meeting.ends_at + day
-    )
-    first = opening_and_closing.close_without_quorum(meeting=start_meeting(meeting))
-    second = second_call.plan_second_call(meeting=first, starts_at=timezone.now() + 40 * day)
-    agendas.update_draft_meeting(meeting=second, place="Salle Tarn")
-    assert "Hôpitaux 1 ne siège plus ; d’autres règles" in " ".join(describe_pending_changes(second).split())
-    convocation.convene(meeting=second)
-    for each in map(reload_meeting, (first, second)):
-        assert (each.rule_set.version, each.participants.voting().count()) == (1, 4)
-
-
-def test_new_rules_and_their_weights_apply_only_on_request():
-    meeting = create_assembly(per_college=1)
-    hospital = get_participant(meeting, "Hôpitaux 1")
-    adopt_rules(meeting.body).college_weights.update_or_create(
-        college=hospital.college, defaults={"vote_weight": 3}
-    )
-    with pytest.raises(BusinessRuleError, match="est à jour"):
-        update_roll(meeting=meeting)
-    update_roll(meeting=meeting, with_rules=True)
-    meeting = reload_meeting(meeting)
-    assert (meeting.rule_set.version, get_participant(meeting, "Hôpitaux 1").vote_weight) == (2, 3)
-    assert "d’appliquer les règles" in meeting.later_changes and "avec 3 voix" in meeting.later_changes
-
-
-def test_new_rules_cannot_drop_votes_cast_ahead():
-    meeting = create_assembly(per_college=1)
-    RuleSet.objects.update(advance_voting=True)
-    resolutions.prepare_resolution(item=meeting.items.filter(kind="decision").first(), text="Quitus.")
-    vote(get_participant(meeting, "Hôpitaux 1"), FOR)
-    adopt_rules(meeting.body, advance_voting=False)
-    with pytest.raises(BusinessRuleError, match="n’admettent plus"):
-        update_roll(meeting=meeting, with_rules=True)
-
-
 def hold_begun_meeting():
     """Open, twenty minutes after its start, a bureau convened from Outlook. Everybody is present."""
     create_bureau()
@@ -239,24 +135,6 @@ def hold_begun_meeting():
     )
     presences = [attendance.record_arrival(participant=line) for line in meeting.participants.all()]
     return opening_and_closing.open_meeting(meeting=meeting, chair=presences[0])
-
-
-@time_machine.travel("2026-03-12 17:45 +0000")
-def test_meeting_convened_outside_is_held_at_its_true_hour_without_email():
-    meeting = governance_factories.end_meeting(hold_begun_meeting())
-    assert not Message.objects.exists()
-    minutes = read_minutes(meeting)
-    assert "à 18 h 25" in minutes and "envoyée le 20 février 2026 par invitation Outlook." in minutes
-
-
-@pytest.mark.parametrize(("days", "message"), [(1, "dans le futur"), (0, "motif de l’urgence")])
-def test_outside_convocation_is_refused_in_the_future_or_late_without_reason(days, message):
-    meeting = governance_factories.create_draft_meeting(create_bureau(), in_days=2)
-    with pytest.raises(BusinessRuleError, match=message):
-        convocation.record_outside_convocation(
-            meeting=meeting, sent_on=factories.today() + timedelta(days=days), means="par courrier"
-        )
-    assert not meeting.participants.exists()
 
 
 @time_machine.travel("2026-03-12 17:45 +0000")

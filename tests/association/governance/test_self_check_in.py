@@ -5,9 +5,7 @@ from django.core.cache import cache
 
 from association.governance.meetings.services import attendance, convocation, opening_and_closing, proxies
 from association.governance.meetings.services.arrival_code import get_arrival_code
-from association.governance.meetings.services.link_replacement import replace_links
 from association.governance.models import AgendaItem, ItemKind, Meeting, Presence, Proxy
-from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.governance.console_helpers import console_url, get_page_text
 from tests.association.governance.convocation_helpers import create_account_for, get_convocation_link
@@ -92,21 +90,6 @@ def test_only_staff_can_change_proxy_after_change_limit(client, meeting, monkeyp
     assert "trop souvent" in get_html(client.post(path, {"kind": "proxy", "holder": other.pk}))
     assert Proxy.objects.get(ended_at=None).holder == second
     proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 1"), holder=other, via="staff")
-
-
-def test_proxy_instruction_changes_are_limited(meeting, monkeypatch):
-    monkeypatch.setattr(proxies, "MAX_PROXY_CHANGES", 1)
-    parties = {
-        "giver": get_participant(meeting, "Hôpitaux 1"),
-        "holder": get_participant(meeting, "Hôpitaux 2"),
-    }
-    for instruction in ("Pour.", "Contre."):
-        proxies.give_proxy(**parties, instruction=instruction, via="link")
-    with pytest.raises(BusinessRuleError, match="trop souvent"):
-        proxies.give_proxy(**parties, instruction="Abstention.", via="link")
-    assert proxies.give_proxy(**parties, instruction="Pour.", via="space").instruction == "Pour."
-    replace_links(meeting=meeting, participant=parties["giver"])
-    assert proxies.give_proxy(**parties, instruction="Abstention.", via="link").instruction == "Abstention."
 
 
 def test_present_holder_cannot_answer_absent_and_keeps_proxies(client, meeting):

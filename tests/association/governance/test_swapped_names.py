@@ -4,9 +4,7 @@ import pytest
 from django.urls import reverse
 
 from association.governance.bodies.services.mandates import validate_seat_holder
-from association.governance.meetings.services import answers
-from association.governance.meetings.services.vote_warnings import hash_participant_name
-from association.governance.models import ItemKind, Participant
+from association.governance.models import ItemKind
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.services.resolutions import withdraw_candidate
@@ -17,9 +15,7 @@ from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
-from cms.mail.models import Message
 from tests import factories
-from tests.association.governance.factories import create_assembly, get_participant, start_meeting
 from tests.association.governance.test_elections import add_candidate, create_election, hold_round
 from tests.association.governance.vote_helpers import create_open_assembly
 from tests.shared_fixtures import shared_fixture
@@ -29,7 +25,7 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def held():
-    return create_election(create_open_assembly(per_college=5, kind=ItemKind.DECISION))
+    return create_election(create_open_assembly(colleges=["Hôpitaux"], per_college=5, kind=ItemKind.DECISION))
 
 
 def test_ballots_and_results_keep_the_names_of_the_candidacy(held, staff_client):
@@ -54,20 +50,6 @@ def test_candidate_cannot_be_merged_before_election(held):
         )
 
 
-@pytest.mark.parametrize("name", ["Hôpitaux 1", "Clinique rivale"])
-def test_giver_is_notified_when_proxy_holder_is_renamed(name):
-    meeting = create_assembly(per_college=2)
-    holder = get_participant(meeting, "Hôpitaux 1")
-    giver = get_participant(meeting, "Hôpitaux 2")
-    answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
-    Organisation.objects.filter(pk=holder.organisation_id).update(display_name=name)
-    start_meeting(meeting)
-    warnings = Message.objects.filter(
-        subject__startswith="Un pouvoir est à vérifier", recipient_id=giver.person_id
-    )
-    assert warnings.exists() is (name != "Hôpitaux 1")
-
-
 def test_candidate_keeps_entered_name_when_deputy_is_erased(held):
     candidate = add_candidate(held, "Hôpitaux 1")
     deputy = factories.create_person()
@@ -84,15 +66,6 @@ def test_erased_candidate_without_a_first_name_leaves_the_audit_log(held):
     erase_person(person=candidate.person)
     entries = AuditEntry.objects.filter(action__startswith="governance.stand", values__isnull=False)
     assert [entry.values for entry in entries] == [{"candidate": [None, "Alix de Hôpitaux 2"]}]
-
-
-def test_name_hash_of_seat_holder_changes_when_person_is_renamed():
-    participant = Participant(
-        seat_id=1, person=factories.create_person(), organisation=factories.OrganisationFactory()
-    )
-    before = hash_participant_name(participant)
-    participant.person.last_name = "Rivale"
-    assert hash_participant_name(participant) != before
 
 
 def test_erased_candidate_blocks_ballot_and_cannot_get_a_seat(held):

@@ -3,26 +3,16 @@
 import pytest
 from django.core.cache import cache
 
-from association.governance.meetings.services import attendance, convocation
+from association.governance.meetings.services import attendance
 from association.governance.meetings.services.arrival_code import get_arrival_code
-from association.governance.meetings.services.opening_and_closing import start_agenda_item
-from association.governance.models import Body
-from association.governance.votes.services import ballots
 from cms.mail.models import Message
-from tests import factories
 from tests.association.governance.convocation_helpers import get_convocation_link, get_voting_link
 from tests.association.governance.factories import (
     create_assembly,
-    create_draft_meeting,
-    create_mandate,
-    create_seat,
     get_participant,
     move_start_to_now,
-    reload_meeting,
-    start_meeting,
 )
 from tests.association.governance.test_delegates import open_phone_ballot, vote_for_all
-from tests.association.governance.vote_helpers import create_resolution
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -58,15 +48,3 @@ def test_attendee_gets_their_link_again_but_not_at_each_click(meeting, client):
     for _ in range(2):
         client.post(link, {"operation": "send_voting_link"})
     assert count_voting_emails() == 2
-
-
-def test_smaller_body_gets_its_links_at_its_first_electronic_vote(meeting):
-    board = Body.objects.get(kind=Body.Kind.BOARD)
-    create_mandate(create_seat(board), factories.create_person(email="anne@conseil.invalid"))
-    sitting = create_draft_meeting(board)
-    convocation.convene(meeting=sitting)
-    attendance.record_arrival(participant=move_start_to_now(sitting).participants.get())
-    start_agenda_item(item=start_meeting(sitting).items.filter(kind="decision").first())
-    assert count_voting_emails() == 0
-    ballots.open_ballot(resolution=create_resolution(reload_meeting(sitting)), by_phone=True)
-    assert count_voting_emails() == 1

@@ -161,3 +161,30 @@ def test_written_consultation_is_explained_by_who_took_part():
     rule = QuorumRule(RequiredFraction(1, 4), is_consultation=True)
     result = compute_quorum([RollMember(1, "H")], {1}, [], rule=rule, proxies=TWO)
     assert "1 a pris part au vote" in explain_quorum(result, rule=rule, names=NAMES)
+
+
+@pytest.mark.parametrize(
+    ("written", "options", "words"),
+    [
+        (["H2"], {}, "1 est représenté et 1 a voté par correspondance, soit 3 ;"),
+        (["H2", "H3"], {}, "1 est représenté et 2 ont voté par correspondance, soit 4 ;"),
+        (["H2"], {"by_weight": True}, "2 sont représentées et 2 sont exprimées par correspondance, soit 6 ;"),
+        ([], {"by_weight": True}, "2 sont présentes et 2 sont représentées, soit 4 ;"),
+        (["H2"], {"in_person": True}, "1 est présent (les pouvoirs ne comptent pas) ;"),
+    ],
+)
+def test_explanation_tells_proxies_from_votes_by_correspondence(written, options, words):
+    rule = QuorumRule(RequiredFraction(1, 4), **options)
+    roll = meeting(8, vote_weight=2)
+
+    result = compute_quorum(roll, {"H0"}, [GivenProxy("H1", "H0")], rule=rule, proxies=TWO, written=written)
+
+    assert words in " ".join(explain_quorum(result, rule=rule, names=NAMES).split())
+
+
+def test_an_empty_college_does_not_matter_unless_each_one_needs_its_quorum():
+    roll = [RollMember(1, "H"), RollMember(2, "L"), RollMember(3, "L", vote_weight=0)]
+
+    result = compute_quorum(roll, {1, 3}, [], rule=QUARTER, proxies=TWO)
+
+    assert (result.reached, result.whole.present, result.colleges["L"].required) == (True, 1, 0)

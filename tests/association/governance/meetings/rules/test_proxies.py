@@ -135,3 +135,11 @@ def test_blank_proxies_go_in_turn_to_the_eligible_attendee_who_holds_the_fewest(
 )
 def test_proxy_is_assigned_only_if_its_giver_is_absent_and_chose_no_holder(proxy, present, holders):
     assert choose_blank_proxy_holders(ROLL, present, [proxy], ONE) == holders
+
+
+def test_a_lapsed_proxy_is_not_blamed_on_the_cap_of_its_holder():
+    lapsed = GivenProxy("c", "a")
+
+    partition = partition_proxies(ROLL, {"a", "c"}, [GivenProxy("b", "a"), lapsed], ONE)
+
+    assert partition.uncounted == {lapsed: UncountedReason.GIVER_PRESENT}
