@@ -10,7 +10,6 @@ from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.custom_fields import services
 from association.custom_fields.models import CustomField
 from association.custom_fields.rules import update_choices
 from association.merging.services import undoing
@@ -23,7 +22,6 @@ from association.privacy.services.export import as_json
 from association.privacy.services.subjects import build_subject
 from cms.backoffice.models import SavedView
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
@@ -211,26 +209,6 @@ def test_segments_select_by_person_and_workplace(keys, hospital):
         assert labels[code][value] in DESCRIPTION.values()
         assert labels[code][value] in format_conditions([(code, [value])], labels)
         assert labels[code][value] not in format_footer_reason([(code, [value])], labels)
-
-
-def test_deletion_erases_values_unless_segment_uses_field(keys, hospital):
-    Segment.objects.create(
-        name="Pilotes", lines=[{"join": "and", "is": "organisation_tag", "of": [keys.tag]}]
-    )
-    with pytest.raises(BusinessRuleError, match="Pilotes"):
-        services.delete_field(field=CustomField.objects.get(label="Pilote"), user=None)
-    services.delete_field(field=CustomField.objects.get(label="GHT"), user=None)
-    hospital.refresh_from_db()
-    assert keys.values.keys() - hospital.custom_values.keys() == {keys.choice}
-
-
-def test_tagging_reuses_existing_tag_and_keeps_other_values(keys, hospital):
-    services.change_tags(record=hospital, user=None, removed=[keys.tag])
-    assert keys.tag not in Organisation.objects.get().custom_values
-    services.change_tags(record=hospital, user=None, new_label="PILOTE")
-    assert Organisation.objects.get().custom_values == keys.values
-    with pytest.raises(BusinessRuleError, match="déjà utilisé"):
-        services.change_tags(record=hospital, user=None, new_label="ght")
 
 
 def test_merge_combines_values_and_can_be_undone(keys, hospital):

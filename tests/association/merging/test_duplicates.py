@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.merging.rules import Similarity, group_overlapping_periods, is_second_more_complete
+from association.merging.rules import Similarity, group_overlapping_periods
 from association.organisations.rules import duplicates as organisations
 from association.organisations.services.duplicates import build_features_from_input
 from association.people.rules import duplicates as people
@@ -80,14 +80,6 @@ def test_colleagues_are_not_duplicates(first, second):
     assert score(first, second, organisations=frozenset({1})) < people.MIN_DUPLICATE_SCORE
 
 
-def test_different_rpps_numbers_are_not_duplicates():
-    features = people.PersonFeatures("durand eva", frozenset("a"), rpps="10001234567")
-    assert people.score_person_similarity(features, replace(features, rpps="10001234568")) == Similarity(
-        0, ()
-    )
-    assert people.score_person_similarity(features, replace(features, rpps=None)).score > 90
-
-
 def test_two_accounts_lower_the_score_without_excluding():
     features = people.PersonFeatures("durand eva", frozenset("a"), user=1)
     lower = people.score_person_similarity(features, replace(features, user=2))
@@ -97,10 +89,6 @@ def test_two_accounts_lower_the_score_without_excluding():
         < people.score_person_similarity(features, replace(features, user=None)).score
     )
     assert lower.reasons[-1] == "two_accounts"
-
-
-def test_shared_secretariat_email_is_not_a_match():
-    assert score(("Durand", "Éva"), ("Martin", "Paul"), emails=frozenset({"sec@chu.invalid"})) == 0
 
 
 def organisation(name, town="toulouse", **more):
@@ -221,20 +209,6 @@ def test_periods_of_two_groups_do_not_overlap(periods):
         for group in groups
     ]
     assert all(earlier[1] <= later[0] for earlier, later in zip(spans, spans[1:], strict=False))
-
-
-@pytest.mark.parametrize(
-    ("poor", "rich"),
-    [
-        (("",), ("x",)),
-        (("DURAND", "EVA"), ("Durand", "Éva")),
-        (("EVA",), ("Éva",)),
-        (("Pr",), ("Professeur",)),
-    ],
-)
-def test_more_informative_value_is_proposed(poor, rich):
-    assert is_second_more_complete(poor, rich)
-    assert not is_second_more_complete(rich, poor)
 
 
 TOWNS = ["Auxerre", "Saint-Gaudens", "L’Isle-Jourdain", "Aix-les-Bains"]

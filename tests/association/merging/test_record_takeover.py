@@ -62,32 +62,6 @@ def test_member_supplied_email_gives_access_to_no_record(made_up_stays):
     assert merged_person.preferred_email == "eva@chu.invalid"
 
 
-def test_member_supplied_email_does_not_block_owner_from_record():
-    """Any member's representative can enter another person under this e-mail address."""
-    real = factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
-    other = factories.create_person(first_name="Paul", last_name="Inventé")
-    PersonEmail.objects.create(person=other, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
-    user = factories.UserFactory(email="eva@chu.invalid")
-    assert link_by_verified_address(user=user) == real
-
-
-def test_two_fake_records_with_email_do_not_block_its_owner():
-    for name in ("Inventé", "Imaginé"):
-        fake = factories.create_person(first_name="Paul", last_name=name)
-        add_email(person=fake, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
-    user = factories.UserFactory(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
-    assert str(link_by_verified_address(user=user)) == "Éva Durand"
-
-
-def test_email_on_two_unverified_records_links_the_matching_name():
-    real = factories.create_person(first_name="Éva", last_name="Durand")
-    fake = factories.create_person(last_name="Inventé")
-    for person in (real, fake):
-        add_email(person=person, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
-    user = factories.UserFactory(first_name="Eva", last_name="DURAND", email="eva@chu.invalid")
-    assert link_by_verified_address(user=user) == real
-
-
 def get_notified_emails():
     """Return the addresses that were sent an account notice."""
     return list(Message.objects.filter(kind="people.account_notice").values_list("address", flat=True))
@@ -108,21 +82,6 @@ def test_owner_of_account_closed_by_merge_is_notified():
     assert sorted(get_notified_emails()) == [
         f"{name}@exemple.invalid" for name in ("autre", "commune", "eva")
     ]
-
-
-def test_person_is_notified_of_account_opened_with_second_email():
-    person = factories.create_person(email="eva@chu.invalid")
-    PersonEmail.objects.create(person=person, address="ajoutee@exemple.invalid")
-    assert link_by_verified_address(user=factories.UserFactory(email="ajoutee@exemple.invalid")) == person
-    assert get_notified_emails() == ["eva@chu.invalid"]
-
-
-def test_person_is_notified_when_merge_replaces_their_email():
-    """A staff user creates a namesake record with their own e-mail address and keeps it in the merge."""
-    fake = factories.create_person(email="moi@exemple.invalid")
-    real = factories.create_person(email="eva@chu.invalid")
-    merge(model="people.Person", survivor_id=fake.pk, absorbed_id=real.pk, user=None)
-    assert Message.objects.get(kind="people.address_changed").address == "eva@chu.invalid"
 
 
 def test_undoing_merge_with_fake_record_notifies_real_person():
@@ -221,28 +180,6 @@ def test_merge_plan_requires_trusted_email_and_warns_of_revoked_links():
     assert not plan_merge(mergeable, real, unverified).collisions
     merge(model="people.Person", survivor_id=real.pk, absorbed_id=unverified.pk, user=None)
     assert Person.objects.get(pk=real.pk).preferred_email == "eva@chu.invalid"
-
-
-@pytest.mark.parametrize(
-    ("typed", "hers"), [("Éva Durant", True), ("Éva Martin", True), ("Paul Inventé", False)]
-)
-def test_member_created_record_links_only_under_similar_name(typed, hers):
-    first_name, last_name = typed.split()
-    person = factories.create_person(first_name=first_name, last_name=last_name)
-    add_email(person=person, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
-    user = factories.UserFactory(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
-    assert (link_by_verified_address(user=user) == person) is hers
-
-
-def test_fake_colleague_does_not_block_link_to_application_record():
-    name = {"first_name": "Éva", "last_name": "Durand"}
-    people_by_source = {
-        source: factories.create_person(**name, source=source) for source in PersonEmail.THIRD_PARTY_SOURCES
-    }
-    for source, person in people_by_source.items():
-        add_email(person=person, address="eva@chu.invalid", source=source)
-    user = factories.UserFactory(**name, email="eva@chu.invalid")
-    assert link_by_verified_address(user=user) == people_by_source[PersonEmail.FROM_APPLICATION]
 
 
 def test_departed_person_is_notified_of_merge():

@@ -244,8 +244,8 @@ def test_invalid_values_in_entry_are_skipped():
 
 
 def test_decompression_bomb_is_refused(monkeypatch):
-    monkeypatch.setattr(streams, "MAX_UNZIPPED_STREAM_BYTES", 5 * streams.MEGABYTE)
-    bomb = b'{"pmej": [' + b" " * (50 * streams.MEGABYTE)
+    monkeypatch.setattr(streams, "MAX_UNZIPPED_STREAM_BYTES", streams.MEGABYTE)
+    bomb = b'{"pmej": [' + b" " * (5 * streams.MEGABYTE)
     batch = stage_structures(name="s.json.gz", content=gzip.compress(bomb))
     assert batch.status == "failed"
     assert "Une fois décompressé, ce fichier dépasse" in batch.error

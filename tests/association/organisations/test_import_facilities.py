@@ -13,7 +13,6 @@ from association.organisations.models import Organisation, OrganisationType
 from association.organisations.rules.name_words import ACCENTED_WORDS
 from association.records.names import normalize_for_search
 from cms.imports.confirmation import confirm
-from cms.imports.undo import undo
 from tests.cms.imports.helpers import count_states, csv_bytes, get_row_messages, upload
 from tests.factories import UserFactory
 from tests.shared_fixtures import shared_fixture
@@ -94,10 +93,6 @@ def test_names_are_kept_and_only_usual_words_get_accents(imported):
         assert accented <= {"à", *ACCENTED_WORDS.values()}
 
 
-def test_the_same_file_again_changes_nothing(imported):
-    assert count_states(upload("facilities", FILE)) == {"unchanged": 569}
-
-
 def test_staff_corrections_are_kept_or_reported(imported):
     site = Organisation.objects.get(finess="090000019")
     site.display_name = "Hôpital d’Ax-les-Thermes"
@@ -108,12 +103,6 @@ def test_staff_corrections_are_kept_or_reported(imported):
     assert count_states(second_batch) == {"unchanged": 568, "changed": 1}
     row = second_batch.rows.get(state="changed")
     assert row.changes == {"phone": ["05 61 99 99 99", "05 61 02 24 00"]}
-
-
-def test_reimport_after_undo_matches_first_import(imported):
-    undo(batch=imported, user=None)
-    assert not Organisation.objects.exists()
-    assert count_states(upload("facilities", FILE)) == {"new": 569}
 
 
 def test_non_profit_sector_is_not_overwritten_by_private():

@@ -25,11 +25,6 @@ from association.reference.loading import Vocabulary, load_vocabularies, load_vo
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture(autouse=True)
-def _loaded():
-    call_command("load_reference", verbosity=0)
-
-
 def shipped(model, tmp_path, **changes):
     """Return a model's vocabulary as a later release would bundle it.
 

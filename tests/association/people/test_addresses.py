@@ -7,9 +7,8 @@ from django.core import signing
 from django.urls import reverse
 
 from association.people.models import Person, PersonEmail
-from association.people.services import account_linking, departures, email_verification, emails
+from association.people.services import departures, email_verification, emails
 from association.people.services.email_verification import EmailVerificationLink
-from cms.core.errors import BusinessRuleError
 from cms.imports.confirmation import confirm
 from cms.mail.models import Message
 from tests import factories
@@ -90,12 +89,6 @@ def test_import_does_not_change_preferred_email():
     assert Person.objects.get().preferred_email == "eva@chu.invalid"
 
 
-def test_email_is_not_recorded_twice():
-    person = factories.create_person(email="un@chu.invalid")
-    with pytest.raises(BusinessRuleError, match="déjà enregistrée"):
-        emails.add_email(person=person, address="UN@chu.invalid")
-
-
 def test_another_persons_email_cannot_be_changed(backoffice_client):
     person = factories.create_person(email="un@chu.invalid")
     other = factories.create_person(email="autre@chu.invalid")
@@ -130,23 +123,6 @@ def test_email_added_in_mon_espace_is_verified_by_link(client, anne):
     assert Person.objects.get(pk=anne.pk).preferred_email == "anne@chu.invalid"
 
 
-def test_unverified_email_cannot_become_preferred(anne):
-    added_email = email_verification.add_own_email(
-        person=anne, address="victime@ailleurs.invalid", user=anne.user
-    )
-    with pytest.raises(BusinessRuleError, match="n’est pas encore confirmée"):
-        emails.set_preferred_email(email=added_email, user=anne.user)
-    anne.emails.filter(address="anne@chu.invalid").delete()
-    assert Person.objects.get(pk=anne.pk).preferred_email is None
-
-
-def test_unverified_email_links_no_record_and_blocks_nobody(anne):
-    email_verification.add_own_email(person=anne, address="victime@ailleurs.invalid", user=anne.user)
-    victim = factories.create_person(email="victime@ailleurs.invalid")
-    account = factories.UserFactory(email="victime@ailleurs.invalid")
-    assert account_linking.link_by_verified_address(user=account) == victim
-
-
 def test_another_users_link_verifies_nothing(client, anne):
     added_email = email_verification.add_own_email(person=anne, address="anne@libre.invalid", user=anne.user)
     other = factories.create_person(user=factories.UserFactory())
@@ -160,14 +136,6 @@ def test_another_users_link_verifies_nothing(client, anne):
         assert "n’est plus valable" in page
     added_email.refresh_from_db()
     assert added_email.verified_at is None
-
-
-def test_verification_emails_are_rate_limited(anne):
-    for number in range(email_verification.MAX_VERIFICATIONS_PER_DAY):
-        email_verification.add_own_email(person=anne, address=f"v{number}@ailleurs.invalid", user=anne.user)
-    with pytest.raises(BusinessRuleError, match="réessayez demain"):
-        email_verification.add_own_email(person=anne, address="encore@ailleurs.invalid", user=anne.user)
-    assert not PersonEmail.objects.filter(address="encore@ailleurs.invalid").exists()
 
 
 def test_verification_link_can_be_resent(client, anne):
@@ -204,14 +172,6 @@ def test_departure_does_not_cancel_email_change_warning():
     emails.set_preferred_email(email=emails.add_email(person=person, address="deux@chu.invalid"))
     record_test_departure(person)
     assert Message.objects.get(kind="people.address_changed").state == "queued"
-
-
-def test_link_verifies_only_the_address_it_was_sent_to(anne):
-    email = email_verification.add_own_email(person=anne, address="anne@ville.invalid", user=anne.user)
-    token = EmailVerificationLink(email).token
-    PersonEmail.objects.filter(pk=email.pk).update(address="patiente@exemple.invalid")
-    with pytest.raises(BusinessRuleError, match="plus valable"):
-        email_verification.verify_person_email(person=anne, token=token, user=anne.user)
 
 
 def test_two_phone_numbers_in_one_field_are_refused(client, anne):

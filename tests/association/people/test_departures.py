@@ -14,7 +14,6 @@ from association.membership.services.memberships import dissolve
 from association.merging.services.merging import merge
 from association.people.merging import get_merge_obstacles
 from association.people.models import Person
-from association.people.services.account_linking import link_by_verified_address
 from association.people.services.affiliations import begin_affiliation
 from association.people.services.departures import (
     DeparturePreview,
@@ -174,28 +173,6 @@ def test_staff_record_departure_from_detail_page(staff_client, surgeon):
     assert (
         "le décès ou le départ est annulé" in page_after_undo and "ne participe plus" not in page_after_undo
     )
-
-
-def test_staff_user_must_hand_over_before_departure(create_staff_user):
-    manager = factories.create_person(user=create_staff_user(Role.TRAINING_MANAGER))
-    with pytest.raises(BusinessRuleError, match="fermez son compte"):
-        record_departure(person=manager, reason=LEFT, on=today())
-
-
-def test_undoing_departure_notifies_address_replaced_meanwhile(surgeon):
-    record_departure(person=surgeon, reason=LEFT, on=today())
-    surgeon.emails.update(address="autre@exemple.invalid")
-    cancel_departure(person=Person.objects.get(pk=surgeon.pk))
-    message = Message.objects.filter(address="pro1@exemple.invalid").latest("pk")
-    assert message.kind == "people.address_changed"
-
-
-def test_departed_persons_record_cannot_be_claimed(db):
-    departed = factories.create_person(
-        email="elle@exemple.invalid", departed_on=today(), departure_reason=LEFT
-    )
-    assert link_by_verified_address(user=factories.UserFactory(email="elle@exemple.invalid")) is None
-    assert Person.objects.get(pk=departed.pk).user is None
 
 
 def test_departed_person_cannot_be_merged_with_record_that_has_account(db):

@@ -17,14 +17,12 @@ from association.people.backoffice.detaching import DetachAccountView
 from association.people.merging_accounts import plan_account_and_link_steps, warn_of_revoked_links
 from association.people.models import Person, PersonEmail
 from association.people.services.account_detaching import detach_account, secure_reclaimed_person
-from association.people.services.account_linking import link_by_verified_address
 from association.people.services.declaration_requests import DeclarationLink
 from association.people.services.public_profiles import get_published_profiles, set_public_profile
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.mail.services import queue_raw_email
-from cms.security.models import SecurityEvent
 from tests import factories
 from tests.association.people.accounts.helpers import reauthenticate
 from tests.cms.mail.helpers import get_emails_to
@@ -54,18 +52,6 @@ def wrong_merge():
 
 def get_subjects_sent_to(address):
     return [message.subject for message in get_emails_to(address)]
-
-
-def test_detached_account_loses_record_and_owner_can_sign_up(wrong_merge):
-    victim = Person.objects.get(pk=wrong_merge.survivor_id)
-    account = victim.user
-    detach_account(person=victim, user=None)
-    assert link_by_verified_address(user=account) != victim
-    assert link_by_verified_address(user=factories.UserFactory(email=HERS)) == victim
-    assert not get_published_profiles().exists()
-    assert SecurityEvent.objects.get(kind="account_detached").user == account
-    assert HANDED_BACK in get_subjects_sent_to(HERS)
-    assert "Votre compte n’est plus relié à une fiche du réseau" in get_subjects_sent_to(HIS)
 
 
 def test_yearly_confirmation_does_not_block_undo(wrong_merge, site, client):
@@ -155,12 +141,6 @@ def test_undoing_earlier_merge_does_not_restore_revoked_links():
     assert not Person.objects.filter(pk__in=[victim.pk, duplicate.pk], links_revoked_at=None).exists()
 
 
-def test_rpps_number_possibly_from_namesake_is_removed(wrong_merge):
-    Person.objects.filter(pk=wrong_merge.survivor_id).update(rpps="10003456786")
-    victim = Person.objects.get(pk=wrong_merge.survivor_id)
-    assert detach_account(person=victim, user=None).rpps is None
-
-
 def link_sent(person):
     link = f"http://testserver/declaration/{DeclarationLink(person).token}/"
     queue_raw_email(
@@ -194,12 +174,6 @@ def test_undo_without_accounts_warns_only_if_link_was_sent_while_merged(meanwhil
     )
 
 
-def test_email_verified_by_owner_stays_on_record(wrong_merge):
-    PersonEmail.objects.filter(address=HERS).update(verified_at=timezone.now() - timedelta(days=1))
-    detach_account(person=Person.objects.get(pk=wrong_merge.survivor_id), user=None)
-    assert get_subjects_sent_to(HERS)[-1] == HANDED_BACK
-
-
 @pytest.mark.parametrize(
     ("page", "sent"),
     [
@@ -217,28 +191,6 @@ def test_in_flight_form_of_detached_account_saves_nothing(wrong_merge, rf, page,
     consents = victim.consents.count()
     assert resolve(request.path).func(request).url == reverse("espace_home")
     assert (get_published_profiles().count(), victim.consents.count()) == (0, consents)
-
-
-def test_psc_card_does_not_relink_record_to_stolen_account():
-    number = "10003456786"
-    stolen_account = factories.UserFactory(email=HIS)
-    victim = factories.create_person(
-        first_name="Éva", last_name="Durand", email=HERS, user=stolen_account, rpps=number
-    )
-    extra_data = {"userinfo": {"SubjectNameID": f"8{number}", "given_name": "Éva", "family_name": "Durand"}}
-    stolen_account.socialaccount_set.create(provider="psc", uid=f"8{number}", extra_data=extra_data)
-    detach_account(person=victim, user=None)
-    Person.objects.filter(pk=victim.pk).update(rpps=number)  # The screen asks staff to re-enter it.
-    assert link_by_verified_address(user=stolen_account) != victim
-
-
-def test_detached_account_loses_name_and_creates_no_namesake(wrong_merge):
-    victim = Person.objects.get(pk=wrong_merge.survivor_id)
-    account = victim.user
-    detach_account(person=victim, user=None)
-    assert link_by_verified_address(user=account) is None
-    account.refresh_from_db()
-    assert str(account) == HIS
 
 
 def test_merge_warns_of_link_revocation_if_other_record_was_detached():

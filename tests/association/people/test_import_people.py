@@ -108,23 +108,6 @@ def test_row_without_number_matches_by_email_then_name_and_organisation(hospital
     assert count_states(staged(line | {"Nom": "DURAND", "Prénom": "Eva"})) == {"changed": 1}
 
 
-def test_several_rows_create_one_person_with_several_posts(hospital, clinic):
-    second = {
-        "Organisation : référence": clinic.reference,
-        "Fonction": "Vacataire",
-        "Depuis le": "02/01/2024",
-    }
-    assert count_states(staged(EVA | POST, EVA | second)) == {"new": 2}
-    batch = imported(EVA | POST, EVA | second)
-    person = Person.objects.get()
-    assert list(person.affiliations.order_by("start_on").values_list("function", "main")) == [
-        ("Praticien hospitalier", True),
-        ("Vacataire", False),
-    ]
-    undo(batch=batch, user=None)
-    assert not Person.objects.exists()
-
-
 def test_rows_for_new_person_are_combined_or_report_conflict(hospital, clinic):
     clinic_post = {"Organisation : référence": clinic.reference, "Depuis le": "02/01/2024"}
     first = {heading: cell for heading, cell in (EVA | POST).items() if heading != "Téléphone"}
@@ -145,23 +128,6 @@ def test_rows_for_new_person_are_combined_or_report_conflict(hospital, clinic):
 
 def test_duplicate_post_row_is_refused(hospital):
     assert count_states(staged(EVA | POST, EVA | POST)) == {"new": 1, "refused": 1}
-
-
-def test_import_updates_existing_person_and_undo_restores_it(hospital):
-    person = factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid", phone="1")
-    batch = imported(EVA | POST)
-    person.refresh_from_db()
-    assert (person.rpps, person.phone, person.preferred_email) == (
-        make_rpps(1),
-        "05 61 00 00 00",
-        "eva@chu.invalid",
-    )
-    assert person.emails.count() == 2
-    undo(batch=batch, user=None)
-    person.refresh_from_db()
-    assert (person.rpps, person.phone) == (None, "1")
-    assert person.emails.count() == 1
-    assert not person.affiliations.exists()
 
 
 def test_import_sets_end_date_and_service_of_existing_post(hospital):

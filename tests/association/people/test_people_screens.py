@@ -20,11 +20,9 @@ from association.people.services.consents import has_consented, record_consent
 from association.people.services.declarations import declare_interests
 from association.people.services.own_profile import edit_own_profile
 from association.reference.loading import load_vocabularies
-from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.cms.mail.helpers import get_emails_to
 
 pytestmark = pytest.mark.django_db
 
@@ -194,16 +192,6 @@ def test_chooser_distinguishes_namesakes(backoffice_client):
         page = backoffice_client.get(reverse(f"person_chooser:{view}")).text
         assert "anne@chu.invalid" in page
         assert "voleuse@exemple.invalid" in page
-
-
-@pytest.mark.parametrize("given", [True, False])
-def test_person_is_notified_of_consent_recorded_by_staff(create_staff_user, given):
-    person = factories.create_person(email="eva@chu.invalid")
-    administrator = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
-    record_consent(person=person, purpose="image", given=given, source="paper", user=administrator)
-    assert [message.subject for message in get_emails_to("eva@chu.invalid")] == [
-        "Un consentement a été enregistré à votre nom"
-    ] * given
 
 
 def test_refusal_recorded_by_staff_unpublishes_profile(backoffice_client):

@@ -15,8 +15,6 @@ from association.people.models import Person, PersonEmail
 from association.people.personal_calendar.services import (
     CalendarFeedLink,
     CalendarPageLink,
-    can_offer_calendar,
-    send_calendar_link,
 )
 from association.people.personal_calendar.sources import get_personal_events
 from care.boards.services.following import follow_board
@@ -171,20 +169,6 @@ def test_board_is_followed_and_dropped_without_an_account(client, anne):
     assert get_events(anne) == []
     client.post(path, {"unfollow": board.pk})
     assert not anne.followed_boards.exists()
-
-
-def test_offer_goes_only_to_a_mailbox_of_the_person_alone(anne):
-    anne.emails.add(PersonEmail(address="cadre@chu.invalid", source=PersonEmail.FROM_TRAINING))
-    anne.emails.add(PersonEmail(address="secretariat@chu.invalid"))
-    anne.emails.add(PersonEmail(address="direction@chu.invalid"))
-    anne.save()
-    factories.create_person(email="secretariat@chu.invalid")
-    factories.OrganisationFactory(email="Direction@chu.invalid")
-    emails = ["autre@chu.invalid", *anne.emails.values_list("address", flat=True)]
-    assert [email for email in emails if can_offer_calendar(anne, email)] == [EMAIL]
-    for email in emails:
-        send_calendar_link(address=email)
-    assert [message.address for message in Message.objects.filter(kind="people.calendar_link")] == [EMAIL]
 
 
 def test_registration_by_a_third_party_offers_no_calendar(anne):

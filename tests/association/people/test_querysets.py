@@ -120,3 +120,27 @@ def test_declaration_is_read_by_the_account_or_address_that_made_it_and_only_for
     declare(factories.create_person(), address=eva.user.email)
     assert set(get_own_declarations(eva.user)) == own
     assert not InterestDeclaration.objects.readable_by_declarant([None, ""])
+
+
+def test_ordered_doubles_have_the_name_and_a_verified_address_of_the_account_but_no_account():
+    def create_guest(address="eva@chu.invalid", first_name="Éva", user=None, **fields):
+        guest = factories.create_person(first_name=first_name, last_name="Durand", user=user)
+        values = {"source": PersonEmail.FROM_TRAINING, "preferred": True} | fields
+        PersonEmail.objects.create(person=guest, address=address, **values)
+        return guest
+
+    verified = {"verified_at": noon_in_days(-1)}
+    eva = create_guest(user=factories.UserFactory(), **verified)
+    PersonEmail.objects.create(person=eva, address="unverified@chu.invalid")
+    create_guest("paul@chu.invalid", "Paul", factories.UserFactory(), **verified)
+    double = create_guest()
+    create_guest("unverified@chu.invalid")
+    create_guest("paul@chu.invalid")
+    create_guest(first_name="Paul")
+    create_guest(user=factories.UserFactory())
+    create_guest(source=PersonEmail.FROM_APPLICATION)
+    create_guest(preferred=False)
+    create_guest(**verified)
+    PersonEmail.objects.create(person=create_guest(), address="reliable@chu.invalid")
+
+    assert list(Person.objects.ordered_doubles_of(eva.user)) == [double]

@@ -13,15 +13,14 @@ from association.people.models import Person, PersonEmail, PublicProfile
 from association.people.services import email_verification
 from association.people.services.account_linking import link_by_verified_address
 from association.people.services.declaration_requests import DeclarationLink
-from association.people.services.declarations import declare_interests, get_own_declarations
-from association.people.services.departures import cancel_departure, record_departure
+from association.people.services.declarations import declare_interests
+from association.people.services.departures import record_departure
 from association.people.services.email_verification import EmailVerificationLink
 from association.people.services.emails import add_email, remove_email, set_preferred_email
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.requests import grant_request, request_erasure
 from care.models import DirectoryContact
 from cms.backoffice.roles import Role
-from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message, State
 from cms.mail.services import cancel
@@ -148,17 +147,6 @@ def test_declaration_is_bound_to_email_its_link_was_sent_to(client, site):
     assert [dummy.declarations.readable_by_declarant([email]).count() for email in (HERS, HIS)] == [1, 0]
 
 
-def test_verification_applies_to_email_value_not_row():
-    person = with_balance(HIS)
-    row = add_email(person=person, address="aussi@exemple.invalid")
-    email_verification.verify_person_email(
-        person=person, token=EmailVerificationLink(row).token, user=person.user
-    )
-    assert email_verification.get_all_verified_addresses(person.user) == {HIS, row.address}
-    person.emails.filter(pk=row.pk).update(address=HERS)
-    assert email_verification.get_all_verified_addresses(person.user) == {HIS}
-
-
 def test_erasing_fake_record_does_not_cancel_warning(eva):
     remove_email(email=eva.emails.get())
     erase_person(person=factories.create_person(email=HERS))
@@ -176,13 +164,6 @@ def test_erasure_of_kept_record_waits_until_merge_warning_is_sent(eva, undone):
         erase_person(person=namesake)
     Message.objects.update(state=State.ACCEPTED)
     erase_person(person=namesake)
-
-
-def test_person_with_secretariat_email_reads_own_paper_declaration():
-    person = with_balance(HERS)
-    set_preferred_email(email=add_email(person=person, address="secretariat@chu.invalid"))
-    declaration = declare_interests(person=person, nothing_to_declare=True, source="paper")
-    assert list(get_own_declarations(person.user)) == [declaration]
 
 
 @pytest.fixture
@@ -256,12 +237,6 @@ def test_confirming_namesake_shows_email_and_record_and_closes_no_account(client
     namesake.to_confirm = ""
     obstacles = str(plan_merge(get_mergeable(Person), namesake, victim, {"user": "survivor"}).obstacles)
     assert f"Le compte {HERS} serait fermé" in obstacles and "Écrivez aux deux adresses" in obstacles
-
-
-def test_person_temporarily_marked_departed_is_notified(eva):
-    record_departure(person=eva, reason=Person.DepartureReason.LEFT, on=today())
-    cancel_departure(person=eva)
-    assert "fermée par erreur" in get_emails_to(HERS)[-1].subject
 
 
 def test_undone_merge_leaves_no_namesake_access_or_request(eva):

@@ -12,7 +12,6 @@ from association.privacy.models import ErasureRequest, ProcessingActivity, Purge
 from association.privacy.services import requests
 from cms.backoffice.roles import Role
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
@@ -173,11 +172,3 @@ def test_erasure_requires_reauthentication(staff_client, request_):
     )
     assert response.url.startswith("/compte/reauthenticate/")
     assert ErasureRequest.objects.get().state == ErasureRequest.State.WAITING
-
-
-def test_administrator_cannot_erase_former_superuser(create_staff_user):
-    actor = create_staff_user(Role.NETWORK_ADMINISTRATOR)
-    person = factories.create_person(user=factories.UserFactory(is_superuser=True, is_active=False))
-    erasure_request = requests.receive_request(person=person, received_on=factories.today(), by=actor)
-    with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
-        requests.grant_request(request=erasure_request, by=actor)

@@ -1,13 +1,9 @@
 """The names, addresses and numbers that an erasure treats as identifying a person."""
 
 import pytest
-from wagtail.contrib.forms.models import FormSubmission
 
-from association.people.models import PersonEmail
 from association.privacy.services.former_identifiers import add_former_identifiers
-from association.privacy.services.remaining_mentions import find_remaining_mentions, get_phone_search_terms
 from association.privacy.services.subjects import build_subject
-from cms.backoffice.changes import format_child_row
 from cms.core import audit
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
@@ -30,38 +26,6 @@ def test_name_is_matched_across_rich_text_tags_without_breaking_them(text, left)
 
 def test_name_is_redacted_in_file_name():
     assert Mentions(EVA).redact_value("CV_Eva_Durand_2.pdf") == "CV_[effacé]_2.pdf"
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("answer", "is_found"),
-    [
-        ({"nom": "Durand", "ville": "Albi", "prenom": "Éva"}, True),
-        ({"photo": "portraitEvaDurand2.jpg"}, True),
-        ({"nom": "Durand", "prenom": "Maeva"}, False),
-    ],
-)
-def test_final_search_finds_name_across_fields_or_inside_word(site, answer, is_found):
-    FormSubmission.objects.create(page=site.home, form_data=answer)
-    assert ("wagtailforms.FormSubmission" in find_remaining_mentions(EVA)) is is_found
-
-
-def test_address_replaced_by_staff_is_searched():
-    person = factories.create_person(email="avant@chu.invalid")
-    before = [format_child_row(person.emails.get())]
-    PersonEmail.objects.update(address="apres@chu.invalid")
-    audit.record(person, "wagtail.edit", changes={"emails": [before, []]})
-    assert "avant@chu.invalid" in add_former_identifiers(build_subject(person=person)).emails
-
-
-@pytest.mark.slow
-def test_rare_accents_links_and_current_or_former_phone_are_searched():
-    person = factories.create_person(first_name="Ioana", last_name="Stefanescu", phone="06 12 34 56 78")
-    audit.record(person, "wagtail.edit", changes={"phone": ["06 98 76 54 32", person.phone]})
-    texts = ("Ioana Ștefănescu", "CV%20Ioana%20Stefanescu.pdf", "+33 6 12 34 56 78", "Au 06.98.76.54.32")
-    keys = {factories.OrganisationFactory(notes=text).pk for text in texts}
-    mentions = find_remaining_mentions(build_subject(person=person), get_phone_search_terms(person))
-    assert set(mentions["organisations.Organisation"]["keys"]) == keys
 
 
 @pytest.mark.parametrize("name", ["Valbrun-Quillac", "Valbrun de Quillac"])

@@ -5,11 +5,8 @@ import pytest
 from association.merging.models import Merge
 from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
-from association.people.models import Person, PersonEmail, User
-from association.privacy.services.erasure import erase_person, get_erasure_plan
-from association.privacy.services.subjects import build_subject
-from cms.mail import services as outbox
-from cms.mail.models import Message, State
+from association.people.models import Person
+from association.privacy.services.erasure import erase_person
 from tests import factories
 from tests.shared_fixtures import shared_fixture
 
@@ -42,21 +39,3 @@ def test_undoing_merge_of_others_does_not_restore_erased_name(xaviera):
     assert "Canari" not in str(Merge.objects.get().journal)
     undo(merge=Merge.objects.get(), user=None)
     assert Person.objects.get(pk=absorbed.pk).notes == "Voir [effacé], absente jusqu’en mars"
-
-
-def test_account_closed_by_merge_is_erased_with_person():
-    survivor, absorbed = (factories.UserFactory() for _ in range(2))
-    people = [factories.create_person(email=user.email, user=user) for user in (survivor, absorbed)]
-    outbox.queue_raw_email(kind="outbox.other", to=absorbed.email, subject="Bonjour", text="…")
-    Person.objects.filter(user=absorbed).update(source=Person.SIGNED_UP, to_confirm=Person.ToConfirm.IDENTITY)
-    merge(model="people.Person", survivor_id=people[0].pk, absorbed_id=people[1].pk, user=None)
-    Message.objects.update(state=State.ACCEPTED)  # The merge notices were sent.
-    colleague = factories.UserFactory(is_active=False)
-    PersonEmail.objects.create(person=people[0], address=colleague.email)  # A shared mailbox.
-    planned = {
-        line.policy.model: line.number for line in get_erasure_plan(build_subject(person=people[0])).lines
-    }
-    outcome = erase_person(person=people[0])
-    assert {table: number for table, (_, number) in outcome.items()} == planned
-    assert User.objects.filter(pk__in=[survivor.pk, absorbed.pk, colleague.pk]).get() == colleague
-    assert not Message.objects.filter(address=absorbed.email).exists()

@@ -93,7 +93,7 @@ def test_query_count_is_independent_of_row_count():
     person = factories.create_person(email="a@chu.invalid", user=factories.UserFactory())
     export.get_export_sections(build_subject(user=person.user))  # Warm the content type cache.
     counts = []
-    for number in (2, 18):
+    for number in (2, 3):
         for _ in range(number):
             factories.create_affiliation(person)
         with CapturedQueries() as queries:

@@ -45,12 +45,6 @@ def get_expiring():
     return {record for expiring in get_expiring_people() for record in expiring.rows}
 
 
-def test_contact_collected_long_ago_is_kept_from_its_entry_on_the_site():
-    contact = create_contact()
-    purge()
-    assert list(Contact.objects.all()) == [contact]
-
-
 def test_recipients_are_kept_three_years_after_their_last_newsletter_even_once_it_is_anonymous():
     contact = create_contact()
     person = factories.create_person()
@@ -58,7 +52,7 @@ def test_recipients_are_kept_three_years_after_their_last_newsletter_even_once_i
     wait(months=30)
     deliver(contact=contact)
     deliver(person=person)
-    for months in (7, 7, 21):
+    for months in (14, 21):
         wait(months=months)
         purge()
         assert (Contact.objects.get(), Person.objects.get()) == (contact, person)

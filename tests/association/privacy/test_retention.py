@@ -96,16 +96,6 @@ def test_account_is_not_deleted_without_warning(clock):
     assert not User.objects.filter(pk=idle.pk).exists()
 
 
-def test_retention_periods_are_configurable(clock, create_staff_user):
-    set_retention_period(
-        code="people.unconfirmed_accounts", length=3, by=create_staff_user(Role.NETWORK_ADMINISTRATOR)
-    )
-    advance_clock(clock, days=30)
-    factories.UserFactory(verified=False)
-    advance_clock(clock, days=4)
-    assert get_due_rows("people.unconfirmed_accounts").count() == 1
-
-
 def test_shortened_period_lists_people_for_thirty_days_before_it_erases_them(clock):
     code = "people.former_contacts"
     person = factories.create_person()

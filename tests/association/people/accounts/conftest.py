@@ -1,7 +1,6 @@
-import socket
-
 import pytest
 from django.core.cache import cache
+from requests.adapters import HTTPAdapter
 
 from cms.backoffice.roles import Role
 from cms.settings.identity import get_psc_providers
@@ -38,17 +37,18 @@ def require_second_factor(settings):
 
 @pytest.fixture
 def psc_provider(site, settings, monkeypatch):
-    """Run a fake Pro Santé Connect provider; a request to any other host fails the test."""
+    """Run a fake Pro Santé Connect provider; a request to any other server fails the test."""
     fake = FakePscProvider()
     settings.SOCIALACCOUNT_PROVIDERS = get_psc_providers(
         client_id=CLIENT_ID, secret=CLIENT_SECRET, sandbox=False, discovery=fake.discovery
     )
-    connect = socket.create_connection
+    send = HTTPAdapter.send
 
-    def here_only(address, *args, **kwargs):
-        assert address[0] == "127.0.0.1", f"request to {address[0]}"
-        return connect(address, *args, **kwargs)
+    def here_only(adapter, request, **options):
+        if not request.url.startswith(f"{fake.issuer}/"):
+            pytest.fail(f"request to {request.url}")
+        return send(adapter, request, **options)
 
-    monkeypatch.setattr(socket, "create_connection", here_only)
+    monkeypatch.setattr(HTTPAdapter, "send", here_only)
     yield fake
     fake.close()

@@ -10,6 +10,7 @@ import json
 import secrets
 import threading
 import time
+from functools import cache
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qs, urlencode, urlsplit
 
@@ -47,10 +48,16 @@ def build_claims(number=NUMBER, first_name="Anne", last_name="Martin", **more):
     } | more
 
 
+@cache
+def get_private_key():
+    """Return the provider's key, which is slow to generate."""
+    return rsa.generate_private_key(public_exponent=65537, key_size=2048)
+
+
 class FakePscProvider(ThreadingHTTPServer):
     """A fake OpenID Connect provider that signs in `person`.
 
-    `tokens`, `userinfo` and `configured` override its responses.
+    `tokens`, `userinfo` and `configured` override its responses. It hangs up while `is_down` is set.
     """
 
     def __init__(self):
@@ -63,7 +70,8 @@ class FakePscProvider(ThreadingHTTPServer):
         self.visits = []
         self.codes = {}
         self.access = {}
-        self.key = self.signing_key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
+        self.is_down = False
+        self.key = self.signing_key = get_private_key()
         self.thread = threading.Thread(target=self.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True)
         self.thread.start()
 
@@ -74,6 +82,9 @@ class FakePscProvider(ThreadingHTTPServer):
     @property
     def discovery(self):
         return f"{self.issuer}/.well-known/wallet-openid-configuration"
+
+    def verify_request(self, request, client_address):
+        return not self.is_down
 
     def close(self):
         self.shutdown()

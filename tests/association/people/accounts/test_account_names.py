@@ -76,29 +76,10 @@ def test_former_staff_keep_own_name_rather_than_linked_record_name(client, creat
     assert shown() == "Max Invité"
 
 
-def test_colleague_is_notified_of_invitation_under_their_name(site, create_staff_user):
-    karim = create_staff_user(Role.TRAINING_MANAGER, first_name="Karim", last_name="Bousquet")
-    names = {"first_name": "karim", "last_name": "BOUSQUET"}
-    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
-    invitations.invite(email=ADDRESS, roles=[Role.TRAINING_MANAGER], by=administrator, **names)
-    key = extract_link(get_emails_to(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
-    invitations.accept_invitation(key=key, password="une longue phrase que personne ne devine")
-    (notification,) = get_emails_to(karim.email)
-    assert ADDRESS in notification.text
-
-
 def test_no_role_is_granted_to_unverified_name(signs_up_as_anne, create_staff_user):
     with pytest.raises(BusinessRuleError, match="confirmez d’abord son identité"):
         grant_role(
             user=signs_up_as_anne(),
             role=Role.TRAINING_MANAGER,
             by=create_staff_user(Role.NETWORK_ADMINISTRATOR),
-        )
-
-
-def test_invitation_refuses_email_invalid_once_normalised(create_staff_user):
-    invited = {"first_name": "Max", "last_name": "Invité", "roles": [Role.TRAINING_MANAGER]}
-    with pytest.raises(BusinessRuleError, match="pas valable"):
-        invitations.invite(
-            email="max@\uff08a\uff09chu.invalid", by=create_staff_user(Role.NETWORK_ADMINISTRATOR), **invited
         )

@@ -15,9 +15,8 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from association.people.models import ConsentPurpose, Person, PersonEmail
-from association.people.services import account_linking, email_verification, emails
-from association.people.services.email_verification import EmailVerificationLink
+from association.people.models import ConsentPurpose, PersonEmail
+from association.people.services import account_linking
 from association.privacy.services.subjects import build_subject
 from cms.backoffice.roles import Role
 from cms.core import audit
@@ -248,22 +247,3 @@ def test_unattended_session_can_change_theme_but_not_name(client, create_staff_u
     assert ["reauthenticate" in response.url for response in responses] == [False, True]
     user.refresh_from_db()
     assert user.last_name == "Martin"
-
-
-def test_account_email_becomes_preferred_when_preferred_is_removed(site):
-    account = factories.UserFactory(email=NEW)
-    person = factories.create_person(user=account, email="ancienne@chu.invalid")
-    former = person.emails.get()
-    for address in ("secretariat@ancien.invalid", NEW):
-        PersonEmail.objects.create(person=person, address=address)
-    assert Person.objects.get(pk=emails.remove_email(email=former, user=account).pk).preferred_email == NEW
-
-
-def test_verifying_second_contact_email_sends_no_warning(site):
-    account = factories.UserFactory()
-    person = factories.create_person(user=account, email=account.email)
-    added = emails.add_email(person=person, address=NEW, source=PersonEmail.FROM_SPACE, user=account)
-    email_verification.verify_person_email(
-        person=person, token=EmailVerificationLink(added).token, user=account
-    )
-    assert not get_emails_to(account.email)

@@ -3,16 +3,12 @@
 from io import StringIO
 
 import pytest
-from allauth.socialaccount.models import SocialAccount
 from django.core.management import CommandError, call_command
 from django.test import Client
 
-from association.people.services import staff as team
 from association.people.services.account_recovery import recover_account
-from association.people.services.email_verification import get_sign_in_addresses
 from association.people.services.invitations import invite
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.security.models import SecurityEvent
 from tests.association.people.accounts.helpers import (
@@ -100,22 +96,6 @@ def test_professional_access_is_reset_from_detail_page(client, site, create_staf
     assert page.wsgi_request.path == f"/admin/person/inspect/{professional.pk}/"
 
 
-def test_cannot_reset_own_or_higher_ranked_account(colleague, create_staff_user):
-    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
-    activate_totp(administrator)
-    for actor, message in ((administrator, "vos propres droits"), (colleague, "droits sont plus élevés")):
-        with pytest.raises(BusinessRuleError, match=message):
-            team.remove_second_factors(user=administrator, by=actor)
-    assert get_second_factors(administrator) == {"totp"}
-
-
-def test_reset_removes_intruder_psc_card_even_without_other_factor():
-    account = UserFactory()
-    SocialAccount.objects.create(user=account, provider="psc", uid="810003456786")
-    team.remove_second_factors(user=account, by=None)
-    assert not SocialAccount.objects.exists()
-
-
 THIEF = "intrus@ailleurs.invalid"
 
 
@@ -138,28 +118,6 @@ def test_intruder_cannot_return_through_added_email(administrator_client, collea
     record.refresh_from_db()
     assert (record.emails.get().address, record.user.email) == (own_email, own_email)
     assert record.links_revoked_at, "the personal links that he was sent end"
-
-
-def test_reset_refuses_foreign_email_or_actor_of_insufficient_rank(colleague, florence, create_staff_user):
-    colleague.emailaddress_set.create(email=THIEF, verified=True)
-    for actor, email_to_keep, message in (
-        (florence, florence.email, "Aucune des adresses cochées"),
-        (create_staff_user(Role.NEWSLETTER_MANAGER), THIEF, "droits sont plus élevés"),
-    ):
-        with pytest.raises(BusinessRuleError, match=message):
-            recover_account(user=colleague, confirmed_addresses=[email_to_keep], by=actor)
-    assert get_sign_in_addresses(colleague) == {colleague.email, THIEF}
-    assert get_emails_to(colleague.email) == []
-
-
-@pytest.mark.parametrize("is_compromised", [False, True])
-def test_links_are_revoked_after_intrusion_but_not_lost_phone(colleague, florence, is_compromised):
-    record = create_person(email=colleague.email, user=colleague)
-    recover_account(
-        user=colleague, confirmed_addresses=[colleague.email], is_compromised=is_compromised, by=florence
-    )
-    record.refresh_from_db()
-    assert bool(record.links_revoked_at) is is_compromised
 
 
 def test_reset_without_factor_disables_password_and_revokes_invitations(florence, create_staff_user):

@@ -5,7 +5,6 @@ from django.contrib.auth.password_validation import validate_password
 from django.core.exceptions import ValidationError
 
 from association.people.models import User
-from association.people.rules.browser_names import describe_device
 from cms.backoffice.roles import Role
 from tests.factories import UserFactory
 
@@ -53,24 +52,3 @@ def test_staff_password_must_be_longer(create_staff_user):
     user = create_staff_user(Role.TRAINING_MANAGER)
     with pytest.raises(ValidationError, match="au moins 15"):
         validate_password("girafe-lune-9", User.objects.get(pk=user.pk))
-
-
-@pytest.mark.parametrize(
-    ("user_agent", "expected_name"),
-    [
-        (
-            "Mozilla/5.0 (Windows NT 10.0) AppleWebKit/537.36 Chrome/140 Safari/537.36 Edg/140",
-            "Edge sur Windows",
-        ),
-        ("Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0", "Firefox sur Linux"),
-        (
-            "Mozilla/5.0 (Linux; Android 15) AppleWebKit/537.36 Chrome/140 Mobile Safari/537.36",
-            "Chrome sur Android",
-        ),
-        ("Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15) Version/18 Safari/605.1", "Safari sur Mac"),
-        ("curl/8", "Appareil inconnu"),
-        ("", "Appareil inconnu"),
-    ],
-)
-def test_browser_names_are_recognised(user_agent, expected_name):
-    assert describe_device(user_agent) == expected_name

@@ -93,14 +93,14 @@ class TestPscEntryPoint:
         assert len(params["nonce"]) > 20
 
     def test_provider_outage_shows_error_message(self, client, psc_provider):
-        psc_provider.close()
+        psc_provider.is_down = True
         page = client.post(LOGIN)
         assert page.status_code in (200, 401)
         assert "Connexion impossible" in page.text
 
     def test_provider_outage_during_callback_shows_error_message(self, client, psc_provider):
         callback_url = authorize_at_psc(client)
-        psc_provider.close()
+        psc_provider.is_down = True
         assert "Connexion impossible" in client.get(callback_url).text
 
     @pytest.mark.parametrize(("sandbox", "host"), [(False, "esw"), (True, "bas.psc")])

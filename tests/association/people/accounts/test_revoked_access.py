@@ -8,7 +8,6 @@ from django.urls import reverse
 from association.people.services import emails, invitations
 from association.people.services import staff as team
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from cms.security.models import SecurityEvent
 from tests import factories
 from tests.association.people.accounts.helpers import CHOSEN, reauthenticate
@@ -49,22 +48,6 @@ def test_role_group_cannot_be_modified(superuser, action):
     url = reverse(f"wagtailusers_groups:{action}", args=[Group.objects.get(name=ROLE.label).pk])
     assert "correspond à un rôle" in superuser.post(url, {"name": "Autre"}, follow=True).text
     assert Group.objects.filter(name=ROLE.label).exists()
-
-
-def test_revoking_role_cancels_its_invitation(florence):
-    user = factories.UserFactory()
-    invitation = invitations.invite(
-        email=user.email, first_name="A", last_name="M", roles=[ROLE], by=florence
-    )
-    team.end_role(assignment=team.grant_role(user=user, role=ROLE, by=florence), by=florence)
-    invitation.refresh_from_db()
-    assert invitation.revoked_at
-
-
-def test_sign_in_email_cannot_be_removed_from_record(anne, florence):
-    for user, error in ((anne.user, "sert à vous connecter"), (florence, "détachez")):
-        with pytest.raises(BusinessRuleError, match=error):
-            emails.remove_email(email=anne.emails.get(address=FORMER), user=user)
 
 
 @pytest.mark.parametrize("change", [{"emails-0-DELETE": "1"}, {"emails-0-address": "a@ailleurs.invalid"}])

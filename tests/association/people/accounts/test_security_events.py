@@ -146,24 +146,6 @@ def test_role_and_account_events_record_the_actor(client, site, create_staff_use
     assert get_event_kinds(colleague)[-1] == Kind.ACCESS_REFUSED
 
 
-def test_other_administrators_are_notified_of_new_administrator(site, create_staff_user):
-    actor = create_staff_user(Role.NETWORK_ADMINISTRATOR)
-    other = create_staff_user(Role.NETWORK_ADMINISTRATOR)
-    team.grant_role(user=UserFactory(), role=Role.TRAINING_MANAGER, by=actor)
-    team.grant_role(user=UserFactory(email="moi@exemple.invalid"), role=Role.NETWORK_ADMINISTRATOR, by=actor)
-    alert = Message.objects.get(kind="backoffice.security_alert")
-    assert alert.address == other.email
-    assert extract_link(alert, "/admin/equipe/")
-    assert "(moi@exemple.invalid), sans date de fin" in " ".join(alert.text.split())
-
-
-def test_administrators_are_notified_of_reopened_administrator_account(site, create_staff_user):
-    actor, other, reopened = (create_staff_user(Role.NETWORK_ADMINISTRATOR) for _ in range(3))
-    team.close_account(user=reopened, by=actor)
-    team.reopen_account(user=reopened, by=actor)
-    assert Message.objects.get(kind="backoffice.security_alert").address == other.email
-
-
 def test_removal_from_role_group_is_logged(create_staff_user):
     user = create_staff_user(Role.TRAINING_MANAGER)
     user.role_assignments.all().delete()
@@ -199,10 +181,11 @@ def test_personal_data_export_is_logged(client, site):
     assert get_event_kinds(user)[-1] == Kind.EXPORTED
 
 
-def test_repeated_failures_alert_owner_and_administrators_once(site, create_staff_user):
+def test_repeated_failures_alert_owner_and_administrators_once(site, create_staff_user, monkeypatch):
+    monkeypatch.setattr(alerts, "ACCOUNT_FAILURE_THRESHOLD", 3)
     administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     user = UserFactory()
-    for number in range(alerts.ACCOUNT_FAILURE_THRESHOLD + 3):
+    for number in range(alerts.ACCOUNT_FAILURE_THRESHOLD + 1):
         bad_password(Client(REMOTE_ADDR=f"203.0.113.{number}"), user.email)
     (owner_alert,) = get_emails_to(user.email)
     assert owner_alert.subject == "Quelqu’un essaie de se connecter à votre compte"
@@ -210,8 +193,8 @@ def test_repeated_failures_alert_owner_and_administrators_once(site, create_staf
     assert str(user) in administrator_alert.subject
 
 
-def test_repeated_failures_from_one_ip_alert_administrators(site, create_staff_user, settings):
-    settings.ACCOUNT_RATE_LIMITS = False
+def test_repeated_failures_from_one_ip_alert_administrators(site, create_staff_user, monkeypatch):
+    monkeypatch.setattr(alerts, "IP_FAILURE_THRESHOLD", 3)
     administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     for number in range(alerts.IP_FAILURE_THRESHOLD + 2):
         bad_password(Client(REMOTE_ADDR="203.0.113.9"), f"inconnu{number}@exemple.invalid")

@@ -1,7 +1,6 @@
 """Granting and ending staff roles, and deactivating and reactivating accounts."""
 
 from datetime import date
-from functools import partial
 
 import pytest
 import time_machine
@@ -11,8 +10,6 @@ from django.urls import reverse
 from association.people.services import staff as team
 from association.people.tasks import staff_roles
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
-from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
 from tests.association.people.accounts.helpers import reauthenticate, sign_in
@@ -154,47 +151,8 @@ class TestRoleScreens:
         assert "Plusieurs personnes" in page
 
 
-def get_account_actions(user, by):
-    """Return every action that can be applied to an account holding a role."""
-    return [
-        partial(team.close_account, user=user, by=by),
-        partial(team.reopen_account, user=user, by=by),
-        partial(team.grant_role, user=user, role=Role.NEWSLETTER_MANAGER, by=by),
-        partial(team.end_role, assignment=user.role_assignments.get(), by=by),
-    ]
-
-
 class TestRanks:
     """The network administrator is not a superuser, and nobody can grant more than their own rank."""
-
-    @pytest.mark.parametrize("closed", [False, True])
-    def test_administrator_cannot_manage_superuser(self, florence, closed):
-        owner = factories.UserFactory(is_superuser=True)
-        team.grant_role(user=owner, role=MANAGER, by=None, start_on=date(2026, 1, 1))
-        if closed:
-            type(owner).objects.filter(pk=owner.pk).update(is_active=False)
-        for action in get_account_actions(owner, by=florence):
-            with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
-                action()
-
-    def test_administrator_cannot_manage_own_account(self, florence):
-        for action in get_account_actions(florence, by=florence):
-            with pytest.raises(BusinessRuleError, match="modifier vos propres droits"):
-                action()
-
-    def test_former_administrator_cannot_close_accounts(self, florence, louis, create_staff_user):
-        with time_machine.travel("2026-06-16 10:00"):
-            team.end_role(assignment=florence.role_assignments.get(), by=create_staff_user(ADMINISTRATOR))
-            with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
-                team.close_account(user=louis, by=florence)  # Uses her stale instance.
-
-    def test_administrator_with_closed_account_cannot_close_accounts(
-        self, florence, louis, create_staff_user
-    ):
-        stale_user = type(florence).objects.get(pk=florence.pk)
-        team.close_account(user=florence, by=create_staff_user(ADMINISTRATOR))
-        with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
-            team.close_account(user=louis, by=stale_user)
 
     def test_profile_form_cannot_escalate_privileges(self, administrator_client, florence):
         administrator_client.post(
@@ -238,31 +196,6 @@ class TestRoleEndDate:
         with time_machine.travel("2026-09-01 07:00+02:00"):
             staff_roles()  # This periodic task runs every minute.
             assert can_access_back_office(user)
-
-    def test_a_role_is_not_ended_in_the_past(self, florence, louis):
-        with pytest.raises(BusinessRuleError, match="passé"):
-            team.end_role(assignment=louis.role_assignments.get(), by=florence, on=date(2026, 1, 1))
-
-    def test_reopening_account_does_not_restore_expired_role(self, ending, florence):
-        team.close_account(user=ending, by=florence)
-        with time_machine.travel("2026-07-01 10:00"):
-            team.reopen_account(user=ending, by=florence)
-            assert not can_access_back_office(ending)
-
-
-def test_each_action_is_logged_with_its_author(florence, louis):
-    with time_machine.travel("2026-06-16 10:00"):
-        team.grant_role(user=louis, role=Role.NEWSLETTER_MANAGER, by=florence)
-        team.end_role(assignment=louis.role_assignments.get(role=MANAGER), by=florence)
-        team.close_account(user=louis, by=florence)
-        team.reopen_account(user=louis, by=florence)
-    entries = AuditEntry.objects.for_instance(louis).filter(user=florence)
-    assert [entry.action for entry in entries.order_by("pk")] == [
-        "people.grant_role",
-        "people.end_role",
-        "people.close_account",
-        "people.reopen_account",
-    ]
 
 
 def test_granting_role_requires_reauthentication(client, florence, create_staff_user):

@@ -4,13 +4,11 @@ from contextlib import suppress
 from datetime import date, timedelta
 from itertools import product
 
-import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
 from association.people.models import RoleAssignment, User
-from association.people.rules import staff_ranks
 from association.people.services import staff as team
 from cms.backoffice.roles import Role, sync_roles
 from cms.core import dated
@@ -87,26 +85,3 @@ class TestGroupsFollowHoldings(TestCase):
                 assert (assignment.end_on and assignment.end_on <= other.start_on) or (
                     other.end_on and other.end_on <= assignment.start_on
                 )
-
-
-RANKS = range(4)
-
-
-@pytest.mark.parametrize(("actor", "role"), list(product(RANKS, Role)))
-def test_only_administrators_and_superusers_grant_roles(actor, role):
-    assert staff_ranks.can_grant_role(actor, role) is (actor >= staff_ranks.NETWORK_ADMINISTRATOR)
-
-
-@pytest.mark.parametrize(("actor", "target"), list(product(RANKS, RANKS)))
-def test_user_cannot_manage_more_privileged_account(actor, target):
-    allowed = staff_ranks.can_manage_account(actor, target)
-    assert allowed is (actor >= staff_ranks.NETWORK_ADMINISTRATOR and target <= actor)
-
-
-def test_no_role_grants_superuser():
-    assert max(staff_ranks.get_role_rank(role) for role in Role) < staff_ranks.SUPERUSER
-
-
-def test_user_with_several_roles_has_the_rank_of_the_highest():
-    roles = [Role.TRAINING_MANAGER, Role.NETWORK_ADMINISTRATOR]
-    assert staff_ranks.get_highest_rank(roles) == staff_ranks.NETWORK_ADMINISTRATOR

@@ -125,8 +125,9 @@ def test_password_opens_a_linked_account_only_once_the_provider_is_switched_off(
     assert is_signed_in(client)
 
 
-def test_provider_that_is_down_gets_a_page_and_a_log_entry(client, site, settings, caplog):
-    configure_provider(settings, issuer="http://127.0.0.1:1")
+def test_provider_that_is_down_gets_a_page_and_a_log_entry(client, psc_provider, settings, caplog):
+    configure_provider(settings, issuer=psc_provider.discovery)
+    psc_provider.is_down = True
     assert (
         "service de connexion de votre employeur ne répond pas"
         in client.post("/compte/oidc/equipe/login/").text

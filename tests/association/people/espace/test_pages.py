@@ -7,7 +7,6 @@ from django.test import Client
 from stdnum import luhn
 
 from association.people.models import Consent, InterestDeclaration, Person, Profession, PublicProfile
-from association.people.services import declarations
 from association.people.services.consents import has_consented
 from association.people.services.declarations import declare_interests
 from cms.backoffice.roles import Role
@@ -147,24 +146,6 @@ def test_inconsistent_declaration_is_rejected(client, person):
     for fields, message in cases:
         assert message in client.post("/espace/interets/declarer/", signed_form_data(**fields)).text, fields
         assert not InterestDeclaration.objects.exists(), fields
-
-
-@pytest.mark.parametrize(("days", "subjects"), [(-31, 0), (-30, 1), (-1, 1), (0, 2), (1, 1)])
-def test_reminders_are_sent_once_before_and_once_on_expiry(days, subjects):
-    person = factories.create_person(email="anne@chu.invalid", user=factories.UserFactory())
-    declaration = declare_interests(person=person, nothing_to_declare=True, source="space")
-    for day in (declaration.valid_until - timedelta(days=30), declaration.valid_until + timedelta(days=days)):
-        if day <= declaration.valid_until + timedelta(days=days):
-            declarations.send_declaration_reminders(day)
-            declarations.send_declaration_reminders(day)
-    assert len(get_emails_to("anne@chu.invalid")) == subjects
-
-
-def test_declaration_first_reminded_on_its_expiry_day_gets_one_email():
-    person = factories.create_person(email="anne@chu.invalid", user=factories.UserFactory())
-    declaration = declare_interests(person=person, nothing_to_declare=True, source="space")
-    declarations.send_declaration_reminders(declaration.valid_until)
-    assert len(get_emails_to("anne@chu.invalid")) == 1
 
 
 def test_records_of_other_people_are_not_found(client, person):

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.organisations.imports.finess_values import PostalLine, resolve_coordinates, split_postal_line
-from association.organisations.rules.lambert93 import lambert93_to_degrees
+from association.organisations.rules.lambert93 import X_RANGE, Y_RANGE, is_lambert93, lambert93_to_degrees
 
 
 def project_to_lambert93(latitude, longitude):
@@ -65,3 +65,9 @@ def test_position_outside_france_is_rejected():
 def test_town_is_extracted_from_postal_line():
     assert split_postal_line("31059 TOULOUSE CEDEX 9") == PostalLine("31059", "TOULOUSE CEDEX 9")
     assert split_postal_line("TOULOUSE") == PostalLine("", "")
+
+
+def test_both_coordinates_must_be_within_the_bounds_of_france():
+    assert all(is_lambert93(x, y) for x in X_RANGE for y in Y_RANGE)
+    assert not is_lambert93(X_RANGE[1] + 1, Y_RANGE[0])
+    assert not is_lambert93(X_RANGE[0], Y_RANGE[0] - 1)

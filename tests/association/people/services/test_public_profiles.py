@@ -9,13 +9,16 @@ from association.people.search import get_profile_entries
 from association.people.services.consents import record_consent
 from association.people.services.public_profiles import (
     VISIBILITY_FIELDS,
+    confirm_identity,
     get_published_profile,
     get_published_profiles,
+    set_public_profile,
 )
+from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.association.people.services.helpers import reload
 from tests.association.row_factories import build_period, create_profile, days_from_today
-
-pytestmark = pytest.mark.django_db
+from tests.effects import record_effects
 
 PHONE = "05 61 00 00 00"
 
@@ -86,3 +89,60 @@ def test_experts_are_those_who_publish_the_specialty_and_are_never_all_listed():
     assert set(get_listed_specialties()) == {oncology, surgery}
     assert list(get_experts(oncology)) == [oncologist]
     assert not get_experts(None)
+
+
+def test_publishing_gives_consent_and_unpublishing_withdraws_it(anne):
+    with record_effects() as effects:
+        for published in (False, True, False):
+            set_public_profile(person=anne, published=published, user=anne.user, show_phone=published)
+            assert list(PublicProfile.objects.values_list("published", "show_phone")) == [
+                (published, published)
+            ]
+
+    assert list(anne.consents.order_by("pk").values_list("given", flat=True)) == [True, False]
+    assert effects.actions == ["people.publish_profile", *["people.consent", "people.publish_profile"] * 2]
+    assert effects.emails == []
+
+
+def test_namesakes_get_addresses_of_their_own():
+    people = [factories.create_person(first_name="Éva", last_name="Roy") for _ in range(3)]
+
+    slugs = [set_public_profile(person=person, published=False, user=None).slug for person in people]
+
+    assert slugs == ["eva-roy", "eva-roy-2", "eva-roy-3"]
+
+
+@pytest.mark.parametrize("published", [False, True])
+def test_confirmed_person_names_their_account_and_is_told_if_their_profile_goes_online(anne, published):
+    create_profile()
+    create_profile(published, anne)
+    Person.objects.filter(pk=anne.pk).update(to_confirm="identity")
+
+    with record_effects() as effects:
+        confirm_identity(person=anne, seen=reload(anne).updated_at.isoformat())
+
+    assert (reload(anne).to_confirm, str(reload(anne.user))) == ("", "Anne Martin")
+    assert effects.actions == ["people.recognise"]
+    assert effects.emails == ([("people.profile_online", "anne@chu.invalid")] if published else [])
+
+
+def test_person_without_address_or_account_is_confirmed_silently():
+    person = create_profile(person=factories.create_person(to_confirm="work")).person
+
+    with record_effects() as effects:
+        confirm_identity(person=person)
+
+    assert (get_published_profiles().count(), effects.emails) == (1, [])
+
+
+@pytest.mark.parametrize(
+    ("fields", "refusal"),
+    [
+        ({}, "déjà confirmée"),
+        ({"to_confirm": "work"}, "vient de modifier"),
+        ({"to_confirm": "work", "departed_on": days_from_today(0)}, "ne participe plus"),
+    ],
+)
+def test_confirmation_is_refused(fields, refusal):
+    with pytest.raises(BusinessRuleError, match=refusal):
+        confirm_identity(person=factories.create_person(**fields), seen="2020-01-01T00:00:00+00:00")

@@ -78,3 +78,31 @@ def test_valid_phone_number_is_normalised(typed, expected):
 def test_invalid_phone_number_is_rejected(typed):
     with pytest.raises(ValueError, match="10 chiffres"):
         clean_phone(typed)
+
+
+TRIANGLE = [[1, 41], [5, 43], [2, 47], [1, 41]]
+
+
+@pytest.mark.parametrize(
+    ("longitude", "latitude", "inside"),
+    [
+        (3, 42.1, True),
+        (3, 41.99, True),
+        (3, 41.9, False),
+        (3.4, 45, True),
+        (3.51, 45.01, True),
+        (3.6, 45, False),
+        (1.6, 44, True),
+        (1.49, 44, True),
+        (1.4, 44, False),
+        (3, 43, True),
+        (0, 43, False),
+        (5.01, 43, True),
+        (7, 44, False),
+        (-1, 40, False),
+    ],
+)
+def test_slanted_borders_are_followed_and_any_island_counts(longitude, latitude, inside):
+    island = [[8, 41], [9, 41], [9, 42], [8, 41]]
+
+    assert is_within_outline(longitude, latitude, [island, TRIANGLE]) is inside

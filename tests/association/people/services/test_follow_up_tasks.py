@@ -12,8 +12,6 @@ from steering.models import Step
 from tests import factories
 from tests.steering.factories import create_project, days_from_today
 
-pytestmark = pytest.mark.django_db
-
 
 @pytest.mark.parametrize(
     ("days_left", "done_on", "status"),
@@ -45,7 +43,7 @@ def test_responsible_person_is_notified_once_per_due_date_and_replies_go_to_the_
 def test_only_recently_overdue_tasks_get_a_reminder_and_only_one():
     plan = create_project()
     person = factories.create_person(email="anne@x.invalid")
-    for title, days in (("Ancienne", -31), ("Récente", -1), ("Du jour", 0)):
+    for title, days in (("Ancienne", -31), ("Récente", -30), ("Du jour", 0)):
         plan.steps.create(title=title, responsible=person, due_on=days_from_today(days))
     for _ in range(2):
         send_overdue_reminders(Step.objects.all())
@@ -59,3 +57,12 @@ def test_task_is_sent_again_to_a_corrected_address():
     person.emails.update(address="anne@x.invalid")
     notify_responsible(Step.objects.get())
     assert {message.address for message in Message.objects.all()} == {"ane@x.invalid", "anne@x.invalid"}
+
+
+def test_nobody_is_told_of_a_task_that_is_done_or_has_no_reachable_owner(anne):
+    plan = create_project()
+
+    for values in ({"responsible": anne, "done_on": today()}, {"responsible": factories.create_person()}, {}):
+        notify_responsible(plan.steps.create(title="Former", **values))
+
+    assert not Message.objects.exists()

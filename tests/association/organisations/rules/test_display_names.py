@@ -26,6 +26,12 @@ CAPITALS = st.text(st.sampled_from("ABCDEFGHIJKLMNOPQRSTUVWXYZÉÈÀÇŒ01234567
         ("HOPITAL PRIVE DE LA RESIDENCE DU PARC", "Hôpital privé de la résidence du Parc"),
         ("CENTRE DE RADIOTHERAPIE DE L AIN", "Centre de radiothérapie de l’Ain"),
         ("HOSPITALISATION A DOMICILE À BLAMONT", "Hospitalisation à domicile à Blamont"),
+        ("HOPITAL HENRI IV DU 8EME (SITE DE BDX)", "Hôpital Henri IV du 8eme (Site de BDX)"),
+        ("S A CLINIQUE N DAME", "S A clinique N Dame"),
+        ("CLINIQUE S A DU PARC", "Clinique S A du Parc"),
+        ("CLINIQUE J'AIME", "Clinique J’Aime"),
+        ("A DOMICILE", "A domicile"),
+        ("Hopital  A Domicile", "Hopital A Domicile"),
         ("Clinique du Lac", "Clinique du Lac"),
         ("", ""),
     ],
@@ -37,6 +43,8 @@ def test_facility_names_are_recased(received, shown):
 def test_towns_and_streets_are_recased():
     assert recase_town("AX LES THERMES") == "Ax les Thermes"
     assert recase_town("LE VIGAN") == "Le Vigan"
+    assert recase_town("Ax  LES Thermes") == "Ax LES Thermes"
+    assert recase_street("ROUTE D ALBI") == "Route d Albi"
     assert recase_street("12B RUE DU DR ROUX CS 40001") == "12B rue du Dr Roux CS 40001"
     assert recase_street("PLACE DE L'EGLISE") == "Place de l’Eglise"
 

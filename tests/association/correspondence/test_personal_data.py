@@ -1,0 +1,53 @@
+"""What an erasure does to messages and letters."""
+
+import pytest
+
+from association.correspondence.models import Correspondence
+from association.correspondence.services import store_files
+from cms.mail.models import Attachment
+from cms.mail.services import AttachmentFile
+from cms.privacy.subjects import Subject
+from tests.association.privacy.services.erasure_helpers import MENTION, REDACTED, erase_rows
+from tests.association.privacy.services.factories import assert_deleted, assert_stored, assert_unchanged
+from tests.factories import OrganisationFactory, UserFactory, create_person
+
+pytestmark = pytest.mark.django_db
+LABEL = "correspondence.Correspondence"
+NAMES = (("Zoé", "Canari"),)
+
+
+def store(people=(), organisations=(), **fields):
+    row = Correspondence.objects.create(**fields)
+    row.people.add(*people)
+    row.organisations.add(*organisations)
+    return row
+
+
+def test_exchange_with_the_person_alone_is_deleted_and_the_others_lose_them():
+    zoe, paul = create_person(), create_person()
+    employers = OrganisationFactory.create_batch(2)
+    alone = store([zoe], employers[:1])
+    store_files(correspondence=alone, files=[AttachmentFile("Relevé.pdf", "application/pdf", b"%PDF-1")])
+    with_colleague = store([zoe, paul])
+    with_organisations = store([zoe], employers)
+    mentioning = store(subject=MENTION, author_name="Paul Merle")
+
+    with assert_unchanged(store([paul])):
+        erase_rows(LABEL, Subject(person_id=zoe.pk, names=NAMES))
+
+    assert_deleted(alone)
+    assert not Attachment.objects.exists()
+    assert (with_colleague.people.get(), with_organisations.organisations.count()) == (paul, 2)
+    assert not zoe.correspondence.exists()
+    assert_stored(mentioning, subject=REDACTED, author_name="Paul Merle")
+
+
+def test_writer_loses_only_the_messages_that_they_signed():
+    zoe, paul = UserFactory.create_batch(2)
+    own = store(author=zoe, author_name="Z. C.", reply_to=zoe.email)
+    mentioning = store(author=paul, subject=MENTION)
+
+    erase_rows(LABEL, Subject(user_id=zoe.pk, names=NAMES))
+
+    assert_stored(own, author=None, author_name="", reply_to="")
+    assert_stored(mentioning, author=paul.pk)
