@@ -108,6 +108,7 @@ def release_mailbox(*, person: Person, address: str, user: User | None = None) -
     person.emails.filter(address=address).delete()
     replacement = person.emails.trusted().order_by("-preferred", "pk").first()
     if replacement:
+        person.emails.update(preferred=False)  # An address that a third party gave may have the flag.
         replacement.preferred = True
         replacement.save(update_fields=["preferred"])
     Person.objects.filter(pk=person.pk).update(links_revoked_at=timezone.now())

@@ -196,3 +196,14 @@ def test_account_that_has_only_the_released_mailbox_is_closed_and_detached():
 def test_sign_in_address_of_the_staff_is_not_released(florence):
     with pytest.raises(BusinessRuleError, match="travaille dans l’équipe"):
         release_mailbox(person=create_person(user=florence), address=florence.email)
+
+
+def test_reliable_address_replaces_a_released_one_although_a_third_party_gave_the_first():
+    person = create_person()
+    add_address(person, HIS, PersonEmail.FROM_APPLICATION, preferred=True)
+    for address in (OFFICE, HERS):
+        add_address(person, address)
+
+    release_mailbox(person=person, address=OFFICE)
+
+    assert get_addresses(person) == {HIS: False, HERS: True}
