@@ -22,6 +22,7 @@ from cms.core.cleaners import MAX_URL_LENGTH, clean_phone, clean_rna
 from cms.core.clusters import QuickClusterableModel
 from cms.core.dated import today
 from cms.core.fields import CleanedField
+from cms.core.slugs import make_unique_slug
 
 
 class Organisation(CustomValuesModel, QuickClusterableModel):
@@ -244,9 +245,8 @@ class Organisation(CustomValuesModel, QuickClusterableModel):
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         self.prepare_for_save()
-        if not self.pk and type(self).objects.filter(slug=self.slug).exists():
-            namesake_count = type(self).objects.filter(slug__startswith=self.slug).count()
-            self.slug = f"{self.slug}-{namesake_count + 1}"
+        if not self.pk:
+            self.slug = make_unique_slug(type(self), self.slug)
         super().save(*args, **kwargs)
 
     def prepare_for_save(self) -> None:
