@@ -5,4 +5,4 @@ class PatchesConfig(AppConfig):
     name = "cms.patches"
 
     def ready(self):
-        from cms.patches import access, admin, text  # noqa: F401 (importing applies them)
+        from cms.patches import access, admin, swappable, text  # noqa: F401 (importing applies them)

@@ -10,7 +10,9 @@ import sysconfig
 from pathlib import Path
 
 import pytest
+from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
+from django.db.migrations.state import ProjectState
 from django.template.utils import get_app_template_dirs
 from django.urls import get_resolver
 from wagtail.admin.views.bulk_action import BulkAction
@@ -20,7 +22,8 @@ from tests.packages import PACKAGES
 from tests.project.test_architecture import ROOT, list_sources
 
 FRAMEWORKS = ("django", "wagtail", "allauth", "willow")
-MAX_PATCHES = 15
+#: The fifteenth, cms/patches/swappable.py, is made on an instance.
+MAX_PATCHES = 14
 TEMPLATE_DIGESTS = Path(__file__).with_name("overridden_templates.json")
 
 
@@ -163,3 +166,12 @@ def test_overridden_templates_have_not_changed_upstream():
     recorded = json.loads(TEMPLATE_DIGESTS.read_text())
     changed = sorted(name for name in current | recorded if current.get(name) != recorded.get(name))
     assert changed == [], "Compare these templates with upstream, then run `make template-digests`."
+
+
+def test_migrations_do_not_clear_the_cache_of_swappable_models(settings):
+    assert apps.get_swappable_settings_name(settings.AUTH_USER_MODEL) == "AUTH_USER_MODEL"
+    assert apps.get_swappable_settings_name("auth.Group") is None
+    ProjectState().apps.clear_cache()
+    assert apps.get_swappable_settings_name.cache_info().currsize >= 2
+    apps.clear_cache()
+    assert apps.get_swappable_settings_name.cache_info().currsize == 0
