@@ -22,6 +22,8 @@ pytestmark = pytest.mark.browser
 
 ORIGIN = "http://testserver"
 STYLESHEET = re.compile(r'<link[^>]*rel="stylesheet"[^>]*>')
+#: Wagtail's user bar keeps the stylesheets of the back office in one.
+TEMPLATE_ELEMENT = re.compile(r"<template.*?</template>", re.DOTALL)
 #: Replaces the page by another that has the same stylesheets, and unfolds all that its scripts would.
 SHOW = """(html) => {
   const next = new DOMParser().parseFromString(html, "text/html");
@@ -53,7 +55,7 @@ class Tabs:
         route.fulfill(content_type=response["Content-Type"], body=response.getvalue())
 
     def show(self, html):
-        stylesheets = "".join(STYLESHEET.findall(html))
+        stylesheets = "".join(STYLESHEET.findall(TEMPLATE_ELEMENT.sub("", html)))
         if stylesheets not in self.pages:
             page = self.context.new_page()
             page.goto(ORIGIN)
