@@ -11,7 +11,16 @@ from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.indicators.rules import Value
 from observatory.indicators.services import install_default_indicators, record_value
-from observatory.models import Cycle, FinanceLine, Indicator, ObservatoryPage, Sentinel
+from observatory.models import (
+    Alert,
+    Cycle,
+    Extract,
+    FinanceLine,
+    FortnightTotal,
+    Indicator,
+    ObservatoryPage,
+    Sentinel,
+)
 from observatory.reports.services.editions import freeze_edition, set_published
 from observatory.reports.services.reports import attach_annex, open_report
 from observatory.sentinels import services as sentinels_services
@@ -161,3 +170,25 @@ def get_submission_link(submission):
 def _with_an_address(organisation):
     type(organisation).objects.filter(pk=organisation.pk, email="").update(email="accueil@structure.invalid")
     return organisation.pk
+
+
+def create_totals(counts, extract=None, **fields):
+    """Insert {fortnight: {board: cases}} as complete totals, which is much quicker than an import."""
+    day = care_factories.LONG_AGO
+    extract = extract or Extract.objects.create(first_on=day, last_on=day, meetings=0, cases=0)
+    fields = {"extract": extract, "days": 0, "is_complete": True, "meetings": 1} | fields
+    FortnightTotal.objects.bulk_create(
+        FortnightTotal(fortnight=number, board=board, cases=cases, **fields)
+        for number, board_counts in counts.items()
+        for board, cases in board_counts.items()
+    )
+    return extract
+
+
+def create_alert(fortnight=NOW, scope="region", **fields):
+    return Alert.objects.create(fortnight=fortnight, scope=scope, observed=1, expected=50, **fields)
+
+
+def keep_indicators(*codes):
+    """Delete the other default indicators, because a dashboard or a report computes all those it finds."""
+    Indicator.objects.exclude(code__in=codes).delete()

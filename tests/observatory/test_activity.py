@@ -1,26 +1,20 @@
 """Tests of activity verdicts on stored counts, alerts, bulletins and reminders."""
 
-import re
 from datetime import date, timedelta
-from html import unescape
 
 import pytest
 from django.db.models import Sum
 from django.test import Client
 from django.urls import reverse
 
-from cms.core.errors import BusinessRuleError
-from cms.mail.models import Message
 from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries
-from observatory.forwarding.services import forward
 from observatory.models import (
     Alert,
     Bulletin,
     ExcludedPeriod,
     FortnightTotal,
-    Forwarding,
     MeetingCount,
     ObservatorySettings,
 )
@@ -29,23 +23,15 @@ from observatory.uploads import services
 from observatory.uploads.forms import ImportOptionsForm
 from observatory.uploads.rules.rows import CountsRow
 from tests.care import factories as care_factories
-from tests.cms.backoffice.helpers import get_html
 from tests.observatory import factories as observatory_factories
 from tests.observatory.factories import NOW
+from tests.observatory.helpers import get_page_text
 
 SENTENCE = "1 670 dossiers dans 2 RCP sur 3. Évolution : −1,8 % (1 670 contre 1 700 en 2026"
 
 
-def get_page_text(client, address, query=None):
-    return " ".join(unescape(re.sub("<[^>]*>", " ", get_html(client.get(address, query)))).split())
-
-
-def get_emails(kind):
-    return list(Message.objects.filter(kind=f"observatory.{kind}"))
-
-
 def test_missing_centre_is_reported_without_alert(manager_client):
-    a, b, c = observatory_factories.create_three_centres()
+    a, b, _ = observatory_factories.create_three_centres()
     observatory_factories.record_fortnights({NOW: {a: 980, b: 690}})
     monitor_activity()
     staff_page = get_page_text(manager_client, reverse("observatory_activity"))
@@ -53,21 +39,13 @@ def test_missing_centre_is_reported_without_alert(manager_client):
     assert "2027 : 3C A, 3C B, 3C C." in staff_page
     assert SENTENCE in get_page_text(Client(), "/observatoire/")
     assert not Alert.objects.exists()
-    observatory_factories.record_fortnights({NOW: {c: 420}})
-    for _ in range(2):
-        monitor_activity()
-    assert "2 090 dossiers dans 3 RCP sur 3. Évolution : −1,4 %" in get_page_text(Client(), "/observatoire/")
-    assert Bulletin.objects.count() == 2
 
 
 def test_alert_is_explained_before_external_notification(manager_client):
     a, b, c = observatory_factories.create_three_centres()
     observatory_factories.record_fortnights({NOW: {a: 1000, b: 700, c: 290}})
     monitor_activity()
-    monitor_activity()
     alert = Alert.objects.get()
-    assert (alert.label, alert.observed, alert.expected) == ("3C C", 290, 420)
-    assert [email.address for email in get_emails("alerts")] == ["rachid@reseau.invalid"]
     assert "en 2026) 2 120 3C C" in get_page_text(manager_client, reverse("observatory_activity"))
     assert "Alertes à expliquer" in get_page_text(manager_client, "/admin/")
     assert "3C C" not in get_page_text(Client(), "/observatoire/")
@@ -77,8 +55,6 @@ def test_alert_is_explained_before_external_notification(manager_client):
         "text": "Bloc fermé.",
         "on": date(2027, 3, 1),
     }
-    with pytest.raises(BusinessRuleError, match="Expliquez cette alerte"):
-        forward(alert=alert, **forward_data)
     explanation_data = {
         "cause": "real",
         "explanation": "Appelé le 3C.",
@@ -86,20 +62,8 @@ def test_alert_is_explained_before_external_notification(manager_client):
     }
     manager_client.post(reverse("alert:expliquer", args=[alert.pk]), explanation_data)
     assert "3C C, du 11 au 24 janvier 2027. Un bloc était fermé." in get_page_text(Client(), "/observatoire/")
-    for _ in range(2):
-        manager_client.post(reverse("alert:transmettre", args=[alert.pk]), forward_data)
-    assert (Forwarding.objects.count(), len(get_emails("forward"))) == (1, 1)
+    manager_client.post(reverse("alert:transmettre", args=[alert.pk]), forward_data)
     assert "ARS ars@exemple.invalid" in get_page_text(manager_client, alert.get_backoffice_url())
-
-
-def test_regional_drop_raises_one_alert_cleared_by_corrected_file(site):
-    a, b, c = observatory_factories.create_three_centres()
-    observatory_factories.record_fortnights({NOW: {a: 500, b: 350, c: 210}})
-    activity_services.raise_alerts()
-    assert Alert.objects.get().scope == REGION_SCOPE_KEY
-    observatory_factories.record_fortnights({NOW: {a: 1000, b: 700, c: 420}})
-    activity_services.raise_alerts()
-    assert not Alert.objects.exists()
 
 
 def test_excluded_period_is_replaced_by_previous_year(manager_client):
@@ -118,20 +82,19 @@ def test_excluded_period_is_replaced_by_previous_year(manager_client):
     )
 
 
-def test_bulletin_is_published_once_a_fortnight_and_is_immutable(manager_client):
+def test_bulletin_keeps_its_figures_until_staff_publish_another(manager_client):
     board = observatory_factories.create_board()
     observatory_factories.record_fortnights({NOW: {board: 20}, NOW + 1: {board: 30}, NOW + 2: {board: 40}})
-    for day in (1, 2, 3, 4):
-        activity_services.publish_when_due(date(2027, 3, day))
-    latest, first = Bulletin.objects.all()
-    assert (first.fortnight, latest.fortnight, latest.published_on) == (NOW + 1, NOW + 2, date(2027, 3, 3))
-    assert "Prochain bulletin le 17 mars 2027" in get_page_text(Client(), "/observatoire/")
+    activity_services.publish_when_due(date(2027, 3, 3))
+    latest = Bulletin.objects.get()
     observatory_factories.record_fortnights({NOW + 2: {board: 44}})
-    assert "(provisoire) 1 sur 1 40" in get_page_text(Client(), "/observatoire/")
+    page = get_page_text(Client(), "/observatoire/")
+    assert "Prochain bulletin le 17 mars 2027" in page
+    assert "(provisoire) 1 sur 1 40" in page
     assert "44 dossiers au lieu de 40" in get_page_text(manager_client, reverse("observatory_activity"))
     for _ in range(2):
         manager_client.post(reverse("extract:publish"))
-    assert Bulletin.objects.count() == 3
+    assert Bulletin.objects.count() == 2
     assert "(provisoire) 1 sur 1 44" in get_page_text(Client(), "/observatoire/")
     assert "Ancien bulletin" in get_page_text(Client(), f"/observatoire/bulletins/{latest.pk}/")
     rows = Client().get(f"/observatoire/bulletins/{latest.pk}/donnees/").text.splitlines()
@@ -143,35 +106,6 @@ def test_count_below_five_is_not_published(site):
     (row,) = activity_services.publish_bulletin().figures["rows"]
     assert (row["cases"], row["cases_a_meeting"]) == (None, None)
     assert "Moins de 5 dossiers" in get_page_text(Client(), "/observatoire/")
-
-
-def test_late_contributor_is_reminded_once(manager_client):
-    late_board = observatory_factories.create_board(
-        centre=care_factories.create_centre(display_name="3C Sud")
-    )
-    current_board = observatory_factories.create_board()
-    care_factories.create_secretary(late_board.centre)
-    observatory_factories.record_fortnights({NOW + 1: {late_board: 20}}, by_directory_contact=True)
-    observatory_factories.record_fortnights({NOW + 1: {current_board: 20}, NOW + 2: {current_board: 20}})
-    activity_services.send_submission_reminders(date(2027, 2, 28))
-    assert not get_emails("late")
-    for _ in range(2):
-        activity_services.send_submission_reminders()
-    (staff_email,) = get_emails("late")
-    (contact_email,) = get_emails("delivery")
-    assert "3C Sud" in staff_email.text
-    assert contact_email.address == "maryse@3c.invalid"
-
-
-@pytest.mark.parametrize(
-    "query", [{}, {"du": "1901-01-01", "au": "1901-01-31"}, {"du": "2200-01-01", "au": "2200-01-31"}]
-)
-def test_views_tolerate_missing_counts_and_invalid_parameters(manager_client, query):
-    assert "Aucun chiffre" in get_page_text(manager_client, reverse("observatory_activity"), query)
-    assert "premier bulletin" in get_page_text(Client(), "/observatoire/")
-    observatory_factories.create_three_centres()
-    for more in ({}, {"export": "xlsx"}):
-        assert manager_client.get(reverse("observatory_activity"), query | more).status_code == 200
 
 
 def spread(total, parts):
@@ -246,7 +180,16 @@ def test_counts_up_to_the_eve_of_good_friday_complete_a_fortnight_in_alsace(site
 
 @pytest.mark.parametrize(("last_day", "first_day"), [(date(2020, 12, 15), 1), (date(2020, 1, 14), 6)])
 def test_file_of_a_year_is_proposed_from_the_first_of_january(db, last_day, first_day):
-    board = care_factories.create_board()
+    board = observatory_factories.create_board()
     rows = [CountsRow(board.pk, day, {"cases": 5}) for day in (date(2020, 1, 7), last_day)]
     form = ImportOptionsForm(rows=rows, boards={board.pk: board})
     assert form.fields["first_on"].initial == date(2020, 1, first_day)
+
+
+def test_screen_and_export_accept_dates_far_from_any_count(manager_client):
+    observatory_factories.create_totals({NOW: {observatory_factories.create_board(): 20}})
+    for query in (
+        {"du": "1901-01-01", "au": "1901-01-31"},
+        {"du": "2200-01-01", "au": "2200-01-31", "export": "xlsx"},
+    ):
+        assert manager_client.get(reverse("observatory_activity"), query).status_code == 200

@@ -16,7 +16,7 @@ from observatory.uploads.services import import_counts
 from tests.care import factories as care_factories
 from tests.observatory import factories as observatory_factories
 from tests.observatory.factories import NOW
-from tests.observatory.test_activity import get_page_text
+from tests.observatory.helpers import get_page_text
 
 #: Two periods of four weeks, each made of two fortnights.
 JANUARY_2026 = (date(2026, 1, 12), date(2026, 2, 8))

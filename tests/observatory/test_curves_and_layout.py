@@ -9,6 +9,7 @@ from zipfile import ZipFile
 import docx
 import pytest
 from django.db import connection
+from django.db.models import Q
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
@@ -24,21 +25,18 @@ from observatory.indicators import services
 from observatory.indicators.curves import get_curve
 from observatory.indicators.figures import YearMeasurements
 from observatory.indicators.sources.year import ReportingYear
-from observatory.models import Edition, Indicator
+from observatory.models import Chapter, Edition, Indicator, Report
 from observatory.reports import rendering
 from observatory.reports.content import EditionContent
-from observatory.reports.services.editions import freeze_edition, set_published
 from steering.models import Project
 from steering.projects.report_tables import get_project_tables
 from tests.care import factories as care_factories
+from tests.care.helpers import normalise_spaces
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.forms.helpers import answer_conflicts, read_form
+from tests.factories import today
 from tests.observatory import factories as observatory_factories
-from tests.observatory.test_activity import get_page_text
-from tests.observatory.test_assessments import normalise_spaces
-from tests.observatory.test_indicators import get_figure
-from tests.observatory.test_published_figures import get_printed_fields
-from tests.observatory.test_reports import build_rich_text_data
+from tests.observatory.helpers import build_rich_text_data, get_figure, get_page_text
 
 TABLE = {
     "caption": "Journée régionale",
@@ -49,9 +47,7 @@ TABLE = {
 }
 
 
-@pytest.fixture(autouse=True)
-def _indicators(site):
-    services.install_default_indicators()
+pytestmark = pytest.mark.usefixtures("site", "small_report")
 
 
 def set_target(code, number):
@@ -66,34 +62,14 @@ def add_picture(chapter):
     return image
 
 
+def publish_without_pdf():
+    content = EditionContent("rapport", 2026).serialize()
+    return Edition.objects.create(kind="rapport", year=2026, number=1, content=content, published_on=today())
+
+
 def get_tables(topic):
     chapters = EditionContent("rapport", 2026).serialize()["chapters"]
     return next(chapter["tables"] for chapter in chapters if chapter["key"] == topic)
-
-
-@pytest.mark.parametrize(
-    ("code", "before", "now", "expected"),
-    [
-        ("equipe.effectif", [15], [151], ("151", "+136")),
-        ("equipe.effectif", [19], [17], ("17", "−2")),
-        ("equipe.effectif", [20], [17], ("17", "−15,0 %")),
-        ("instances.quorum", [10, 20], [18, 19], ("18 sur 19", "")),
-        ("instances.quorum", [10, 20], [18, 20], ("90 %", "+40,0 points")),
-        ("annonce.acces", [10, 20], [17, 19], ("masqué", "")),
-        ("delai.traitement", [2474, 100], [2366, 100], ("23,7 jours", "−1 jour")),
-        ("rcp.medecins", [808, 100], [796, 100], ("8", "−0,1")),
-    ],
-)
-def test_no_percentage_is_printed_on_a_base_under_20(code, before, now, expected):
-    observatory_factories.create_indicator_value(code, 2025, *before)
-    observatory_factories.create_indicator_value(code, 2026, *now)
-    assert (get_printed_fields(code)["value"], get_printed_fields(code)["change"]) == expected
-
-
-def test_mean_names_its_base_and_its_export_keeps_both_terms():
-    observatory_factories.create_indicator_value("delai.traitement", 2026, 181_548, 7664)
-    delay = get_printed_fields("delai.traitement")
-    assert (delay["base"], delay["terms"]) == ("Patients traités : 7 664", "181 548 divisé par 7 664")
 
 
 def test_curve_draws_stored_years_without_masked_ones_and_follows_a_correction():
@@ -104,10 +80,10 @@ def test_curve_draws_stored_years_without_masked_ones_and_follows_a_correction()
         points = get_curve(get_figure("pps.remis"), "1\u202f600")["points"]
         return [(point["year"], point["number"], point["is_comparable"]) for point in points]
 
-    services.store_yearly_values()
+    services.store_yearly_values(Q(code="pps.remis"))
     observatory_factories.create_indicator_value("pps.remis", 2024, 1400)
     assert get_points()[1:] == [(2024, "1300", True), (2026, "1600", False)]
-    services.store_yearly_values()
+    services.store_yearly_values(Q(code="pps.remis"))
     assert [point[:2] for point in get_points()] == [(2023, "1200"), (2024, "1400"), (2026, "1600")]
 
 
@@ -147,7 +123,8 @@ def test_dashboard_opens_on_missed_targets_and_computes_one_year(manager_client)
         == 0
     )
     order = [
-        html.index(text) for text in ("essai clinique. 2024 : 110. 2026 : 120.", "soins remis", "Membres")
+        html.index(text)
+        for text in ("essai clinique. 2024 : 110. 2026 : 120.", "soins remis", "Visites du site")
     ]
     assert order == sorted(order)
     assert "Cibles atteintes : 1 sur 2" in get_page_text(manager_client, url)
@@ -184,7 +161,8 @@ def test_dashboard_dates_stored_figures_while_table_and_typed_values_are_current
 
 
 def test_report_page_refreshes_its_stored_figures_on_request(manager_client):
-    url = observatory_factories.create_report(2026, "[[rcp.dossiers]] dossiers.").get_backoffice_url()
+    Chapter.objects.filter(topic="mot").update(text="[[rcp.dossiers]] dossiers.")
+    url = Report.objects.get().get_backoffice_url()
     services.store_yearly_values()
     meetings = [(observatory_factories.create_board(), date(2026, 3, 3), 12)]
     observatory_factories.record_extract(meetings, date(2026, 2, 1), date(2026, 3, 31))
@@ -193,17 +171,13 @@ def test_report_page_refreshes_its_stored_figures_on_request(manager_client):
     assert response.context["view"].content.by_code["rcp.dossiers"]["number"] == "12"
 
 
-def test_report_page_dates_stored_figures_but_counts_the_accounts_at_once(manager_client):
-    report = observatory_factories.create_report(2026)
+def test_stored_figures_are_reused_but_the_accounts_are_counted_at_once():
     services.store_yearly_values()
-    assert "Textes vérifiés avec les chiffres de" in get_page_text(
-        manager_client, report.get_backoffice_url()
-    )
     measurements = YearMeasurements(2026)
     income = Indicator.objects.get(code="finances.produits")
     assert measurements.reuse_stored()
     with CaptureQueriesContext(connection) as queries:
-        measurements.for_indicator(Indicator.objects.get(code="membres.nombre"))
+        measurements.for_indicator(Indicator.objects.get(code="rcp.dossiers"))
         assert len(queries) == 1
         measurements.for_indicator(income)
         assert len(queries) > 1
@@ -211,7 +185,7 @@ def test_report_page_dates_stored_figures_but_counts_the_accounts_at_once(manage
 
 def test_target_met_on_a_part_of_the_boards_is_provisional(clock):
     clock.move_to(care_factories.local_datetime(2027, 6, 1, 9).timestamp())
-    observatory_factories.create_report(2026), set_target("rcp.dossiers", 10)
+    set_target("rcp.dossiers", 10)
     observatory_factories.record_extract(
         [(observatory_factories.create_board(), date(2026, 3, 3), 12)], date(2026, 2, 1), date(2026, 3, 31)
     )
@@ -220,7 +194,6 @@ def test_target_met_on_a_part_of_the_boards_is_provisional(clock):
 
 
 def test_self_evaluation_gives_each_target_its_result_and_its_curve():
-    observatory_factories.create_report(2026)
     for code, target in (("pps.remis", 100), ("essais.inclusions", 500)):
         set_target(code, target)
         (
@@ -258,7 +231,7 @@ def test_project_has_its_results_and_only_the_steps_done_by_the_end_of_the_year(
 
 
 def test_pdf_and_word_copy_hold_the_same_picture_table_and_curve():
-    add_picture(observatory_factories.create_report(2026).chapters.get(topic="information"))
+    add_picture(Chapter.objects.get(topic="information"))
     (
         observatory_factories.create_indicator_value("site.visites", 2025, 900),
         observatory_factories.create_indicator_value("site.visites", 2026, 1100),
@@ -283,15 +256,14 @@ def test_pdf_and_word_copy_hold_the_same_picture_table_and_curve():
 
 
 def test_private_picture_is_not_printed():
-    image = add_picture(observatory_factories.create_report(2026).chapters.get(topic="information"))
+    image = add_picture(Chapter.objects.get(topic="information"))
     CollectionViewRestriction.objects.create(collection=image.collection, restriction_type="login")
     assert [table["display"] for table in get_tables("information")] == ["chapter_table"]
 
 
 def test_published_report_keeps_its_picture_when_the_image_is_deleted():
-    image = add_picture(observatory_factories.create_report(2026).chapters.get(topic="information"))
-    edition = freeze_edition(kind="rapport", year=2026, accepted=True)
-    set_published(edition=edition, published=True)
+    image = add_picture(Chapter.objects.get(topic="information"))
+    edition = publish_without_pdf()
     image.delete()
     assert 'alt="Une salle pleine"' in Client().get(f"/observatoire/rapports/{edition.pk}/").text
     assert [table["display"] for table in get_tables("information")] == ["chapter_table"]
@@ -299,7 +271,7 @@ def test_published_report_keeps_its_picture_when_the_image_is_deleted():
 
 def test_edition_of_version_1_0_is_still_shown_with_its_terms():
     observatory_factories.create_indicator_value("annonce.acces", 2026, 30, 40)
-    edition = observatory_factories.create_published_report(2026)
+    edition = publish_without_pdf()
     for stored in rendering.get_figures_by_code(edition.content).values():
         del stored["base"]
     del edition.content["other_figures"]
@@ -312,7 +284,7 @@ def test_edition_of_version_1_0_is_still_shown_with_its_terms():
 @pytest.mark.parametrize("is_former", [True, False])
 def test_edition_of_version_1_1_keeps_its_definitions_and_its_incomparable_cells(is_former):
     observatory_factories.create_indicator_value("annonce.acces", 2026, 30, 40)
-    content = observatory_factories.create_published_report(2026).content
+    content = EditionContent("rapport", 2026).serialize()
     figure = rendering.get_figures_by_code(content)["annonce.acces"]
     figure["change"] = "non comparable"
     if is_former:
@@ -324,7 +296,7 @@ def test_edition_of_version_1_1_keeps_its_definitions_and_its_incomparable_cells
 
 
 def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(manager_client):
-    chapter = observatory_factories.create_report(2026).chapters.get(topic="information")
+    chapter = Chapter.objects.get(topic="information")
     opened = read_form(manager_client.get(chapter.get_backoffice_url())) | {"illustrations-count": 0}
     data = {"text": build_rich_text_data(""), "illustrations": streamfield([("table", TABLE)])}
     for _ in range(2):
@@ -346,15 +318,15 @@ def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(
     assert len(chapter.illustrations) == 2
 
 
-@pytest.mark.parametrize("count", ["x", "", "3"])
-def test_malformed_illustrations_are_a_bad_request(manager_client, count):
-    chapter = observatory_factories.create_report(2026).chapters.get(topic="information")
-    data = {"text": build_rich_text_data(""), "illustrations-count": count}
-    assert manager_client.post(chapter.get_backoffice_url(), data).status_code == 400
+def test_malformed_illustrations_are_a_bad_request(manager_client):
+    chapter = Chapter.objects.get(topic="information")
+    for count in ("x", "3"):
+        data = {"text": build_rich_text_data(""), "illustrations-count": count}
+        assert manager_client.post(chapter.get_backoffice_url(), data).status_code == 400
 
 
 def test_manager_may_add_and_choose_a_picture(manager_client):
-    image = add_picture(observatory_factories.create_report(2026).chapters.get(topic="information"))
+    image = add_picture(Chapter.objects.get(topic="information"))
     assert image.title in manager_client.get(reverse("wagtailimages_chooser:choose")).text
     assert manager_client.get(reverse("wagtailimages_chooser:create")).status_code == 200
 

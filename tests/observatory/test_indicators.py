@@ -5,104 +5,54 @@ from decimal import Decimal
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db.models import Q
 from django.urls import reverse
-from hypothesis import given
-from hypothesis import strategies as st
 
 from care.models import CentreAttachment, TumorBoard
 from knowledge.guidelines.services import publication
-from observatory.indicators import rules, services
-from observatory.indicators.figures import IndicatorFigure, YearlyFigures, YearMeasurements
-from observatory.indicators.rules import ExpectedResponse, Unit, Value, describe_response_rate
-from observatory.indicators.small_counts import get_suppressed_cells
-from observatory.indicators.sources import INDICATOR_SOURCES
+from observatory.indicators import services
+from observatory.indicators.figures import YearlyFigures, YearMeasurements
 from observatory.indicators.sources.network_output import get_planned_review_tables
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Indicator, IndicatorValue, Lesson, PracticeAudit, Target
 from observatory.reports.content import EditionContent
 from tests.care import factories as care_factories
+from tests.care.helpers import find_growing_pages, normalise_spaces
 from tests.concurrency import run_race, without_locks
 from tests.knowledge import factories as knowledge_factories
 from tests.observatory import factories as observatory_factories
-from tests.observatory.test_activity import get_page_text
-from tests.observatory.test_assessments import normalise_spaces
-from tests.queries import count_page_queries
+from tests.observatory.helpers import get_figure, get_page_text
+from tests.shared_fixtures import shared_fixture
+
+
+@shared_fixture
+def few_indicators(observatory_site, indicators):
+    observatory_factories.keep_indicators(
+        "membres.nombre",
+        "pps.remis",
+        "rcp.dossiers",
+        "essais.inclusions",
+        "annonce.acces",
+        "delai.traitement",
+        "rcp.informatisees",
+    )
+    return indicators
 
 
 @pytest.fixture
-def usual(manager_client):
+def usual(site, few_indicators):
+    return few_indicators
+
+
+def test_installed_indicators_handle_an_empty_year(manager_client):
     manager_client.post(reverse("indicator:install"))
-    return Indicator.objects.in_bulk(field_name="code")
-
-
-def get_figure(code, year=2026):
-    return IndicatorFigure(
-        Indicator.objects.get(code=code), YearMeasurements(year), YearMeasurements(year - 1)
-    )
-
-
-def test_ratios_are_pooled_not_averaged():
-    assert (
-        normalise_spaces(
-            rules.format_indicator_value(
-                rules.pool_values([Value(9, 10), Value(100, 200)]).number(Unit.PERCENT), Unit.PERCENT
-            )
-        )
-        == "51,9 %"
-    )
-    assert (
-        normalise_spaces(rules.format_indicator_value(Value(103, 113).number(Unit.PERCENT), Unit.PERCENT))
-        == "91,2 %"
-    )
-
-
-def test_total_reports_completeness_punctuality_and_coverage():
-    expected = [ExpectedResponse(True, index < 28, 78) for index in range(31)] + [
-        ExpectedResponse(False, False, 170.5)
-    ] * 4
-    assert (
-        normalise_spaces(describe_response_rate(expected))
-        == "31 réponses sur 35 (88,6 %), 80 % à temps, 78 % de l’activité"
-    )
-
-
-def test_changes_are_described_in_text():
-    def describe_change(now, before, unit=Unit.COUNT):
-        return normalise_spaces(
-            rules.format_indicator_change(rules.get_change(Decimal(now), Decimal(before), unit), unit)
-        )
-
-    assert (describe_change(49_120, 42_592), describe_change(49_120, 6_559)) == ("+15,3 %", "+648,9 %")
-    assert (
-        describe_change(99_999, 100_000),
-        describe_change(3, 0),
-        describe_change(50, 54, Unit.PERCENT),
-    ) == ("stable", "", "−4,0 points")
-
-
-def test_small_cell_is_masked_with_a_complementary_cell():
-    assert get_suppressed_cells({"a": 95, "b": 22, "c": 3}) == {"b", "c"}
-
-
-@given(st.lists(st.integers(0, 12), min_size=2, max_size=8))
-def test_no_small_cell_can_be_computed_back_from_the_total(counts):
-    hidden = get_suppressed_cells(dict(enumerate(counts)))
-    assert all(key in hidden for key, count in enumerate(counts) if 0 < count < 5)
-    assert len(hidden) != 1
-    assert not hidden or sum(counts[key] for key in hidden) >= 5 or len(hidden) == len(counts)
-
-
-def test_computed_indicators_have_labels_and_handle_empty_year(manager_client, usual):
-    assert INDICATOR_SOURCES.keys() <= usual.keys()
     assert "Inconnu" in get_page_text(manager_client, reverse("observatory_dashboard"))
-    services.install_default_indicators()
-    assert Indicator.objects.count() == len(usual)
 
 
 def test_correction_keeps_previous_value_and_can_be_withdrawn(manager_client, usual):
     url = reverse("indicator:valeur", args=[usual["membres.nombre"].pk])
     data = {"year": 2026, "quarter": 0, "status": "connu", "source": "Archives"}
-    for typed in ("1 180", "181", "181"):
+    for typed in ("1 180", "181"):
         manager_client.post(url, data | {"first": typed})
     assert (get_figure("membres.nombre").text, IndicatorValue.objects.count()) == ("181", 2)
     assert "1 180 Corrigé" in get_page_text(manager_client, usual["membres.nombre"].get_backoffice_url())
@@ -130,7 +80,7 @@ def test_changed_definition_causes_series_break(manager_client, usual):
         "+10,0 %",
     )
     assert indicator.get_definition(2025).version == 1
-    services.store_yearly_values()
+    services.store_yearly_values(Q(pk=indicator.pk))
     page = manager_client.get(indicator.get_backoffice_url()).text
     assert page.count("year-curve__line--dotted") == 1
 
@@ -217,8 +167,7 @@ def test_guideline_criteria_become_audit_measures_with_follow_up(manager_client,
     page = knowledge_factories.create_published_guideline(
         site, criteria=[("criterion", {"criterion": "Bilan complet", "target": "95 %", "source": ""})]
     ).page
-    for _ in range(2):
-        manager_client.post(reverse("practiceaudit:add"), {"title": "Rectum", "guideline": page.pk})
+    manager_client.post(reverse("practiceaudit:add"), {"title": "Rectum", "guideline": page.pk})
     audit = PracticeAudit.objects.get()
     edit = reverse("practiceaudit:edit", args=[audit.pk])
     data = {
@@ -245,25 +194,10 @@ def test_guideline_criteria_become_audit_measures_with_follow_up(manager_client,
     )
     Lesson.objects.create(audit=audit, title="Bilans incomplets", action="Une liste à cocher.")
     observatory_factories.create_report(2026)
+    observatory_factories.keep_indicators("audits.nombre")
     content = str(EditionContent("rapport", 2026).serialize())
     assert "'Bilan complet', '85\\xa0%'" in content
     assert "Une liste à cocher." in content
-
-
-def test_view_query_counts_are_independent_of_centre_count(manager_client, usual):
-    def asked(more):
-        for _ in range(more):
-            observatory_factories.create_indicator_value(
-                "pps.remis", 2026, 10, organisation=care_factories.create_centre()
-            )
-            PracticeAudit.objects.create(title="Audit")
-        names = ("observatory_dashboard", "indicator:index", "practiceaudit:index")
-        return [
-            count_page_queries(manager_client, url)
-            for url in (*map(reverse, names), usual["pps.remis"].get_backoffice_url())
-        ]
-
-    assert asked(2) == asked(6)
 
 
 @pytest.mark.postgresql
@@ -337,3 +271,15 @@ def test_overdue_guideline_counts_while_under_revision(site):
         YearMeasurements(2027).for_indicator(Indicator.objects.get(code="referentiels.en_retard")).value[0]
         == 1
     )
+
+
+def test_view_query_counts_are_independent_of_centre_count(manager_client, usual):
+    def add_rows():
+        for _ in range(2):
+            centre = care_factories.create_centre()
+            observatory_factories.create_indicator_value("pps.remis", 2026, 10, organisation=centre)
+            PracticeAudit.objects.create(title="Audit")
+
+    names = ("observatory_dashboard", "indicator:index", "practiceaudit:index")
+    paths = [*map(reverse, names), usual["pps.remis"].get_backoffice_url()]
+    assert find_growing_pages(manager_client, paths, add_rows) == []

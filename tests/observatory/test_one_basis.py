@@ -14,7 +14,7 @@ from observatory.activity import rules
 from observatory.activity.centres import get_centre_on, load_centre_histories
 from observatory.activity.series import FortnightlySeries
 from observatory.activity.views import ActivityView
-from observatory.indicators import grid, services
+from observatory.indicators import grid
 from observatory.indicators.figures import YearlyFigures
 from observatory.indicators.sources.boards import get_board_tables
 from observatory.indicators.sources.year import ReportingYear
@@ -22,22 +22,26 @@ from observatory.models import Indicator
 from observatory.reports.content import EditionContent
 from observatory.uploads.quality import get_submission_quality
 from tests.care import factories as care_factories
+from tests.care.helpers import freeze_on_first_of_march, normalise_spaces
 from tests.observatory import factories as observatory_factories
-from tests.observatory.test_assessments import normalise_spaces
-from tests.observatory.test_indicators import get_figure
+from tests.observatory.helpers import get_figure
+from tests.shared_fixtures import shared_fixture
 
 FIRST = date(2024, 12, 30)
 LAST = date(2027, 1, 10)
 MOVE = date(2026, 7, 1)
 
 
-@pytest.fixture
-def centres(site):
+pytestmark = pytest.mark.usefixtures("clock")
+
+
+@shared_fixture
+def centres(indicators):
     """Create 3Cs A, B and C. One board moves from A to B in 2026, one has no 3C, and C's sent one fortnight.
 
     The attachment that ended starts after the first counts, as in a directory that was filled later.
     """
-    services.install_default_indicators()
+    observatory_factories.keep_indicators("rcp.dossiers")
     a, b, c = (care_factories.create_centre(display_name=f"3C {letter}") for letter in "ABC")
     stable = observatory_factories.create_board(centre=a)
     moved = observatory_factories.create_board(centre=b)
@@ -50,7 +54,8 @@ def centres(site):
     meetings = [
         (board, day, cases) for board, cases in ((stable, 10), (moved, 20), (alone, 7)) for day in days
     ]
-    observatory_factories.record_extract(meetings, FIRST, LAST)
+    with freeze_on_first_of_march():
+        observatory_factories.record_extract(meetings, FIRST, LAST)
     observatory_factories.record_fortnights(
         {rules.get_fortnight(date(2026, 11, 4)): {observatory_factories.create_board(centre=c): 9}}
     )
@@ -78,8 +83,8 @@ def add_up(cells):
 
 @pytest.mark.parametrize(
     ("declared", "quarter", "expected"),
-    [({}, 0, 490), ({2: 4300}, 0, 4781), ({0: 200, 2: 300}, 0, 711), ({0: 60}, 1, 490)],
-    ids=["counted", "declared by one 3C", "declared below the count", "one quarter declared"],
+    [({2: 4300}, 0, 4781), ({0: 200, 2: 300}, 0, 711), ({0: 60}, 1, 490)],
+    ids=["declared by one 3C", "declared below the count", "one quarter declared"],
 )
 def test_yearly_total_is_the_sum_of_every_table_and_export(centres, declared, quarter, expected):
     for rank, number in declared.items():

@@ -6,7 +6,6 @@ from decimal import Decimal
 
 import pytest
 from django.test import Client
-from django.urls import reverse
 
 from association.organisations.models import CancerActivity
 from care.models import CentreAttachment, TumorBoard
@@ -14,10 +13,8 @@ from cms.documents.blocks import render_pdf
 from cms.site.traffic.models import HistoricalFigure
 from observatory.activity import rules
 from observatory.activity import services as activity_services
-from observatory.indicators import rules as indicators_rules
 from observatory.indicators import services
 from observatory.indicators.models import Topic
-from observatory.indicators.rules import Unit
 from observatory.indicators.sources import CHAPTER_TABLES, INDICATOR_SOURCES
 from observatory.indicators.sources.boards import get_board_tables
 from observatory.indicators.sources.network_output import get_funder_tables
@@ -29,19 +26,15 @@ from observatory.reports.content import EditionContent
 from observatory.submissions.lines import get_submission_lines
 from steering.models import Project
 from tests.care import factories as care_factories
+from tests.care.helpers import normalise_spaces
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.knowledge import factories as knowledge_factories
 from tests.observatory import factories as observatory_factories
 from tests.observatory.factories import NOW
-from tests.observatory.test_activity import get_page_text
-from tests.observatory.test_assessments import normalise_spaces
-from tests.observatory.test_indicators import get_figure
+from tests.observatory.helpers import get_figure, get_page_text, get_printed_fields
 from tests.training import factories as training_factories
 
-
-@pytest.fixture(autouse=True)
-def _indicators(site):
-    services.install_default_indicators()
+pytestmark = pytest.mark.usefixtures("site", "indicators")
 
 
 def deliver_weekly(board, first: date, last: date, cases: dict[int, int]) -> None:
@@ -50,15 +43,8 @@ def deliver_weekly(board, first: date, last: date, cases: dict[int, int]) -> Non
     observatory_factories.record_extract([(board, day, cases[day.year]) for day in days], first, last)
 
 
-def get_printed_fields(code: str, year: int = 2026) -> dict:
-    fields = EditionContent("tableau", year).by_code[code]
-    return {
-        name: normalise_spaces(value) if isinstance(value, str) else value for name, value in fields.items()
-    }
-
-
 @pytest.fixture
-def unfinished_year(clock):
+def unfinished_year(site, clock):
     """Move to 30 December 2026, when one board of three has reported 50 weeks, each 1.4% above 2025."""
     clock.move_to(care_factories.local_datetime(2026, 12, 30, 9).timestamp())
     board, _, _ = (observatory_factories.create_board() for _ in range(3))
@@ -79,6 +65,7 @@ def test_report_prints_coverage_and_compared_values_in_text_pdf_and_csv():
     observatory_factories.create_report(
         2026, "[[rcp.dossiers]] dossiers. Une hausse de [[rcp.dossiers.evolution]]."
     )
+    observatory_factories.keep_indicators("rcp.dossiers", "rcp.seances")
     content = EditionContent("rapport", 2026)
     assert content.get_chapter_problems(content.chapters[0]) == []
     data = content.serialize()
@@ -107,6 +94,7 @@ def test_report_prints_coverage_and_compared_values_in_text_pdf_and_csv():
 @pytest.mark.usefixtures("unfinished_year")
 def test_curve_draws_the_compared_values_when_the_totals_fall_and_the_change_rises():
     observatory_factories.create_report(2026)
+    observatory_factories.keep_indicators("rcp.dossiers")
     chapters = EditionContent("rapport", 2026).serialize()["chapters"]
     tables = [table for chapter in chapters for table in chapter["tables"]]
     curves = {curve["label"]: curve for table in tables for curve in rendering.get_curves(table)}
@@ -131,9 +119,8 @@ def test_figure_is_partial_when_few_of_the_licensed_facilities_were_asked(asked,
 
 @pytest.mark.usefixtures("unfinished_year")
 def test_checker_warns_when_a_text_quotes_a_previous_total_that_is_not_comparable():
-    (problem,) = reports_rules.find_text_problems(
-        "Contre [[rcp.dossiers.avant]].", EditionContent("rapport", 2026).by_code
-    )
+    figures = {"rcp.dossiers": get_printed_fields("rcp.dossiers")}
+    (problem,) = reports_rules.find_text_problems("Contre [[rcp.dossiers.avant]].", figures)
     assert ("ne couvre pas la même période" in problem.text, problem.is_blocking) == (True, False)
 
 
@@ -202,14 +189,6 @@ def test_visits_of_a_few_months_are_not_compared_with_a_whole_year():
     assert (visits["change"], visits["limit_before"]) == ("non comparable", "1 mois sur 12")
 
 
-@pytest.mark.parametrize(
-    ("now", "before", "unit", "expected"),
-    [("8.0686", "7.9772", Unit.MEAN, "1.3"), ("90.26", "89.74", Unit.PERCENT, "0.6")],
-)
-def test_change_is_computed_from_rounded_figures(now, before, unit, expected):
-    assert indicators_rules.get_change(Decimal(now), Decimal(before), unit) == Decimal(expected)
-
-
 def test_ratio_is_printed_with_its_terms_unless_they_reveal_a_few_patients():
     observatory_factories.create_indicator_value("annonce.acces", 2026, 30, 40)
     observatory_factories.create_indicator_value("support.acces", 2026, 38, 40)
@@ -242,26 +221,10 @@ def test_partial_board_counts_are_not_used_as_centre_total():
     assert "520 (50 % des quinzaines reçues)" in get_page_text(
         Client(), observatory_factories.get_submission_link(submission)
     )
+    observatory_factories.keep_indicators("rcp.dossiers")
     assert "3C Sud" not in str(EditionContent("tableau", 2026).serialize())
     observatory_factories.record_year_2026({other: 520})
     assert get_submission_lines(submission)[0].typed == (1040, None)
-
-
-def test_secretary_is_not_up_to_date_while_a_board_was_never_counted(client):
-    centre = care_factories.create_centre()
-    counted = observatory_factories.create_board("RCP A", centre)
-    other = observatory_factories.create_board("RCP B", centre)
-    client.force_login(care_factories.create_secretary(centre))
-    observatory_factories.record_fortnights({NOW + 2: {counted: 20}})
-    assert "manquent pour 1 RCP sur 2" in get_page_text(client, reverse("espace_activity"))
-    observatory_factories.record_fortnights({NOW + 2: {other: 20}})
-    assert "à jour" in get_page_text(client, reverse("espace_activity"))
-
-
-def test_board_silent_for_months_is_still_late():
-    board = observatory_factories.create_board()
-    observatory_factories.record_fortnights({NOW - 12: {board: 20}})
-    assert activity_services.get_late_boards(NOW) == [board]
 
 
 def test_bulletin_headline_matches_table_row_of_last_complete_fortnight():
@@ -326,6 +289,7 @@ def test_activity_by_centre_states_its_coverage_and_masks_small_counts():
     )
     observatory_factories.record_year_2026(dict(zip(counted, (520, 22, 3), strict=True)))
     observatory_factories.create_report(2026)
+    observatory_factories.keep_indicators("rcp.dossiers")
     chapters = EditionContent("rapport", 2026).serialize()["chapters"]
     table = next(table for chapter in chapters for table in chapter["tables"] if "par 3C" in table["title"])
     assert {row[0]: (normalise_spaces(row[1]), row[3]) for row in table["rows"]} == {
@@ -432,3 +396,29 @@ def test_coverage_of_a_year_expects_only_its_own_working_days(first, last, recei
 def test_complete_bar_has_no_coverage():
     observatory_factories.record_year_2026({observatory_factories.create_board(): 520})
     assert get_board_tables(ReportingYear(2026))[1].rows == [("Plusieurs localisations", 520)]
+
+
+@pytest.mark.parametrize(
+    ("code", "before", "now", "expected"),
+    [
+        ("equipe.effectif", [15], [151], ("151", "+136")),
+        ("equipe.effectif", [19], [17], ("17", "−2")),
+        ("equipe.effectif", [20], [17], ("17", "−15,0 %")),
+        ("instances.quorum", [10, 20], [18, 19], ("18 sur 19", "")),
+        ("instances.quorum", [10, 20], [18, 20], ("90 %", "+40,0 points")),
+        ("annonce.acces", [10, 20], [17, 19], ("masqué", "")),
+        ("delai.traitement", [2474, 100], [2366, 100], ("23,7 jours", "−1 jour")),
+        ("rcp.medecins", [808, 100], [796, 100], ("8", "−0,1")),
+    ],
+)
+def test_no_percentage_is_printed_on_a_base_under_20(code, before, now, expected):
+    observatory_factories.create_indicator_value(code, 2025, *before)
+    observatory_factories.create_indicator_value(code, 2026, *now)
+    printed = get_printed_fields(code)
+    assert (printed["value"], printed["change"]) == expected
+
+
+def test_mean_names_its_base_and_its_export_keeps_both_terms():
+    observatory_factories.create_indicator_value("delai.traitement", 2026, 181_548, 7664)
+    delay = get_printed_fields("delai.traitement")
+    assert (delay["base"], delay["terms"]) == ("Patients traités : 7 664", "181 548 divisé par 7 664")

@@ -51,8 +51,8 @@ def edition(year=2025, number=1, kind="rapport", published=True):
     )
 
 
-def extract():
-    return Extract.objects.create(first_on=LONG_AGO, last_on=LONG_AGO, meetings=0, cases=0)
+def extract(**fields):
+    return Extract.objects.create(**{"first_on": LONG_AGO, "last_on": LONG_AGO} | fields, meetings=0, cases=0)
 
 
 def submission(organisation=None, **fields):
@@ -229,3 +229,17 @@ def test_fortnight_is_delivered_if_its_total_is_complete_and_not_replaced():
     FortnightTotal.objects.create(fortnight=2, **total | {"is_complete": False})
     FortnightTotal.objects.create(fortnight=3, replaced_by=extract(), **total)
     assert list(FortnightTotal.objects.delivered()) == [delivered]
+
+
+def test_regional_exports_and_differences_leave_out_withdrawn_extracts():
+    regional = extract(is_regional=True)
+    disputed = extract(differences=[{}])
+    extract(is_regional=True, differences=[{}], withdrawn_on=LONG_AGO)
+    assert list(Extract.objects.regional()) == [regional]
+    assert list(Extract.objects.with_differences()) == [disputed]
+
+
+def test_extract_overlaps_the_periods_that_hold_one_of_its_days():
+    extract(first_on=days_from_today(0), last_on=days_from_today(9))
+    days = {offset: days_from_today(offset) for offset in (-1, 0, 9, 10)}
+    assert [offset for offset, day in days.items() if Extract.objects.overlapping(day, day)] == [0, 9]

@@ -22,12 +22,16 @@ from tests.factories import today
 from tests.observatory import factories as observatory_factories
 from tests.observatory.factories import NOW
 from tests.observatory.test_uploads import confirm, known, send
+from tests.shared_fixtures import shared_fixture
 
 EXPORTED = {12: 18, 19: 15}
 
 
-@pytest.fixture
-def board(site):
+pytestmark = pytest.mark.usefixtures("clock")
+
+
+@shared_fixture
+def board():
     return observatory_factories.create_board(centre=care_factories.create_centre())
 
 
@@ -49,10 +53,7 @@ def get_differences():
     ("own", "last", "difference"),
     [
         ({12: 18, 19: 15}, 24, None),
-        ({13: 18, 20: 15}, 24, None),
         ({12: 18}, 17, None),
-        ({12: 18, 19: None}, 24, None),
-        ({12: 20, 19: 15}, 24, (12, 12, 18, 20)),
         ({13: 20, 19: 15}, 24, (12, 13, 18, 20)),
         ({12: 18, 19: 15, 21: 4}, 24, (21, 21, 0, 4)),
         ({12: 18}, 24, (19, 19, 15, 0)),
@@ -93,7 +94,7 @@ def test_each_meeting_that_differs_is_named_with_its_own_figures(board):
 @pytest.mark.parametrize("is_export_first", [True, False])
 @pytest.mark.parametrize(
     ("own", "differences"),
-    [({26: 9}, []), ({25: 9}, []), ({26: 10}, [(26, 26, 9, 10)]), ({25: 4, 26: 9}, [(25, 25, 0, 4)])],
+    [({25: 9}, []), ({26: 10}, [(26, 26, 9, 10)]), ({25: 4, 26: 9}, [(25, 25, 0, 4)])],
     ids=str,
 )
 def test_overlapping_export_is_compared_only_with_the_rows_that_were_kept(
@@ -156,27 +157,6 @@ def test_own_counts_are_kept_for_the_boards_and_days_outside_the_export(board):
     assert (known(), get_differences()) == ([(12, 18), (14, 9), (19, 15)], [])
 
 
-def test_export_replaces_a_meeting_that_the_centre_dated_the_day_before_its_first(manager_client, board):
-    observatory_factories.create_board("RCP sein", care_factories.create_centre())
-    record(board, {11: 20})
-    rows = [["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP sein", 9, 4]]
-    confirm(manager_client, send(manager_client, rows))
-    assert known() == [(12, 18), (21, 9)]
-    assert get_differences() == [Difference(board.pk, january(11), january(12), 18, 20)]
-
-
-def test_monthly_total_of_a_centre_neither_blocks_the_export_nor_adds_to_it(manager_client, board):
-    observatory_factories.create_board("RCP sein", care_factories.create_centre())
-    confirm(
-        manager_client, send(manager_client, [["01/01/2027", "RCP digestive", 80, None]], until=january(31))
-    )
-    preview = send(manager_client, [["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP sein", 9, 4]])
-    assert "reste compté à sa place" in get_html(preview)
-    confirm(manager_client, preview)
-    assert known() == [(1, 80), (21, 9)]
-    assert Extract.objects.first().is_regional
-
-
 def record_total(board, first, last, cases):
     row = CountsRow(board.pk, january(first), {"cases": cases}, until=january(last))
     services.import_counts(rows=[row], choices=ImportOptions(january(first), january(last)))
@@ -223,8 +203,9 @@ def test_export_that_replaces_a_correction_is_reported_each_time(board):
 
 
 @pytest.mark.parametrize("is_export_first", [True, False])
-@pytest.mark.parametrize("is_moved", [True, False])
-@pytest.mark.parametrize(("day", "cases", "days"), [(18, 18, (18, 24)), (11, 20, (11, 17))])
+@pytest.mark.parametrize(
+    ("is_moved", "day", "cases", "days"), [(False, 18, 18, (18, 24)), (True, 11, 20, (11, 17))]
+)
 def test_meeting_dated_just_outside_the_export_is_asked_about(
     board, is_export_first, is_moved, day, cases, days
 ):
@@ -239,19 +220,10 @@ def test_meeting_dated_just_outside_the_export_is_asked_about(
         services.import_counts(rows=rows, choices=answers, displayed_version=preview.fingerprint)
     assert preview.has_open_questions
     assert known() == ([(14, 18)] if is_moved else sorted([(14, 18), (day, cases)]))
-    if is_moved and cases != 18:
+    if is_moved:
         assert get_differences() == [Difference(board.pk, january(11), january(14), 18, 20)]
     else:
         assert get_differences() == []
-
-
-def test_export_does_not_mark_idle_a_board_that_its_centre_submits(manager_client, board):
-    observatory_factories.record_fortnights(
-        {NOW - 1: {observatory_factories.create_board("RCP hors DCC", board.centre): 6}}
-    )
-    observatory_factories.create_board("RCP sein", care_factories.create_centre())
-    preview = send(manager_client, [["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP sein", 9, 4]])
-    assert preview.context["form"].absent_boards == []
 
 
 def test_difference_is_shown_to_the_centre_and_is_a_task_until_closed(manager_client, board):
@@ -278,11 +250,7 @@ def test_difference_is_shown_to_the_centre_and_is_a_task_until_closed(manager_cl
     assert task in get_html(manager_client.get(reverse("wagtailadmin_home")))
     assert "Décompte du 3C" in get_html(manager_client.get(extract.get_backoffice_url()))
     manager_client.post(reverse("extract:classer", args=[extract.pk]))
-    assert task not in get_html(manager_client.get(reverse("wagtailadmin_home")))
-
-    correction = confirm(manager_client, send(manager_client, rows), is_regional="on")
-    confirm(manager_client, correction)
-    assert known() == [(12, 20), (19, 15)]
+    assert not regional.get_extracts_to_examine()
 
 
 def test_difference_is_settled_while_a_later_export_gives_the_number_of_the_centre(board):

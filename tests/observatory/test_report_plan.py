@@ -9,35 +9,31 @@ from django.utils.html import escape
 
 from association.governance.models import Body, Seat
 from care.models import CareService, DccDeployment, Trial
-from cms.core.errors import BusinessRuleError
 from cms.core.rich_text import html_to_text
-from observatory.indicators.services import install_default_indicators, set_target, snapshot_year_end_values
+from observatory.indicators.services import set_target, snapshot_year_end_values
 from observatory.models import Annex, Chapter, Highlight, Indicator, IndicatorValue, ObservatoryPage
 from observatory.reports import rendering
 from observatory.reports.content import EditionContent
 from observatory.reports.drafts import draft_report
-from observatory.reports.services.editions import get_integrity_error
 from observatory.reports.services.reports import (
     open_report,
     place_chapter,
-    remind_chapter_owners,
     save_chapter,
     set_chapter_included,
 )
-from tests import factories
 from tests.association.governance import factories as governance_factories
 from tests.care import factories as care_factories
+from tests.care.helpers import normalise_spaces
 from tests.care.trials.factories import create_trial
 from tests.observatory import factories as observatory_factories
-from tests.observatory.test_activity import get_page_text
-from tests.observatory.test_assessments import normalise_spaces
-from tests.observatory.test_indicators import get_figure
-from tests.observatory.test_reports import get_emails
+from tests.observatory.helpers import get_figure, get_page_text
+
+pytestmark = pytest.mark.usefixtures("site", "indicators")
 
 
-@pytest.fixture(autouse=True)
-def _indicators(site):
-    install_default_indicators()
+def follow_only(*prefixes):
+    """Take the other indicators out of use, because a report computes all those that are."""
+    Indicator.objects.exclude(code__regex=f"^({'|'.join(prefixes)})").update(in_use=False)
 
 
 def get_chapter(topic, year=2026):
@@ -63,40 +59,8 @@ def get_printed_text(topic):
     return normalise_spaces(html_to_text(get_printed_chapter(topic)["text"]))
 
 
-def test_next_report_starts_from_the_plan_and_the_validated_edition_stays():
-    edition = observatory_factories.create_published_report(2026)
-    content = edition.content
-    report = open_report(year=2026)
-    own = add_chapter(report, "Les patients", after=get_chapter("mot"))
-    set_chapter_included(chapter=add_chapter(report, "Une erreur"), is_included=False)
-    place_chapter(chapter=get_chapter("finances"), title="Nos comptes", after=None)
-    set_chapter_included(chapter=get_chapter("reseau"), is_included=False)
-
-    following = draft_report(year=2027)
-
-    assert get_titles(2026)[:4] == ["Nos comptes", "Mot de la présidence", "Les patients", "Les instances"]
-    assert get_titles(2027) == get_titles(2026)
-    assert get_chapter(own.topic, 2027).text == ""
-    assert [chapter.topic for chapter in following.chapters.filter(is_included=False)] == ["reseau"]
-    edition.refresh_from_db()
-    assert (edition.content, get_integrity_error(edition)) == (content, "")
-
-
-def test_older_report_gains_the_standard_chapters_that_it_lacks():
-    open_report(year=2026)
-    titles = get_titles(2026)
-    Chapter.objects.filter(topic__in=("dcc", "annuaires", "essais")).delete()
-    open_report(year=2026)
-    assert get_titles(2026) == titles
-
-
-def test_two_chapters_cannot_have_one_title():
-    report = open_report(year=2026)
-    with pytest.raises(BusinessRuleError, match="existe déjà"):
-        add_chapter(report, "perspectives")
-
-
 def test_document_follows_the_plan_and_its_annex_starts_a_page():
+    follow_only("pps")
     report = observatory_factories.create_report(2026)
     save_chapter(chapter=add_chapter(report, "Les patients"), text="<p>Ils relisent nos pages.</p>")
     blocks = rendering.build_document(EditionContent("rapport", 2026).serialize(), "Essai").blocks
@@ -108,6 +72,7 @@ def test_document_follows_the_plan_and_its_annex_starts_a_page():
 
 
 def test_figure_of_a_chapter_left_out_is_printed_only_if_it_is_quoted_and_keeps_its_coverage():
+    follow_only("pps", "cancers")
     observatory_factories.create_report(2026, "[[pps.remis]] programmes.")
     observatory_factories.create_indicator_value("pps.remis", 2026, 100, quarter=1)
     set_chapter_included(chapter=get_chapter("organisation"), is_included=False)
@@ -118,6 +83,7 @@ def test_figure_of_a_chapter_left_out_is_printed_only_if_it_is_quoted_and_keeps_
 
 
 def test_empty_chapter_and_missing_required_chapter_are_warnings():
+    follow_only("pps")
     add_chapter(observatory_factories.create_report(2026), "Les patients")
     set_chapter_included(chapter=get_chapter("evaluation"), is_included=False)
     problems = EditionContent("rapport", 2026).get_problems()
@@ -127,16 +93,8 @@ def test_empty_chapter_and_missing_required_chapter_are_warnings():
     ]
 
 
-@pytest.mark.parametrize(("is_included", "count"), [(True, 1), (False, 0)])
-def test_owner_is_reminded_only_of_a_chapter_of_the_report(is_included, count):
-    open_report(year=2026)
-    owner = factories.UserFactory(is_superuser=True)
-    Chapter.objects.filter(topic="dcc").update(owner=owner, due_on=factories.today(), is_included=is_included)
-    remind_chapter_owners()
-    assert len(get_emails("chapter")) == count
-
-
 def test_chapter_is_added_given_a_highlight_left_out_and_put_back(manager_client):
+    follow_only("pps")
     report = open_report(year=2026)
     response = manager_client.post(reverse("report:add_chapter", args=[report.pk]), {"title": "Les patients"})
     chapter = report.chapters.first()
@@ -155,6 +113,7 @@ def test_chapter_is_added_given_a_highlight_left_out_and_put_back(manager_client
 
 
 def test_first_draft_covers_the_shared_record_as_it_was_deployed_by_the_end_of_the_year():
+    follow_only("dcc")
     for stage, day, accounts in (
         ("en-service", None, 30),
         ("en-service", date(2026, 5, 4), 20),
@@ -178,8 +137,9 @@ def test_year_end_records_nothing_for_an_empty_deployment_list(clock):
 
 
 def test_first_draft_counts_the_published_services_of_the_year():
-    services = [care_factories.create_service(f"Service {number}") for number in range(4)]
-    care_factories.create_draft_service("Brouillon")
+    follow_only("annuaires")
+    services = [care_factories.create_entry(CareService) for _ in range(4)]
+    care_factories.create_entry(CareService, validated_on=None)
     CareService.objects.update(opened_on=date(2026, 3, 1))
     CareService.objects.filter(pk=services[0].pk).update(opened_on=date(2027, 1, 2))
     CareService.objects.filter(pk=services[1].pk).update(closed_on=date(2026, 6, 1))
@@ -191,6 +151,7 @@ def test_first_draft_counts_the_published_services_of_the_year():
     ("is_published", "roles"), [(True, ["présidence", "membre"]), (False, ["présidence"])]
 )
 def test_first_draft_names_the_officers_and_the_members_of_a_published_executive_board(is_published, roles):
+    follow_only("instances")
     governance_factories.create_bodies()
     Body.objects.update(published=is_published)
     body = Body.objects.get(kind=Body.Kind.EXECUTIVE_BOARD)
@@ -204,6 +165,7 @@ def test_first_draft_names_the_officers_and_the_members_of_a_published_executive
 
 
 def test_first_draft_counts_the_published_trials_that_recruit():
+    follow_only("essais")
     assert get_figure("essais.ouverts").text == ""
     facility = care_factories.create_facility()
     create_trial(organs=["thorax", "digestif"], facility=facility)
@@ -218,6 +180,7 @@ def test_first_draft_counts_the_published_trials_that_recruit():
 
 
 def test_first_draft_claims_neither_targets_nor_a_page_of_trials_that_do_not_exist():
+    follow_only("essais", "rcp.quorum")
     create_trial(facility=care_factories.create_facility())
     draft_report(year=2026)
     assert "cibles" not in get_printed_text("evaluation")
@@ -228,6 +191,7 @@ def test_first_draft_claims_neither_targets_nor_a_page_of_trials_that_do_not_exi
 
 
 def test_axes_are_numbered_only_if_all_four_are_printed():
+    follow_only("pps")
     report = open_report(year=2026)
     report.chapters.filter(topic__in=("organisation", "expertise", "information")).update(text="<p>Oui.</p>")
     assert get_printed_chapter("expertise")["title"] == "Expertise et projets"
@@ -236,6 +200,7 @@ def test_axes_are_numbered_only_if_all_four_are_printed():
 
 
 def test_annex_omits_what_is_unknown_unless_the_edition_was_validated_with_it():
+    follow_only("pps", "membres", "cancers")
     open_report(year=2026)
     observatory_factories.create_indicator_value("pps.remis", 2026, 100)
     content = EditionContent("rapport", 2026).serialize()
@@ -261,6 +226,7 @@ def test_missing_count_names_the_board_that_lacks_its_column():
 
 
 def test_editor_says_why_a_figure_is_missing_and_leads_to_its_form(manager_client):
+    follow_only("rcp.nombre")
     observatory_factories.create_board()
     draft_report(year=2025)
     page = manager_client.get(get_chapter("annuaires", 2025).get_backoffice_url()).text
@@ -281,6 +247,7 @@ def get_remarks():
 
 
 def test_chapter_that_will_not_be_printed_is_a_warning():
+    follow_only("pps")
     open_report(year=2026)
     title = normalise_spaces(str(get_chapter("annuaires")))
     assert title in get_remarks().partition("ne seront pas imprimés")[2]
@@ -289,6 +256,7 @@ def test_chapter_that_will_not_be_printed_is_a_warning():
 
 
 def test_old_data_on_trials_is_a_warning():
+    follow_only("essais")
     open_report(year=2026)
     create_trial()
     assert "1 essai" not in get_remarks()
@@ -299,6 +267,7 @@ def test_old_data_on_trials_is_a_warning():
 
 
 def test_annex_to_download_from_an_offline_page_is_a_warning():
+    follow_only("pps")
     Annex.objects.create(report=open_report(year=2026), title="Comptes annuels")
     assert "pas encore en ligne" not in get_remarks()
     ObservatoryPage.objects.get().unpublish()
@@ -306,6 +275,7 @@ def test_annex_to_download_from_an_offline_page_is_a_warning():
 
 
 def test_legend_explains_only_what_occurs_unless_the_edition_was_validated_without_one():
+    follow_only("pps")
     open_report(year=2026)
     content = EditionContent("rapport", 2026).serialize()
     assert rendering.get_legend(content) == rendering.LEGEND

@@ -5,27 +5,23 @@ from datetime import date
 import pytest
 from django.test import Client
 from django.urls import reverse
-from hypothesis import given
-from hypothesis import strategies as st
 
 from association.merging.services.merging import merge
 from association.organisations.models import OrganisationType
-from cms.core.errors import BusinessRuleError
-from cms.mail.models import Message, State
+from cms.mail.models import State
 from cms.site.editorial import crisis_kit
 from cms.site.editorial.models import Crisis
 from observatory.models import Answer, Cycle, Difficulty, Lesson, ObservatorySettings, Sentinel
-from observatory.sentinels import rules, services
+from observatory.sentinels import services
 from observatory.sentinels.coverage import get_organisations_without_sentinel
 from observatory.sentinels.crisis_part import SentinelsPart
-from observatory.sentinels.rules import AnswerSummary
 from observatory.tasks import send_lesson_reminders
 from tests import factories
 from tests.care import factories as care_factories
+from tests.care.helpers import find_growing_pages
 from tests.concurrency import run_race, without_locks
 from tests.observatory import factories as observatory_factories
-from tests.observatory.test_activity import get_emails, get_page_text
-from tests.queries import count_page_queries
+from tests.observatory.helpers import get_emails, get_page_text
 
 
 def on(day):
@@ -45,46 +41,6 @@ def reply(sentinel, **reported):
         {"point": Cycle.objects.first().pk} | reported,
         follow=True,
     )
-
-
-def test_cycle_emails_and_next_cycle_follow_the_fortnightly_schedule(manager_client):
-    ObservatorySettings.objects.create(cadence="fortnightly")
-    anne = observatory_factories.create_sentinel(email="anne@x.invalid")
-    _ = observatory_factories.create_sentinel(email="bruno@x.invalid")
-    observatory_factories.create_sentinel(_.organisation, "claire@x.invalid", "deputy")
-    for day in (1, 1, 4):
-        services.run_survey_schedule(on(day))
-    assert written("ask") == ["anne", "bruno"]
-    Message.objects.update(state=State.ACCEPTED)
-    reply(anne, rien="")
-    for day in (5, 6, 7):
-        services.run_survey_schedule(on(day))
-    assert (written("ask"), written("calls")) == (["anne", "bruno", "bruno", "claire"], [])
-    for day in (8, 9, 11, 15):
-        services.run_survey_schedule(on(day))
-    assert (written("calls"), written("synthesis"), Cycle.objects.count()) == (["rachid"], ["rachid"], 1)
-    services.run_survey_schedule(on(16))
-    assert Cycle.objects.current().opened_on == on(16)
-
-
-def test_pending_reminder_is_cancelled_by_answer(site):
-    sentinel = observatory_factories.create_sentinel()
-    services.open_cycle()
-    services.run_survey_schedule(on(5))
-    assert len(written("ask")) == 2
-    reply(sentinel, rien="")
-    assert written("ask") == []
-
-
-def test_dormant_survey_asks_nobody_and_shared_mailbox_gets_one_email(site):
-    holder = observatory_factories.create_sentinel(email="service@x.invalid")
-    deputy = observatory_factories.create_sentinel(holder.organisation, role="deputy")
-    deputy.person.emails.update(address="service@x.invalid")
-    services.run_survey_schedule()
-    assert not Cycle.objects.exists()
-    services.open_cycle()
-    services.run_survey_schedule(on(5))
-    assert written("ask") == ["service"] * 2
 
 
 def test_opening_link_records_nothing_and_second_answer_replaces_first(site):
@@ -131,29 +87,20 @@ def test_text_about_a_patient_is_not_stored(site):
     assert not Difficulty.objects.exists()
 
 
-def test_severe_difficulty_notifies_coordinator_and_forwarding_is_recorded(manager_client):
-    ObservatorySettings.objects.create(coordinator_email="claire@reseau.invalid")
+def test_severe_difficulty_is_a_task_and_its_forwarding_is_shown(manager_client):
     sentinel = observatory_factories.create_sentinel()
     services.open_cycle()
-    for _ in range(2):
-        reply(sentinel, radiotherapie="3", radiotherapie_text="Accélérateur en panne")
-    assert written("severe") == ["claire", "rachid"]
-    assert "Accélérateur" not in get_emails("severe")[0].text
+    observatory_factories.answer_survey(Cycle.objects.get(), sentinel, radiotherapie=3)
     assert "Difficultés graves" in get_page_text(manager_client, "/admin/")
-    reply(sentinel, rien="")
-    assert "Résolue (initialement signalée comme grave)" in get_page_text(
-        manager_client, Difficulty.objects.get().get_backoffice_url()
-    )
+    Difficulty.objects.update(severity=0)
     data = {"authority": "inca", "on": "28/02/2027", "text": "Dit par téléphone."}
     cycle_url = Cycle.objects.get().get_backoffice_url()
     forward_url = reverse("difficulty:transmettre", args=[Difficulty.objects.get().pk])
-    assert forward_url in manager_client.get(cycle_url).text
     assert manager_client.post(forward_url, data).url == cycle_url
     assert "INCa, le 28/02/2027" in get_page_text(manager_client, cycle_url)
-    assert "Dit par téléphone" in get_page_text(
-        manager_client, Difficulty.objects.get(severity=0).get_backoffice_url()
-    )
-    assert not get_emails("forward")
+    page = get_page_text(manager_client, Difficulty.objects.get().get_backoffice_url())
+    assert "Résolue (initialement signalée comme grave)" in page
+    assert "Dit par téléphone" in page
 
 
 def test_staff_record_phone_answers_of_non_respondents(manager_client):
@@ -196,63 +143,6 @@ def test_appointment_replaces_sentinel_and_vacancies_are_listed(manager_client):
     assert Client().get(observatory_factories.get_sentinel_link(first)).status_code == 410
     assert list(get_organisations_without_sentinel()) == [at_home]
     assert f"?structure={at_home.pk}" in manager_client.get(reverse("sentinel:index")).text
-
-
-def test_shares_are_based_on_answers_and_no_answer_is_not_zero():
-    figures = rules.aggregate_answers(
-        62, [AnswerSummary("Gers", {})] * 30 + [AnswerSummary("Lot", {"Chirurgie": False})] * 17
-    )
-    assert " ".join(rules.describe_participation(figures).split()) == (
-        "47 réponses sur 62 (75,8 %) : 30 sans difficulté, 17 avec une difficulté au moins (36,2 % des "
-        "réponses)."
-    )
-
-
-@given(st.lists(st.tuples(st.sampled_from(["Gers", "Lot", "Aude", ""]), st.booleans()), max_size=20))
-def test_territory_figures_cannot_identify_a_facility(places):
-    answers = [AnswerSummary(place, {"Chirurgie": False} if troubled else {}) for place, troubled in places]
-    territories = rules.aggregate_answers(20, answers)["territories"]
-    assert all(
-        territory["answers"] >= 3 and territory["troubled"] < territory["answers"]
-        for territory in territories
-    )
-    assert sum(territory["answers"] for territory in territories) in (0, len(places))
-
-
-def test_synthesis_is_anonymous_and_closes_cycle(manager_client):
-    sentinels = [
-        observatory_factories.create_sentinel(care_factories.create_facility(f"Clinique {name}"))
-        for name in ("Alpha", "Bêta", "Gamma", "Delta")
-    ]
-    cycle = services.open_cycle()
-    comment = "le bloc est fermé le lundi et le jeudi depuis un mois"
-    reply(sentinels[0], chirurgie="2", chirurgie_text=comment)
-    observatory_factories.answer_survey(cycle, sentinels[1])
-    with pytest.raises(BusinessRuleError, match="moins de 3"):
-        services.publish_synthesis(cycle=cycle, text="Rien.")
-    observatory_factories.answer_survey(cycle, sentinels[2])
-    stale_figures = services.get_cycle_figures(cycle)
-    for text, reason in (
-        ("À la clinique beta…", "ne doit citer aucune structure"),
-        (f"On dit : {comment}.", "mot pour mot"),
-    ):
-        with pytest.raises(BusinessRuleError, match=reason):
-            services.publish_synthesis(cycle=cycle, text=text)
-    observatory_factories.answer_survey(cycle, sentinels[3])
-    with pytest.raises(BusinessRuleError, match="vient d’arriver"):
-        services.publish_synthesis(cycle=cycle, text="Un bloc.", displayed_version=stale_figures)
-    for text in ("Un bloc.", "Un bloc manque."):
-        services.publish_synthesis(cycle=cycle, text=text)
-    url = f"/observatoire/sentinelles/{cycle.pk}/"
-    page = get_page_text(Client(), url)
-    assert "Un bloc manque." in page
-    assert "Clinique" not in page
-    assert len(get_emails("published")) == 4
-    assert "Aucune enquête n’est en cours" in get_page_text(
-        Client(), observatory_factories.get_sentinel_link(sentinels[0])
-    )
-    manager_client.post(reverse("cycle:retirer", args=[cycle.pk]))
-    assert Client().get(url).status_code == 404
 
 
 def test_crisis_starts_survey_immediately_then_every_15_days(site):
@@ -301,24 +191,6 @@ def test_lesson_has_due_date_and_owner_who_is_notified_and_reminded(manager_clie
     assert written("lesson") == ["ines"] * 2
 
 
-def test_view_query_counts_are_independent_of_sentinel_count(manager_client):
-    def asked(more):
-        for _ in range(more):
-            observatory_factories.create_sentinel()
-            observatory_factories.answer_survey(cycle, observatory_factories.create_sentinel(), chirurgie=3)
-            care_factories.create_facility(None, "ME025")
-            Lesson.objects.create(title="Constat", responsible=factories.create_person())
-        services.run_survey_schedule()
-        names = ("sentinel:index", "cycle:index", "difficulty:index", "lesson:index")
-        return [
-            count_page_queries(manager_client, url)
-            for url in (*map(reverse, names), cycle.get_backoffice_url())
-        ]
-
-    cycle = Cycle.objects.create()
-    assert asked(3) == asked(9)
-
-
 @pytest.mark.postgresql
 @pytest.mark.django_db(transaction=True)
 def test_concurrent_sentinel_appointments_are_serialized():
@@ -338,3 +210,36 @@ def test_concurrent_sentinel_appointments_are_serialized():
     assert race() == ["done", "done"]
     with without_locks():
         assert race() != ["done", "done"]
+
+
+def test_published_synthesis_names_nobody_and_closes_the_cycle(site, client):
+    cycle = Cycle.objects.create()
+    sentinel = observatory_factories.create_sentinel(care_factories.create_facility("Clinique Alpha"))
+    observatory_factories.answer_survey(cycle, sentinel, chirurgie=2)
+    for _ in range(2):
+        cycle.answers.create(organisation=care_factories.create_facility(), answered_at=factories.now())
+    services.publish_synthesis(cycle=cycle, text="Un bloc manque.")
+    page = get_page_text(client, f"/observatoire/sentinelles/{cycle.pk}/")
+    assert "Un bloc manque." in page
+    assert "Clinique" not in page
+    assert "Aucune enquête n’est en cours" in get_page_text(
+        client, observatory_factories.get_sentinel_link(sentinel)
+    )
+
+
+def test_view_query_counts_are_independent_of_sentinel_count(manager_client):
+    def add_rows():
+        cycle.answers.create(organisation=observatory_factories.create_sentinel().organisation)
+        sentinel = observatory_factories.create_sentinel()
+        answer = cycle.answers.create(
+            organisation=sentinel.organisation, sentinel=sentinel, answered_at=factories.now()
+        )
+        answer.difficulties.create(theme="chirurgie", severity=3, was_severe=True)
+        care_factories.create_facility(None, "ME025")
+        Lesson.objects.create(title="Constat", responsible=sentinel.person)
+
+    cycle = Cycle.objects.create()
+    names = ("sentinel:index", "difficulty:index", "lesson:index")
+    assert (
+        find_growing_pages(manager_client, [*map(reverse, names), cycle.get_backoffice_url()], add_rows) == []
+    )

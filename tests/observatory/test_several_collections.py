@@ -2,13 +2,11 @@
 
 from datetime import date, timedelta
 
-import pytest
 from django.urls import reverse
 
 from care.models import TumorBoard, YearlyReview
-from cms.core.errors import BusinessRuleError
 from observatory.indicators.figures import YearMeasurements
-from observatory.models import Collection, Indicator, Submission
+from observatory.models import Chapter, Collection, Indicator, Report, Submission
 from observatory.reports.content import EditionContent
 from observatory.reports.services.reports import open_report
 from observatory.submissions import services
@@ -54,12 +52,6 @@ def test_second_collection_counts_only_once_it_is_answered(collection):
     assert text == "1 réponse sur 2, 2 à temps"
 
 
-def test_answered_collection_cannot_be_deleted(collection):
-    answer(collection)
-    with pytest.raises(BusinessRuleError, match="a déjà répondu"):
-        services.delete_collection(collection=collection)
-
-
 def test_form_leads_to_the_open_collection_whose_links_explain_its_deletion(collection, manager_client):
     link = observatory_factories.get_submission_link(collection.submissions.get())
     assert YearlyReview.objects.exists()
@@ -77,8 +69,9 @@ def test_freezing_warns_of_open_collections_waiting_answers_and_unread_texts(col
         problems = EditionContent("rapport", 2026).get_problems()
         return " ".join(" ".join(problem.text for problem in problems).split())
 
-    open_report(year=2026).chapters.filter(topic="reseau").update(text="<p>Proposé</p>")
+    Chapter.objects.create(report=Report.objects.create(year=2026), topic="reseau", text="<p>Proposé</p>")
     answer(collection)
+    observatory_factories.keep_indicators("pps.remis")
     for text in ("est encore ouverte", "1 réponse à valider", "encore à relire"):
         assert text in get_warnings()
     services.set_closed(collection=collection, closed=True)

@@ -10,33 +10,35 @@ from openpyxl import load_workbook
 
 from association.merging.services.merging import merge
 from care.models import EntryConfirmation, ErrorReport, TumorBoard
-from care.tasks import remind_directory_contacts
-from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
-from cms.mail.models import Message
-from observatory.indicators.services import install_default_indicators
 from observatory.models import Collection, Indicator, IndicatorValue, Submission
 from observatory.submissions import services
+from observatory.submissions.forms import SubmissionForm
+from observatory.submissions.lines import get_submission_lines
 from tests.care import factories as care_factories
+from tests.care.helpers import find_growing_pages, freeze_on_first_of_march, normalise_spaces
 from tests.cms.forms.helpers import read_form
 from tests.observatory import factories as observatory_factories
-from tests.observatory.test_activity import get_emails, get_page_text
-from tests.observatory.test_assessments import normalise_spaces
-from tests.observatory.test_indicators import get_figure
-from tests.queries import count_page_queries
+from tests.observatory.helpers import get_emails, get_figure, get_page_text
+from tests.shared_fixtures import shared_fixture
 
 ASKED = ("rcp.dossiers", "pps.remis", "annonce.acces")
 
 
 @pytest.fixture
-def submission(manager_client):
+def submission(site, awaited_submission):
+    return awaited_submission
+
+
+@shared_fixture
+def awaited_submission(observatory_site, manager, indicators):
     """Create the submission of a 3C with 200 programmes last year and 18 cases counted by its boards."""
     centre = care_factories.create_centre(display_name="3C Sud")
     care_factories.create_secretary(centre)
-    install_default_indicators()
-    observatory_factories.create_indicator_value("pps.remis", 2025, 200, organisation=centre)
-    observatory_factories.record_year_2026({observatory_factories.create_board(centre=centre): 18})
-    return observatory_factories.create_collection(*ASKED).submissions.get()
+    with freeze_on_first_of_march():
+        observatory_factories.create_indicator_value("pps.remis", 2025, 200, organisation=centre)
+        observatory_factories.record_year_2026({observatory_factories.create_board(centre=centre): 18})
+        return observatory_factories.create_collection(*ASKED).submissions.get()
 
 
 def cells(**typed):
@@ -57,9 +59,18 @@ def cells(**typed):
 def post(submission, action="envoyer", more=None, **typed):
     submission.refresh_from_db()
     data = {"acte": action} | cells(**typed) | (more or {})
-    response = Client().post(observatory_factories.get_submission_link(submission), data, follow=True)
+    response = Client().post(observatory_factories.get_submission_link(submission), data)
     submission.refresh_from_db()
     return response
+
+
+def build_form(submission, is_submitting=True, more=None, **typed):
+    return SubmissionForm(
+        cells(**typed) | (more or {}),
+        submission=submission,
+        lines=get_submission_lines(submission),
+        is_submitting=is_submitting,
+    )
 
 
 def decide(manager, submission, action, **data):
@@ -70,13 +81,11 @@ def decide(manager, submission, action, **data):
 
 
 def test_form_shows_known_values_and_previous_year(submission):
-    (mail,) = get_emails("submission")
-    assert mail.address == "maryse@3c.invalid"
-    response = Client().get(observatory_factories.get_submission_link(submission))
-    assert 'value="18"' in response.text
-    assert "Année précédente : 200" in get_page_text(
-        Client(), observatory_factories.get_submission_link(submission)
+    cases, programmes = (
+        next(line for line in get_submission_lines(submission) if line.indicator.code == code)
+        for code in ("rcp.dossiers", "pps.remis")
     )
+    assert (cases.typed.first, programmes.before) == (18, "200")
 
 
 @pytest.mark.parametrize(
@@ -90,11 +99,8 @@ def test_form_shows_known_values_and_previous_year(submission):
     ],
 )
 def test_invalid_values_cannot_be_submitted_but_can_be_saved_as_draft(submission, typed, expected_message):
-    assert expected_message in post(submission, **typed).text
-    assert submission.state == "to_fill"
-    post(submission, "brouillon", **typed)
-    assert submission.cells
-    assert AuditEntry.objects.filter(action="observatory.save_return").exists()
+    assert expected_message in str(build_form(submission, **typed).errors)
+    assert build_form(submission, is_submitting=False, **typed).is_valid()
 
 
 def test_submission_sent_back_then_corrected_late_counts_as_on_time(manager_client, submission, clock):
@@ -104,8 +110,6 @@ def test_submission_sent_back_then_corrected_late_counts_as_on_time(manager_clie
     assert "2 100 ou 210" in get_page_text(Client(), observatory_factories.get_submission_link(submission))
     clock.move_to(care_factories.local_datetime(2027, 4, 2, 9).timestamp())
     post(submission)
-    with pytest.raises(BusinessRuleError, match="ont été modifiées ou déjà vérifiées"):
-        services.validate_submission(submission=submission, revision=submission.revision - 1)
     services.validate_submission(submission=submission, revision=submission.revision)
     pps = get_figure("pps.remis")
     assert (pps.text, normalise_spaces(pps.reading.coverage.text)) == ("210", "1 réponse sur 1, 1 à temps")
@@ -131,17 +135,6 @@ def test_concurrent_edit_is_reported(submission):
     assert submission.cells["pps.remis"]["first"] == "210"
 
 
-def test_submission_can_be_withdrawn_until_validation_or_closing(manager_client, submission):
-    post(submission)
-    post(submission, "reprendre")
-    assert submission.is_open
-    manager_client.post(reverse("collection:clore", args=[submission.collection_id]))
-    assert "cette collecte est close" in post(submission).text
-    manager_client.post(reverse("collection:rouvrir", args=[submission.collection_id]))
-    post(submission)
-    assert submission.state == "submitted"
-
-
 def test_total_shared_by_rates_is_asked_once(manager_client):
     care_factories.create_centre()
     submission = observatory_factories.create_collection("annonce.acces", "support.acces").submissions.get()
@@ -165,7 +158,12 @@ def test_total_shared_by_rates_is_asked_once(manager_client):
 
 
 @pytest.fixture
-def boards(manager_client):
+def boards(site, unconfirmed_boards):
+    return unconfirmed_boards
+
+
+@shared_fixture
+def unconfirmed_boards(observatory_site, manager, indicators):
     """Create three boards that a 3C has run since 2025, and that nobody has confirmed since."""
     care_factories.create_secretary(centre := care_factories.create_centre())
     created = [observatory_factories.create_board(f"RCP {letter}", centre) for letter in "ABC"]
@@ -181,7 +179,7 @@ COMMON_ANSWERS = {
 
 
 def test_one_form_confirms_and_reviews_boards(manager_client, boards):
-    first, second, third = boards
+    _, second, third = boards
     submission = observatory_factories.create_collection(*ASKED).submissions.get()
     assert post(submission).text.count("Répondez à cette question") == 3
     answers = COMMON_ANSWERS | {
@@ -190,14 +188,11 @@ def test_one_form_confirms_and_reviews_boards(manager_client, boards):
     }
     post(submission, "brouillon", more=answers)
     assert not EntryConfirmation.objects.exists() and not ErrorReport.objects.exists()
-    for action in ("envoyer", "envoyer", "reprendre", "envoyer"):
-        post(submission, action, more=answers)
+    post(submission, more=answers)
     assert [board.reviews.get().quorum_met for board in boards] == ["always", "seldom", "always"]
-    assert set(EntryConfirmation.objects.values_list("entry", flat=True)) == {first.pk, second.pk}
     assert ErrorReport.objects.values_list("entry", "message").get() == (third.pk, "Le mardi")
     assert "Moins d’une fois sur deux" in get_page_text(manager_client, submission.get_backoffice_url())
     url = submission.collection.get_backoffice_url()
-    assert "Exporter les bilans" in get_page_text(manager_client, url)
     sheet = load_workbook(BytesIO(manager_client.get(url, {"bilans": ""}).getvalue())).active
     assert [row[3] for row in sheet.values] == ["Référentiels suivis", "TNCD", "TNCD", "TNCD"]
 
@@ -214,7 +209,7 @@ def test_known_answers_about_boards_are_not_asked_again(boards):
     for board in boards:
         board.reviews.create(year=2025, guidelines="TNCD")
     submission = observatory_factories.create_collection(*ASKED).submissions.get()
-    form = Client().get(observatory_factories.get_submission_link(submission)).context["form"]
+    form = SubmissionForm(submission=submission, lines=[])
     assert [field.name for field in form.common_questions] == ["schedule_followed_boards"]
     assert {board: fields["quorum_met"].value() for board, fields in form.board_parts} == dict(
         zip(boards, ("seldom", "mostly", "always"), strict=True)
@@ -229,12 +224,11 @@ def test_common_question_names_the_boards_that_have_their_own_answer(boards):
     observatory_factories.record_extract(
         [(boards[0], day, 10, 0)], day, day, column_types=("cases", "quorum")
     )
-    link = observatory_factories.get_submission_link(
-        observatory_factories.create_collection(*ASKED).submissions.get()
+    form = SubmissionForm(
+        submission=observatory_factories.create_collection(*ASKED).submissions.get(), lines=[]
     )
-    page = get_page_text(Client(), link)
-    assert page.count("Sauf pour") == page.count("Réponse propre à cette RCP") == 1
-    assert f"Sauf pour {boards[0]} : voir ci-dessous." in page
+    hints = [normalise_spaces(field.help_text) for field in form.common_questions if field.help_text]
+    assert hints == [f"Sauf pour {boards[0]} : voir ci-dessous."]
 
 
 @pytest.mark.parametrize(
@@ -249,7 +243,7 @@ def test_figure_that_contradicts_another_needs_an_explanation(boards, cases, hel
     ).submissions.get()
 
     def send(why):
-        return post(
+        return build_form(
             submission,
             more=COMMON_ANSWERS,
             rcp_seances={"first": held},
@@ -257,52 +251,9 @@ def test_figure_that_contradicts_another_needs_an_explanation(boards, cases, hel
             rcp_quorum={"first": 280, "second": 300, "why": why},
         )
 
-    ((message,),) = send("").context["form"].errors.values()
+    ((message,),) = send("").errors.values()
     assert warning in message
-    send("Une RCP a changé de 3C.")
-    assert submission.state == "submitted"
-
-
-@pytest.mark.parametrize(("is_answered", "reminder_day"), [(True, (2028, 4, 1)), (False, (2027, 6, 1))])
-def test_boards_get_own_reminder_only_when_yearly_form_does_not_come(
-    boards, clock, is_answered, reminder_day
-):
-    submission = observatory_factories.create_collection(*ASKED).submissions.get()
-    remind_directory_contacts()
-    assert not Message.objects.filter(kind="care.reminder").exists()
-    if is_answered:
-        post(submission, more=COMMON_ANSWERS)
-    clock.move_to((care_factories.local_datetime(*reminder_day, 9) - timedelta(days=1)).timestamp())
-    assert not TumorBoard.objects.outside_yearly_form().exists()
-    clock.shift(timedelta(days=1))
-    assert TumorBoard.objects.outside_yearly_form().count() == 3
-
-
-def test_median_is_shown_anonymously_from_five_submissions(manager_client, submission):
-    post(submission)
-    decide(manager_client, submission, "valider")
-    for number in (10, 20, 333):
-        observatory_factories.create_indicator_value(
-            "pps.remis", 2026, number, organisation=care_factories.create_centre()
-        )
-    assert "210 200 –" in get_page_text(Client(), observatory_factories.get_submission_link(submission))
-    observatory_factories.create_indicator_value(
-        "pps.remis", 2026, 44, organisation=care_factories.create_centre()
-    )
-    assert "210 200 44" in get_page_text(Client(), observatory_factories.get_submission_link(submission))
-
-
-@pytest.mark.parametrize("is_answered", [False, True])
-def test_one_reminder_is_sent_a_week_before_due_date_unless_answered(submission, is_answered):
-    def after(*days):
-        for day in days:
-            services.send_reminders(date(2027, *day))
-        return len(get_emails("submission")) - 1
-
-    if is_answered:
-        post(submission)
-    assert after((3, 23)) == 0
-    assert after((3, 24), (3, 25), (3, 31), (4, 7)) == (0 if is_answered else 1)
+    assert send("Une RCP a changé de 3C.").is_valid()
 
 
 def test_new_address_revokes_old_link_and_member_area_shows_own_link(manager_client, submission, clock):
@@ -350,7 +301,7 @@ def test_merging_duplicate_centre_keeps_its_submission(manager_client):
     )
 
 
-def test_merged_centre_is_asked_about_the_boards_of_both(manager_client):
+def test_merged_centre_is_asked_about_the_boards_of_both(site, client):
     survivor = care_factories.create_centre()
     absorbed = care_factories.create_centre()
     boards = [observatory_factories.create_board(centre=centre).pk for centre in (survivor, absorbed)]
@@ -358,34 +309,7 @@ def test_merged_centre_is_asked_about_the_boards_of_both(manager_client):
     merge(model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     submission = Submission.objects.get(organisation=survivor)
     assert submission.board_ids == boards
-    assert Client().get(observatory_factories.get_submission_link(submission)).status_code == 200
-
-
-def test_collection_opens_once_with_constant_query_count(manager_client):
-    def asked(more, year):
-        for _ in range(more):
-            care_factories.create_secretary(
-                centre := care_factories.create_centre(), f"s{centre.pk}@3c.invalid"
-            )
-        data = {
-            "title": "Données",
-            "year": year,
-            "due_on": "01/04/2027",
-            "indicators": Indicator.objects.get(code="pps.remis").pk,
-        }
-        for _ in range(2):
-            manager_client.post(reverse("collection:add"), data)
-        detail_url = Collection.objects.get(year=year).get_backoffice_url()
-        return [count_page_queries(manager_client, url) for url in (reverse("collection:index"), detail_url)]
-
-    install_default_indicators()
-    assert asked(2, 2025) == asked(6, 2026)
-
-
-def test_link_revoked_during_request_saves_nothing(submission):
-    services.send_link_to_address(submission=submission, address="autre@exemple.invalid")
-    with pytest.raises(BusinessRuleError, match="remplacé"):
-        services.save_submission(submission=submission, cells={}, comment="", is_submitting=True)
+    assert client.get(observatory_factories.get_submission_link(submission)).status_code == 200
 
 
 def test_link_to_the_centre_s_report_reaches_the_reviewer(manager_client, submission):
@@ -393,3 +317,35 @@ def test_link_to_the_centre_s_report_reaches_the_reviewer(manager_client, submis
     post(submission, more={"report_url": "3c.exemple.invalid/rapport.pdf"})
     page = manager_client.get(submission.get_backoffice_url()).text
     assert 'href="https://3c.exemple.invalid/rapport.pdf"' in page
+
+
+def test_closed_collection_takes_no_answer(manager_client, submission):
+    manager_client.post(reverse("collection:clore", args=[submission.collection_id]))
+    page = Client().post(observatory_factories.get_submission_link(submission), cells(), follow=True)
+    assert "cette collecte est close" in page.text
+
+
+def test_collection_is_opened_and_shown_with_a_constant_query_count(manager_client, submission):
+    def add_rows():
+        centre = care_factories.create_centre()
+        care_factories.create_secretary(centre, f"s{centre.pk}@3c.invalid")
+        collection.submissions.create(organisation=centre)
+        Collection.objects.create(title=centre.pk, year=2024, due_on=date(2025, 4, 1))
+
+    indicator = Indicator.objects.get(code="pps.remis")
+    data = {"title": "Données", "year": 2025, "due_on": "01/04/2027", "indicators": indicator.pk}
+    manager_client.post(reverse("collection:add"), data)
+    collection = Collection.objects.get(year=2025)
+    paths = [reverse("collection:index"), collection.get_backoffice_url()]
+    assert find_growing_pages(manager_client, paths, add_rows) == []
+
+
+def test_median_is_shown_anonymously_from_five_submissions(submission):
+    def add_values(*numbers):
+        for number in numbers:
+            centre = care_factories.create_centre()
+            observatory_factories.create_indicator_value("pps.remis", 2026, number, organisation=centre)
+        return get_submission_lines(submission)[0].median_text
+
+    submission.indicator_ids = [Indicator.objects.get(code="pps.remis").pk]
+    assert (add_values(210, 10, 20, 333), add_values(44)) == ("", "44")

@@ -23,3 +23,7 @@ def test_sentence_about_a_person_is_detected(text):
 )
 def test_sentence_about_a_ward_is_not_flagged(text):
     assert not find_patient_identifier(text)
+
+
+def test_sentence_with_a_social_security_number_is_detected():
+    assert "sécurité sociale" in find_patient_identifier("dossier 255081416802538 en attente")

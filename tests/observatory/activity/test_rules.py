@@ -8,14 +8,11 @@ from hypothesis import strategies as st
 
 from observatory.activity import rules
 from observatory.activity.rules import AlertLevel, assess_fortnights, compare_fortnights, compute_deviation
+from tests.care.helpers import normalise_spaces
 
 GROWING = [1.04, 1.06, 1.03, 1.07, 1.05, 1.02, 1.05, 1.08]
 FLAT = [1] * 8
 days = st.dates(date(2006, 1, 1), date(2100, 1, 1))
-
-
-def normalise_spaces(text):
-    return text.replace("\u00a0", " ").replace("\u202f", " ")
 
 
 @pytest.mark.parametrize(
@@ -119,3 +116,111 @@ def test_fewer_cases_never_give_a_milder_verdict(files, reference, ratios):
     order = [AlertLevel.TOO_FEW, AlertLevel.NORMAL, AlertLevel.WATCH, AlertLevel.ALERT]
     more, fewer = (compute_deviation(count, reference, 9, 10, ratios) for count in (files + 1, files))
     assert order.index(fewer.level) >= order.index(more.level)
+
+
+def test_masks_hold_the_days_of_a_period_with_both_ends():
+    monday = rules.first_day(209)
+    wednesday = monday + timedelta(2)
+    friday = monday + timedelta(4)
+    assert rules.get_days_mask(209, wednesday, friday) == 0b11100
+    assert rules.get_span_mask(wednesday, friday, origin=monday) == 0b11100
+    assert rules.get_working_days_mask(209, None) == 0b11111_00_11111
+    assert rules.get_overlapping_fortnights(wednesday, monday + timedelta(14)) == range(209, 211)
+
+
+def test_fortnight_is_covered_without_its_weekends_but_not_without_a_working_day():
+    assert rules.covers_all_working_days(209, 0b11111_00_11111, None)
+    assert not rules.covers_all_working_days(209, 0b11_11111_11_11110, None)
+
+
+def test_missing_days_are_the_working_days_of_the_year_that_were_not_sent():
+    over_new_year = rules.get_fortnight(date(2026, 12, 28))
+    assert rules.get_missing_days(over_new_year, 0b1, 2026, None) == 0b1110
+    assert rules.get_missing_days(over_new_year, 0b1, 2027, None) == 0b11111_00_00000
+
+
+def test_working_days_are_those_of_most_boards():
+    good_friday = rules.get_fortnight(date(2026, 4, 3))
+    departments = (["68"], ["31"], ["51", "57", "67"], [])
+    assert [rules.count_working_days(good_friday, codes) for codes in departments] == [9, 10, 9, 10]
+
+
+@pytest.mark.parametrize(
+    ("first", "text"),
+    [
+        (date(2026, 12, 27), "du 27 décembre 2026"),
+        (date(2026, 12, 14), "du 14 au 27 décembre 2026"),
+        (date(2026, 11, 30), "du 30 novembre au 27 décembre 2026"),
+        (date(2025, 12, 14), "du 14 décembre 2025 au 27 décembre 2026"),
+    ],
+)
+def test_period_repeats_neither_its_month_nor_its_year(first, text):
+    assert normalise_spaces(rules.format_period(first, date(2026, 12, 27))) == text
+
+
+@pytest.mark.parametrize(
+    ("observed", "reference", "level"),
+    [
+        (1501, 2000, "normal"), (1500, 2000, "watch"), (1001, 2000, "watch"), (1000, 2000, "alert"),
+        (20, 20, "normal"), (0, 20, "alert"), (9, 20, "watch"),
+    ],
+)  # fmt: skip
+def test_drop_counts_from_its_threshold_if_it_is_beyond_chance(observed, reference, level):
+    thresholds = rules.AlertThresholds(watch=0.25, alert=0.5)
+    assert compute_deviation(observed, reference, 10, 10, [], thresholds).level == level
+
+
+def test_drop_within_the_usual_spread_is_normal():
+    deviation = compute_deviation(1700, 2000, 10, 10, [1, 1.1, 1.21])
+    assert (round(deviation.z, 1), deviation.level) == (-1.8, AlertLevel.NORMAL)
+
+
+def test_fast_growth_raises_expected_count_by_at_most_a_fifth():
+    assert compute_deviation(2000, 2000, 10, 10, [1.5]).expected == 2400
+
+
+def test_missing_boards_are_the_open_ones_that_had_cases():
+    compared = compare_fortnights(209, 183, {1: 50}, {1: 90, 2: 10, 3: 0, 4: 7}, closed={4})
+    assert (compared.missing, compared.coverage) == ((2,), 0.9)
+    assert assess_fortnights([compared], 209)[0].level == AlertLevel.ALERT
+
+
+def test_fortnight_without_counts_or_reference_gets_no_verdict():
+    comparisons = [compare_fortnights(209, 183, {}, {1: 90}), compare_fortnights(210, 184, {1: 90}, {})]
+    assert [item.level for item in assess_fortnights(comparisons, 999)] == ["no_data", "no_reference"]
+
+
+@pytest.mark.parametrize(
+    ("fortnight", "cases", "excluded", "growth"),
+    [(183, 2200, (), 1.1), (182, 2200, (), 1), (183, 2200, {183}, 1), (183, 1000, (), 1)],
+    ids=["a year ago", "older", "excluded", "alert"],
+)
+def test_growth_comes_from_the_normal_fortnights_of_the_last_year(fortnight, cases, excluded, growth):
+    earlier = compare_fortnights(fortnight, fortnight - 26, {1: cases}, {1: 2000})
+    latest = compare_fortnights(209, 183, {1: 2000}, {1: 2000})
+    assert assess_fortnights([earlier, latest], 999, excluded)[1].gap.expected == pytest.approx(2000 * growth)
+
+
+def test_coverage_is_rounded_down_and_a_dash_when_nothing_is_expected():
+    assert [normalise_spaces(rules.format_coverage(*terms)) for terms in ((9999, 10_000), (0, 0))] == [
+        "99,9 %",
+        "–",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("now", "before", "basis"),
+    [({}, {}, ""), ({2: 5}, {}, ", pour la même RCP"), ({}, {2: 5}, ", pour la même RCP")],
+)
+def test_evolution_names_its_boards_only_if_they_are_not_all(now, before, basis):
+    evolution = rules.describe_evolution(compare_fortnights(209, 183, {1: 11} | now, {1: 10} | before))
+    assert normalise_spaces(evolution.compared) == f"11 contre 10 en 2026{basis}"
+
+
+def test_working_days_are_mentioned_when_they_differ_from_those_of_a_reference():
+    may = rules.get_fortnight(date(2026, 4, 20))
+    assert "9 jours" in rules.describe_working_days(compare_fortnights(may, may - 26, {1: 9}, {1: 8}))
+    assert rules.describe_working_days(compare_fortnights(209, 183, {1: 9}, {1: 8})) == ""
+    without_reference = compare_fortnights(may, may - 26, {1: 9}, {})
+    assert rules.describe_working_days(without_reference) == ""
+    assert rules.describe_evolution(without_reference) is None
