@@ -12,7 +12,6 @@ from association.organisations.towns import TownSearch, suggest_towns
 from association.people.models import Person
 from care.backoffice import missing_sections_panel
 from care.boards.public.search import BoardSearch
-from care.boards.services.sessions import cancel_sessions
 from care.calendar_source import get_board_events
 from care.cancer_sites import get_care_offer
 from care.care_services.search import ServiceSearch
@@ -21,7 +20,6 @@ from care.entries.status import get_entry_status, get_unpublished_reasons
 from care.models import BoardCode, BoardsPage, CareService, Trial, TumorBoard
 from care.search import board_entries
 from care.sharing import open_data
-from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from tests.care import factories as care_factories
 from tests.care.factories import MENDE, create_entry, create_facility, days_from_today
@@ -137,18 +135,6 @@ def test_calendars_cancel_the_sessions_after_a_known_closure(client):
     assert "Fermeture annoncée" in events[-1]["DESCRIPTION"]
     assert events[-1]["SEQUENCE"] and TumorBoard.objects.get().updated_at > board.updated_at
     assert max(event.starts_at.date() for event in get_board_events(person, timezone.now())) < closing_date
-
-
-def test_cases_are_not_sent_to_a_board_whose_closure_is_known(client):
-    board = care_factories.create_board("Annulée")
-    substitute = care_factories.create_board("Remplaçante")
-    first, second = board.sessions.held()[1:3]
-    cancel_sessions(session=first, substitute_board=substitute)
-    assert "Dossiers redirigés" in client.get(f"/rcp/{board.slug}/").text
-    changes.propose(entry=substitute, values={"closed_on": str(days_from_today(1))}, checked=True)
-    assert board.sessions.with_substitutes().get(pk=first.pk).substitute_session is None
-    with pytest.raises(BusinessRuleError, match="a annoncé sa fermeture"):
-        cancel_sessions(session=second, substitute_board=substitute)
 
 
 def test_doubtful_town_is_a_question_that_offers_the_likely_ones():

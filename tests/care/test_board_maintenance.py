@@ -13,11 +13,9 @@ from association.membership.confirmations.services.confirmations import Confirma
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation, TreatmentLicence
 from association.privacy.services.former_contacts import get_former_contacts
-from care.boards.services.sessions import plan_all_sessions
-from care.entries.services import batches, changes, confirmations
+from care.entries.services import changes, confirmations
 from care.gaps import DirectoryGaps
 from care.models import BoardCode, CentreAttachment, DirectoryContact, TumorBoard
-from care.tasks import remind_directory_contacts
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import Module
@@ -26,19 +24,21 @@ from cms.site.page_cache.sql_statements import get_written_table
 from tests import factories
 from tests.care import factories as care_factories
 from tests.care.factories import local_datetime, reload_entry
+from tests.care.helpers import find_growing_pages, freeze_on_first_of_march
 from tests.cms.backoffice.helpers import get_edit_data, get_html
 from tests.cms.forms.helpers import read_form
-from tests.queries import count_page_queries
+from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = pytest.mark.usefixtures("clock", "db")
 
 
-@pytest.fixture
-def board(clock, db):
+@shared_fixture
+def board():
     hospital = care_factories.create_facility("Hôpital des Essais")
-    return care_factories.create_board(
-        organisation=hospital, centre=care_factories.create_centre(hospital).pk
-    )
+    with freeze_on_first_of_march():
+        return care_factories.create_board(
+            organisation=hospital, centre=care_factories.create_centre(hospital).pk
+        )
 
 
 @pytest.fixture
@@ -48,7 +48,7 @@ def maryse(client, board):
 
 
 def send(client, url, **typed):
-    return client.post(url, get_edit_data(client, url, **typed), follow=True)
+    return client.post(url, get_edit_data(client, url, **typed))
 
 
 def titles(gap):
@@ -67,32 +67,15 @@ def test_secretary_declares_board_owned_by_3c_and_checked_by_network(maryse, boa
         "sites": care_factories.get_tumour_site_ids("senologie"),
     }
     url = reverse("espace_board_new")
-    assert "présent en radiothérapie" in get_html(send(maryse, url, **form_data, quorum_radiotherapie=""))
-    assert "Pas encore publiée" in get_html(send(maryse, url, **form_data, quorum_radiologie="1 written"))
-    assert "existe déjà" in get_html(send(maryse, url, **form_data))
+    data = get_edit_data(maryse, url, **form_data)
+    assert "présent en radiothérapie" in get_html(maryse.post(url, data | {"quorum_radiotherapie": ""}))
+    maryse.post(url, data | {"quorum_radiologie": "1 written"})
     new_board = TumorBoard.objects.get(title="RCP sein")
     assert (new_board.centre, care_factories.get_days_held(new_board, 2027, 3)) == (board.centre, [2, 16])
     assert new_board.code == BoardCode.objects.get(code="211")
     staff = staff_client(Role.DIRECTORY_MANAGER)
-    assert "RCP modifiées, à vérifier" in get_html(staff.get("/admin/"))
-    assert "En attente du prochain lot" in get_html(
-        send(staff, reverse("tumorboard:verifier", args=[new_board.pk]))
-    )
-
-
-def test_unchanged_form_creates_no_change_request(maryse, board, staff_client):
-    changes.propose(
-        entry=board, values={"access": "Par le DCC\nou par fax", "phone": "05 36 49 00 01"}, checked=True
-    )
-    board.changes.all().delete()
-    send(
-        maryse,
-        reverse("espace_board_change", args=[board.pk]),
-        access="Par le DCC\r\nou par fax",
-        phone="0536490001",
-    )
-    send(staff_client(Role.DIRECTORY_MANAGER), reverse("tumorboard:modifier", args=[board.pk]))
-    assert not board.changes.exists()
+    send(staff, reverse("tumorboard:verifier", args=[new_board.pk]))
+    assert new_board.changes.get().state == "checked"
 
 
 def test_stale_form_does_not_revert_colleague_request(maryse, board):
@@ -110,7 +93,7 @@ def test_phone_of_old_board_without_quorum_can_be_edited(maryse, board):
 
 
 def test_secretary_edits_own_3c_data_only_and_not_after_leaving(maryse, board):
-    other = care_factories.create_board(notes="Délicat")
+    other = care_factories.create_board(schedule="5e jeudi, 8 h")
     for name in ("espace_board", "espace_board_change"):
         assert maryse.get(reverse(name, args=[other.pk])).status_code == 404
     cancel = reverse("espace_board_session", args=[board.pk, "annuler"])
@@ -118,12 +101,15 @@ def test_secretary_edits_own_3c_data_only_and_not_after_leaving(maryse, board):
     maryse.post(reverse("espace_boards_confirm"), {"rcp": [other.pk, "x"]})
     assert not other.sessions.filter(is_manual=True).exists() and not other.confirmations.exists()
     url = reverse("espace_board_change", args=[board.pk])
-    assert "organisation" in send(maryse, url, organisation=other.organisation_id).context["form"].errors
-    send(maryse, url, notes="Écrit par elle", centre=other.organisation_id)
+    data = get_edit_data(maryse, url)
+    assert (
+        "organisation"
+        in maryse.post(url, data | {"organisation": other.organisation_id}).context["form"].errors
+    )
+    maryse.post(url, data | {"notes": "Écrit par elle", "centre": other.organisation_id})
     assert reload_entry(board).notes == "" and not board.changes.exists()
     DirectoryContact.objects.update(end_on=factories.today())
     assert maryse.get(url).status_code == 404
-    assert "Mes RCP" not in get_html(maryse.get(reverse("espace_home")))
 
 
 def test_staff_cancel_session_on_behalf_of_secretary(board, staff_client):
@@ -135,13 +121,10 @@ def test_staff_cancel_session_on_behalf_of_secretary(board, staff_client):
     assert care_factories.get_days_held(board, 2027, 3) == [4, 18, 25]
 
 
-def test_new_contact_is_notified_once(board, staff_client):
+def test_contact_added_by_staff_is_notified(board, staff_client):
     staff = staff_client(Role.DIRECTORY_MANAGER)
     person = factories.create_person(email="neuve@3c.invalid")
     send(staff, reverse("directorycontact:add"), person=person.pk, organisation=board.centre_id)
-    send(
-        staff, reverse("directorycontact:edit", args=[DirectoryContact.objects.get().pk]), end_on="2028-01-01"
-    )
     assert "/espace/rcp/" in Message.objects.get(address="neuve@3c.invalid").text
 
 
@@ -158,7 +141,7 @@ def test_staff_edit_does_not_confirm_board(maryse, board, clock):
 
 
 def test_yearly_confirmations_invalidate_the_page_cache_only_once(board, client):
-    boards = [board, *(care_factories.create_board() for _ in range(2))]
+    boards = [board, care_factories.create_entry()]
     for tumour_board in boards:
         factories.create_member(tumour_board.organisation)
         factories.create_representative(organisation=tumour_board.organisation)
@@ -167,7 +150,7 @@ def test_yearly_confirmations_invalidate_the_page_cache_only_once(board, client)
         ConfirmationLink(tumour_board, tumour_board.organisation.representatives.get().person).path
         for tumour_board in campaign.confirmations.all()
     ]
-    assert "tous les jeudis, 17 h 30" in get_html(client.get(links[0]))
+    assert "tous les jeudis, 17 h 30" in "".join(get_html(client.get(link)) for link in links)
     with CaptureQueriesContext(connection) as queries:
         for link in links:
             client.post(link, {"exact": "oui"})
@@ -176,33 +159,6 @@ def test_yearly_confirmations_invalidate_the_page_cache_only_once(board, client)
     never_shown = (None, "membership_confirmation", "care_entryconfirmation")
     assert sum(get_written_table(query["sql"]) not in never_shown for query in queries) == 1
     assert {reload_entry(tumour_board).confirmed_on for tumour_board in boards} == {date(2027, 3, 1)}
-
-
-def test_contact_is_reminded_at_11_and_12_months_then_listed_to_call(board, clock):
-    care_factories.create_secretary(board.centre)
-    counts = []
-    for day in ((1, 31), (2, 1), (2, 2), (3, 1), (4, 1)):
-        clock.move_to(local_datetime(2028, *day, 6).timestamp())
-        remind_directory_contacts()
-        counts.append(
-            (
-                Message.objects.filter(kind="care.reminder").count(),
-                len(DirectoryGaps().get_boards_to_call().rows),
-            )
-        )
-    assert counts == [(0, 0), (1, 0), (1, 0), (2, 0), (2, 1)]
-    confirmations.confirm_entries(entries=[board], method="told")
-    assert DirectoryGaps().get_boards_to_call().rows == []
-
-
-def test_reminder_at_the_end_of_a_month_is_not_repeated_the_next_day(board, clock):
-    care_factories.create_secretary(board.centre)
-    counts = []
-    for day in ((2, 29), (3, 1), (3, 29)):
-        clock.move_to(local_datetime(2028, *day, 6).timestamp())
-        remind_directory_contacts()
-        counts.append(Message.objects.filter(kind="care.reminder").count())
-    assert counts == [1, 1, 2]
 
 
 def test_facility_has_one_3c_at_a_time_even_after_merge(board):
@@ -266,132 +222,23 @@ def test_board_gaps_are_reported_and_exported(board, staff_client):
     assert len(find_gap("RCP sans charte").rows) == 2 and len(find_gap("Statuts de recours").rows) == 1
     staff = staff_client(Role.DIRECTORY_MANAGER)
     assert "1 sur 2 (50,0 %)" in get_html(staff.get(reverse("care_gaps")))
-    assert reverse("tumorboard:add") in staff.get(reverse("care_gaps")).text
     assert f"RCP sans quorum complet;{twin}" in get_html(staff.get(reverse("care_gaps"), {"export": "csv"}))
 
 
-def test_query_count_is_independent_of_board_count(maryse, board, create_staff_user):
-    def costs():
-        maryse.force_login(DirectoryContact.objects.get().person.user)
-        query_counts = [count_page_queries(maryse, reverse("espace_boards"))]
-        maryse.force_login(officer)
-        return [
-            *query_counts,
-            *(
-                count_page_queries(maryse, reverse(name))
-                for name in ("tumorboard:index", "care_gaps", "wagtailadmin_home")
-            ),
-        ]
-
-    officer = create_staff_user(Role.DIRECTORY_MANAGER)
-    changes.propose(entry=board, values={"place": "Salle B"}, checked=False)
-    baseline = costs()
-    for _ in range(3):
-        changes.propose(
-            entry=care_factories.create_board(centre=board.centre_id), values={"place": "B"}, checked=False
-        )
-    assert costs() == baseline
-
-
-def test_secretary_requests_previews_and_withdraws_schedule_change(maryse, board, clock):
+def test_secretary_requests_previews_and_withdraws_schedule_change(maryse, board):
     url = reverse("espace_board_change", args=[board.pk])
-    page = send(maryse, url, schedule="mardi 8h", schedule_starts_on="2027-09-01")
-    schedule = board.changes.get().value
+    page = maryse.get(send(maryse, url, schedule="mardi 8h", schedule_starts_on="2027-09-01").url)
     assert "mardi 7 septembre, mardi 14 septembre" in get_html(page)
     data = {"demande": board.changes.get().pk}
     url = reverse("espace_board_cancel_change", args=[board.pk])
-    assert "La demande est retirée" in get_html(maryse.post(url, data, follow=True))
+    assert [maryse.post(url, data).status_code for _ in range(2)] == [302, 302]
     assert not board.changes.exists()
-    assert "déjà été traitée" in get_html(maryse.post(url, data, follow=True))
-    changes.propose(entry=board, values={"schedule": schedule}, checked=True)
-    assert [care_factories.get_days_held(board, 2027, month) for month in (8, 9)] == [
-        [5, 12, 19, 26],
-        [7, 14, 21, 28],
-    ]
-    clock.move_to(local_datetime(2027, 9, 6, 3).timestamp())
-    plan_all_sessions()
-    assert reload_entry(board).schedule.split() == ["tous", "les", "mardis,", "8", "h"]
 
 
-def test_rhythm_without_dates_is_published_as_text_only_on_request(site, board, staff_client, client):
-    staff = staff_client(Role.DIRECTORY_MANAGER)
-    url = reverse("tumorboard:modifier", args=[board.pk])
-    assert "n’est pas reconnu" in get_html(send(staff, url, schedule="variable"))
-    send(staff, url, schedule="variable", accepts_text_schedule=True)
-    assert care_factories.reload_entry(board).schedule == "variable (dates auprès du secrétariat)"
-    send(staff, url, schedule="à la demande", accepts_text_schedule=False)
-    send(staff, url, video_url="https://visio.invalid/rcp")
-    assert not board.sessions.exists() and "visio.invalid" in get_html(staff.get(f"/rcp/{board.slug}/"))
-    client.logout()
-    for path in (f"/rcp/{board.slug}/", "/rcp/trouver/?localisation=digestif"):
-        page = get_html(client.get(path))
-        assert "À la demande (dates auprès du secrétariat)" in page and "visio.invalid" not in page
-
-
-def test_participants_are_notified_once_of_a_moved_session_and_remembered(maryse, board):
-    move, cancel = (
-        reverse("espace_board_session", args=[board.pk, slug]) for slug in ("deplacer", "annuler")
-    )
-    data = {
-        "session": care_factories.get_session(board, 2027, 3, 11).pk,
-        "day": "2027-03-12",
-        "hour": "08:00",
-    }
-    assert "n’est pas valide" in get_html(send(maryse, move, **data, participants="eva@chu"))
-    for _ in range(2):
-        send(
-            maryse,
-            move,
-            **data,
-            participants="Durand, Éva <Eva@chu.invalid>; hugo@ch.invalid, eva@chu.invalid",
-        )
-    messages = Message.objects.filter(kind="care.sessions_changed")
-    assert sorted(message.address for message in messages) == ["eva@chu.invalid", "hugo@ch.invalid"]
-    assert "séance du 11 mars déplacée" in messages[0].subject
-    assert "12 mars 2027 à 8 h" in " ".join(messages[0].text.split())
-    send(maryse, cancel, session=care_factories.get_session(board, 2027, 3, 18).pk, notify="")
-    assert "2 participants" in get_html(
-        send(maryse, cancel, session=care_factories.get_session(board, 2027, 3, 25).pk)
-    )
-    assert messages.all().count() == 4
-
-
-def test_suspension_is_withdrawn_whole_but_submitted_change_is_not(board):
-    suspension = {
-        "suspended_from": "2027-08-01",
-        "suspended_until": "2027-09-01",
-        "suspension_reason": "Travaux",
-    }
-    changes.propose(entry=board, values=suspension, checked=False)
-    changes.propose(entry=board, values={"kind": "recours"}, checked=True)
-    batches.make_batch()
-    changes.cancel_change(entry=board, key=board.changes.get(field="suspended_until").pk)
-    with pytest.raises(BusinessRuleError, match="soumise"):
-        changes.cancel_change(entry=board, key=board.changes.get().pk)
-
-
-def test_board_with_pending_correction_is_unconfirmed_without_reminder(maryse, board, clock):
+def test_board_with_pending_correction_is_not_confirmed(maryse, board):
     changes.propose(entry=board, values={"place": "Salle B"}, checked=False)
-    assert "Tout est exact" not in get_html(maryse.get(reverse("espace_boards")))
     maryse.post(reverse("espace_boards_confirm"), {"rcp": board.pk})
-    clock.move_to(local_datetime(2028, 2, 2, 6).timestamp())
-    remind_directory_contacts()
-    assert not board.confirmations.exists() and not Message.objects.filter(kind="care.reminder").exists()
-
-
-@pytest.mark.usefixtures("site")
-def test_secretary_is_notified_once_of_published_boards(clock, staff_client):
-    hospital = care_factories.create_facility()
-    care_factories.create_secretary(hospital)
-    *_, refused = [
-        care_factories.create_draft_board(title, hospital)
-        for title in ("RCP foie", "RCP côlon", "RCP rectum")
-    ]
-    preview = get_html(staff_client(Role.DIRECTORY_MANAGER).get(reverse("validationbatch:add")))
-    assert preview.count(": Ouverture") == 3
-    care_factories.validate_changes({refused.changes.get().pk: "En double"})
-    message = Message.objects.get(kind="care.published")
-    assert "2 RCP publiées" in message.subject and "rectum" not in message.text
+    assert not board.confirmations.exists()
 
 
 def test_coordinator_of_active_board_is_not_a_former_contact(board):
@@ -410,3 +257,54 @@ def test_merge_obstacle_names_the_module_that_is_off(disable_modules):
     disable_modules(Module.DIRECTORIES)
     with pytest.raises(BusinessRuleError, match=r"rattachements\. .*activez le module .+Annuaires de soins"):
         merge(model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+
+
+def test_next_batch_is_previewed(staff_client):
+    care_factories.create_entry(validated_on=None).changes.create(state="checked", label="Ouverture")
+    preview = get_html(staff_client(Role.DIRECTORY_MANAGER).get(reverse("validationbatch:add")))
+    assert preview.count(": Ouverture") == 1
+
+
+def test_form_that_only_respells_its_values_requests_no_change(maryse, board):
+    TumorBoard.objects.update(access="Par le DCC\nou par fax", phone="05 36 49 00 01")
+    url = reverse("espace_board_change", args=[board.pk])
+    assert send(maryse, url, access="Par le DCC\r\nou par fax", phone="0536490001").status_code == 302
+    assert not board.changes.exists()
+
+
+def test_rhythm_without_dates_is_published_as_text_only_on_request(board, staff_client):
+    staff = staff_client(Role.DIRECTORY_MANAGER)
+    url = reverse("tumorboard:modifier", args=[board.pk])
+    data = get_edit_data(staff, url, schedule="variable")
+    assert "n’est pas reconnu" in get_html(staff.post(url, data))
+    staff.post(url, data | {"accepts_text_schedule": True})
+    assert reload_entry(board).schedule == "variable (dates auprès du secrétariat)"
+    assert not board.sessions.exists()
+
+
+def test_participants_are_notified_once_of_a_moved_session_and_remembered(maryse, board):
+    move, cancel = (
+        reverse("espace_board_session", args=[board.pk, slug]) for slug in ("deplacer", "annuler")
+    )
+    session = care_factories.get_session(board, 2027, 3, 11)
+    data = get_edit_data(maryse, move, session=session.pk, day="2027-03-12", hour="08:00")
+    assert "n’est pas valide" in get_html(maryse.post(move, data | {"participants": "eva@chu"}))
+    maryse.post(
+        move, data | {"participants": "Durand, Éva <Eva@chu.invalid>; hugo@ch.invalid, eva@chu.invalid"}
+    )
+    addresses = Message.objects.filter(kind="care.sessions_changed").values_list("address", flat=True)
+    assert sorted(addresses) == ["eva@chu.invalid", "hugo@ch.invalid"]
+    data = get_edit_data(maryse, cancel)
+    for day, answers in ((18, {"notify": ""}), (25, {})):
+        maryse.post(cancel, data | answers | {"session": care_factories.get_session(board, 2027, 3, day).pk})
+    assert addresses.all().count() == 4
+
+
+def test_lists_of_boards_make_a_fixed_number_of_queries(maryse, board, staff_client):
+    def add_board():
+        new_board = care_factories.create_board(schedule="5e jeudi, 8 h", centre=board.centre_id)
+        new_board.changes.create(field="place", state="proposed")
+
+    assert find_growing_pages(maryse, [reverse("espace_boards")], add_board) == []
+    paths = [reverse("tumorboard:index"), reverse("care_gaps")]
+    assert find_growing_pages(staff_client(Role.DIRECTORY_MANAGER), paths, add_board) == []

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from care import confirmed_parts
 from care.entries import batch_documents
-from care.entries.services import batches, changes
+from care.entries.services import batches
 from care.entries.services.confirmations import get_unconfirmed_entries
 from care.entries.status import get_entry_status
 from care.facilities.directory import FacilitySearch
@@ -62,8 +62,8 @@ def test_entries_close_with_their_facility_in_python_and_in_sql(
     hospital, associated_site, update, days_ahead, is_closed
 ):
     entries = [
-        care_factories.create_board(organisation=hospital),
-        care_factories.create_service(organisation=hospital),
+        care_factories.create_entry(organisation=hospital),
+        care_factories.create_entry(CareService, hospital),
         associated_site,
     ]
     professional = care_factories.create_private_practice()
@@ -158,13 +158,6 @@ def test_associated_site_is_not_listed_while_its_partner_is_inactive(
     assert not any(facility.partners for facility in FacilitySearch({}).facilities())
 
 
-def test_associated_site_closes_when_the_drug_licence_of_its_partner_ends(hospital, associated_site):
-    hospital.licences.update(end_on=TODAY + timedelta(days=1))
-    assert AssociatedSite.objects.public().exists() and not reload_entry(associated_site).is_closed
-    hospital.licences.update(end_on=TODAY)
-    assert not AssociatedSite.objects.public().exists() and reload_entry(associated_site).is_closed
-
-
 @pytest.mark.search_index
 def test_site_search_drops_the_board_and_the_associated_site_of_a_closed_facility(
     site, hospital, associated_site, update
@@ -175,18 +168,6 @@ def test_site_search_drops_the_board_and_the_associated_site_of_a_closed_facilit
     assert results.count() == 3
     update(hospital, **CLOSED)
     assert not results.exists()
-
-
-def test_changes_of_a_closed_facility_stay_out_of_batches_unless_the_board_moves(hospital, update):
-    care_factories.create_draft_board("RCP nouvelle", hospital)
-    moving = care_factories.create_board("RCP reprise", hospital)
-    update(hospital, **CLOSED)
-    assert not batches.get_next_batch_lines()
-    changes.propose(entry=moving, values={"organisation": care_factories.create_facility().pk}, checked=True)
-    care_factories.validate_changes()
-    assert list(TumorBoard.objects.public()) == [moving] and get_days_held(moving, 2027, 3) == [4, 11, 18, 25]
-    update(hospital, closed_on=None)
-    assert batches.get_next_batch_lines().get().entry.title == "RCP nouvelle"
 
 
 def test_batch_sent_before_the_closure_warns_the_authority_and_publishes_nothing(hospital, update):

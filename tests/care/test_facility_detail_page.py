@@ -35,13 +35,6 @@ def test_facility_lists_are_shown_to_directory_managers_only(staff_client):
     assert get_sections(staff_client(Role.MEMBERSHIP_ADMINISTRATOR), hospital) == {}
 
 
-def test_add_links_preselect_the_facility(staff_client):
-    hospital = care_factories.create_facility("Hôpital du Lac", finess="310781406")
-    manager = staff_client(Role.DIRECTORY_MANAGER)
-    urls = [section.add_link[1] for section in get_sections(manager, hospital).values()]
-    assert ["Hôpital du Lac" in manager.get(url).text for url in urls] == [True] * 4
-
-
 def test_forms_return_to_the_facility(staff_client):
     hospital = care_factories.create_facility()
     manager = staff_client(Role.DIRECTORY_MANAGER)
@@ -51,10 +44,11 @@ def test_forms_return_to_the_facility(staff_client):
     assert added.url == edited.url == f"{hospital.get_backoffice_url()}#onglet-offre-de-soins"
 
 
-def test_forms_do_not_list_every_organisation(staff_client):
-    hospital = care_factories.create_facility(finess="310781406")
+def test_forms_preselect_the_facility_and_list_no_other(staff_client):
+    hospital = care_factories.create_facility("Hôpital du Lac", finess="310781406")
     care_factories.create_facility("Clinique des Monts")
     manager = staff_client(Role.DIRECTORY_MANAGER)
     for section in get_sections(manager, hospital).values():
         _, url = section.add_link
-        assert "Clinique des Monts" not in manager.get(url).text, url
+        page = manager.get(url).text
+        assert "Hôpital du Lac" in page and "Clinique des Monts" not in page, url

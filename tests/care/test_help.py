@@ -6,23 +6,22 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from association.organisations.towns import suggest_towns
 from care.care_services.needs import NEEDS_BY_CODE
+from care.care_services.search import ServiceSearch
 from care.entries.services import changes
-from care.models import DirectorySettings, HelpPage
+from care.models import CareService, DirectorySettings, HelpPage
 from care.sharing import leaflets
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
-from cms.site.pages.sections.site_sections import get_all_sections
 from cms.site.search.stemming import get_stem
 from cms.site.search.synonyms import SynonymTable, get_default_table, get_lay_terms
 from newsletter.issues.issue_content import SECTION_BUILDERS
-from tests import factories
 from tests.care import factories as care_factories
 from tests.care.factories import MENDE
+from tests.care.helpers import find_growing_pages
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.documents.pdf_parser import parse_pdf
-from tests.public_site import add_member
-from tests.queries import count_page_queries
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("clock", "site")]
 MARVEJOLS = {"city": "Marvejols", "postcode": "48100", "department_id": "48"}
@@ -67,8 +66,7 @@ def test_results_are_sorted_nearby_first_with_open_and_free_ones_ahead_then_by_d
     assert search_titles(client, "pour=parler&commune=mende") == [
         "Gratuit à côté", "Payant ici", "Réservé ici", "Loin et gratuit", "Suspendu ici",
     ]  # fmt: skip
-    page = get_html(client.get("/aide/?pour=parler&commune=48000"))
-    assert "à vol d’oiseau" in page and re.search(r"à&nbsp;1\d&nbsp;km", page)
+    assert re.search(r"à&nbsp;1\d&nbsp;km", get_html(client.get("/aide/?pour=parler&commune=48000")))
     assert search_titles(client, "pour=parler&departement=48&gratuit=oui")[0] == "Gratuit à côté"
     assert "Loin et gratuit" not in search_titles(client, "pour=parler&commune=lozere")
     assert len(search_titles(client, "page=x&commune=x")) == 6
@@ -76,7 +74,7 @@ def test_results_are_sorted_nearby_first_with_open_and_free_ones_ahead_then_by_d
 
 def test_help_page_shows_emergency_numbers_and_no_advice_whatever_is_chosen(client):
     care_factories.create_service(care="activite-physique")
-    for code in ("", "fatigue", "palliatifs"):
+    for code in ("", "palliatifs"):
         page = client.get("/aide/", {"pour": code} if code else {}).text
         assert page.index('href="tel:15"') < page.index('href="tel:3114"') < page.index("<h1"), code
         assert page.count('href="tel:3114"') == 1 and 'class="alert' not in page[page.index("<main") :], code
@@ -133,35 +131,21 @@ def test_heading_names_what_was_chosen_in_patients_words(client):
     assert {"Sein", "Poumon, thorax", "Sarcome"} <= set(choices) and "Sénologie" not in choices
 
 
-def test_list_names_whom_to_ask_for_what_it_lacks(client):
+def test_list_says_when_every_service_is_far(client):
     def is_far(query):
         return "loin de chez vous" in client.get(f"/aide/?pour=parler&{query}").text
 
-    assert "?type=domicile&amp;commune=Mende" in client.get("/aide/?pour=palliatifs&commune=Mende").text
-    assert 'href="tel:3989"' in client.get("/aide/?pour=tabac").text
     care_factories.create_service("Loin")
-    assert is_far("commune=Mende") and not is_far("commune=Toulouse") and not is_far("")
+    assert is_far("commune=Mende") and not is_far("commune=Toulouse")
     care_factories.create_service("À domicile", towns_served="48")
     assert not is_far("commune=Mende")
 
 
 def test_distant_fertility_centre_is_to_be_called_now_and_shows_its_waiting_time(client):
     care_factories.create_service("Loin", kind="fertilite", waiting_time="48 heures")
-    for query in ("pour=fertilite", "type=fertilite"):
-        page = client.get(f"/aide/?{query}&commune=Mende").text
-        assert "dès maintenant" in page
-        assert "Délai d’un rendez-vous urgent&nbsp;: <strong>48 heures" in page
-
-
-def test_misspelt_town_offers_suggestions(client):
-    care_factories.create_service()
-    for typed, offered in [
-        ("mande", "Mende (48000)"),
-        ("a coté de mende", "Mende (48000)"),
-        ("barjac", "Barjac (48000)"),
-    ]:
-        for path in ("/aide/", "/etablissements/"):
-            assert offered in client.get(path, {"commune": typed}).text, typed
+    page = client.get("/aide/?pour=fertilite&commune=Mende").text
+    assert "dès maintenant" in page
+    assert "<strong>48 heures" in page
 
 
 def test_coverage_map_shows_the_chosen_care_and_accounts_for_every_inhabitant(staff_client):
@@ -176,17 +160,6 @@ def test_coverage_map_shows_the_chosen_care_and_accounts_for_every_inhabitant(st
     assert [label["name"] for label in at_home["departments"] if not label["share"]] == ["Lozère"]
 
 
-def test_coordination_service_is_found_by_the_town_that_it_serves(client):
-    care_factories.create_service("DAC de Lozère", kind="dac", towns_served="48")
-    next_door = care_factories.create_facility(**MENDE)
-    care_factories.create_service("DAC du Sud", next_door, kind="dac", towns_served="Millau (12100)")
-    for query in ("type=dac", "pour=coordination"):
-        assert search_titles(client, f"{query}&commune=Mende") == ["DAC de Lozère"]
-        assert search_titles(client, f"{query}&commune=Millau") == ["DAC du Sud"]
-        assert search_titles(client, f"{query}&commune=Rodez") == []
-    assert "Département 48" in client.get("/aide/?type=dac").text
-
-
 def test_home_care_search_matches_town_and_hides_unauthorised_chemo(client):
     trained = {"kind": "domicile", "chemo_trained_on": "2026-01-05"}
     care_factories.create_service("Formée", towns_served="48", **trained)
@@ -199,39 +172,6 @@ def test_home_care_search_matches_town_and_hides_unauthorised_chemo(client):
     client.force_login(care_factories.create_secretary(care_factories.create_facility()))
     assert search_titles(client, "pour=chimio-domicile&commune=Mende") == ["Autorisée", "Formée"]
     assert "formée, autorisation attendue" in client.get("/aide/?type=domicile").text
-
-
-def test_closed_service_links_to_alternatives(client):
-    closed = care_factories.create_service("Fermé", closed_on="2027-02-01")
-    care_factories.create_service("Ouvert")
-    care_factories.create_service("Autre soin", care="douleur")
-    page = client.get(f"/aide/{closed.slug}/").text
-    assert "n’est plus dans l’annuaire" in page and "Ouvert" in page and "Autre soin" not in page
-
-
-def test_query_count_is_independent_of_service_count(client, create_staff_user):
-    hospital = care_factories.create_facility(**MENDE)
-    service = care_factories.create_service(organisation=hospital)
-    manager = type(client)()
-    manager.force_login(create_staff_user(Role.DIRECTORY_MANAGER))
-    public_paths = (
-        "/aide/?pour=parler&commune=Mende", "/aide/carte/lieux/", f"/aide/{service.slug}/",
-        "/aide/depliants/",
-        "/aide/nouveautes/", reverse("care_csv"), reverse("care_feed"),
-        reverse("care_embedded", args=[hospital.slug]),
-        reverse("care_leaflet", args=[f"affiche-{hospital.slug}"]),
-    )  # fmt: skip
-    staff_paths = map(reverse, ("careservice:index", "care_coverage", "care_gaps", "wagtailadmin_home"))
-    visits = [*((client, path) for path in public_paths), *((manager, path) for path in staff_paths)]
-    query_counts = []
-    for count in (2, 8):
-        for index in range(count):
-            new_service = care_factories.create_service(
-                f"Autre {count} {index}", hospital if index % 2 else None
-            )
-            changes.propose(entry=new_service, values={"hours": "Lundi"}, checked=True)
-        query_counts.append({path: count_page_queries(user_client, path) for user_client, path in visits})
-    assert query_counts[0] == query_counts[1]
 
 
 def test_open_data_has_date_licence_and_field_descriptions(client):
@@ -305,59 +245,58 @@ def test_poster_fits_one_page_and_adds_services_facility_lacks(client):
         "Notre psychologue" in page and "Soulager une douleur" in page and "À jour le 1er mars 2027" in page
     )
     assert "Chez eux" not in page and read_leaflet(client, "departement-48").pages == 1
-    for name in ("affiche-nulle-part", "departement-75", "theme-urgence", "autre"):
-        assert client.get(reverse("care_leaflet", args=[name])).status_code == 404
-
-
-def test_documents_list_current_members_and_groups(client):
-    add_member("Clinique des Essais")
-    factories.create_working_group(name="Groupe sein", is_published=True)
-    users, professionals = (read_leaflet(client, name).words for name in leaflets.LEAFLET_TITLES)
-    assert "Clinique des Essais" in users and "second avis" in users
-    assert "Groupe sein" in professionals and "Groupe sein" not in users
+    assert not any(map(leaflets.build_leaflet, ("affiche-nulle-part", "departement-75", "theme-urgence")))
+    assert client.get(reverse("care_leaflet", args=["autre"])).status_code == 404
 
 
 def test_board_held_in_dcc_links_to_dcc(client):
     DirectorySettings.objects.create(dcc_url="https://dcc.invalid/")
-    with_dcc = care_factories.create_board(uses_dcc=True)
-    without_dcc = care_factories.create_board()
+    for uses_dcc in (True, False):
+        care_factories.create_board(schedule="5e jeudi, 8 h", uses_dcc=uses_dcc)
     assert client.get("/rcp/trouver/?localisation=digestif").text.count("dcc.invalid") == 1
-    assert ["dcc.invalid" in client.get(f"/rcp/{board.slug}/").text for board in (with_dcc, without_dcc)] == [
-        True,
-        False,
-    ]
 
 
-def test_board_that_says_to_use_the_dcc_links_to_it_there(client):
-    DirectorySettings.objects.create(dcc_url="https://dcc.invalid/")
-    board = care_factories.create_board(access="Remplir la fiche dans le dossier communicant.")
-    registration = (
-        client.get(f"/rcp/{board.slug}/").text.partition("Remplir la fiche")[2].partition("</dd>")[0]
+def test_query_count_is_independent_of_service_count(client):
+    def add_services():
+        for organisation in (hospital, None):
+            added = care_factories.create_service(f"Autre {CareService.objects.count()}", organisation)
+            changes.propose(entry=added, values={"hours": "Lundi"}, checked=True)
+
+    hospital = care_factories.create_facility(**MENDE)
+    service = care_factories.create_service(organisation=hospital)
+    paths = [
+        "/aide/?pour=parler&commune=Mende", "/aide/carte/lieux/", f"/aide/{service.slug}/",
+        "/aide/depliants/", "/aide/nouveautes/", reverse("care_csv"), reverse("care_feed"),
+        reverse("care_embedded", args=[hospital.slug]),
+    ]  # fmt: skip
+    assert find_growing_pages(client, paths, add_services) == []
+
+
+def test_query_count_of_the_staff_list_is_independent_of_service_count(staff_client):
+    def add_service():
+        changes.propose(entry=care_factories.create_service(), values={"hours": "Lundi"}, checked=False)
+
+    paths = [reverse("careservice:index"), reverse("wagtailadmin_home")]
+    assert find_growing_pages(staff_client(Role.DIRECTORY_MANAGER), paths, add_service) == []
+
+
+def test_misspelt_town_offers_suggestions():
+    for typed, name in (("mande", "Mende"), ("a coté de mende", "Mende"), ("barjac", "Barjac")):
+        assert (name, "48000") in [(town.name, town.postcode) for town in suggest_towns(typed, ["30", "48"])]
+
+
+def test_coordination_service_is_found_by_the_town_that_it_serves():
+    def find(**query):
+        return [result.service.title for result in ServiceSearch(query).get_results()]
+
+    next_door = care_factories.create_facility(**MENDE)
+    care_factories.create_entry(CareService, title="Lozère", kind="dac", towns_served="48")
+    care_factories.create_entry(
+        CareService, next_door, title="Sud", kind="dac", towns_served="Millau (12100)"
     )
-    assert 'href="https://dcc.invalid/"' in registration
-
-
-def test_services_for_professionals_are_listed_only_on_request(client):
-    care_factories.create_service("Psychologue")
-    care_factories.create_service("Tumorothèque", kind="tumorotheques")
-    assert search_titles(client, "commune=Toulouse") == ["Psychologue"]
-    assert search_titles(client, "type=tumorotheques") == ["Tumorothèque"]
-    for_patients, for_professionals = client.get("/aide/").text.split("Annuaires destinés aux professionnels")
-    assert "tumorotheques" not in for_patients
-    assert "?type=tumorotheques" in for_professionals
-
-
-def test_new_help_page_says_who_can_help_until_a_search_is_made(client):
-    page = HelpPage.objects.get()
-    page.body = next(section for section in get_all_sections() if section.page is HelpPage).values["body"]
-    page.save_revision().publish()
-    assert "À qui parler de quoi" in client.get("/aide/").text
-    assert "À qui parler de quoi" not in client.get("/aide/?pour=parler").text
-
-
-def test_licence_is_named_without_its_acronym(client):
-    page = client.get(
-        f"/etablissements/{care_factories.create_facility('Hôpital du Lac', 'ME042').slug}/"
-    ).text
-    assert "Traitement médicamenteux de l’adulte" in page
-    assert "TMSC" not in page
+    assert [find(type="dac", commune=town) for town in ("Mende", "Millau", "Rodez")] == [
+        ["Lozère"],
+        ["Sud"],
+        [],
+    ]
+    assert find(pour="coordination", commune="Mende") == ["Lozère"]

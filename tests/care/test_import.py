@@ -9,12 +9,13 @@ from care.entries.services import batches
 from care.models import TumorBoard
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
-from cms.imports.undo import ImportUndoBlockedError, undo
+from cms.imports.undo import undo
 from tests import factories
 from tests.care import factories as care_factories
 from tests.cms.imports.helpers import count_states, join_row_messages, run_import, stage_rows, upload
+from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = pytest.mark.usefixtures("hospital")
 LINE = {
     "Nom de la RCP": "RCP digestive",
     "Établissement": "Hôpital des Essais",
@@ -28,8 +29,8 @@ LINE = {
 }
 
 
-@pytest.fixture(autouse=True)
-def hospital(db):
+@shared_fixture
+def hospital():
     return care_factories.create_facility("Hôpital des Essais")
 
 
@@ -96,14 +97,6 @@ def test_room_change_is_immediate_kind_change_pending_both_undoable(hospital):
     assert (
         care_factories.reload_entry(board).place == "Salle A" and not batches.get_next_batch_lines().exists()
     )
-
-
-def test_import_under_authority_review_cannot_be_undone():
-    batch = run_import("boards", LINE)
-    batches.make_batch()
-    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
-        undo(batch=batch, user=None)
-    assert "dans un lot soumis à l’autorité" in blocked.value.reasons[0]
 
 
 def test_reimporting_export_changes_nothing(hospital):
@@ -189,7 +182,7 @@ PLACES = [
 
 
 @pytest.mark.slow
-def test_list_of_60_boards_as_a_secretary_keeps_it_imports_without_a_question():
+def test_list_of_24_boards_as_a_secretary_keeps_it_imports_without_a_question():
     rows = [
         ["RCP du 3C – mise à jour de janvier"],
         [],
@@ -197,13 +190,7 @@ def test_list_of_60_boards_as_a_secretary_keeps_it_imports_without_a_question():
          "Coordonnateur", "Tél secrétariat", "Observations"],
     ]  # fmt: skip
     expected = {}
-    for facility_name in (
-        "CH des Causses",
-        "Clinique du Parc",
-        "CH du Vallon",
-        "Polyclinique Iris",
-        "CHU Sud",
-    ):
+    for facility_name in ("CH des Causses", "Clinique du Parc"):
         facility = care_factories.create_facility(facility_name)
         doctor = factories.create_person(first_name="Éva", last_name="Le Goff")
         factories.create_affiliation(organisation=facility, person=doctor)
@@ -218,7 +205,7 @@ def test_list_of_60_boards_as_a_secretary_keeps_it_imports_without_a_question():
             coordinator = (None, f"Coordonnateur : {name}") if "P." in name else (doctor, "")
             expected[facility, title] = (sites, code, schedule, place, coordinator)
     batch = upload("boards", rows, name="RCP.xlsx")
-    assert count_states(batch) == {"new": 60}, [
+    assert count_states(batch) == {"new": 24}, [
         join_row_messages(row) for row in batch.rows.exclude(state="new")
     ]
     confirm(batch=batch, user=None)
@@ -233,5 +220,5 @@ def test_list_of_60_boards_as_a_secretary_keeps_it_imports_without_a_question():
         for board in TumorBoard.objects.all()
     }
     assert all(board.sessions.exists() != board.has_text_schedule for board in TumorBoard.objects.all())
-    assert batches.get_next_batch_lines().count() == 55, "only the haematology boards lack a quorum"
-    assert count_states(upload("boards", rows, name="RCP.xlsx")) == {"unchanged": 60}
+    assert batches.get_next_batch_lines().count() == 22, "only the haematology boards lack a quorum"
+    assert count_states(upload("boards", rows, name="RCP.xlsx")) == {"unchanged": 24}

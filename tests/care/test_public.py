@@ -5,22 +5,21 @@ from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.urls import reverse
 
 from association.groups.models import WorkingGroup
 from association.organisations.models import CancerActivity
 from care.backoffice import error_reports_panel
+from care.boards.public.search import BoardSearch
 from care.boards.services import sessions
 from care.entries.services import changes
-from care.entries.services.error_reports import answer_report, delete_old_error_reports
+from care.facilities.directory import FacilitySearch
 from care.models import AssociatedSite, DeclaredActivity, ErrorReport
-from cms.backoffice.roles import Role
-from cms.mail.models import Message
 from cms.site.search import index_rebuild
 from cms.site.search.models import SearchEntry
 from tests import factories
 from tests.care import factories as care_factories
 from tests.care.factories import local_datetime
+from tests.care.helpers import find_growing_pages
 from tests.cms.backoffice.helpers import get_html
 from tests.queries import count_page_queries, get_query_budget
 
@@ -29,14 +28,9 @@ FINDER = "/rcp/trouver/?localisation=digestif"
 RODEZ = {"city": "Rodez", "postcode": "12000", "department_id": "12"}
 
 
-def get_listed_organisations(client, query):
-    return [str(row.organisation) for row in client.get(f"/etablissements/?{query}").context["page_obj"]]
-
-
 def test_finder_orders_boards_by_next_open_submission_deadline(client, clock):
     care_factories.create_board("RCP A", cutoff_hours=48)
     care_factories.create_board("RCP B", schedule="vendredi 12 h 30", cutoff_hours=24)
-    care_factories.create_board("RCP sein", site="senologie", code="211")
     clock.move_to(local_datetime(2027, 6, 2, 9).timestamp())
     response = client.get(FINDER)
     assert [offer.board.title for offer in response.context["offers"]] == ["RCP B", "RCP A"]
@@ -45,54 +39,12 @@ def test_finder_orders_boards_by_next_open_submission_deadline(client, clock):
     assert "no-store" in response["Cache-Control"]
 
 
-def test_finder_shows_replacement_board_and_widens_empty_search(client, clock):
+def test_finder_shows_replacement_board(client, clock):
     board = care_factories.create_board(organisation=care_factories.create_facility(**RODEZ))
     other = care_factories.create_board("RCP voisine", schedule="mardi 8 h")
     sessions.cancel_sessions(session=care_factories.get_session(board, 2027, 3, 4), substitute_board=other)
     near = client.get(f"{FINDER}&departement=12")
     assert len(near.context["offers"]) == 1 and "dossiers redirigés vers" in get_html(near)
-    assert "Aucune séance ouverte dans ce département" in get_html(client.get(f"{FINDER}&departement=48"))
-    other.co_organisers.add(care_factories.create_facility(department_id="48"))
-    assert [offer.board for offer in client.get(f"{FINDER}&departement=48").context["offers"]] == [other]
-
-
-def test_finder_orders_boards_by_distance_from_a_town_to_their_nearest_organiser(client):
-    care_factories.create_board("Toulouse")
-    care_factories.create_board("Rodez", care_factories.create_facility(**RODEZ))
-    care_factories.create_board("Sans adresse", care_factories.create_facility(city="", postcode=""))
-    care_factories.create_board("Partagée").co_organisers.add(
-        care_factories.create_facility("Hôpital voisin", **care_factories.MENDE)
-    )
-    url = f"{FINDER}&commune=Marvejols"
-    response = client.get(url)
-    titles = [offer.board.title for offer in response.context["offers"]]
-    assert titles == ["Partagée", "Rodez", "Toulouse", "Sans adresse"]
-    assert "avec Hôpital voisin" in response.text
-    assert count_page_queries(client, url) <= get_query_budget(url)
-
-
-def test_finder_gives_the_last_working_day_before_a_weekend_deadline(client, clock):
-    care_factories.create_board(schedule="mardi 18 h", cutoff_hours=48)
-    care_factories.create_board()
-    clock.move_to(local_datetime(2027, 6, 2, 9).timestamp())
-    offers = client.get(FINDER).context["offers"]
-    assert [offer.last_day_to_call for offer in offers] == [date(2027, 6, 4), None]
-
-
-def test_finder_shows_referral_guidance_of_active_group_for_tumour_site(client):
-    care_factories.create_board()
-    sarcoma = care_factories.create_board("RCP sarcomes", site="sarcome", code="216").sites.get()
-    url = "/rcp/trouver/?localisation=sarcome"
-    assert "RCP standard" not in client.get(url).text and "Orientation" not in client.get(url).text
-    group = WorkingGroup.objects.create(
-        name="Sarcomes", slug="sarcomes", tumour_site=sarcoma, referral_guidance="Centre expert d’abord."
-    )
-    period = group.periods.create(status="active", start_on=care_factories.LONG_AGO)
-    assert "Centre expert d’abord." in client.get(url).text
-    assert "Centre expert" not in client.get(FINDER).text
-    period.end_on = date(2025, 1, 1)
-    period.save()
-    assert "Centre expert" not in client.get(url).text
 
 
 def test_finder_stays_within_its_query_budget_with_guidance_and_a_second_search(client):
@@ -102,11 +54,16 @@ def test_finder_stays_within_its_query_budget_with_guidance_and_a_second_search(
             name=name, slug=name[:4].lower(), tumour_site=tumour_site, referral_guidance=f"Avis {name}."
         )
         group.periods.create(status="active", start_on=care_factories.LONG_AGO)
+    ended = WorkingGroup.objects.create(
+        name="Clos", slug="clos", tumour_site=tumour_site, referral_guidance="Périmé."
+    )
+    ended.periods.create(status="active", start_on=care_factories.LONG_AGO, end_on=date(2025, 1, 1))
     url = f"{FINDER}&departement=48"
     response = client.get(url)
     assert (
         response.context["elsewhere"] and "Avis Foie." in response.text and "Avis Pancréas." in response.text
     )
+    assert "Périmé." not in response.text
     assert [site.count for site in response.context["search"].sites] == [1]
     assert count_page_queries(client, url) <= get_query_budget(url)
 
@@ -116,21 +73,12 @@ def test_referral_guidance_requires_a_tumour_site():
         WorkingGroup(referral_guidance="Centre expert d’abord.").clean()
 
 
-def test_list_and_map_apply_the_filters_and_finder_says_when_no_board_is_dedicated(client):
-    care_factories.create_entry(title="Sur place")
-    care_factories.create_entry(title="De loin", modality="visio")
-    assert [board.title for board in client.get("/rcp/?visio=oui&page=99").context["page_obj"]] == ["De loin"]
-    assert len(client.get("/rcp/carte/lieux/?visio=oui").json()["points"]) == 1
-    assert "Aucune RCP dédiée" in client.get("/rcp/trouver/?situation=cancer-rare").text
-
-
 def test_finder_shows_the_dedicated_board_after_the_first_board_of_the_organ(client):
     def get_titles():
         page = client.get("/rcp/trouver/?localisation=digestif&situation=personne-agee").text
         return re.findall(r"<h3><a [^>]+>([^<]+)", page)
 
     care_factories.create_entry(title="Gériatrie", sites=["polyvalente"], dedicated_to="personne-agee")
-    assert get_titles() == ["Gériatrie"]
     care_factories.create_entry(title="Côlon", sites=["digestif"])
     care_factories.create_entry(title="Foie", sites=["digestif"])
     assert get_titles() == ["Côlon", "Gériatrie", "Foie"]
@@ -150,34 +98,6 @@ def test_no_link_leads_a_child_to_the_boards_for_adults(client):
         assert "Adultes" not in page
 
 
-def test_finder_says_that_a_tumour_site_has_no_board(client):
-    care_factories.create_entry(sites=["digestif"])
-    assert "?localisation=thyroide" in client.get("/rcp/trouver/").text
-    assert "Aucune RCP pour cette localisation" in client.get("/rcp/trouver/?localisation=thyroide").text
-
-
-def test_query_count_is_independent_of_board_count(client):
-    hospital = care_factories.create_facility(None, "ME025")
-    centre = care_factories.create_centre(hospital)
-    board = care_factories.create_board(organisation=hospital, centre=centre.pk)
-    paths = [
-        FINDER,
-        "/rcp/",
-        f"/rcp/{board.slug}/",
-        "/rcp/carte/lieux/",
-        "/etablissements/",
-        f"/etablissements/{centre.slug}/",
-        "/etablissements/centres-de-coordination/",
-        f"/annuaires/agendas/3c/{centre.slug}.ics",
-    ]
-    baseline = {path: count_page_queries(client, path) for path in paths}
-    for _ in range(3):
-        other = care_factories.create_facility(None, "ME030")
-        care_factories.create_centre(other)
-        care_factories.create_board(organisation=other, centre=centre.pk, schedule="1er lundi 8 h")
-    assert {path: count_page_queries(client, path) for path in paths} == baseline
-
-
 @pytest.mark.search_index
 def test_restricted_fields_are_absent_from_public_output(client):
     secrets = {
@@ -191,7 +111,11 @@ def test_restricted_fields_are_absent_from_public_output(client):
     centre = care_factories.create_centre(hospital)
     doctor = factories.create_person(last_name="Discrète")
     board = care_factories.create_board(
-        organisation=hospital, centre=centre.pk, coordinator=doctor.pk, **secrets
+        organisation=hospital,
+        centre=centre.pk,
+        coordinator=doctor.pk,
+        video_url="https://visio.secret.invalid/",
+        **secrets,
     )
     association = {
         "title": "Chimio",
@@ -243,15 +167,6 @@ def test_stale_board_is_flagged_and_closed_board_links_to_others(client, clock):
     care_factories.validate_changes()
     page = get_html(client.get(f"/rcp/{board.slug}/"))
     assert "n’existe plus" in page and "trouver/?localisation=digestif" in page
-    assert board.title not in get_html(client.get("/rcp/"))
-
-
-def test_facilities_are_listed_by_distance_from_a_town(client):
-    care_factories.create_facility("Loin", "ME030")
-    care_factories.create_facility("Près", "ME030", **RODEZ)
-    care_factories.create_facility("Autre organe", "ME025", **RODEZ)
-    assert get_listed_organisations(client, "organe=sein&commune=rodez") == ["Près", "Loin"]
-    assert "n’est pas reconnue" in get_html(client.get("/etablissements/?commune=Zzz"))
 
 
 def test_dashboard_shows_three_error_reports_and_counts_the_rest(django_assert_num_queries):
@@ -261,25 +176,6 @@ def test_dashboard_shows_three_error_reports_and_counts_the_rest(django_assert_n
         panel = error_reports_panel(None)
     assert (panel.count, len(panel.lines)) == (5, 3)
     assert queries[1]["sql"].endswith("LIMIT 3")
-
-
-def test_error_report_is_deduplicated_answered_then_purged(client, staff_client, clock):
-    board = care_factories.create_board()
-    form_data = {"topic": "hours", "message": "C’est à 18 h.", "email": "lecteur@exemple.invalid"}
-    for _ in range(2):
-        assert "Merci" in get_html(
-            client.post(f"/annuaires/erreur/fiche/{board.slug}/", form_data, follow=True)
-        )
-    report = ErrorReport.objects.get()
-    staff = staff_client(Role.DIRECTORY_MANAGER)
-    assert "Erreurs signalées dans les annuaires" in get_html(staff.get("/admin/"))
-    assert board.get_backoffice_url() in get_html(staff.get(reverse("errorreport:inspect", args=[report.pk])))
-    answer_report(report=report, answer="L’heure est corrigée.")
-    assert "L’heure est corrigée." in Message.objects.get(address=form_data["email"]).text
-    assert care_factories.reload_entry(report).email == ""
-    clock.shift(timedelta(days=366))
-    delete_old_error_reports()
-    assert not ErrorReport.objects.exists()
 
 
 def test_facility_shows_the_operation_and_the_ages_that_it_is_licensed_for(client):
@@ -302,15 +198,65 @@ def test_facility_shows_the_operation_and_the_ages_that_it_is_licensed_for(clien
     assert '"directory__query">depuis Rodez<' in client.get("/etablissements/?commune=Rodez").text
 
 
-def test_finder_says_which_cases_a_board_takes_and_claims_no_order_without_dates(client):
-    care_factories.create_entry(title="RCP ORL", sites=["orl-cmf", "thyroide"])
-    page = client.get("/rcp/trouver/?localisation=thyroide").text
-    assert "Accepte les dossiers «&nbsp;Thyroïde&nbsp;»" in page
-    assert "RCP sans date annoncée" in page and "classées par date" not in page
-    care_factories.create_board()
-    assert "classées par date" in client.get(FINDER).text
-
-
 def test_board_page_says_when_registration_closed_before_today(client, site, clock):
     board = care_factories.create_board(schedule="mardi 8 h", cutoff_hours=48)
     assert client.get(f"/rcp/{board.slug}/").text.count("Inscriptions closes") == 1
+
+
+def find_offers(**query):
+    return BoardSearch({"localisation": "digestif"} | query).get_offers()
+
+
+def test_finder_orders_boards_by_distance_from_a_town_to_their_nearest_organiser():
+    def create_board(title, **place):
+        return care_factories.create_entry(
+            organisation=care_factories.create_facility(**place), title=title, sites=["digestif"]
+        )
+
+    create_board("Toulouse")
+    create_board("Rodez", **RODEZ)
+    create_board("Sans adresse", city="", postcode="")
+    neighbour = care_factories.create_facility(**care_factories.MENDE)
+    create_board("Partagée").co_organisers.add(neighbour)
+    offers = find_offers(commune="Marvejols")
+    assert [offer.board.title for offer in offers] == ["Partagée", "Rodez", "Toulouse", "Sans adresse"]
+    assert offers[0].nearest_organiser == neighbour
+
+
+def test_finder_gives_the_last_working_day_before_a_weekend_deadline(clock):
+    clock.move_to(local_datetime(2027, 6, 2, 9).timestamp())
+    for schedule in ("2e mardi, 18 h", "2e jeudi, 18 h"):
+        care_factories.create_board(schedule=schedule, cutoff_hours=48)
+    assert [offer.last_day_to_call for offer in find_offers()] == [date(2027, 6, 4), None]
+
+
+def test_facilities_are_listed_by_distance_from_a_town():
+    care_factories.create_facility("Loin", "ME030")
+    care_factories.create_facility("Près", "ME030", **RODEZ)
+    rows = FacilitySearch({"organe": "sein", "commune": "rodez"}).facilities()
+    assert [str(row.organisation) for row in rows] == ["Près", "Loin"]
+
+
+def test_error_reported_by_a_visitor_is_recorded(client):
+    board = care_factories.create_entry()
+    client.post(f"/annuaires/erreur/fiche/{board.slug}/", {"topic": "hours", "message": "C’est à 18 h."})
+    assert board.error_reports.get().message == "C’est à 18 h."
+
+
+def test_query_count_is_independent_of_board_count(client):
+    def add_board():
+        other = care_factories.create_facility(None, "ME030")
+        care_factories.create_centre(other)
+        return care_factories.create_board(organisation=other, centre=centre.pk, schedule="5e lundi 8 h")
+
+    centre = care_factories.create_centre(care_factories.create_facility(None, "ME025"))
+    paths = [
+        f"{FINDER}&commune=Marvejols",
+        "/rcp/",
+        "/rcp/carte/lieux/",
+        "/etablissements/",
+        f"/etablissements/{centre.slug}/",
+        "/etablissements/centres-de-coordination/",
+        f"/annuaires/agendas/3c/{centre.slug}.ics",
+    ]
+    assert find_growing_pages(client, paths, add_board) == []

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from dateutil.relativedelta import relativedelta
 
-from association.organisations.models import OrganisationType
+from association.organisations.models import OrganisationType, TumourSite
 from care.boards.forms import get_allowed_organisers
 from care.boards.querysets import get_managed_organisation_ids
 from care.confirmed_parts import get_organisation_boards, get_organisation_services
@@ -233,3 +233,33 @@ def test_directory_manager_without_a_required_second_factor_is_not_a_professiona
 ):
     monkeypatch.setattr("care.entries.professionals.can_use_roles", lambda request: False)
     assert not is_professional(make_request(create_staff_user(Role.DIRECTORY_MANAGER)))
+
+
+def test_general_board_takes_every_organ_unless_it_is_for_some_patients():
+    def find(*codes):
+        return set(TumorBoard.objects.for_tumour_sites(*TumourSite.objects.filter(code__in=codes)))
+
+    hospital = create_facility()
+    general = create_entry(organisation=hospital, sites=["polyvalente"])
+    young = create_entry(organisation=hospital, sites=["aja"])
+    create_entry(organisation=hospital, sites=["polyvalente", "pediatrie"])
+    for reserved in ({"dedicated_to": "personne-agee"}, {"kind": "rares"}):
+        create_entry(organisation=hospital, sites=["polyvalente"], **reserved)
+    assert list(TumorBoard.objects.general()) == [general]
+    assert (find("aja"), find("aja", "thorax")) == ({young}, {young, general})
+
+
+def test_entry_announces_its_pending_critical_changes_and_a_closure_once_checked():
+    hospital = create_facility()
+    expected = {}
+    for field, state, announced in (
+        ("closed_on", "checked", (True, "2030-01-01")),
+        ("closed_on", "proposed", (True, None)),
+        ("closed_on", "accepted", (False, None)),
+        ("cost", "checked", (False, None)),
+    ):
+        board = create_entry(organisation=hospital)
+        board.changes.create(field=field, state=state, value="2030-01-01")
+        expected[board] = announced
+    boards = TumorBoard.objects.with_announced_changes()
+    assert {board: (board.is_changing, board.announced_closure) for board in boards} == expected

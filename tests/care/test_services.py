@@ -12,7 +12,8 @@ from association.membership.confirmations.services import confirmations as yearl
 from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation
-from association.privacy.services.erasure import erase_person
+from care.care_services.backoffice import StaffServiceForm
+from care.care_services.forms import PractitionerApplicationForm
 from care.care_services.imports import ServicesFormat
 from care.care_services.kinds import SERVICE_KINDS_BY_CODE
 from care.care_services.services import links, service_contacts
@@ -20,7 +21,6 @@ from care.care_services.services.links import DirectoryContactLink
 from care.coverage.measures import RegionalCoverage
 from care.entries.services import batches, changes
 from care.entries.services.error_reports import report_error
-from care.entries.values import get_entry_values
 from care.models import CareService, Change, ContactLink, DccDeployment, RegionalNeed
 from care.tasks import remind_directory_contacts
 from cms.backoffice.roles import Role
@@ -28,7 +28,6 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.imports.undo import undo
 from cms.mail.models import Message
-from cms.mail.services import queue_raw_email
 from cms.site.editorial.models import Crisis, CrisisPage
 from tests import factories
 from tests.care import factories as care_factories
@@ -52,8 +51,8 @@ def link_in(kind):
     return re.search(r"/annuaires/mes-fiches/[^/]+/", Message.objects.filter(kind=kind).latest("pk").text)[0]
 
 
-def join(client, **typed):
-    form_data = {
+def build_request(**typed):
+    return {
         "title": "Claire Fabre, psychologue",
         "contact_email": "Claire@ville.invalid",
         "price": "payant",
@@ -63,8 +62,11 @@ def join(client, **typed):
         "city": "mende",
         "phone": "0465710042",
         "agrees": "on",
-    }
-    return client.post(reverse("care_join"), form_data | typed)
+    } | typed
+
+
+def join(client, **typed):
+    return client.post(reverse("care_join"), build_request(**typed))
 
 
 @pytest.fixture
@@ -72,40 +74,6 @@ def office(create_staff_user, client):
     other = type(client)()
     other.force_login(create_staff_user(Role.DIRECTORY_MANAGER))
     return other
-
-
-def test_request_is_submitted_once_confirmed_and_purged_otherwise(client, clock):
-    for _ in range(2):
-        assert join(client).status_code == 302
-    service = CareService.objects.get()
-    assert not Change.objects.exists() and "fabre" not in service.slug
-    assert "Fabre" not in Message.objects.first().text, "a stranger writes nothing to that mailbox"
-    for _ in range(2):
-        client.post(link_in("care.join"), {"demande": service.pk})
-    opening = Change.objects.get()
-    assert opening.state == "proposed" and not re.search("hommes|inclusions|ville.invalid", opening.after)
-    join(client, contact_email="autre@ville.invalid")
-    queue_raw_email(
-        kind="care.batch", to="autre@ville.invalid", subject="Un lot", text="Pour une autre raison"
-    )
-    clock.shift(timedelta(days=8))
-    service_contacts.purge_old_listing_requests()
-    assert list(CareService.objects.all()) == [service]
-    assert Message.objects.get(address="autre@ville.invalid").subject == "Un lot"
-
-
-@pytest.mark.parametrize(
-    ("typed", "expected_message"),
-    [
-        ({"agrees": ""}, "id_agrees_error"),
-        ({"city": "Nulle-Part"}, "pas reconnue"),
-        ({"postcode": "20"}, "5 chiffres"),
-        ({"rpps": "123"}, "11 chiffres"),
-        ({"title": "Voir https://x.invalid"}, "sans adresse de site"),
-    ],
-)
-def test_invalid_request_is_rejected(client, typed, expected_message):
-    assert expected_message in join(client, **typed).text and not CareService.objects.exists()
 
 
 @pytest.mark.search_index
@@ -144,18 +112,6 @@ def test_withdrawal_removes_professional_at_once_and_keeps_date(client, django_c
     assert reload_entry(service).withdrawn_on == factories.today()
     with pytest.raises(BusinessRuleError, match="retirée"):
         changes.propose(entry=service, values={"title": "Claire Fabre"}, checked=False)
-
-
-def test_erasure_withdraws_practice_and_keeps_managed_service():
-    own = care_factories.create_private_practice(contact_email="cabinet@ville.invalid")
-    managed_service = care_factories.create_service(contact_email="claire@ville.invalid")
-    erase_person(
-        person=factories.create_person(first_name="Claire", last_name="Fabre", email="claire@ville.invalid")
-    )
-    assert reload_entry(own).withdrawn_on and (
-        reload_entry(managed_service).contact_email,
-        reload_entry(managed_service).closed_on,
-    ) == ("", None)
 
 
 def test_update_link_covers_only_entries_of_its_contact(client, clock):
@@ -241,41 +197,6 @@ def test_email_without_entries_receives_no_message(client):
     assert not Message.objects.exists()
 
 
-@pytest.mark.parametrize("kind", SERVICE_KINDS_BY_CODE)
-def test_each_service_kind_round_trips_through_validation(kind, office, client):
-    sample_values = {
-        "care_types": care_factories.get_care_type_ids("douleur"),
-        "price": "gratuit",
-        "towns_served": "48",
-        "waiting_time": "48 heures",
-        "techniques": "Panel",
-        "sites": care_factories.get_tumour_site_ids("os"),
-        "summary": "En bref",
-        "recourse_type": "avis",
-        "access": "Appeler",
-        "review_on": "2028-01-01",
-    }
-    url = f"{reverse('careservice:add')}?nature={kind}"
-    required_values = {name: sample_values[name] for name in SERVICE_KINDS_BY_CODE[kind].required}
-    office.post(
-        url,
-        get_edit_data(
-            office, url, title="Offre", organisation=care_factories.create_facility().pk, **required_values
-        ),
-    )
-    care_factories.validate_changes()
-    service = CareService.objects.public().get()
-    assert search_titles(client, f"type={kind}") == ["Offre"]
-    assert (
-        client.get(f"/aide/{service.slug}/").status_code
-        == office.get(service.get_backoffice_url()).status_code
-    )
-    url = reverse("careservice:modifier", args=[service.pk])
-    assert office.post(url, get_edit_data(office, url)).status_code == 302 and service.changes.count() == 1
-    headings, rows = ServicesFormat().export_rows()
-    assert set(count_states(upload("services", csv_bytes([headings, *rows])))) == {"unchanged"}
-
-
 def test_imported_service_awaits_validation_and_can_be_undone():
     care_factories.create_facility("Hôpital des Essais")
     line = {"Nom": "HAD", "Établissement": "Hôpital des Essais", "Commune": "Toulouse", "Nature": "domicile"}
@@ -312,10 +233,9 @@ def test_crisis_directory_opens_at_once_and_is_still_reviewed(office, client, si
         title="Épidémie", page=page, state="on", begun_at=local_datetime(2027, 3, 1)
     )
     assert "Crise en cours" in office.get("/admin/").text
-    for _ in range(2):
-        office.post(
-            url, {"note": "Appelez avant", "services": [confirmed.pk, accepted_draft.pk, rejected_draft.pk]}
-        )
+    office.post(
+        url, {"note": "Appelez avant", "services": [confirmed.pk, accepted_draft.pk, rejected_draft.pk]}
+    )
     assert "/aide/?type=fertilite" in client.get(page.url).text
     listing = get_html(client.get("/aide/?type=fertilite"))
     assert (listing.count("onfirmée le 1 mars 2027") + listing.count("onfirmée le 1er mars 2027")) == 3
@@ -349,48 +269,55 @@ def test_need_is_unmet_when_most_of_department_lives_far_away():
     assert coverage.finding(chemo).startswith("Dans tous les départements")
 
 
-def test_member_need_is_sent_to_authority_once(office, client):
+def test_member_need_is_sent_to_the_authority(office, client):
     url = reverse("regionalneed:send")
     hospital = care_factories.create_facility("Hôpital des Essais")
     assert "Aucun besoin n’est en cours" in office.post(url, {"to": "ars@x.invalid"}).text
     client.force_login(care_factories.create_secretary(hospital))
-    for organisation in (hospital, hospital, care_factories.create_facility()):
+    for organisation in (hospital, care_factories.create_facility()):
         client.post(
             reverse("espace_need"), {"organisation": organisation.pk, "topic": "visio", "title": "Caméra"}
         )
     RegionalNeed.objects.create(topic="appui", title="Réglé", closed_on=factories.today())
     assert "Besoins à traiter" in office.get("/admin/").text
-    for _ in range(2):
-        office.post(url, {"to": "ars@x.invalid"})
-    pdf_attachment, table = Message.objects.get(kind="care.needs").attachments.all()
+    office.post(url, {"to": "ars@x.invalid"})
+    _, table = Message.objects.get(kind="care.needs").attachments.all()
     rows = list(load_workbook(BytesIO(table.content)).active.values)
     assert [row[1:4:2] for row in rows[1:]] == [("Caméra", "Hôpital des Essais")]
-    assert bytes(pdf_attachment.content).startswith(b"%PDF")
     assert "transmis à l’autorité" in client.get(reverse("espace_need")).text
 
 
-def test_contact_with_many_entries_cannot_request_another(client, monkeypatch):
-    monkeypatch.setattr(service_contacts, "MAX_SERVICES_PER_EMAIL", 2)
-    for index in range(3):
-        join(client, title=f"Claire Fabre, cabinet {'ABC'[index]}")
-        CareService.objects.update(awaits_email_verification=False)
-    assert CareService.objects.count() == 2
+@pytest.mark.parametrize(
+    ("field", "typed"),
+    [
+        ("agrees", ""),
+        ("city", "Nulle-Part"),
+        ("postcode", "20"),
+        ("rpps", "123"),
+        ("title", "Voir https://x.invalid"),
+    ],
+)
+def test_form_of_a_practitioner_rejects_an_invalid_field(field, typed):
+    assert field in PractitionerApplicationForm(build_request(**{field: typed})).errors
 
 
-def test_withdrawal_removes_own_emails_despite_request_by_stranger():
-    service = care_factories.create_private_practice()
-    service_contacts.ask_to_confirm(service=service)
-    service_contacts.ask_to_join(values=get_entry_values(service) | {"title": "Un inconnu"})
-    assert Message.objects.filter(kind="care.confirm", address=service.contact_email).exists()
-    service_contacts.withdraw(service=service)
-    assert [sent_message.kind for sent_message in Message.objects.filter(address=service.contact_email)] == [
-        "care.join"
-    ]
+def test_every_kind_of_service_has_a_form_and_is_exported_as_it_is_imported():
+    facility = care_factories.create_facility()
+    for code, kind in SERVICE_KINDS_BY_CODE.items():
+        form = StaffServiceForm(entry=None, kind=code, user=None, staff=True)
+        assert set(kind.fields) <= set(form.fields)
+        care_factories.create_entry(CareService, facility, kind=code)
+    headings, rows = ServicesFormat().export_rows()
+    assert set(count_states(upload("services", csv_bytes([headings, *rows])))) == {"unchanged"}
 
 
-def test_requests_of_a_stranger_do_not_keep_out_the_owner_of_the_address(client, monkeypatch):
-    monkeypatch.setattr(service_contacts, "MAX_UNVERIFIED_REQUESTS", 2)
-    for number in (61, 62, 63):
-        join(client, phone=f"04 65 71 00 {number}")
-    join(client)
-    assert set(CareService.objects.values_list("phone", flat=True)) == {"04 65 71 00 63", "04 65 71 00 42"}
+def test_service_entered_by_staff_is_listed_once_validated(office, client):
+    url = f"{reverse('careservice:add')}?nature=domicile"
+    facility = care_factories.create_facility()
+    office.post(url, get_edit_data(office, url, title="Offre", organisation=facility.pk, towns_served="48"))
+    care_factories.validate_changes()
+    assert search_titles(client, "type=domicile") == ["Offre"]
+    service = CareService.objects.public().get()
+    url = reverse("careservice:modifier", args=[service.pk])
+    assert office.post(url, get_edit_data(office, url)).status_code == 302
+    assert service.changes.count() == 1

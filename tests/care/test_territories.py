@@ -9,13 +9,14 @@ from care.models import CareService, DirectorySettings
 from cms.core.query_filters import UnknownChoiceError
 from tests.care.factories import MENDE, create_entry, create_facility
 from tests.public_site import make_territory
+from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = pytest.mark.usefixtures("territories")
 NORTH = {"territoire": "Nord"}
 
 
-@pytest.fixture(autouse=True)
-def territories(db):
+@shared_fixture
+def territories():
     make_territory()
     DirectorySettings.objects.create(territories="Nord : 12, 48000\nSud : 31")
 

@@ -10,15 +10,10 @@ from openpyxl import load_workbook
 
 from association.merging.services.merging import merge
 from association.privacy.services.erasure import erase_person
-from care.boards.services.sessions import cancel_sessions
-from care.care_services.services import service_contacts
 from care.entries.services import batches, changes
 from care.entries.services.batches import ValidationLink
-from care.entries.services.confirmations import record_reported_confirmation
-from care.models import Change, DirectorySettings, TumorBoard, ValidationBatch
+from care.models import Change, TumorBoard, ValidationBatch
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
-from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
 from tests.care import factories as care_factories
@@ -34,89 +29,9 @@ def ask(board, **values):
     changes.propose(entry=board, values=values, checked=False)
 
 
-def check(board, **reasons_by_field):
-    lines = {line.field: line.pk for line in board.changes.filter(state="proposed")}
-    refusal_reasons_by_change_id = {lines[name]: reason for name, reason in reasons_by_field.items()}
-    changes.check_proposals(
-        entry=board, read=lines.values(), refusal_reasons_by_change_id=refusal_reasons_by_change_id
-    )
-
-
 def get_batch_link(batch):
     batches.send_link(batch=batch, to="ars@exemple.invalid")
     return ValidationLink(reload_entry(batch)).path
-
-
-def test_standard_mode_publishes_practical_changes_before_validation(site, client):
-    board = care_factories.create_board(place="Salle A")
-    ask(board, kind="recours", place="Salle B", phone="05 36 49 00 01")
-    assert "Salle A" in get_html(client.get(f"/rcp/{board.slug}/"))
-    check(board)
-    page = get_html(client.get(f"/rcp/{board.slug}/"))
-    assert "Salle B" in page and "05 36 49 00 01" in page and "Modification en cours" in page
-    assert reload_entry(board).kind == "standard" and ">Recours<" not in page
-    care_factories.validate_changes()
-    page = get_html(client.get(f"/rcp/{board.slug}/"))
-    assert ">Recours<" in page and "Modification en cours" not in page
-
-
-def test_strict_mode_holds_phone_change_for_validation():
-    DirectorySettings.objects.create(requires_authority_approval=True)
-    board = care_factories.create_board()
-    changes.propose(entry=board, values={"phone": "05 36 49 00 01", "notes": "Rappeler"}, checked=True)
-    assert (reload_entry(board).phone, reload_entry(board).notes) == ("", "Rappeler")
-    care_factories.validate_changes()
-    assert reload_entry(board).phone == "05 36 49 00 01"
-
-
-def test_new_board_needs_validation_and_radiotherapist(site, client):
-    board = care_factories.create_draft_board(quorum="oncologie, chirurgie, radiologie")
-    assert batches.get_batch_blocker() == "Il n’y a aucune modification à soumettre à l’autorité de tutelle."
-    ask(board, quorum=care_factories.build_board_values()["quorum"])
-    check(board)
-    urls = (
-        f"/rcp/{board.slug}/",
-        f"/annuaires/agendas/rcp/{board.slug}.ics",
-        f"/annuaires/erreur/fiche/{board.slug}/",
-    )
-    assert {client.get(url).status_code for url in urls} == {404}
-    care_factories.validate_changes()
-    assert {client.get(url).status_code for url in urls} == {200}
-
-
-def test_validation_excludes_later_edits():
-    board = care_factories.create_draft_board()
-    batch = batches.make_batch()
-    ask(board, kind="recours")
-    batches.record_answer(batch=batch, refusal_reasons_by_change_id={}, signatory="ARS")
-    assert reload_entry(board).kind == "standard"
-    assert board.changes.get(field="kind").state == "proposed"
-
-
-def test_rejected_opening_can_be_corrected_and_resubmitted():
-    board = care_factories.create_draft_board()
-    care_factories.create_secretary(board.organisation)
-    care_factories.validate_changes({board.changes.get().pk: "Code inexact"})
-    assert reload_entry(board).validated_on is None
-    assert "Code inexact" in Message.objects.get(address="maryse@3c.invalid").text
-    ask(board, title="RCP foie")
-    assert [line.state for line in board.changes.all()] == ["refused", "proposed"]
-
-
-def test_requesting_published_values_withdraws_change_request():
-    board = care_factories.create_board()
-    ask(board, kind="recours")
-    ask(board, kind="standard")
-    assert not board.changes.exists()
-
-
-def test_network_approves_only_reviewed_values():
-    board = care_factories.create_board()
-    ask(board, place="Salle B")
-    reviewed_ids = [board.changes.get().pk]
-    ask(board, place="Tout autre chose")
-    with pytest.raises(BusinessRuleError, match="relisez"):
-        changes.check_proposals(entry=board, read=reviewed_ids, refusal_reasons_by_change_id={})
 
 
 def test_partly_approved_batch_matches_on_page_export_and_pdf(site, client):
@@ -154,16 +69,6 @@ def test_batch_link_ends_when_resent_withdrawn_or_expired(site, client, clock):
     batches.withdraw_batch(batch=batch)
     assert client.post(third, {"signatory": "x", "confirm": "oui"}).status_code == 410
     assert batches.make_batch().lines.count() == 1
-
-
-def test_newer_change_replaces_change_from_withdrawn_batch():
-    board = care_factories.create_board()
-    changes.propose(entry=board, values={"kind": "recours"}, checked=True)
-    batch = batches.make_batch()
-    changes.propose(entry=board, values={"kind": "rares"}, checked=True)
-    batches.withdraw_batch(batch=batch)
-    line = batches.make_batch().lines.get()
-    assert (line.before, line.after) == ("Standard", "Cancers rares")
 
 
 def test_staff_can_record_authority_answer(staff_client, clock):
@@ -229,41 +134,3 @@ def test_concurrent_link_and_staff_answers_record_one_answer():
     assert race() == ["done", "refused"]
     with without_locks():
         assert race() == ["done", "done"]
-
-
-def test_link_replaced_during_submission_records_no_answer():
-    ask(board := care_factories.create_board(), kind="recours")
-    check(board)
-    batches.send_link(batch=(batch := batches.make_batch()), to="moi@exemple.invalid")
-    stale_batch = reload_entry(batch)
-    get_batch_link(batch)
-    with pytest.raises(BusinessRuleError, match="remplacé"):
-        batches.record_answer(batch=stale_batch, refusal_reasons_by_change_id={}, signatory="ARS")
-    assert AuditEntry.objects.filter(values__sent_to=["moi@exemple.invalid", "ars@exemple.invalid"]).exists()
-
-
-def test_professional_withdrawal_keeps_batch_link_recipient():
-    ask(board := care_factories.create_board(), kind="recours")
-    check(board)
-    get_batch_link(batches.make_batch())
-    service_contacts.withdraw(
-        service=care_factories.create_private_practice(contact_email="ars@exemple.invalid")
-    )
-    assert Message.objects.get(kind="care.batch").address == "ars@exemple.invalid"
-
-
-def test_staff_cannot_confirm_an_entry_that_its_contact_could_not():
-    board = care_factories.create_board()
-    record_reported_confirmation(entry=board)
-    changes.propose(entry=board, values={"place": "Salle 2"}, checked=False)
-    assert not TumorBoard.objects.confirmable().exists()
-    with pytest.raises(BusinessRuleError, match="sans modification en cours"):
-        record_reported_confirmation(entry=board)
-    assert board.confirmations.count() == 1
-
-
-def test_sessions_of_a_closed_board_cannot_be_changed():
-    board = care_factories.create_board()
-    TumorBoard.objects.update(closed_on=care_factories.days_from_today(0))
-    with pytest.raises(BusinessRuleError, match="est fermée"):
-        cancel_sessions(session=board.sessions.last())

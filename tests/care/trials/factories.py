@@ -5,7 +5,8 @@ from datetime import date
 
 from association.organisations.models import Organisation, TumourSite
 from association.organisations.towns import find_town
-from care.models import Trial
+from care.models import Trial, TrialSite
+from care.trials.rules import get_site_key
 from care.trials.services import refresh, sites
 from cms.core.dated import today
 
@@ -89,3 +90,18 @@ def create_trial(
     sites.set_local_status(site, status)
     site.save()
     return trial
+
+
+def create_site(trial: Trial, name: str = "Institut", town: str = "Toulouse", **fields) -> TrialSite:
+    """Create a site of the register if `register_status` is given, or else one that staff typed."""
+    defaults = {
+        "key": get_site_key(name, town),
+        "is_from_register": "register_status" in fields,
+        "status": fields.get("local_status") or fields.get("register_status", "unknown"),
+    }
+    return trial.sites.create(name=name, town=town, **defaults | fields)
+
+
+def create_bare_trial(**fields) -> Trial:
+    """Create a trial that has neither a site nor an organ."""
+    return Trial.objects.create(**{"title": "Essai"} | fields)

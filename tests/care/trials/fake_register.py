@@ -2,6 +2,7 @@
 
 import json
 import re
+import socket
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -85,3 +86,12 @@ def serve_register() -> Iterator[FakeRegister]:
                 yield server
         finally:
             server.shutdown()
+
+
+@contextmanager
+def refuse_connections() -> Iterator[None]:
+    """Stand for a register that cannot be reached, with a port that is held here and does not listen."""
+    with socket.socket() as held:
+        held.bind(("127.0.0.1", 0))
+        with override_settings(TRIAL_REGISTER_URL=f"http://127.0.0.1:{held.getsockname()[1]}/api/v2"):
+            yield

@@ -9,13 +9,14 @@ from cms.backoffice.roles import Role
 from tests.care import factories as care_factories
 from tests.care.trials.factories import create_trial
 from tests.public_site import make_territory
+from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = pytest.mark.usefixtures("region")
 RODEZ = ("12000", "Rodez")
 
 
-@pytest.fixture(autouse=True)
-def region(db):
+@shared_fixture
+def region():
     make_territory()
 
 

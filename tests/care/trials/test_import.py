@@ -8,8 +8,9 @@ from tests.care.factories import MENDE, create_facility
 from tests.care.trials.factories import build_record, load
 from tests.cms.imports.helpers import join_row_messages, run_import, stage_rows
 from tests.public_site import make_territory
+from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = pytest.mark.usefixtures("facilities")
 LINE = {
     "NCT": "nct 90000001",
     "Titre": "Un titre long " * 20,
@@ -22,8 +23,8 @@ LINE = {
 }
 
 
-@pytest.fixture(autouse=True)
-def facilities(db):
+@shared_fixture
+def facilities():
     make_territory()
     create_facility("Hôpital Exemple")
     create_facility("Clinique du Causse", **MENDE)

@@ -1,6 +1,7 @@
 """The pure rules of trials, and the reader of the register's records."""
 
 import json
+from datetime import date
 
 import pytest
 from hypothesis import given
@@ -200,3 +201,71 @@ def test_file_may_be_an_answer_a_download_or_one_study():
         assert len(register.read_file(json.dumps(document).encode(), OCCITANIE).studies) == 1
     with pytest.raises(BusinessRuleError, match="pas un fichier JSON entier"):
         register.read_file(b'[{"protocolSection"', OCCITANIE)
+
+
+def test_numbers_are_normalised_or_refused():
+    assert rules.clean_nct_number("nct 0123 4567") == "NCT01234567"
+    assert rules.clean_eu_number("2024–512345–12") == "2024-512345-12"
+    with pytest.raises(ValueError, match="huit chiffres"):
+        rules.clean_nct_number("NCT1")
+    with pytest.raises(ValueError, match="EU CT"):
+        rules.clean_eu_number("2024-5")
+
+
+def test_recruitment_of_several_sites_is_that_of_the_most_open():
+    assert rules.get_best_status(["closed", "open", "soon"]) == "open"
+    assert rules.get_best_status([]) == "unknown"
+
+
+@pytest.mark.parametrize(
+    ("day", "status", "other_day", "is_later"),
+    [
+        (None, "closed", None, False), (None, "closed", 1, False), (1, "open", None, True),
+        (2, "open", 1, True), (1, "closed", 2, False), (1, "closed", 1, True), (1, "open", 1, False),
+    ],
+)  # fmt: skip
+def test_later_word_wins_and_on_the_same_day_a_stop(day, status, other_day, is_later):
+    learned_on, other_learned_on = (number and date(2027, 1, number) for number in (day, other_day))
+    assert rules.is_later_word(learned_on, status, other_learned_on) is is_later
+
+
+@pytest.mark.parametrize(
+    ("local", "old", "new", "status"),
+    [
+        ("open", "closed", "closed", "soon"),
+        ("closed", "open", "suspended", "closed"),
+        ("", "open", "", "unknown"),
+    ],
+)
+def test_status_stands_without_news_and_a_local_closure_outweighs_a_suspension(local, old, new, status):
+    assert rules.get_refreshed_status(shown="soon", local=local, old=old, new=new) == status
+
+
+def test_one_cancer_among_the_conditions_is_enough():
+    assert rules.is_about_cancer(["Asthma", "Lung Cancer"])
+    assert not rules.is_about_cancer(["Asthma"])
+
+
+def test_words_are_placed_in_the_heading_the_inclusion_criteria_or_the_rest():
+    text = rules.build_search_text("EGFR", "ALK fusion\nExclusion criteria:\nKRAS")
+    queries = ("egfr", "egfr alk", "egfr kras")
+    assert [rules.get_word_place(text, rules.get_search_patterns(query)) for query in queries] == [0, 1, 2]
+
+
+def test_search_drops_single_letters_and_takes_five_as_a_beginning():
+    assert rules.get_search_patterns("à sein colon") == [" sein ", " colon"]
+
+
+def test_excerpt_is_the_first_of_the_criteria_that_hold_the_most_words():
+    assert rules.find_excerpt("ALK\nALK or EGFR\nEGFR and ALK", [" alk ", " egfr "]).text == "ALK or EGFR"
+
+
+def test_long_excerpt_is_cut_only_after_the_sentence_that_holds_a_word():
+    def shorten(line):
+        return rules.find_excerpt(line, [" alk ", " egfr "]).text
+
+    longest = "Known ALK. ".ljust(220, "X")
+    assert shorten(longest) == longest
+    assert shorten(f"{longest}X") == "Known ALK. […]"
+    late = f"{'X' * 220}. Known ALK."
+    assert shorten(late) == late

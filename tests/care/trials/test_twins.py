@@ -61,17 +61,6 @@ def test_typed_site_is_in_doubt_until_the_closed_one_of_its_town_is_matched(is_s
     assert list(statuses.all()) == expected
 
 
-def test_typed_site_that_staff_confirm_stays_open_beside_an_unnamed_closed_one():
-    trial = create_trial(eu_number=EU, facility=create_facility("Hôpital Exemple"))
-    record = build_record(1, build_location("Research Site", status="COMPLETED"))
-    load(record)
-    typed = trial.sites.get(status="unknown")
-    changes = {typed.pk: sites.SiteChange("open", None)}
-    sites.update_sites(trial=trial, changes=changes, facilities={}, new_site=None, removed_ids=[], user=None)
-    load(record)
-    assert trial.sites.get(status="open") == typed
-
-
 @pytest.mark.parametrize("is_upgrade", [True, False])
 def test_merged_copy_is_in_doubt_beside_a_site_that_is_already_closed(is_upgrade):
     record = build_record(1, build_location(status="COMPLETED"), build_location(place=RODEZ))

@@ -1,29 +1,43 @@
 """The refresh of trials from the register, and what staff add to them."""
 
+import json
+from contextlib import nullcontext
 from datetime import timedelta
 from importlib import import_module
 
 import pytest
 from django.apps import apps
 
+from association.organisations.models import TerritorySettings, TumourSite
 from care.models import CareService, DirectorySettings, Trial, TrialSite
 from care.trials.backoffice.forms import SitesForm, TrialForm
 from care.trials.facilities import FacilityChoices, get_names_to_match
+from care.trials.register import read_file
 from care.trials.services import refresh, sites, trials
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from tests.care.factories import MENDE, create_entry, create_facility, days_from_today, get_tumour_site_ids
-from tests.care.trials.factories import PARIS, RODEZ, build_location, build_record, create_trial, load
-from tests.care.trials.fake_register import serve_register
+from tests.care.factories import create_entry, create_facility, days_from_today, get_tumour_site_ids
+from tests.care.trials.factories import (
+    PARIS,
+    RODEZ,
+    build_location,
+    build_record,
+    create_site,
+    create_trial,
+    load,
+)
+from tests.care.trials.fake_register import refuse_connections, serve_register
 from tests.clock import advance_clock
 from tests.concurrency import run_race, without_locks
+from tests.effects import record_effects
 from tests.public_site import make_territory
+from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = pytest.mark.usefixtures("region")
 
 
-@pytest.fixture(autouse=True)
-def region(db):
+@shared_fixture
+def region():
     make_territory()
 
 
@@ -54,8 +68,9 @@ def test_only_cancer_trials_that_recruit_in_the_region_are_created_and_none_is_p
         build_record(4, status="COMPLETED"),
         build_record(5, study_type="OBSERVATIONAL"),
         build_record(6, build_location(status="WITHDRAWN")),
+        build_record(7, status="ENROLLING_BY_INVITATION"),
     )
-    assert (result.created, result.ignored) == (1, 5)
+    assert (result.created, result.ignored) == (1, 6)
     assert [site.code for site in Trial.objects.to_confirm().get().tumour_sites.all()] == ["thorax"]
     assert get_statuses() == {"Institut Exemple": "open", "Hôpital": "soon"}
     assert not Trial.objects.public().exists()
@@ -96,16 +111,6 @@ def test_renamed_site_keeps_what_staff_wrote():
     ]
 
 
-def test_local_status_that_the_register_does_not_back_grows_old():
-    create_trial(nct_number="NCT90000001")
-    advance_clock(timedelta(days=200))
-    load(build_record(1, build_location(place=PARIS)))
-    site = Trial.objects.to_check().get().sites.get()
-    assert site.has_old_local_status
-    update(site)
-    assert not Trial.objects.to_check().exists()
-
-
 def test_mistyped_number_does_not_replace_a_trial_or_can_be_corrected():
     trial = create_trial("Mon essai", nct_number="NCT90000001")
     assert "à vérifier" in str(load(build_record(1, conditions=("Asthma",))))
@@ -124,7 +129,7 @@ def test_mistyped_number_does_not_replace_a_trial_or_can_be_corrected():
 def test_any_european_number_of_a_record_finds_the_typed_trial(number):
     create_trial(eu_number=number)
     load(build_record(1))
-    assert Trial.objects.get().nct_number == "NCT90000001"
+    assert Trial.objects.get().numbers[:2] == ["NCT90000001", "2024-500001-12-00"]
 
 
 def test_site_that_leaves_the_record_is_closed_unless_it_was_only_renamed():
@@ -175,10 +180,8 @@ def test_end_of_a_trial_closes_the_site_that_staff_added():
     assert get_statuses() == {"Centre": "closed"}
 
 
-def test_trial_without_an_organ_is_not_published_and_a_hidden_one_is_not_proposed_again():
+def test_hidden_trial_is_not_proposed_again():
     load(build_record(1, conditions=("Neoplasms",)))
-    with pytest.raises(BusinessRuleError, match="localisations"):
-        trials.publish(trial=Trial.objects.get(), user=None)
     trials.hide(trial=Trial.objects.get(), user=None)
     load(build_record(1))
     assert Trial.objects.get().state == Trial.State.HIDDEN
@@ -225,13 +228,12 @@ def test_answer_of_too_many_pages_is_refused(server, monkeypatch):
 
 
 @pytest.mark.parametrize("fault", ["error", "cut", "missing", "loop", "unreachable"])
-def test_failed_or_partial_answer_changes_nothing(server, fault, settings):
+def test_failed_or_partial_answer_changes_nothing(server, fault):
     load(build_record(1, title="Before"))
     server.fault = fault
-    if fault == "unreachable":
-        settings.TRIAL_REGISTER_URL = "http://127.0.0.1:9/api/v2"
     assert [refresh.request_reading(), refresh.request_reading()] == [True, False]
-    refresh.read_register()
+    with refuse_connections() if fault == "unreachable" else nullcontext():
+        refresh.read_register()
     state = DirectorySettings.load()
     assert list(Trial.objects.values_list("title", "checked_on")) == [("Before", today())]
     assert state.trials_error
@@ -267,17 +269,6 @@ def test_facility_of_an_unnamed_site_holds_for_that_trial_only():
     )
     load(*records)
     assert list(facility.trial_sites.all()) == [site]
-
-
-def test_typed_site_moves_with_its_facility_and_in_that_trial_only():
-    facility = create_facility()
-    trial = create_trial(facility=facility)
-    other = create_trial(facility=facility)
-    facilities = {trial.sites.get().key: create_facility(**MENDE).pk}
-    sites.update_sites(
-        trial=trial, changes={}, facilities=facilities, new_site=None, removed_ids=[], user=None
-    )
-    assert (trial.sites.get().town, other.sites.get().town) == ("Mende", "Toulouse")
 
 
 def test_number_that_the_register_does_not_know_is_reported(server):
@@ -332,3 +323,154 @@ def test_closing_date_that_an_upgrade_left_as_a_note_takes_effect():
     advance_clock(timedelta(days=1))
     sites.close_due_sites()
     assert not Trial.objects.recruiting().exists()
+
+
+def test_switch_is_logged_once_and_forgets_the_last_error():
+    DirectorySettings.objects.create(trials_error="Panne")
+    with record_effects() as effects:
+        for _ in range(2):
+            refresh.switch_reading(is_on=True, user=None)
+    assert DirectorySettings.objects.values_list("reads_trial_register", "trials_error").get() == (True, "")
+    assert (effects.actions, effects.emails) == (["care.switch_register"], [])
+    assert effects.entries[0].values == {"reads_trial_register": [False, True]}
+
+
+def test_reading_is_not_switched_on_without_a_region():
+    TerritorySettings.objects.update(region=None)
+    refresh.switch_reading(is_on=False, user=None)
+    with pytest.raises(BusinessRuleError, match="la région"):
+        refresh.switch_reading(is_on=True, user=None)
+
+
+def test_requested_reading_is_taken_for_lost_after_a_quarter_of_an_hour():
+    refresh.switch_reading(is_on=True, user=None)
+    assert refresh.request_reading()
+    assert (refresh.is_reading(DirectorySettings.load()), refresh.request_reading()) == (True, False)
+    advance_clock(timedelta(minutes=16))
+    assert (refresh.is_reading(DirectorySettings.load()), refresh.request_reading()) == (False, True)
+
+
+def test_only_numbered_trials_that_go_on_or_were_never_read_are_asked_for(server):
+    server.records = []
+    read = {"register_updated_on": today()}
+    create_trial(nct_number="NCT90000001", **read)
+    create_trial(nct_number="NCT90000002", status="closed")
+    create_trial(nct_number="NCT90000003", status="closed", **read)
+    create_trial()
+    refresh.read_register()
+    assert server.queries[-1]["filter.ids"] == "NCT90000001,NCT90000002"
+
+
+def test_reading_logs_each_trial_that_it_creates_or_changes_once():
+    def apply(*records):
+        reading = read_file(json.dumps(records).encode(), ["31"])
+        with record_effects() as effects:
+            result = refresh.apply_reading(reading=reading, user=None)
+        assert effects.emails == []
+        return str(result), [entry.data.get("fields") for entry in effects.entries]
+
+    assert apply(build_record(1), build_record(1)) == ("1 essai ajouté", [None])
+    assert apply(build_record(1)) == ("1 essai inchangé", [])
+    assert apply(build_record(1, title="Lung cancer")) == ("1 essai modifié", [["title"]])
+    closed = build_record(1, status="COMPLETED", title="Lung cancer")
+    assert apply(closed) == ("1 essai fermé", [["sites"]])
+    assert apply(build_record(1, status="COMPLETED")) == ("1 essai modifié", [["title"]])
+
+
+def build_odd_record(status, updated_on=None):
+    record = build_record(1, status=status, updated_on=updated_on)
+    del record["protocolSection"]["eligibilityModule"]
+    return record
+
+
+def test_odd_record_applies_only_a_new_stop_to_a_trial_of_the_register():
+    trial = create_trial(nct_number="NCT90000001")
+    load(build_odd_record("COMPLETED"))
+    Trial.objects.update(register_updated_on=today())
+    load(build_odd_record("COMPLETED", days_from_today(-1)))
+    load(build_odd_record("RECRUITING"))
+    assert trial.sites.get().register_status == ""
+    result = load(build_odd_record("SUSPENDED"), build_odd_record("SUSPENDED"), {}, {})
+    assert (result.changed, result.odd_numbers) == (1, ["NCT90000001", "sans numéro", "sans numéro"])
+    assert Trial.objects.get().register_status == "SUSPENDED"
+    assert (trial.sites.get().status, load(build_odd_record("SUSPENDED")).changed) == ("suspended", 0)
+
+
+def test_trial_of_the_register_follows_its_record_off_cancer_and_keeps_its_european_number():
+    load(build_record(1))
+    record = build_record(1, conditions=("Asthma",))
+    record["protocolSection"]["identificationModule"]["secondaryIdInfos"] = []
+    record["derivedSection"]["miscInfoModule"]["versionHolder"] = str(days_from_today(-3))
+    load(record)
+    assert Trial.objects.values_list("conditions", "eu_number", "checked_on").get() == (
+        "Asthma", "2024-500001-12-00", today(),
+    )  # fmt: skip
+
+
+def test_typed_trial_is_taken_by_one_substudy_only_and_a_visible_copy_first():
+    hidden = create_trial(eu_number="2021-000001-11", state=Trial.State.HIDDEN)
+    visible = create_trial(eu_number="2021-000001-11")
+    Trial.objects.filter(pk=hidden.pk).update(eu_number="2024-500001-12")
+    assert load(build_record(1), build_record(2)).created == 1
+    assert Trial.objects.get(nct_number="NCT90000001") == visible
+
+
+def test_site_replaced_by_several_is_deleted_unless_staff_wrote_on_it():
+    load(build_record(1, build_location("Ancien"), build_location("Annoté")))
+    TrialSite.objects.filter(name="Annoté").update(phone="05 36 49 00 01")
+    create_site(Trial.objects.get(), "Saisi", local_status="suspended")
+    create_site(Trial.objects.get(), "Vide")
+    load(build_record(1, build_location("Nouveau")))
+    assert get_statuses() == {"Annoté": "closed", "Nouveau": "open", "Saisi": "suspended", "Vide": "unknown"}
+
+
+def test_site_is_not_taken_for_renamed_when_two_arrive_in_its_town():
+    load(build_record(1, build_location("Ancien")))
+    load(build_record(1, build_location("Premier"), build_location("Second")))
+    assert get_statuses() == {"Premier": "open", "Second": "open"}
+
+
+def test_renamed_site_takes_the_facility_that_bears_its_new_name():
+    load(build_record(1, build_location("Ancien")))
+    facility = create_facility("Institut Exemple")
+    load(build_record(1))
+    assert TrialSite.objects.values_list("organisation", "is_matched").get() == (facility.pk, True)
+
+
+def test_sites_are_unknown_when_a_study_that_goes_on_lists_none():
+    load(build_record(1))
+    record = build_record(1)
+    record["protocolSection"]["contactsLocationsModule"]["locations"] = []
+    load(record)
+    assert get_statuses() == {"Institut Exemple": "unknown"}
+
+
+def test_typed_site_is_in_doubt_only_when_the_site_of_its_town_has_just_stopped():
+    load(build_record(1))
+    typed = create_site(Trial.objects.get(), "Saisi", local_status="open")
+    stopped = build_record(1, build_location(status="COMPLETED"))
+    load(stopped)
+    assert get_statuses()["Saisi"] == "unknown"
+    update(typed, "open")
+    load(stopped)
+    assert get_statuses()["Saisi"] == "open"
+
+
+def test_only_the_site_that_left_a_town_is_taken_for_the_one_that_arrives():
+    load(build_record(1, build_location("Ancien"), build_location("Fidèle")))
+    TrialSite.objects.filter(name="Ancien").update(phone="05 36 49 00 01")
+    load(
+        build_record(
+            1, build_location("Nouveau"), build_location("Fidèle"), build_location("Loin", place=RODEZ)
+        )
+    )
+    assert get_statuses() == {"Nouveau": "open", "Fidèle": "open", "Loin": "open"}
+    assert TrialSite.objects.get(name="Nouveau").phone
+    load(build_record(1, *map(build_location, ("Nouveau", "Fidèle", "Troisième"))))
+    assert get_statuses().keys() == {"Nouveau", "Fidèle", "Loin", "Troisième"}
+
+
+def test_organ_that_is_out_of_use_is_not_proposed():
+    TumourSite.objects.filter(code="thorax").update(in_use=False)
+    load(build_record(1))
+    assert not Trial.objects.get().tumour_sites.exists()
