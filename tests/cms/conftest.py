@@ -1,6 +1,9 @@
+import pickle
 import socket
 
 import pytest
+
+from cms.imports import bounded_reading
 
 
 @pytest.fixture
@@ -9,3 +12,13 @@ def refusing_port():
     with socket.socket() as holder:
         holder.bind(("127.0.0.1", 0))
         yield holder.getsockname()[1]
+
+
+@pytest.fixture
+def unbounded_reader(monkeypatch):
+    """Read files in this process, for tests whose files are harmless. A fork costs more than most of them."""
+
+    def read_here(limits, read):
+        return pickle.dumps((read(), None)), False
+
+    monkeypatch.setattr(bounded_reading, "_run_in_child", read_here)

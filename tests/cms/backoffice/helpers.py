@@ -1,5 +1,9 @@
 """Helpers that build back-office form data and read responses."""
 
+from django.contrib.messages import get_messages
+
+from tests.queries import CapturedQueries
+
 
 def get_edit_data(client, url, **changes):
     """Return the POST data of the edit form, with the given changes."""
@@ -23,3 +27,15 @@ def get_actions(response):
     header_urls = {button.url for button in (*view.header_buttons, *view.get_header_more_buttons())}
     actions = filter(None, [context["primary_action"], *context["other_actions"]])
     return [action for action in actions if action["url"] not in header_urls]
+
+
+def get_messages_text(response):
+    """Return the messages that the next page would show, without fetching it."""
+    return " ".join(map(str, get_messages(response.wsgi_request)))
+
+
+def count_queries(client, url):
+    """Count the queries of one request. The caller has made another before, which fills one-time lookups."""
+    with CapturedQueries() as queries:
+        assert client.get(url).status_code == 200, url
+    return len(queries)

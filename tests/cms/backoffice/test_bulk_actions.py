@@ -17,7 +17,9 @@ from cms.backoffice.bulk_actions import CheckedBulkAction
 from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPage
 from tests import factories
 from tests.association.people.accounts.helpers import reauthenticate
+from tests.cms.backoffice.helpers import get_messages_text
 from tests.images import make_image_file
+from tests.project.crawl import skip_rendering
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -46,8 +48,11 @@ def get_bulk_action_titles(client, model, action, **asked):
     """Return the titles listed on the confirmation page of a bulk action."""
     label = model._meta
     url = reverse("wagtail_bulk_action", args=[label.app_label, label.model_name, action])
-    response = client.get(url, {"id": "all", **asked})
-    return {str(row["item"]) for row in response.context["items"]} if response.status_code == 200 else set()
+    with skip_rendering():
+        response = client.get(url, {"id": "all", **asked})
+    return (
+        {str(row["item"]) for row in response.context_data["items"]} if response.status_code == 200 else set()
+    )
 
 
 def test_bulk_unpublish_applies_only_to_filtered_pages(client, superuser, news):
@@ -77,7 +82,7 @@ def test_item_added_after_confirmation_page_requires_new_confirmation(client, su
 def test_bulk_publish_skips_alias(client, superuser, news):
     alias = news.get_first_child().specific.create_alias(update_slug="copie")
     url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
-    assert "Alias à publier depuis" in client.post(f"{url}?id={alias.pk}&next=/admin/", follow=True).text
+    assert "Alias à publier depuis" in get_messages_text(client.post(f"{url}?id={alias.pk}&next=/admin/"))
 
 
 def test_bulk_move_includes_descendants_and_rejects_slug_clash(client, superuser, news):
@@ -173,7 +178,7 @@ def test_bulk_publish_skips_draft_locked_by_colleague(client, superuser, news, t
     Page.objects.filter(pk=draft.pk).update(live=False, locked=True, locked_by=factories.UserFactory())
     url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
     url += f"?id={(draft if ticked == 'the page' else news).pk}&next=/admin/"
-    assert "à déverrouiller" in client.post(url, {"include_descendants": "on"}, follow=True).text
+    assert "à déverrouiller" in get_messages_text(client.post(url, {"include_descendants": "on"}))
     assert not Page.objects.get(pk=draft.pk).live
 
 

@@ -24,6 +24,8 @@ from cms.backoffice.fields import (
 from cms.site.pages.models import AlertBanner
 from tests import factories
 from tests.factories import OrganisationFactory
+from tests.project.crawl import skip_rendering
+from tests.shared_fixtures import shared_fixture
 
 BAD = [
     "9999-12-31",
@@ -64,33 +66,40 @@ REPORTS = [
 OTHERS = ["/admin/declarations/", reverse_lazy("due:rates", args=[2026])]
 
 
-@pytest.fixture
-def superuser(client, db):
-    client.force_login(factories.UserFactory(is_superuser=True, is_staff=True))
+@shared_fixture
+def records():
     factories.create_member(factories.OrganisationFactory())
     factories.create_working_group(name="Sein", slug="sein")
     factories.create_person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
+
+
+@pytest.fixture
+def superuser(client, records):
+    client.force_login(factories.UserFactory(is_superuser=True, is_staff=True))
     return client
 
 
 @pytest.mark.parametrize("name", LISTS)
 def test_list_view_handles_any_date_parameter(superuser, name):
-    for bad in BAD if name == LISTS[0] else SOME_BAD:
+    """The lists share their parsing, so only the first gets every value."""
+    for bad in BAD if name == LISTS[0] else SOME_BAD[:1]:
         for parameter_names in (["on"], ["q"], ["since", "until", "year", *CHOICES, "p"]):
-            response = superuser.get(reverse(name), dict.fromkeys(parameter_names, bad))
+            with skip_rendering():
+                response = superuser.get(reverse(name), dict.fromkeys(parameter_names, bad))
             assert response.status_code in (200, 404), (parameter_names, bad[:10])
         assert superuser.get(reverse(name), {"on": bad, "export": "csv"}).status_code in (200, 302), bad[:10]
 
 
 @pytest.mark.parametrize("address", [*REPORTS, *OTHERS])
 def test_report_handles_any_date_parameter(superuser, address):
-    for bad in SOME_BAD if address in REPORTS[1:] else BAD:
+    for bad in BAD if address == REPORTS[0] else SOME_BAD:
         for parameter_names in (
             ["le"],
             ["departement"],
             ["q", "etat", "annee", "par", "groupe", "nature", "p"],
         ):
-            response = superuser.get(str(address), dict.fromkeys(parameter_names, bad))
+            with skip_rendering():
+                response = superuser.get(str(address), dict.fromkeys(parameter_names, bad))
             assert response.status_code in (200, 400, 404), (parameter_names, bad[:10])
         response = superuser.get(str(address), {"le": bad, "export": "csv"})
         assert response.status_code in (200, 400), bad[:10]

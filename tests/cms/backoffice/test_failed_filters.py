@@ -55,11 +55,12 @@ def build_view(callback, path, user, query):
 
 @pytest.mark.slow
 def test_every_list_refuses_every_bad_filter(admin_client, admin_user):
-    """Each filter is tried on its view, with rows that would show. Each list is then rendered once."""
+    """Each filter is tried on its view, with rows that would show. Each template is rendered once."""
     lists = {path: view for path, view in find_lists(get_resolver().url_patterns) if "results" not in path}
     assert len(lists) > 80
     assert Group.objects.exists()
     failures = []
+    rendered = set()
     for path, callback in lists.items():
         filters = build_view(callback, path, admin_user, {}).filters
         queries = list(get_bad_queries(filters)) if filters else []
@@ -69,8 +70,10 @@ def test_every_list_refuses_every_bad_filter(admin_client, admin_user):
             view = build_view(callback, path, admin_user, query)
             if view.filter_queryset(Group.objects.all()).exists() or not view.filter_errors:
                 failures.append((path, query))
-        if queries and NOTICE not in admin_client.get(path, queries[-1]).text:
-            failures.append((path, "no notice"))
+        if queries and (templates := str([view.template_name, view.results_template_name])) not in rendered:
+            rendered.add(templates)
+            if NOTICE not in admin_client.get(path, queries[-1]).text:
+                failures.append((path, "no notice"))
     assert failures == []
 
 

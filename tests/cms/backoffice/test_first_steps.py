@@ -3,6 +3,7 @@
 import json
 
 import pytest
+from django.contrib.auth import get_user
 from django.urls import reverse
 
 from association.finance.models import FinanceSettings
@@ -13,8 +14,9 @@ from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from cms.core.modules import Module
 from cms.site.pages.models import NetworkSettings
-from tests.cms.backoffice.helpers import get_edit_data, get_html
+from tests.cms.backoffice.helpers import get_edit_data
 from tests.factories import UserFactory, create_member
+from tests.project.crawl import skip_rendering
 
 pytestmark = pytest.mark.django_db
 
@@ -44,16 +46,21 @@ def first(client):
     return client
 
 
+def list_steps(client):
+    return get_steps(get_user(client))
+
+
 def get_completed_steps(client):
-    return [status.step.title for status in client.get("/admin/").context["steps"] if status.is_done]
+    return [status.step.title for status in list_steps(client) if status.is_done]
 
 
 def test_new_site_shows_checklist_and_tracks_progress(first, create_staff_user):
-    page = first.get("/admin/")
-    assert [status.step.title for status in page.context["steps"]] == IN_ORDER
+    steps = list_steps(first)
+    assert [status.step.title for status in steps] == IN_ORDER
     assert get_completed_steps(first) == []
-    for status in page.context["steps"]:
-        assert first.get(status.step.url, follow=True).status_code == 200, status.step.title
+    with skip_rendering():
+        for status in steps:
+            assert first.get(status.step.url, follow=True).status_code == 200, status.step.title
     create_member()
     create_staff_user(Role.NETWORK_ADMINISTRATOR)
     assert get_completed_steps(first) == [
@@ -65,7 +72,7 @@ def test_new_site_shows_checklist_and_tracks_progress(first, create_staff_user):
 def test_checklist_is_for_administrators_and_dismissed_per_user(first, staff_client):
     first.patch(reverse("wagtailadmin_dismissibles"), json.dumps({"first_steps": True}))
     assert 'bo-steps--away"' in first.get("/admin/").text
-    assert staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/").context["steps"] == []
+    assert list_steps(staff_client(Role.MEMBERSHIP_ADMINISTRATOR)) == []
 
 
 def test_network_identity_and_region_are_set_on_one_page(first):
@@ -77,14 +84,11 @@ def test_network_identity_and_region_are_set_on_one_page(first):
     entry = AuditEntry.objects.for_instance(TerritorySettings.load()).get()
     assert entry.values == {"region": [None, "Bretagne"]}
     assert "Renseigner l’identité du réseau" in get_completed_steps(first)
-    menu = get_html(first.get("/admin/"))
-    assert "/admin/settings/pages/networksettings/" in menu
-    assert "/admin/settings/organisations/territorysettings/" not in menu
 
 
 def test_steps_about_money_are_left_out_without_billing(first, disable_modules):
     disable_modules(Module.BILLING)
-    titles = {status.step.title for status in first.get("/admin/").context["steps"]}
+    titles = {status.step.title for status in list_steps(first)}
     assert set(IN_ORDER) - titles == {"Indiquer le SIRET du réseau", "Appeler les cotisations"}
 
 

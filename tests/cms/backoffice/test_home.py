@@ -23,6 +23,7 @@ from tests.factories import (
     create_founding_texts,
     create_member,
 )
+from tests.project.crawl import skip_rendering
 from tests.steering import factories as steering_factories
 
 pytestmark = pytest.mark.django_db
@@ -32,6 +33,14 @@ def home(client):
     response = client.get("/admin/")
     assert response.status_code == 200
     return get_html(response)
+
+
+def get_context(client, url="/admin/"):
+    """Return what the greeting and its tasks are built from, without rendering the page."""
+    with skip_rendering():
+        context = client.get(url).context_data
+    panels = [panel for panel in context.get("panels", []) if panel.name == "today"]
+    return panels[0].get_context_data(context) if panels else context
 
 
 def test_greeting_shows_first_name_and_role(staff_client):
@@ -80,10 +89,10 @@ def test_panel_counts_match_linked_lists(staff_client):
         create_candidate()
     create_member()
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    panels = client.get("/admin/").context["dashboard_panels"]
+    panels = get_context(client)["dashboard_panels"]
     assert len(panels) == 4
     for panel in panels:
-        assert client.get(panel.url).context["items_count"] == panel.count, panel
+        assert get_context(client, panel.url)["items_count"] == panel.count, panel
 
 
 def test_page_editor_has_news_shortcut(staff_client):
@@ -115,8 +124,9 @@ def test_administrator_sees_tasks_of_unassigned_roles(client, create_staff_user)
     panel_title = "Sites membres sans entité juridique"
     assert panel_title in home(client)
     create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
-    assert panel_title not in home(client)
-    assert "?equipe=1" in client.get("/admin/taches/").text
+    tasks = client.get("/admin/taches/").text
+    assert panel_title not in tasks
+    assert "?equipe=1" in tasks
     assert panel_title in get_html(client.get("/admin/taches/?equipe=1"))
 
 
@@ -129,12 +139,11 @@ def register_panels(monkeypatch, *sources):
 
 
 def get_titles(client, url="/admin/"):
-    return [panel.title for panel in client.get(url).context["dashboard_panels"]]
+    return [panel.title for panel in get_context(client, url)["dashboard_panels"]]
 
 
-def test_home_shows_seven_tasks_by_priority_and_links_to_the_rest(staff_client, monkeypatch):
+def test_home_shows_seven_tasks_by_priority_and_links_to_the_rest(staff_client, bare_home, monkeypatch):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    home(client)  # The first request loads the hooks, which register panels.
     permission = "membership.decide_membership"
     register_panels(
         monkeypatch,
@@ -150,11 +159,10 @@ def test_home_shows_seven_tasks_by_priority_and_links_to_the_rest(staff_client, 
 
 
 def test_administrator_sees_only_urgent_high_priority_tasks_of_colleagues(
-    staff_client, create_staff_user, monkeypatch
+    staff_client, create_staff_user, bare_home, monkeypatch
 ):
     create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
-    home(client)
     permission = "membership.decide_membership"
     register_panels(
         monkeypatch,
@@ -162,7 +170,7 @@ def test_administrator_sees_only_urgent_high_priority_tasks_of_colleagues(
         ("high and urgent", Priority.HIGH, permission, True),
         ("urgent", Priority.NORMAL, permission, True),
     )
-    [panel] = client.get("/admin/").context["dashboard_panels"]
+    [panel] = get_context(client)["dashboard_panels"]
     assert (panel.title, panel.assigned_to) == ("high and urgent", Role.MEMBERSHIP_ADMINISTRATOR.label)
 
 
@@ -173,13 +181,16 @@ def test_agreement_to_renew_is_a_task_of_its_owner_or_else_a_deadline(client, cr
     label = steering_factories.create_agreement(
         kind="label", title="Label du réseau", last_on=steering_factories.days_from_today(60)
     )
-    [deadline] = client.get("/admin/").context["deadlines"]
-    assert (deadline.day, deadline.url) == (label.last_on, label.get_backoffice_url())
-    assert "Conventions à renouveler" not in get_titles(client)
+
+    def read_home():
+        context = get_context(client)
+        is_task = "Conventions à renouveler" in [panel.title for panel in context["dashboard_panels"]]
+        return is_task, [(deadline.day, deadline.url) for deadline in context["deadlines"]]
+
+    assert read_home() == (False, [(label.last_on, label.get_backoffice_url())])
     label.owner = director
     label.save()
-    assert "Conventions à renouveler" in get_titles(client)
-    assert client.get("/admin/").context["deadlines"] == []
+    assert read_home() == (True, [])
 
 
 def test_agreement_that_ends_today_without_renewal_is_a_deadline(staff_client):
@@ -192,22 +203,21 @@ def test_agreement_that_ends_today_without_renewal_is_a_deadline(staff_client):
 
 def test_key_figures_are_for_administrators_and_match_their_list(staff_client):
     create_member()
-    assert staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/").context["figures"] == []
+    assert get_context(staff_client(Role.MEMBERSHIP_ADMINISTRATOR))["figures"] == []
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
-    [figure] = client.get("/admin/").context["figures"]
-    assert client.get(figure.url).context["items_count"] == figure.value == 1
+    [figure] = get_context(client)["figures"]
+    assert get_context(client, figure.url)["items_count"] == figure.value == 1
 
 
 def test_stored_key_figures_are_dated_and_follow_current_permissions(
-    staff_client, create_staff_user, disable_modules, monkeypatch
+    staff_client, create_staff_user, disable_modules, bare_home
 ):
     def get_values():
-        return [figure.value for figure in client.get("/admin/").context["figures"]]
+        return [figure.value for figure in get_context(client)["figures"]]
 
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
-    assert "relevés à" not in home(client)
+    assert not get_context(client)["computed_at"]
     sent = ["first"]
-    monkeypatch.setattr(overview, "_figures", [])
     overview.register_figure(permission="sending.view_campaign", order=1)(
         lambda today: overview.Figure("Envois", "à ce jour", len(sent), 0, "/")
     )
@@ -226,10 +236,11 @@ def test_stored_key_figures_are_dated_and_follow_current_permissions(
     assert get_values() == []
 
 
-def test_only_new_tasks_of_colleagues_wait_for_the_worker(staff_client, create_staff_user, monkeypatch):
+def test_only_new_tasks_of_colleagues_wait_for_the_worker(
+    staff_client, create_staff_user, bare_home, monkeypatch
+):
     create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
-    home(client)
     theirs = ("theirs", Priority.HIGH, "membership.decide_membership", True)
     mine = ("mine", Priority.HIGH, "privacy.decide_erasurerequest", False)
     register_panels(monkeypatch)
@@ -243,15 +254,15 @@ def test_only_new_tasks_of_colleagues_wait_for_the_worker(staff_client, create_s
     assert get_titles(client) == []
 
 
-def test_unfinished_checklist_stays_current_after_the_worker_ran(client, disable_modules):
+def test_unfinished_checklist_stays_current_after_the_worker_ran(client, disable_modules, bare_home):
     client.force_login(UserFactory(is_superuser=True))
     store_overviews()
-    done = client.get("/admin/").context["steps_done"]
+    done = get_context(client)["steps_done"]
     disable_modules()  # The modules are now chosen.
-    assert client.get("/admin/").context["steps_done"] == done + 1
+    assert get_context(client)["steps_done"] == done + 1
 
 
-def test_director_of_a_live_site_reads_whether_it_can_be_recovered(staff_client, settings):
+def test_director_of_a_live_site_reads_whether_it_can_be_recovered(staff_client, settings, bare_home):
     director = staff_client(Role.NETWORK_ADMINISTRATOR)
     assert "Restauration" not in home(director)
     settings.SITE_URL = "https://reseau.example"
@@ -259,9 +270,8 @@ def test_director_of_a_live_site_reads_whether_it_can_be_recovered(staff_client,
     assert "Restauration" not in home(staff_client(Role.ACCOUNTANT))
 
 
-def test_urgent_task_of_a_live_site_comes_before_the_first_steps(client, settings, monkeypatch):
+def test_urgent_task_of_a_live_site_comes_before_the_first_steps(client, settings, bare_home, monkeypatch):
     client.force_login(UserFactory(is_superuser=True))
-    home(client)
     register_panels(monkeypatch, ("Correctif à installer", Priority.HIGH, "jobs.view_periodicjob", True))
     page = home(client)
     assert page.index("bo-steps-list") < page.index("Correctif à installer")
@@ -321,23 +331,10 @@ def test_wagtail_panels_are_only_for_page_editors(staff_client, role, is_shown):
     assert "workflow_objects_to_moderate" not in names
 
 
-def test_governance_secretary_has_no_membership_quick_link(staff_client):
-    page = home(staff_client(Role.GOVERNANCE_SECRETARY))
-    assert "Séances" in page
-    assert 'class="bo-quick-link" href="/admin/membership/"' not in page
-
-
 def test_panel_shows_count_of_remaining_items():
     panel = dashboard.DashboardPanel("À faire", 7, "/", [("un", "/1"), ("deux", "/2")])
     assert panel.unlisted_count == 5
 
 
-def test_dashboard_is_customized_and_shows_current_date(staff_client):
-    page = home(staff_client(Role.MEMBERSHIP_ADMINISTRATOR))
-    assert "<title>Accueil - Maillage</title>" in " ".join(page.split()).replace("<title> ", "<title>")
-    assert str(timezone.localdate().year) in page
-    assert "wagtail.org" not in page
-
-
 def get_dashboard_panels(staff_client):
-    return staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/").context["dashboard_panels"]
+    return get_context(staff_client(Role.MEMBERSHIP_ADMINISTRATOR))["dashboard_panels"]

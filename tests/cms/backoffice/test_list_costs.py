@@ -29,6 +29,7 @@ from tests.association.governance.factories import (
 )
 from tests.association.membership.dues_factories import create_prepared_due
 from tests.association.people.test_declarations import create_declaration
+from tests.cms.backoffice.helpers import count_queries
 from tests.queries import count_page_queries
 from tests.training import factories as training_factories
 from tests.training.billing.helpers import configure_invoicing
@@ -149,9 +150,8 @@ READERS = {
 def test_list_query_count_is_independent_of_row_count(staff_client, name):
     create_row, max_queries = LISTS[name]
     client = staff_client(READERS.get(name, Role.MEMBERSHIP_ADMINISTRATOR))
-    for rank in range(2):
-        create_row(rank)
+    create_row(0)
     baseline_queries = count_page_queries(client, reverse(name))
-    for rank in range(2, 20):
+    for rank in (1, 2):
         create_row(rank)
-    assert count_page_queries(client, reverse(name)) == baseline_queries <= max_queries
+    assert count_queries(client, reverse(name)) == baseline_queries <= max_queries

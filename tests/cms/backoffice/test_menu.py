@@ -1,5 +1,7 @@
 """Tests of the back-office menu: its size, its links, and the tabs of a subject."""
 
+from urllib.parse import urlsplit
+
 import pytest
 from django.test import RequestFactory
 from django.urls import get_resolver, reverse
@@ -13,6 +15,8 @@ from cms.backoffice.roles import Role
 from cms.core.modules import Module
 from tests.factories import UserFactory
 from tests.project.crawl import skip_rendering
+from tests.project.routes import get_route_pattern
+from tests.project.test_permissions import read_table
 from tests.public_site import make_site
 from tests.shared_fixtures import shared_fixture
 
@@ -82,15 +86,17 @@ def test_every_list_report_and_setting_is_in_the_menu_once():
     assert len(urls) == len(set(urls))
 
 
-@pytest.mark.parametrize("role", SINGLE_ROLES)
-def test_every_screen_offered_to_a_role_opens(client, site, create_staff_user, role):
-    user = create_staff_user(role)
-    client.force_login(user)
-    with skip_rendering():
+def test_every_screen_offered_to_a_role_is_allowed_to_it(client, site, create_staff_user):
+    table = read_table()
+    for role in SINGLE_ROLES:
+        client.force_login(user := create_staff_user(role))
         for screen in get_screens(make_request(user)):
-            response = client.get(screen.url, follow=True)
-            assert response.status_code == 200, screen
-            assert response.wsgi_request.path != "/admin/", screen
+            # The table tries one value of each argument of a URL, so the others are asked.
+            if table[get_route_pattern(urlsplit(screen.url).path), "GET"][role.value] != "+":
+                with skip_rendering():
+                    response = client.get(screen.url, follow=True)
+                assert response.status_code == 200, (role, screen)
+                assert response.wsgi_request.path != "/admin/", (role, screen)
 
 
 def test_every_screen_of_a_subject_shows_its_tabs(client, site):

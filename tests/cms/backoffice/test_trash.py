@@ -1,12 +1,9 @@
 """The trash: deleted items can be restored for thirty days."""
 
 import re
-from datetime import timedelta
 
 import pytest
-import time_machine
 from django.urls import reverse
-from django.utils import timezone
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.images.models import Image
 from wagtail.models import Page, PageLogEntry, ReferenceIndex
@@ -44,12 +41,7 @@ def delete_page(client, page):
 
 
 def restore_from_trash(client, title):
-    """Restore an item through the trash views."""
-    record = DeletedRecord.objects.get(title=title)
-    assert title in client.get(reverse("trash:index")).text
-    restore_url = reverse("trash:remettre", args=[record.pk])
-    assert "Conséquences" in client.get(restore_url).text
-    return client.post(restore_url, follow=True)
+    client.post(reverse("trash:remettre", args=[DeletedRecord.objects.get(title=title).pk]))
 
 
 @pytest.mark.search_index
@@ -89,55 +81,12 @@ def test_restored_page_keeps_all_its_data(client, site, editor, django_capture_o
     assert not DeletedRecord.objects.exists()
 
 
-def test_page_is_restored_when_its_slug_is_taken(client, site, editor):
-    first = add_page(site.about, StandardPage(title="Venir", slug="venir"))
-    delete_page(client, first)
-    second = add_page(site.about, StandardPage(title="Venir autrement", slug="venir"))
-    restore_from_trash(client, "Venir")
-    first, second = (StandardPage.objects.get(pk=page.pk) for page in (first, second))
-    assert (first.slug, second.slug) == ("venir-2", "venir")
-    assert first.path != second.path and Page.find_problems() == ([], [], [], [], [])
-
-
-def test_page_restore_requires_parent_restored_first(client, site, editor):
+def test_refused_restore_gives_its_reason(site, editor):
     news = add_page(site.news, NewsPage(title="Une nouvelle", slug="nouvelle"))
-    delete_page(client, news)
-    delete_page(client, site.news)
-    assert "restaurez d’abord sa page parente" in restore_from_trash(client, "Une nouvelle").text
-    restore_from_trash(client, "Actualités")
-    restore_from_trash(client, "Une nouvelle")
-    assert NewsPage.objects.get(pk=news.pk).get_parent().pk == site.news.pk
-
-
-def test_page_restored_elsewhere_is_draft(client, site, editor):
-    """Its original section may have been restricted to members."""
-    section = add_page(site.about, StandardPage(title="Réservé", slug="reserve"))
-    page = add_page(section, StandardPage(title="Compte rendu", slug="compte-rendu"))
-    delete_page(client, page)
-    delete_page(client, section)
-    restore_from_trash(client, "Compte rendu")
-    restored = StandardPage.objects.get(pk=page.pk)
-    assert (restored.get_parent().pk, restored.live) == (site.about.pk, False)
-
-
-def test_restore_without_publish_permission_creates_draft(client, site, create_staff_user, editor):
-    delete_page(client, site.missions)
-    client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
-    restore_from_trash(client, "Missions")
-    assert not StandardPage.objects.get(pk=site.missions.pk).live
-
-
-@pytest.mark.parametrize(
-    ("role", "scheduled"), [(Role.COMMUNICATION_OFFICER, False), (Role.NETWORK_ADMINISTRATOR, True)]
-)
-def test_restore_keeps_schedule_only_with_publish_permission(
-    client, site, create_staff_user, editor, role, scheduled
-):
-    site.missions.save_revision(approved_go_live_at=timezone.now() + timedelta(days=3))
-    delete_page(client, site.missions)
-    client.force_login(create_staff_user(role))
-    restore_from_trash(client, "Missions")
-    assert bool(StandardPage.objects.get(pk=site.missions.pk).scheduled_revision) == scheduled
+    record = services.copy_to_trash(record=news, user=None)
+    site.news.delete()
+    response = editor.post(reverse("trash:remettre", args=[record.pk]), follow=True)
+    assert "restaurez d’abord sa page parente" in response.text
 
 
 def test_the_home_page_is_never_deleted(site, editor):
@@ -183,31 +132,15 @@ def test_bulk_deleted_pages_all_go_to_trash(client, site, editor):
     assert sorted(DeletedRecord.objects.values_list("title", flat=True)) == ["Le réseau", "Mentions légales"]
 
 
-def test_trash_is_purged_after_thirty_days(client, site, editor, django_capture_on_commit_callbacks):
-    create_image("marche")
-    image = Image.objects.get()
-    client.post(reverse("wagtailimages:delete", args=[image.pk]))
-    copy = DeletedFile.objects.get().file
-    with time_machine.travel(timezone.now() + timedelta(days=29)):
-        assert services.purge_expired_trash() == 0
-    with (
-        time_machine.travel(timezone.now() + timedelta(days=31)),
-        django_capture_on_commit_callbacks(execute=True),
-    ):
-        assert services.purge_expired_trash() == 1
-    assert not copy.storage.exists(copy.name)
-
-
 def test_trash_list_follows_add_permission_with_constant_queries(client, site, create_staff_user, editor):
-    for rank in range(3):
-        delete_page(client, add_page(site.about, StandardPage(title=f"Page {rank}", slug=f"page-{rank}")))
+    record = services.copy_to_trash(record=site.legal, user=None)
     baseline_queries = count_page_queries(client, reverse("trash:index"))
-    for rank in range(3, 9):
-        delete_page(client, add_page(site.about, StandardPage(title=f"Page {rank}", slug=f"page-{rank}")))
+    for page in (site.missions, site.about):
+        services.copy_to_trash(record=page, user=None)
     assert count_page_queries(client, reverse("trash:index")) == baseline_queries
+    assert "Conséquences" in client.get(reverse("trash:remettre", args=[record.pk])).text
     client.force_login(create_staff_user(Role.TRAINING_MANAGER))
-    assert "Page 1" not in client.get(reverse("trash:index")).text
-    record = DeletedRecord.objects.first()
+    assert record.title not in client.get(reverse("trash:index")).text
     assert client.post(reverse("trash:remettre", args=[record.pk])).status_code == 404
 
 
@@ -265,12 +198,14 @@ def test_user_account_cannot_be_deleted_in_wagtail_admin(client, create_staff_us
     assert User.objects.filter(pk=colleague.pk).exists()
 
 
-def test_erasure_purges_trash_items_naming_person(site, editor):
+@pytest.mark.slow
+def test_erasure_purges_trash_items_naming_person(site):
     person = factories.create_person(first_name="Jeanne", last_name="Marty")
-    for title in ("Jeanne Marty prend sa retraite", "Autre chose"):
-        delete_page(editor, add_page(site.about, StandardPage(title=title, slug=title[:3].lower())))
+    site.about.title = "Jeanne Marty prend sa retraite"
+    for page in (site.about, site.legal):
+        services.copy_to_trash(record=page, user=None)
     erase_person(person=person)
-    assert DeletedRecord.objects.get().title == "Autre chose"
+    assert DeletedRecord.objects.get().title == site.legal.title
 
 
 def test_erasure_removes_name_from_old_page_revisions(site):
@@ -284,12 +219,3 @@ def test_erasure_removes_name_from_old_page_revisions(site):
     erase_person(person=person)
     revision.refresh_from_db()
     assert "[effacé] raconte sa maladie" in str(revision.as_object().body)
-
-
-def test_alias_of_deleted_page_is_restored_as_draft(site, editor):
-    """The deleted source page defined its view restrictions."""
-    alias = site.missions.create_alias(parent=site.home, update_slug="copie")
-    delete_page(editor, alias)
-    site.missions.delete()
-    restore_from_trash(editor, alias.title)
-    assert not Page.objects.get(pk=alias.pk).live

@@ -48,7 +48,7 @@ def test_unread_versions_depend_on_dismissals_and_installation_date(closed, inst
 
 
 @pytest.mark.django_db
-def test_dashboard_shows_changelog_until_dismissed(staff_client):
+def test_dashboard_shows_changelog_until_dismissed(staff_client, bare_home):
     administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
     title = "Le site a été mis à jour"
     User.objects.update(date_joined=f"{whats_new.load_versions()[0].day}T12:00Z")

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 from openpyxl import Workbook
 
+from tests.association.organisations.finess_files import make_finess
 from tests.cms.imports.helpers import csv_bytes
 
 HEADINGS = [
@@ -89,11 +90,14 @@ def list_cases():
 
 
 def _bad_cells():
-    for number, (column, value, reason) in enumerate(BAD_CELLS):
-        rows = [HEADINGS, OTHER, with_cell(column, value)]
-        bad = {3: (column, value[:200], reason)}
-        yield Case(f"cell-{number}-csv", csv_bytes(rows), bad=bad)
-        yield Case(f"cell-{number}-xlsx", xlsx_as_text(rows), "fichier.xlsx", bad=bad)
+    """Yield a CSV and a workbook in which each line but the first has one bad cell."""
+    rows = [HEADINGS, OTHER]
+    bad = {}
+    for number, (column, value, reason) in enumerate(BAD_CELLS, start=1):
+        rows.append(with_cell(column, value, [make_finess(number), f"CENTRE {number}", *GOOD[2:]]))
+        bad[len(rows)] = (column, value[:200], reason)
+    yield Case("cells-csv", csv_bytes(rows), bad=bad)
+    yield Case("cells-xlsx", xlsx_as_text(rows), "fichier.xlsx", bad=bad)
 
 
 def _shapes():

@@ -11,7 +11,7 @@ from tests import factories
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.imports.helpers import count_states, stage_rows, upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 LINE = {"Établissement membre": "Clinique du Lac", "Localité": "Albi", "Entré le": "10/01/2024", "Vu": "x"}
 

@@ -14,6 +14,8 @@ from tests.cms.imports.helpers import count_states, upload
 from tests.concurrency import run_concurrently
 from tests.factories import UserFactory
 
+pytestmark = pytest.mark.usefixtures("unbounded_reader")
+
 HEADINGS = ["N° FINESS", "Raison sociale", "Nature", "Téléphone"]
 
 

@@ -80,14 +80,21 @@ def test_analysis_resumes_after_worker_is_killed(waiting):
     assert list(waiting.rows.values_list("line", flat=True)) == list(range(2, ROWS + 2))
 
 
-def test_two_workers_on_one_file_make_each_row_once(waiting):
-    processes = [start(waiting), start(waiting)]
-    assert [process.wait(timeout=120) for process in processes] == [0, 0]
-    waiting.refresh_from_db()
-    if waiting.status != "ready":  # Each worker yielded to the other, so a retry finishes the job.
-        analysis.analyse(waiting.pk)
-        waiting.refresh_from_db()
-    assert (waiting.status, waiting.rows.count()) == ("ready", ROWS)
+@pytest.mark.django_db
+def test_worker_stops_once_another_has_taken_its_file_over(monkeypatch):
+    monkeypatch.setattr(analysis, "ANALYSIS_CHUNK_SIZE", 2)
+    monkeypatch.setitem(file_validation.MAX_SMALL_FILE_BYTES, "csv", 0)
+    batch = create_pending_import([["Raison sociale"], *([f"LIGUE {number}"] for number in range(7))])
+
+    def let_another_worker_stage_a_chunk():
+        with pytest.raises(KeyboardInterrupt):
+            analysis.analyse(batch.pk, after_each_chunk=Mock(side_effect=KeyboardInterrupt))
+
+    analysis.analyse(batch.pk, after_each_chunk=let_another_worker_stage_a_chunk)
+    batch.refresh_from_db()
+    assert (batch.status, batch.rows_done, batch.rows.count()) == ("analysing", 4, 4)
+    analysis.analyse(batch.pk)
+    assert list(batch.rows.values_list("line", flat=True)) == list(range(2, 9))
 
 
 @pytest.mark.django_db

@@ -22,7 +22,7 @@ from tests.cms.backoffice.helpers import get_html
 from tests.cms.imports.helpers import stage_rows
 from tests.steering.factories import create_project
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 
 def test_colleague_change_must_be_reviewed_before_confirmation(secretary_client, create_staff_user):

@@ -5,7 +5,7 @@ import pytest
 from cms.imports.formats import all_formats, get_format
 from cms.imports.widgets import ChoiceCellWidget, DateCellWidget, YesNoCellWidget
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 
 def get_droppable_columns(import_format):

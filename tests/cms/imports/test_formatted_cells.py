@@ -3,12 +3,15 @@
 from io import BytesIO
 from zipfile import ZipFile
 
+import pytest
 from openpyxl import Workbook
 from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.styles import Font
 
 from cms.imports.workbooks import read_worksheet
+
+pytestmark = pytest.mark.usefixtures("unbounded_reader")
 
 
 def make_workbook() -> bytes:

@@ -9,7 +9,7 @@ from cms.imports.uploads import set_included
 from tests import factories
 from tests.cms.imports.helpers import count_states, join_row_messages, stage_rows
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 
 def test_rows_matching_one_record_by_different_identifiers_conflict():

@@ -1,14 +1,12 @@
 """Malformed uploads never crash, errors name their cell, and only valid rows are imported."""
 
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
-from cms.imports.analysis import analyse
 from cms.imports.confirmation import confirm
-from cms.imports.models import ImportBatch, ImportRow
+from cms.imports.models import ImportRow
 from tests.cms.imports.corpus import list_cases
 from tests.cms.imports.helpers import upload
 
@@ -17,24 +15,27 @@ CASES = list(list_cases())
 pytestmark = pytest.mark.django_db
 
 
+def test_preview_shows_bad_cells_escaped(secretary_client):
+    batch = upload("organisations", CASES[0].content)
+    page = secretary_client.get(reverse("imports:batch", args=[batch.pk])).text
+    assert "&lt;script&gt;alert(1)" in page
+    assert "<script>alert(1)" not in page
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
-def test_malformed_file_is_rejected_or_only_valid_rows_are_imported(secretary_client, case):
-    response = secretary_client.post(
-        reverse("imports:upload", args=["organisations"]),
-        {"file": SimpleUploadedFile(case.file_name, case.content)},
-        follow=True,
-    )
-    assert response.status_code == 200
+def test_malformed_file_is_rejected_or_only_valid_rows_are_imported(case):
+    try:
+        batch = upload("organisations", case.content, name=case.file_name)
+        error_text = batch.error
+    except BusinessRuleError as error:
+        batch = None
+        error_text = str(error)
     assert not Organisation.objects.exists()
-    batch = ImportBatch.objects.first()
-    if batch and batch.is_being_analysed:
-        analyse(batch.pk)
-        batch.refresh_from_db()
-    error_text = batch.error if batch else str(response.context["form"].errors)
     if case.file_error is None:
         assert batch is None or batch.status in ("ready", "failed", "pairing")
     elif case.file_error or error_text:
-        assert case.file_error in error_text.replace("&#x27;", "'")
+        assert case.file_error in error_text
         assert batch is None or batch.status in ("failed", "pairing")
     else:
         check_rows(case, batch)

@@ -15,7 +15,7 @@ from tests.cms.backoffice.helpers import get_html
 from tests.cms.imports.helpers import count_states, join_row_messages, run_import, stage_rows
 from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 
 @shared_fixture

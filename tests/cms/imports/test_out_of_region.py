@@ -8,7 +8,7 @@ from association.organisations.models.territory import TerritorySettings
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.imports.helpers import stage_rows
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 
 def test_out_of_region_rows_can_be_excluded_in_one_click(secretary_client):

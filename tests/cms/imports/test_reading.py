@@ -12,8 +12,17 @@ from tests.cms.imports.helpers import csv_bytes, xlsx_bytes
 ROWS = [["Raison sociale", "Commune"], ["Hôpital Œuvre d’Été", "Nîmes"]]
 
 
-@pytest.mark.parametrize("separator", [";", ",", "\t", "|"])
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"])
+@pytest.mark.parametrize(
+    ("separator", "encoding"),
+    [
+        (",", "utf-8"),
+        (";", "utf-8-sig"),
+        ("\t", "utf-16"),
+        ("|", "utf-16-le"),
+        (",", "utf-16-be"),
+        (";", "cp1252"),
+    ],
+)
 @pytest.mark.slow
 def test_csv_separator_and_encoding_are_detected(separator, encoding):
     table = read_table("csv", csv_bytes(ROWS, separator, encoding))

@@ -16,7 +16,7 @@ from cms.imports.undo import undo
 from tests import factories
 from tests.cms.imports.helpers import stage_rows
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 Status = ImportBatch.Status
 

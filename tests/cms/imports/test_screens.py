@@ -14,7 +14,7 @@ from cms.imports.models import ImportBatch, ImportRow
 from tests import factories
 from tests.cms.imports.helpers import csv_bytes, join_row_messages, stage_rows, upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 
 def send(client, content, name="adherents.csv", format_name="organisations"):

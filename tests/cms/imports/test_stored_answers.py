@@ -8,7 +8,7 @@ from cms.imports.uploads import save_column_mapping
 from tests import factories
 from tests.cms.imports.helpers import count_states, stage_rows, upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 CENTRE = {"Raison sociale": "3C de l’Eure", "Commune": "Évreux"}
 CHARITY = {"Raison sociale": "Europa Donna", "Commune": "Paris"}

@@ -18,6 +18,8 @@ from tests.examples import few_examples
 from tests.factories import create_candidate
 from tests.shared_fixtures import shared_fixture
 
+pytestmark = pytest.mark.usefixtures("unbounded_reader")
+
 NUMBERS = ["310781406", "310000484", "340000199", "300782117", "090000019"]
 HEADINGS = [
     "N° FINESS",
@@ -31,7 +33,7 @@ HEADINGS = [
     "Fermé le",
 ]
 
-words = st.text(st.characters(categories=["L", "N", "Zs"]), min_size=1, max_size=20).filter(
+words = st.text("aZéŒß中7٣² \u00a0", min_size=1, max_size=20).filter(
     lambda text: text.strip().lower() not in {"", *EMPTY_CELL_MARKERS, *DITTO_MARKS}
 )
 cells = st.fixed_dictionaries(

@@ -12,7 +12,7 @@ from cms.imports.uploads import choose_sheet
 from cms.imports.workbooks import read_worksheet
 from tests.cms.imports.helpers import upload, xlsx_bytes
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 
 def add_parts(content, parts):

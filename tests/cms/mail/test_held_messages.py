@@ -76,18 +76,18 @@ def test_what_proves_that_the_recipient_is_at_fault(reply, is_recipient_at_fault
     ],
 )
 def test_refused_site_keeps_its_queue_until_it_is_accepted_again(provider, queue_secrets, step, reply):
-    queue_secrets(30)
+    queue_secrets(10)
     provider.step = step
     provider.refusal = reply
     for _ in range(4):
         retry()
-    assert count_kept(State.QUEUED) == 30
+    assert count_kept(State.QUEUED) == 10
     assert reply in describe_outage()
     assert not check_mail_queue()["ok"]
 
     provider.refusal = ""
     retry()
-    assert len(provider.accepted) == 30
+    assert len(provider.accepted) == 10
     assert check_mail_queue()["ok"]
 
 

@@ -97,7 +97,7 @@ def test_export_contains_tables_files_pages_and_index(prepared, site):
     assert manifest["format_version"] == 1
 
 
-def test_export_excludes_credentials_and_restricted_data(prepared, administrator):
+def test_export_excludes_credentials_and_restricted_data_and_is_logged(prepared):
     declarant = create_person(email="eva@chu.invalid", notes="https://reseau.example/seances/jetonjeton/")
     InterestDeclaration.objects.create(
         person=declarant, declared_on=date(2026, 1, 5), valid_until=date(2027, 1, 5), source="papier"
@@ -109,6 +109,13 @@ def test_export_excludes_credentials_and_restricted_data(prepared, administrator
     assert not any(
         "passe" in heading for heading in read_table_rows(archive, "Tables/Personnes/Comptes.xlsx")[0]
     )
+    events = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.EXPORTED)
+    people_by_table = {
+        event.details["file"]: event.person_count for event in events if "file" in event.details
+    }
+    assert people_by_table["Adresses e-mail"] == 1
+    assert {"Personnes", "Pages"} <= people_by_table.keys()
+    assert events.filter(details__path=DOWNLOAD).count() == 1
 
 
 def test_export_excludes_secret_columns():
@@ -140,19 +147,10 @@ def test_table_of_settings_is_named_in_the_singular():
     assert tables.get_table_name(NetworkSettings) == "Identité du réseau"
 
 
-def test_security_log_records_each_table_its_people_count_and_download(prepared):
-    create_person(email="eva@chu.invalid")
-    prepared()
-    events = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.EXPORTED)
-    people_by_table = {
-        event.details["file"]: event.person_count for event in events if "file" in event.details
-    }
-    assert people_by_table["Adresses e-mail"] == 1
-    assert {"Personnes", "Pages"} <= people_by_table.keys()
-    assert events.filter(details__path=DOWNLOAD).count() == 1
-
-
-def test_export_is_private_to_requester_and_expires_after_one_day(prepared, administrator, create_staff_user):
+def test_export_is_private_to_requester_and_expires_after_one_day(
+    prepared, administrator, create_staff_user, monkeypatch
+):
+    monkeypatch.setattr(services, "write_export_archive", lambda *args, **kwargs: None)
     prepared()
     for role, status_code in ((Role.NETWORK_ADMINISTRATOR, 404), (Role.MEMBERSHIP_ADMINISTRATOR, 302)):
         other_client = Client()

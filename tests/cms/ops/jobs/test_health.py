@@ -17,13 +17,13 @@ from cms.ops.jobs.results import record_result
 from tests.association.people.accounts.helpers import activate_totp, sign_in, sign_in_with_totp
 from tests.factories import UserFactory
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
+pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
 def worker():
     worker = heartbeat.register_worker(Worker.Kind.WORKER)
-    runner.run_due_jobs(worker)
+    runner.run_due_jobs(worker, jobs=[])  # This schedules every job, and runs none.
     return worker
 
 
@@ -37,6 +37,7 @@ def failing(client):
     return failed
 
 
+@pytest.mark.both_databases
 def test_health_check_passes_on_healthy_site(client, worker):
     assert failing(client) == set()
 
@@ -114,12 +115,14 @@ def test_health_check_detects_stopped_worker(client, worker):
     assert failing(client) == {"worker"}
 
 
+@pytest.mark.both_databases
 def test_health_check_detects_killed_worker(client, worker):
     Worker.objects.update(seen_at=timezone.now() - timedelta(seconds=61))
     assert failing(client) == {"worker"}
     assert health.run_health_checks()["checks"]["worker"]["heartbeat_age_s"] >= 61
 
 
+@pytest.mark.both_databases
 def test_cron_heartbeat_is_healthy_at_two_minutes_but_not_three(client, worker):
     heartbeat.unregister_worker(worker)
     cron = heartbeat.register_worker(Worker.Kind.CRON)
@@ -156,6 +159,7 @@ def test_long_job_has_its_own_thread_and_may_run_for_hours(worker, monkeypatch):
     assert health.check_jobs()["late"] == ["backup"]
 
 
+@pytest.mark.both_databases
 def test_full_disk_of_the_database_is_named_with_its_free_space(monkeypatch):
     full = disks.Disk("PostgreSQL", Path("/var/lib/postgresql"), -1, total_bytes=10**10, free_bytes=10**8)
     monkeypatch.setattr(disks, "measure_database_disk", lambda: full)

@@ -36,10 +36,11 @@ def test_report_warns_when_no_worker_is_running(page):
 
 
 def test_report_shows_late_and_failed_jobs(page):
-    runner.run_due_jobs(heartbeat.register_worker(Worker.Kind.WORKER))
+    runner.run_due_jobs(heartbeat.register_worker(Worker.Kind.WORKER), jobs=[])
     PeriodicJob.objects.filter(pk="clear_sessions").update(last_error="ValueError (cms/ops/jobs/tasks.py:12)")
-    assert "En échec" in page()
-    assert "ValueError (cms/ops/jobs/tasks.py:12)" in page()
+    text = page()
+    assert "En échec" in text
+    assert "ValueError (cms/ops/jobs/tasks.py:12)" in text
     PeriodicJob.objects.filter(pk="clear_sessions").update(due_at=timezone.now() - timedelta(hours=1))
     assert "En retard" in page()
 

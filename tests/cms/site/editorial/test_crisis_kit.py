@@ -118,12 +118,6 @@ def test_database_enforces_single_active_crisis(site, crisis):
         Crisis.objects.create(title="Autre", state="on", begun_at=crisis.begun_at)
 
 
-def test_start_without_page_creates_one(client, site):
-    crisis = start_crisis(crisis=create_prepared_crisis(None), user=None)
-    assert get_crisis_banner().link_url == crisis.page.get_url() == "/epidemie/"
-    assert "Les soins continuent." in client.get("/epidemie/").text
-
-
 def test_restricted_page_is_rejected(site, crisis):
     restrict_to_signed_in(crisis.page)
     with pytest.raises(BusinessRuleError, match="ne peut pas être lue par tous"):

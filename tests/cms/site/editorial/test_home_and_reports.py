@@ -124,7 +124,7 @@ def test_a_report_is_exported_with_french_headings(client, site, editor, report)
 def test_reports_and_dashboard_query_counts_are_constant(client, site, editor):
     client.force_login(editor)
     query_counts = []
-    for item_count in (2, 18):
+    for item_count in (1, 2):
         create_editorial_tasks(site, editor, item_count)
         query_counts.append({url: count_page_queries(client, url) for url in ADDRESSES})
     assert query_counts[0] == query_counts[1]

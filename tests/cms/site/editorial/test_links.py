@@ -10,6 +10,7 @@ from cms.site.editorial.services import collect_page_links
 from cms.site.pages.models import FormPage, LinksPage, StandardPage
 from tests.cms.site.editorial.factories import create_crisis_page
 from tests.public_site import add_page, create_document, restrict_to_signed_in
+from tests.queries import CapturedQueries
 
 pytestmark = pytest.mark.django_db
 
@@ -151,11 +152,23 @@ def test_hand_typed_internal_url_is_resolved(site, address, there):
     assert (get_broken_links() == set()) == there
 
 
-def test_scan_of_twenty_pages_stays_within_query_budget(site, django_assert_max_num_queries):
-    for number in range(20):
-        page = add_page(site.about, StandardPage(title=f"P{number}", slug=f"p{number}"))
-        page.body = [("paragraph", link(f"https://exemple.invalid/{number}"))]
-        page.save_revision().publish()
-    collect_page_links()
-    with django_assert_max_num_queries(48):
+def test_scan_makes_as_many_queries_for_more_pages(site):
+    counts = []
+    for number in range(2):
+        body = [("paragraph", link(f"https://exemple.invalid/{number}"))]
+        add_page(site.about, StandardPage(title=f"P{number}", body=body))
         collect_page_links()
+        with CapturedQueries() as queries:
+            collect_page_links()
+        counts.append(len(queries))
+    assert counts[0] == counts[1]
+
+
+def test_report_gives_the_reason_why_an_external_link_is_dead(site, editor_client):
+    write(site, html=link("https://a.invalid/morte") + link("https://a.invalid/vive"))
+    collect_page_links()
+    ExternalURL.objects.filter(url__endswith="morte").update(is_dead=True, reason="Réponse 404.")
+    text = editor_client.get("/admin/reports/liens-morts/").text
+    assert "/morte" in text
+    assert "Réponse 404." in text
+    assert "/vive" not in text

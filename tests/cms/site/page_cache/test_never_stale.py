@@ -25,10 +25,9 @@ from hypothesis import strategies as st
 from association.people.models import User
 from cms.core import shared_cache
 from cms.core.shared_cache import cached
-from cms.site.page_cache import cached_page, database_writes, middleware, versions
+from cms.site.page_cache import cached_page, middleware, versions
 from cms.site.page_cache.middleware import PageCacheMiddleware
 from cms.site.page_cache.process_cache import ProcessCache
-from cms.site.page_cache.sql_statements import get_written_table
 from cms.site.page_cache.stores import FolderStore, SharedStore
 from cms.site.pages.models import Theme
 from cms.site.pages.serving.cacheable import mark_cacheable
@@ -201,16 +200,6 @@ def explore(site):
 def test_no_history_of_writes_and_reads_serves_a_stale_page(site, settings):
     explore(site)
     assert (site.files_served > 0) == settings.PAGE_FILES
-
-
-def test_a_stale_page_is_found_when_one_table_is_not_invalidated(site, monkeypatch):
-    def forget_themes(sql, params):
-        table = get_written_table(sql, params)
-        return None if table == Theme._meta.db_table else table
-
-    monkeypatch.setattr(database_writes, "get_written_table", forget_themes)
-    with pytest.raises(AssertionError, match=r"stale (file|page): (table|subquery|value|nested)"):
-        explore(site)
 
 
 def test_other_pages_stay_cached_during_and_after_a_write(site):

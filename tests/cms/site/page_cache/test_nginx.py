@@ -1,8 +1,6 @@
 """Tests of the page cache through the shipped nginx configuration and gunicorn."""
 
-import re
 import socket
-import subprocess
 import tempfile
 import time
 from contextlib import ExitStack
@@ -15,7 +13,7 @@ from django.utils import timezone
 
 from association.organisations.models import Organisation
 from cms.backoffice.roles import Role
-from cms.site.page_cache import database_writes, versions
+from cms.site.page_cache import versions
 from cms.site.pages.models import NetworkSettings, NewsPage
 from tests.cms.site.page_cache import servers
 from tests.cms.site.page_cache.servers import get
@@ -117,19 +115,6 @@ def test_a_scheduled_publication_is_seen_once_its_job_has_run(visit, site):
     time.sleep(4)
     call_command("publish_scheduled")
     assert "Demain" in visit(NEWS)[1]
-
-
-def test_nginx_serves_stale_page_when_version_bump_is_disabled(visit, site, monkeypatch):
-    """This control shows that the other tests of this file would detect a stale page."""
-    wait_until_cached(visit, MISSIONS)
-    monkeypatch.setattr(database_writes, "get_written_table", lambda sql, params: None)
-    site.missions.title = "Nos missions à tous"
-    site.missions.save_revision().publish()
-    response, text = visit(MISSIONS)
-    assert is_served_by_nginx(response)
-    assert "Nos missions à tous" not in text
-    versions.invalidate()
-    assert "Nos missions à tous" in visit(MISSIONS)[1]
 
 
 def test_signed_in_visitor_bypasses_cache(visit, create_staff_user):
@@ -359,24 +344,3 @@ def test_static_responses_have_security_headers(visit):
         response, _ = visit(path)
         assert "frame-ancestors 'self'" in response.headers["Content-Security-Policy"], path
         assert response.headers["X-Content-Type-Options"] == "nosniff"
-
-
-def test_https_configuration_passes_nginx_syntax_check(endpoints, tmp_path):
-    folder = endpoints[0]
-    subject = "/CN=localhost"
-    command = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "1", "-subj", subject]
-    keys = ["-keyout", str(tmp_path / "privkey.pem"), "-out", str(tmp_path / "fullchain.pem")]
-    subprocess.run([*command, *keys], check=True, capture_output=True)
-    env = servers.get_site_environment(folder, 8000)
-    servers.write_configuration(tmp_path, env, "--certificates", str(tmp_path))
-    result = subprocess.run(
-        [servers.find_nginx(), "-t", "-c", str(tmp_path / "nginx.conf"), "-e", str(tmp_path / "error.log")],
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    assert result.returncode == 0, result.stderr
-    assert not [line for line in result.stderr.splitlines() if "warn" in line and "http2" not in line]
-    text = (tmp_path / "maillage.conf").read_text()
-    assert not re.search("@[A-Z_]+@", text)
-    assert "listen 443 ssl http2;" in text

@@ -2,6 +2,7 @@
 
 import re
 import socket
+import subprocess
 from contextlib import ExitStack, contextmanager
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from io import StringIO
@@ -145,3 +146,26 @@ def test_nginx_serves_french_502_and_429_pages(tmp_path, localhost, path, refusi
     assert "<h1>Le site est momentanément indisponible</h1>" in pages[0][1]
     assert "<h1>Trop de demandes</h1>" in pages[2][1]
     assert {response.headers["Content-Type"] for response, _ in pages} == {"text/html; charset=utf-8"}
+
+
+@needs_nginx
+@pytest.mark.slow
+def test_https_configuration_passes_nginx_syntax_check(tmp_path, localhost):
+    subject = "/CN=localhost"
+    command = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "1", "-subj", subject]
+    keys = ["-keyout", str(tmp_path / "privkey.pem"), "-out", str(tmp_path / "fullchain.pem")]
+    subprocess.run([*command, *keys], check=True, capture_output=True)
+    output = StringIO()
+    call_command("nginx_conf", "--logs", str(tmp_path), "--certificates", str(tmp_path), stdout=output)
+    servers.write_nginx_files(tmp_path, output.getvalue())
+    result = subprocess.run(
+        [servers.find_nginx(), "-t", "-c", str(tmp_path / "nginx.conf"), "-e", str(tmp_path / "error.log")],
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert result.returncode == 0, result.stderr
+    assert not [line for line in result.stderr.splitlines() if "warn" in line and "http2" not in line]
+    text = (tmp_path / "maillage.conf").read_text()
+    assert not re.search("@[A-Z_]+@", text)
+    assert "listen 443 ssl http2;" in text

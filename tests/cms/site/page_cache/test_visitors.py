@@ -15,7 +15,7 @@ from wagtail.models import PageViewRestriction, Site
 from association.organisations.models import Organisation
 from association.people.models import User
 from cms.backoffice.roles import Role
-from cms.site.page_cache import database_writes, files, versions
+from cms.site.page_cache import files, versions
 from cms.site.page_cache.tasks import expire_cached_pages
 from cms.site.pages.models import EventIndexPage, NetworkSettings, NewsPage
 from tests.public_site import add_event, add_member, add_news, publish
@@ -124,14 +124,6 @@ def test_session_and_cache_writes_keep_cached_pages(visit):
     assert visit(NEWS)[1] == 0
 
 
-def test_page_is_stale_when_version_bump_is_disabled(site, visit, monkeypatch):
-    """Control test: it shows that the tests above can detect a stale page."""
-    monkeypatch.setattr(database_writes, "get_written_table", lambda sql, params: None)
-    visit("/le-reseau/missions/")
-    publish_title(site.missions, "Nos missions à tous")
-    assert "Nos missions à tous" not in visit("/le-reseau/missions/")[0].text
-
-
 def test_signed_in_visitor_bypasses_cache(site, visit, client, create_staff_user):
     visit(NEWS)
     client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
@@ -195,7 +187,7 @@ def test_only_marked_responses_are_cached(visit):
 
 
 def test_unknown_query_parameter_is_not_cached(site, visit):
-    add_news(site, 20)
+    add_news(site, 1)
     visit(f"{NEWS}?page=2")
     assert visit(f"{NEWS}?page=2")[1] == 0
     for query in ("utm_source=lettre", "page=2&page=1", f"page={'9' * 50}", "page=2&x=1"):

@@ -16,6 +16,7 @@ from tests.public_site import (
     publish,
     restrict_to_signed_in,
 )
+from tests.queries import count_page_queries
 
 pytestmark = pytest.mark.search_index
 
@@ -73,28 +74,22 @@ def test_list_includes_page_audience(site, read):
     assert read("pages/", search="Missions")["items"][0]["title"] == "Missions"
 
 
-def test_list_with_all_fields_makes_few_queries(site, client, django_assert_max_num_queries):
-    add_news(site, 1)  # This item has no image.
-    for number in range(20):
-        image = create_image(f"Un fil {number}")
+def test_list_with_all_fields_makes_as_many_queries_for_more_items(site, client):
+    def add_items():
+        image = create_image()
         image.tags.add("fil", "maille")
-        create_public_document(f"Plaquette {number}").tags.add("plaquette", "à jour")
-        add_news(site, 1, image=image)
-    client.get("/api/v2/pages/")
-    params = {"limit": 50, "fields": "*"}
-    with django_assert_max_num_queries(28):
-        news = client.get("/api/v2/pages/", params | {"type": "pages.NewsPage"}).json()["items"]
-    with django_assert_max_num_queries(28):
-        nested = client.get("/api/v2/pages/", {"type": "pages.NewsPage", "fields": "*,image(*)"}).json()
-    with django_assert_max_num_queries(19):
-        documents = client.get("/api/v2/documents/", params).json()["items"]
-    with django_assert_max_num_queries(19):
-        images = client.get("/api/v2/images/", params).json()["items"]
-    assert len(news) == 21
-    assert news[1]["image"]["title"] == "Un fil 0"
-    assert nested["items"][1]["image"]["meta"]["tags"] == ["fil", "maille"]
+        create_public_document().tags.add("plaquette", "à jour")
+        add_page(site.news, NewsPage(title=f"Nouvelle {image.pk}", image=image))
+
+    paths = ["pages/?type=pages.NewsPage&fields=*,image(*)", "documents/?fields=*", "images/?fields=*"]
+    add_news(site, 1)  # This item has no image.
+    add_items()
+    counts = [count_page_queries(client, f"/api/v2/{path}") for path in paths]
+    add_items()
+    assert [count_page_queries(client, f"/api/v2/{path}") for path in paths] == counts
+    news, documents, images = (client.get(f"/api/v2/{path}").json()["items"] for path in paths)
+    assert news[1]["image"]["meta"]["tags"] == images[0]["meta"]["tags"] == ["fil", "maille"]
     assert documents[0]["meta"]["tags"] == ["plaquette", "à jour"]
-    assert images[0]["meta"]["tags"] == ["fil", "maille"]
 
 
 def test_list_generates_no_rendition(site, read):

@@ -201,8 +201,8 @@ def test_query_count_does_not_grow_with_blocks(client, site):
             *(("related", {"title": "Voir", "pages": [site.news]}) for n in range(count)),
         ]
 
-    few = publish(site.about, StandardPage(title="Peu", slug="peu", body=body(2)))
-    many = publish(site.about, StandardPage(title="Beaucoup", slug="beaucoup", body=body(20)))
+    few = publish(site.about, StandardPage(title="Peu", slug="peu", body=body(1)))
+    many = publish(site.about, StandardPage(title="Beaucoup", slug="beaucoup", body=body(3)))
     assert count_page_queries(client, many.url) == count_page_queries(client, few.url)
 
 

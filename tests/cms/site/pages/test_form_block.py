@@ -118,7 +118,7 @@ def test_unpublished_form_stays_selected(site, form):
 
 
 def test_query_count_does_not_grow_with_blocks(client, site):
-    forms = [write_form(site, f"Formulaire {number}", f"formulaire-{number}") for number in range(20)]
+    forms = [write_form(site, f"Formulaire {number}", f"formulaire-{number}") for number in range(5)]
     few = page_with(site, *forms[:2], slug="peu")
     many = page_with(site, *forms, *forms[:3], slug="beaucoup")
     assert (

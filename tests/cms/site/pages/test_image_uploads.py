@@ -16,6 +16,7 @@ from cms.site.pages.models import ImageCredit
 from tests import files
 from tests.cms.backoffice.helpers import get_edit_data
 from tests.images import make_photograph, make_photograph_with_malformed_exif, make_png
+from tests.project.crawl import skip_rendering
 from tests.public_site import show_on_site
 
 #: Maps each case to its file name, its content and part of the expected error message.
@@ -49,7 +50,8 @@ REFUSED = {
 def add(client, name, content, title="Photo"):
     root = Collection.get_first_root_node()
     data = {"title": title, "description": "", "tags": "", "collection": root.pk}
-    return client.post(reverse("wagtailimages:add"), data | {"file": SimpleUploadedFile(name, content)})
+    with skip_rendering():
+        return client.post(reverse("wagtailimages:add"), data | {"file": SimpleUploadedFile(name, content)})
 
 
 @pytest.mark.parametrize("what", REFUSED)
@@ -57,7 +59,7 @@ def test_invalid_image_is_rejected(officer_client, media, what):
     name, content, message = REFUSED[what]
     response = add(officer_client, name, content)
     assert response.status_code == 200
-    errors = response.context["form"].errors["file"]
+    errors = response.context_data["form"].errors["file"]
     assert message in " ".join(errors)
     assert not Image.objects.exists()
     assert not list(media.iterdir())
@@ -67,7 +69,7 @@ def test_oversized_file_is_rejected(officer_client, media, settings):
     settings.WAGTAILIMAGES_MAX_UPLOAD_SIZE = 100
     response = add(officer_client, "photo.png", make_png())
     assert response.status_code == 200
-    assert "trop" in " ".join(response.context["form"].errors["file"])
+    assert "trop" in " ".join(response.context_data["form"].errors["file"])
     assert not Image.objects.exists()
 
 
@@ -88,7 +90,9 @@ def test_image_too_slow_to_decode_is_rejected(officer_client, media, monkeypatch
     PIL.Image.new("L", (2000, 2000)).save(buffer := BytesIO(), "JPEG", progressive=True)
     prefix, marker, last_scan = buffer.getvalue()[:-2].rpartition(b"\xff\xda")
     content = prefix + (marker + last_scan) * 20_000 + b"\xff\xd9"
-    assert "trop volumineuse" in str(add(officer_client, "photo.jpg", content).context["form"].errors["file"])
+    assert "trop volumineuse" in str(
+        add(officer_client, "photo.jpg", content).context_data["form"].errors["file"]
+    )
 
 
 def test_16_bit_greyscale_image_renders(officer_client, media):
@@ -154,10 +158,10 @@ def test_a_large_image_is_reduced_whatever_its_format(officer_client, media, mon
 
 def test_file_name_is_not_accepted_as_title(officer_client, media):
     """Screen readers announce the title. In a multiple upload, the file stays pending until it has one."""
-    response = add(officer_client, "IMG_4513.jpg", make_photograph(), title="IMG_4513")
-    assert "est le nom d’un fichier" in " ".join(response.context["form"].errors["title"])
+    response = add(officer_client, "IMG_4513.jpg", make_photograph(60, 40), title="IMG_4513")
+    assert "est le nom d’un fichier" in " ".join(response.context_data["form"].errors["title"])
     data = {"title": "IMG_4513", "collection": Collection.get_first_root_node().pk}
-    upload = {"files[]": SimpleUploadedFile("IMG_4513.jpg", make_photograph())}
+    upload = {"files[]": SimpleUploadedFile("IMG_4513.jpg", make_photograph(60, 40))}
     upload_id = officer_client.post(reverse("wagtailimages:add_multiple"), data | upload).json()[
         "uploaded_file_id"
     ]
@@ -174,7 +178,7 @@ def test_file_name_is_not_accepted_as_title(officer_client, media):
         {f"{prefix}-{field}": value for field, value in fields.items()},
     )
     image = Image.objects.get()
-    assert (image.title, image.height) == ("Le hall de la clinique", 3000)
+    assert (image.title, image.height) == ("Le hall de la clinique", 60)
     gc.collect()  # A file left open would now raise a ResourceWarning.
 
 
@@ -206,7 +210,7 @@ def test_photo_with_too_many_pixels_is_rejected_before_decoding(officer_client, 
     frame = content.index(b"\xff\xc0")  # JPEG start of frame: length, precision, height, width.
     content[frame + 5 : frame + 9] = (9_000).to_bytes(2) * 2
     monkeypatch.setattr(PIL.Image.Image, "resize", lambda *args: pytest.fail("decoded"))
-    assert "pixels" in add(officer_client, "photo.jpg", bytes(content)).text
+    assert "pixels" in str(add(officer_client, "photo.jpg", bytes(content)).context_data["form"].errors)
 
 
 @pytest.mark.parametrize("sent", ["jpeg", "png", "webp"])

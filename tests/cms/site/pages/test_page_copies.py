@@ -18,6 +18,7 @@ from newsletter.issues.models import IssuePage
 from tests import factories
 from tests.full_site import create_newsletters
 from tests.knowledge import factories as knowledge_factories
+from tests.search_index import indexing_disabled
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -38,7 +39,8 @@ def test_every_type_of_page_is_copied_saved_and_moved(full_site):
     for model in set(get_page_models()) - {Page}:
         if page := model.objects.exact_type(model).order_by("-depth", "pk").first():
             try:
-                copied_saved_and_moved(page)
+                with indexing_disabled():
+                    copied_saved_and_moved(page)
             except (IntegrityError, ValidationError) as error:
                 failed[model.__name__] = error
     assert not failed

@@ -43,8 +43,9 @@ def test_news_can_be_created_from_their_listing(editor_client, site):
     news = NewsIndexPage.objects.get()
     add_url = reverse("wagtailadmin_pages:add_subpage", args=[news.pk])
     for url in (get_edit_url(news), reverse("wagtailadmin_explore", args=[site.home.pk])):
-        assert f'href="{add_url}"' in editor_client.get(url).text
-        assert "Écrire une actualité" in editor_client.get(url).text
+        page = editor_client.get(url).text
+        assert f'href="{add_url}"' in page
+        assert "Écrire une actualité" in page
 
 
 def test_legal_notice_editor_explains_automatic_content(editor_client, site):

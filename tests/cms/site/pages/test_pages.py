@@ -4,7 +4,7 @@ from datetime import date
 
 from wagtail.models import Page, Site
 
-from cms.site.pages.models import HomePage, ImageCredit, StandardPage
+from cms.site.pages.models import HomePage, ImageCredit, NewsPage, StandardPage
 from tests.public_site import add_news, add_page, create_image, restrict_to_signed_in
 from tests.section_blocks import build_audiences, build_link
 
@@ -77,7 +77,8 @@ def test_empty_news_index_shows_message(client, site):
 
 
 def test_news_pagination_keeps_year_filter(client, site):
-    add_news(site, 30)
+    for number in range(25):
+        add_page(site.news, NewsPage(title=f"Nouvelle {number}", published_on=date(2026, 1, 1)))
     page = client.get("/actualites/?annee=2026&page=2").text
     assert "Page 2 sur 3" in page
     assert "annee=2026&amp;page=3" in page

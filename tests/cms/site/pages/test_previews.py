@@ -80,31 +80,27 @@ def heading(text):
 
 @every_type
 @pytest.mark.slow
-def test_unsaved_page_can_be_previewed(site, model):
-    page = build_unsaved_page(model, site)
-    texts = render_previews(page)
-    assert all("<h1" in text for text in texts)
-    assert model is pages.HomePage or "En cours d’écriture" in texts[0]
-    assert page.pk is None
-    assert not Page.objects.filter(slug="en-cours").exists()
-
-
-@every_type
-@pytest.mark.slow
-def test_page_with_empty_blocks_can_be_previewed(site, model):
+def test_unsaved_page_with_empty_blocks_is_previewed_with_its_title_and_audience(site, model):
     """The live preview refreshes as soon as a block is added, while it is still empty."""
-    page = build_unsaved_page(model, site)
+    page = build_unsaved_page(model, site, audience="patients")
     streams = [field for field in model._meta.get_fields() if isinstance(field, StreamField)]
     for field in streams:
         blocks = field.stream_block.child_blocks.items()
         setattr(page, field.name, [(name, block.get_default()) for name, block in blocks])
-    assert all("<h1" in text for text in render_previews(page))
+    texts = render_previews(page)
+    assert all("<h1" in text for text in texts)
+    assert model is pages.HomePage or "En cours d’écriture" in texts[0]
+    assert (
+        model in FOR_NOBODY_IN_PARTICULAR or "patients et proches" in texts[0].partition("<main")[2].lower()
+    )
+    assert not Page.objects.filter(slug="en-cours").exists()
 
 
-@every_type
+@pytest.mark.parametrize(
+    "model", [*THERE, pages.StandardPage, knowledge.GuidelinePage], ids=lambda model: model.__name__
+)
 def test_preview_does_not_change_live_page(client, site, model):
     page = stored(model, site)
-    add_news(site, 2)
     before = heading(client.get(page.url).text) if page.live else ""
     page.title = "Changé et pas encore publié"
     if model is pages.HomePage:
@@ -114,19 +110,9 @@ def test_preview_does_not_change_live_page(client, site, model):
         assert heading(client.get(page.url).text) == before
 
 
-@every_type
-@pytest.mark.slow
-def test_page_shows_audience_unless_for_everyone(site, model):
-    if model in FOR_NOBODY_IN_PARTICULAR:
-        return
-    for audience, label in (
-        ("patients", "Patients et proches"),
-        ("professionals", "Professionnels de santé"),
-    ):
-        main = render_previews(build_unsaved_page(model, site, audience=audience))[0].partition("<main")[2]
-        assert label.lower() in main.lower()
-    main = render_previews(build_unsaved_page(model, site))[0].partition("<main")[2]
-    assert "Tout public" not in main
+def test_page_for_everyone_shows_no_audience(site):
+    [text] = render_previews(build_unsaved_page(pages.StandardPage, site))
+    assert "Tout public" not in text.partition("<main")[2]
 
 
 def test_news_card_shows_audience(client, site):

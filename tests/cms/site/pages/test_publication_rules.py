@@ -1,6 +1,7 @@
 """Tests that every way to publish a page applies the same rules."""
 
 from datetime import timedelta
+from itertools import product
 
 import pytest
 from django.contrib.auth import get_user
@@ -16,6 +17,7 @@ from cms.mail.models import Message
 from cms.site.pages.models import FormField, FormPage, NewsPage, StandardPage
 from knowledge.models import DrugSheetPage
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
+from tests.cms.backoffice.helpers import get_messages_text
 from tests.factories import UserFactory
 from tests.knowledge import drug_factories
 from tests.public_site import add_page
@@ -78,13 +80,13 @@ def read_messages(response):
 
 def publish_in_bulk(client, page):
     url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
-    return page.pk, read_messages(client.post(f"{url}?id={page.pk}&next=/admin/", follow=True))
+    return page.pk, get_messages_text(client.post(f"{url}?id={page.pk}&next=/admin/"))
 
 
 def approve(client, page):
     state = page.get_workflow().start(page, get_user(client)).current_task_state
     url = reverse("wagtailadmin_pages:workflow_action", args=[page.pk, "approve", state.pk])
-    return page.pk, read_messages(client.post(url, follow=True))
+    return page.pk, get_messages_text(client.post(url))
 
 
 def run_scheduler(client, page):
@@ -97,8 +99,8 @@ def run_scheduler(client, page):
 def copy(client, page, option="publish_copies"):
     force_live(page)
     form = {"new_title": "Bis", "new_parent_page": page.get_parent().pk, option: "on"}
-    response = client.post(reverse("wagtailadmin_pages:copy", args=[page.pk]), form, follow=True)
-    return Page.objects.filter(slug="bis").values_list("pk", flat=True).first(), read_messages(response)
+    response = client.post(reverse("wagtailadmin_pages:copy", args=[page.pk]), form)
+    return Page.objects.filter(slug="bis").values_list("pk", flat=True).first(), get_messages_text(response)
 
 
 def alias(client, page):
@@ -115,13 +117,12 @@ def restore(client, page):
     return page_id, None
 
 
-#: These start from a page that is online, whose date is no embargo.
-LIVE_DOORS = (copy, alias, restore)
+#: Every door asks the same rules, so one tries them all. Those that make a new page also try the rules that
+#: read its child rows, its dates or other pages.
 CASES = [
-    (door, rule)
-    for door in (publish_in_bulk, approve, run_scheduler, *LIVE_DOORS)
-    for rule in RULES
-    if not (rule == "embargo" and door in LIVE_DOORS)
+    *((run_scheduler, rule) for rule in RULES),
+    *product([publish_in_bulk, approve], ["none", "placeholder"]),
+    *product([copy, alias, restore], ["none", "row", "expired", "second sheet"]),
 ]
 
 

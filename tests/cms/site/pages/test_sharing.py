@@ -25,7 +25,6 @@ def get_structured_data(client, url):
 
 @pytest.mark.search_index
 def test_indexable_pages_have_a_preview_and_a_line_in_the_sitemap(client, full_site):
-    site = full_site
     for source in registry.get_sources():
         indexing.refresh_all(source)
     paths = set(re.findall("<loc>https?://[^/]+(.*?)</loc>", client.get("/sitemap.xml").text))
@@ -33,7 +32,7 @@ def test_indexable_pages_have_a_preview_and_a_line_in_the_sitemap(client, full_s
         assert any(re.match(f"/{section}.*/.", path) for path in paths), section
     assert not any(path.startswith(("/personnes/", "/documents/")) for path in paths)
     one_path_per_section = {path.rstrip("/").rpartition("/")[0]: path for path in sorted(paths)}
-    for path in {*one_path_per_section.values(), *(paths & set(site.paths))}:
+    for path in one_path_per_section.values():
         html = client.get(path).text
         assert get_property(html, "url").endswith(path)
         assert get_property(html, "image").startswith("http")

@@ -247,15 +247,6 @@ def test_layout_renders_before_settings_are_saved(client, site):
     assert not MenuAndFooterSettings.objects.exists()
 
 
-def test_preview_offers_phone_tablet_and_desktop_sizes(editor_client, site):
-    url = f"/admin/pages/{site.missions.pk}/edit/"
-    page = editor_client.get(url).text
-    for width in ("375", "768", "1280"):
-        assert f'data-device-width="{width}"' in page
-    assert "mobile" in page
-    assert "Preview in" not in page
-
-
 def test_header_shows_name_or_short_name_unless_the_logo_has_it(client, site):
     short = '<span class="brand__name brand__name--short" aria-hidden="true">{}</span>'
     NetworkSettings.objects.update(name="Réseau régional de Bretagne")

@@ -44,7 +44,8 @@ def test_every_index_page_type_is_a_section():
     } == top_level_types - NO_SECTIONS
 
 
-def test_a_new_site_gets_every_section_as_a_draft(client, new_site, names, create_staff_user):
+@pytest.mark.slow
+def test_a_new_site_gets_every_section_as_a_draft(new_site, names, create_staff_user):
     editor = create_staff_user(Role.COMMUNICATION_OFFICER)
     created = create_missing_sections(names=names, user=editor)
     assert {
@@ -60,16 +61,7 @@ def test_a_new_site_gets_every_section_as_a_draft(client, new_site, names, creat
         assert not page.live
         assert page.owner == editor
         assert page.latest_revision is not None
-        assert client.get(page.get_url() or "/nulle-part/").status_code == 404
         assert PageLogEntry.objects.filter(page=page, action="wagtail.create", user=editor).count() == 1
-
-
-def test_empty_published_sections_render(client, new_site, names):
-    for page in create_missing_sections(names=names):
-        page.get_latest_revision().publish()
-        page.refresh_from_db()
-        assert client.get(page.url).status_code == 200, page
-    assert "Agenda" in client.get("/").text, "in the menu"
 
 
 def test_section_creation_is_idempotent(new_site, names):

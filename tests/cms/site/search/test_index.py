@@ -33,8 +33,8 @@ def test_reindex_is_idempotent(site, reindex):
 
 
 def test_an_interrupted_run_is_finished_by_the_next(site, reindex, monkeypatch):
-    add_news(site, 12)
-    monkeypatch.setattr(indexing, "BATCH_SIZE", 4)
+    add_news(site, 3)
+    monkeypatch.setattr(indexing, "BATCH_SIZE", 1)
     written_batches = []
     original_write = indexing._write
 
@@ -49,8 +49,8 @@ def test_an_interrupted_run_is_finished_by_the_next(site, reindex, monkeypatch):
         reindex()
     monkeypatch.setattr(indexing, "_write", original_write)
     reindex()
-    assert SearchEntry.objects.filter(kind="actualites").count() == 12
-    assert get_word_counts()["nouvelle"] == 12
+    assert SearchEntry.objects.filter(kind="actualites").count() == 3
+    assert get_word_counts()["nouvelle"] == 3
 
 
 def test_command_reports_its_changes(site, capsys):

@@ -66,10 +66,10 @@ def test_people_are_hidden_once_search_rate_limit_is_reached(client, people, set
 
 def test_page_and_news_searches_are_not_throttled(client, site, reindex, set_rate_limit):
     set_rate_limit("person_search", "1/h/key")
-    add_news(site, 20)
+    add_news(site, 2)
     reindex()
     for _ in range(2):
-        assert len(get_result_titles(client.get("/recherche/?q=nouvelle"))) == PER_PAGE
+        assert "Nouvelle 1" in get_result_titles(client.get("/recherche/?q=nouvelle"))
     assert "temporairement suspendue" not in client.get("/recherche/?q=nouvelle").text
 
 

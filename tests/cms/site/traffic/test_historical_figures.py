@@ -13,7 +13,7 @@ from cms.site.traffic.yearly_figures import get_yearly_series
 from tests.cms.imports.helpers import count_states, get_row_messages, upload
 from tests.factories import UserFactory
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("unbounded_reader")]
 
 HEADINGS = ["Mesure", "Année", "Mois", "Valeur", "Source"]
 SERIES = [

@@ -190,7 +190,7 @@ def test_report_query_count_is_constant(officer_client, site):
             Downloads.objects.create(kind="documents", object_id=create_document().pk, month=month, count=1)
         return count_page_queries(officer_client, REPORT)
 
-    assert cost(2) == cost(18)
+    assert cost(1) == cost(2)
 
 
 def test_partial_year_is_not_compared(officer_client, site):

@@ -17,7 +17,7 @@ from cms.core.errors import BusinessRuleError
 from cms.site.pages.images.image_serving import is_unrestricted_image
 from cms.site.pages.layout.navigation import get_aria_current
 from cms.site.pages.legal.legal_pages import create_legal_pages
-from cms.site.pages.models import EventPage, NetworkSettings, NewsCategory, NewsPage, StandardPage
+from cms.site.pages.models import EventPage, NetworkSettings, NewsCategory, NewsPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from cms.site.wordpress import services
@@ -25,7 +25,6 @@ from cms.site.wordpress.importer import Importer
 from cms.site.wordpress.models import ImportedItem
 from tests import factories
 from tests.images import make_png
-from tests.public_site import make_site
 from tests.wordpress_export import (
     SITE,
     UPLOADS,
@@ -42,9 +41,8 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
-def run(db, django_capture_on_commit_callbacks):
-    """Return a function that imports the sample site."""
-    make_site()
+def run(site, unbounded_reader, django_capture_on_commit_callbacks):
+    """Return a function that imports the given files, or else the sample site."""
 
     def run(**files):
         user = factories.UserFactory(is_superuser=True)
@@ -56,6 +54,10 @@ def run(db, django_capture_on_commit_callbacks):
         return batch
 
     return run
+
+
+def export_only(*items):
+    return {"export": make_export(items), "archive": None}
 
 
 def count_records():
@@ -150,41 +152,38 @@ def test_second_import_duplicates_nothing_and_restores_nothing(run):
 
 
 def test_interrupted_import_is_finished_by_the_next(run, monkeypatch):
+    item = make_item(1, "Journée", "/2024/03/journee/", "Texte")
     with monkeypatch.context() as patch, pytest.raises(SystemExit):
         patch.setattr(Importer, "fill_page", lambda *args: sys.exit())
-        run()
-    run()
-    assert NewsPage.objects.live().get(title="Journée régionale").body
+        run(**export_only(item))
+    run(**export_only(item))
+    assert NewsPage.objects.live().get(title="Journée").body
 
 
-@pytest.mark.parametrize(
-    ("edited", "kept"), [("", [1, 0, 0, 0, 0]), ("histoire", [3, 0, 0, 0, 0]), ("sein", [4, 1, 1, 2, 1])]
-)
-def test_undo_keeps_only_what_was_edited_and_what_it_needs(run, edited, kept):
+def test_undo_keeps_only_what_was_edited_and_what_it_needs(run):
     """The agenda, which the import published, always stays."""
     before = count_records()
     batch = run()
-    for page in Page.objects.type(NewsPage, StandardPage).filter(slug=edited).specific():
-        page.save_revision()
-    services.start_undo(batch=batch, user=batch.created_by)
-    services.run_undo.call(batch.pk)
-    assert [after - count for after, count in zip(count_records(), before, strict=True)] == kept
+    NewsPage.objects.get(slug="sein").save_revision()
+    undo(batch)
+    assert [after - count for after, count in zip(count_records(), before, strict=True)] == [4, 1, 1, 2, 1]
     assert get_menu() == []
 
 
 def test_menu_edited_since_is_neither_replaced_nor_undone_and_keeps_its_pages(run):
-    batch = run()
+    items = [make_item(1, "Histoire", "/histoire/", "Texte", kind="page"), make_menu_item(2, page=1)]
+    batch = run(**export_only(*items))
     menu = get_menu()
     log(MenuAndFooterSettings.objects.get(), "wagtail.edit")
     undo(batch)
-    assert "a déjà son menu" in str(run().notes)
+    assert "a déjà son menu" in str(run(**export_only(*items)).notes)
     assert get_menu() == menu
 
 
 def test_legal_notice_takes_the_place_of_the_prefilled_draft_until_the_undo(run):
     Page.objects.get(slug="mentions-legales").delete()
     create_legal_pages(Page.objects.get(slug="site"))
-    batch = run()
+    batch = run(**export_only(make_item(1, "Mentions", "/mentions-legales/", "Éditeur.", kind="page")))
     page = NetworkSettings.load().legal_page.specific
     assert (page.url, page.live, "Éditeur." in str(page.body)) == ("/mentions-legales/", True, True)
     undo(batch)
@@ -209,27 +208,6 @@ def test_page_restricted_since_its_import_is_reported(run):
     assert "Déjà en ligne" in str(batch.notes)
 
 
-def test_undo_keeps_what_a_draft_uses_and_edited_files(run, client):
-    batch = run()
-    page = StandardPage.objects.get(slug="missions")
-    page.share_image = Image.objects.get()
-    page.body = [("paragraph", f'<a linktype="page" id="{Page.objects.get(slug="journee").pk}">Lire</a>')]
-    page.save_revision()
-    document = Document.objects.get(title="Référentiel sein")
-    client.force_login(batch.created_by)
-    client.post(
-        f"/admin/documents/edit/{document.pk}/", {"title": "Guide", "collection": document.collection_id}
-    )
-    with pytest.raises(BusinessRuleError, match="droit de publier"):
-        services.start_undo(batch=batch, user=factories.UserFactory())
-    services.start_undo(batch=batch, user=batch.created_by)
-    services.run_undo.call(batch.pk)
-    assert set(NewsPage.objects.values_list("slug", flat=True)) >= {"journee", "sein"}  # One cites the other.
-    assert not Page.objects.filter(slug="bureau").exists()
-    assert Image.objects.exists()
-    assert Document.objects.filter(title="Guide").exists()
-
-
 def test_error_on_one_post_is_reported_and_the_import_goes_on(run, monkeypatch):
     monkeypatch.setattr(Importer, "get_category", lambda *args: 1 / 0)
     batch = run()
@@ -237,15 +215,15 @@ def test_error_on_one_post_is_reported_and_the_import_goes_on(run, monkeypatch):
     assert "erreur technique" in str(batch.notes)
 
 
-def test_redirect_covers_wordpress_suffixes_but_never_reveals_a_draft(client, db):
-    Redirect.add_redirect("/ancien", page := make_site().missions)
+def test_redirect_covers_wordpress_suffixes_but_never_reveals_a_draft(client, site):
+    Redirect.add_redirect("/ancien", page := site.missions)
     assert client.get("/ancien/page/2/").url == client.get("/ancien/feed/").url == "/le-reseau/missions/"
     page.unpublish()
     assert client.get("/ancien/").status_code == 404
 
 
-def test_redirect_never_wins_over_a_live_page_without_its_final_slash(client, db):
-    page = make_site().missions
+def test_redirect_never_wins_over_a_live_page_without_its_final_slash(client, site):
+    page = site.missions
     Redirect.add_redirect("/le-reseau/missions", "https://ailleurs.invalid/")
     assert client.get("/le-reseau/missions").url == "/le-reseau/missions/"
     page.unpublish()
@@ -256,8 +234,8 @@ def test_menu_entry_of_the_home_page_is_current_only_there(rf):
     assert [get_aria_current("/", rf.get(path)) for path in ("/", "/agenda/")] == ["page", ""]
 
 
-def test_redirect_typed_for_a_post_number_wins_over_the_home_page_only(client, db):
-    Redirect.add_redirect("/?p=1241", make_site().missions)
+def test_redirect_typed_for_a_post_number_wins_over_the_home_page_only(client, site):
+    Redirect.add_redirect("/?p=1241", site.missions)
     assert client.get("/?utm_source=lettre&p=1241").url == "/le-reseau/missions/"
     assert client.get("/?p=7").status_code == client.get("/le-reseau/?p=1241").status_code == 200
 

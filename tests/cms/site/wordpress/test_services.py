@@ -28,14 +28,9 @@ from tests.public_site import add_page, build_file_block, restrict_to_signed_in
 from tests.shared_fixtures import shared_fixture
 from tests.wordpress_export import SITE, make_archive, make_export, make_item
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_storages")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_storages", "unbounded_reader")]
 
 Status = WordPressImport.Status
-
-
-@pytest.fixture(autouse=True)
-def _read_in_this_process(monkeypatch):
-    monkeypatch.setattr(services, "read_with_limits", lambda limits, read: read())
 
 
 @shared_fixture
