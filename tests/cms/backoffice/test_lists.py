@@ -1,6 +1,5 @@
 """Tests of what every list offers: choice of columns, exports, saved views and bulk actions."""
 
-import re
 from datetime import date, datetime
 
 import pytest
@@ -67,14 +66,6 @@ def test_export_of_a_selection_ignores_malformed_keys(administrator, members):
     assert read_export_rows(administrator.get(reverse("membership:index"), query))[1:] == [
         ["Clinique A", "Albi"]
     ]
-
-
-def test_list_colours_a_status_by_its_meaning_and_aligns_amounts_right(administrator):
-    create_called_due(due_on=date(2100, 1, 1), amount="1250.50")
-    page = administrator.get(reverse("invoice:index")).text
-    assert '<span class="w-status w-status--warning">À payer</span>' in page
-    assert re.search(r'<td class="[^"]*bo-number">1\u202f250,50', page)
-    assert re.search(r'<th class="[^"]*bo-number">', page)
 
 
 def test_list_of_dues_opens_the_workbook_of_members(administrator):

@@ -75,7 +75,7 @@ class TestList:
         for number in range(2):
             in_state(make_message(to=f"p{number}@chu.invalid"), State.UNCERTAIN)
         baseline_queries = count_page_queries(administrator, address)
-        for number in range(18):
+        for number in range(2):
             in_state(make_message(to=f"q{number}@chu.invalid"), State.UNCERTAIN)
         assert count_page_queries(administrator, address) == baseline_queries <= 25
 

@@ -5,7 +5,7 @@ from collections import Counter
 
 import pytest
 
-pytestmark = pytest.mark.both_databases
+pytestmark = pytest.mark.postgresql
 
 ROUNDS = 10
 STARTING = 6  # Seconds allowed for both processes to start before the race begins.

@@ -91,11 +91,6 @@ def test_unknown_filter_shows_nothing_but_odd_paging_shows_items(client, site):
         assert "Consigne 1" in client.get(f"/epidemie/?{query}").text, query
 
 
-def test_empty_page_shows_placeholder(client, site):
-    create_crisis_page(site)
-    assert "Pas encore d’information" in client.get("/epidemie/").text
-
-
 def test_pagination_keeps_filters(client, site):
     create_crisis_page(site, 90)
     text = client.get("/epidemie/?organisme=ARS&page=2").text

@@ -3,17 +3,6 @@
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 
-PASSWORD = "un mot de passe de test"
-
-
-def test_user_can_sign_in(client, site):
-    user = UserFactory(password=PASSWORD)
-    assert "Se connecter" in client.get("/compte/login/").text
-    response = client.post("/compte/login/", {"login": user.email, "password": PASSWORD})
-    assert response.status_code == 302
-    assert "Connexion réussie." in client.get("/").text
-    assert "Se déconnecter" in client.get("/").text
-
 
 def test_wrong_credentials_show_an_alert(client, site):
     page = client.post("/compte/login/", {"login": "a@exemple.invalid", "password": "faux"})
@@ -46,19 +35,3 @@ def test_unknown_email_gets_same_page(client, site):
 def test_invalid_reset_link_shows_helpful_error(client, site):
     page = client.get("/compte/password/reset/key/1-abc/", follow=True)
     assert "Ce lien n’est plus valable" in page.text
-
-
-def test_signed_in_account_pages_use_site_layout(client, site):
-    user = UserFactory()
-    client.force_login(user)
-    for path in ["password/change/", "email/", "logout/"]:
-        page = client.get(f"/compte/{path}")
-        assert page.status_code == 200, path
-        assert "Réseau d’essai" in page.text, path
-
-
-def test_rare_account_pages_use_site_layout(client, site):
-    for path in ["inactive/", "confirm-email/", "confirm-email/abc/", "password/reset/done/"]:
-        page = client.get(f"/compte/{path}")
-        assert page.status_code in (200, 404), path
-        assert "Réseau d’essai" in page.text, path

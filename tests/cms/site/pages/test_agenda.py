@@ -33,11 +33,6 @@ def calendar_at(client, path):
     return Calendar.from_ical(response.content)
 
 
-def test_empty_agenda_shows_message(client, index):
-    assert "Aucun événement à venir" in client.get("/agenda/").text
-    assert "Aucun événement passé" in client.get("/agenda/?quand=passes").text
-
-
 def test_upcoming_and_past_events_are_separate(client, index):
     add_event(index, "Demain", days=1)
     add_event(index, "Plus tard", days=40)

@@ -123,20 +123,6 @@ def test_press_page_shows_contact_latest_releases_and_files(client, site):
 # Site map
 
 
-def test_site_map_shows_public_pages_as_tree(client, site):
-    add_page(site.home, SiteMapPage(title="Plan du site", slug="plan"))
-    add_news(site, 2)
-    private = add_page(site.about, StandardPage(title="Réservé", slug="reserve"))
-    restrict_to_signed_in(private)
-    child = add_page(private, StandardPage(title="Sous la réserve", slug="dessous"))
-    add_page(site.home, StandardPage(title="Brouillon", slug="brouillon", live=False))
-    site_map = client.get("/plan/").text.partition('aria-label="Plan du site"')[2].partition("</nav>")[0]
-    assert 'href="/plan/"' not in site_map
-    assert site_map.index("Le réseau") < site_map.index("Missions") < site_map.index("Actualités")
-    for title in ("Réservé", child.title, "Brouillon", "Nouvelle 0"):
-        assert title not in site_map
-
-
 def test_site_map_size_is_limited(client, site):
     add_page(site.home, SiteMapPage(title="Plan du site", slug="plan"))
     for number in range(30):

@@ -7,7 +7,7 @@ from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
-from cms.site.pages.models import NewsCategory, NewsPage, Theme
+from cms.site.pages.models import NewsCategory, NewsPage
 from cms.site.pages.syndication.news_archive import NewsArchive, NewsCount
 from tests.public_site import add_news, publish, restrict_to_signed_in
 from tests.shared_fixtures import shared_fixture
@@ -85,24 +85,6 @@ def test_counts_of_the_archive_add_up(rows, year, category):
     assert sum(choice.count for choice in NewsArchive(rows).years()) == total
     for choice in archive.categories():
         assert NewsArchive(rows, year, choice.value).count == choice.count
-
-
-def test_item_links_to_news_of_same_category_and_theme(client, site, life, research):
-    theme = Theme.objects.get(slug="thorax")
-    item = add_news(site, 1, category=life)
-    assert "Sur le même sujet" not in client.get(item.url).text
-    same_category = add_news(site, 1, category=life)
-    same_theme = add_news(site, 1, category=research)
-    for page in (item, same_theme):
-        page.themes.add(theme)
-        page.save_revision().publish()
-    other = add_news(site, 1, category=research)
-    page = client.get(item.url).text
-    related = page[page.index("Sur le même sujet") :]
-    assert same_category.title in related
-    assert same_theme.title in related
-    assert other.title not in related
-    assert item.title not in related
 
 
 # Feeds

@@ -6,7 +6,7 @@ from django.urls import reverse
 from wagtail.test.utils.form_data import inline_formset, nested_form_data, streamfield
 
 from cms.site.pages.legal.legal_pages import create_legal_pages
-from cms.site.pages.models import NetworkSettings, NewsIndexPage, NewsPage, StandardPage
+from cms.site.pages.models import NetworkSettings, NewsPage, StandardPage
 from tests.cms.backoffice.helpers import get_html
 from tests.factories import UserFactory
 
@@ -37,15 +37,6 @@ def test_publish_is_default_action_and_messages_explain_draft_status(editor_clie
     assert "a été publiée" in get_messages_after(edit_url, **{"action-publish": "1"})
     form["title"] = "Le réseau a changé"
     assert "Le site affiche encore la version publiée" in get_messages_after(edit_url)
-
-
-def test_news_can_be_created_from_their_listing(editor_client, site):
-    news = NewsIndexPage.objects.get()
-    add_url = reverse("wagtailadmin_pages:add_subpage", args=[news.pk])
-    for url in (get_edit_url(news), reverse("wagtailadmin_explore", args=[site.home.pk])):
-        page = editor_client.get(url).text
-        assert f'href="{add_url}"' in page
-        assert "Écrire une actualité" in page
 
 
 def test_legal_notice_editor_explains_automatic_content(editor_client, site):

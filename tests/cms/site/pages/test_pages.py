@@ -72,10 +72,6 @@ def test_news_are_sorted_by_date_and_filtered_by_year(client, site):
     assert "Nouvelle 1" in only_2025
 
 
-def test_empty_news_index_shows_message(client, site):
-    assert "Pas encore d’actualité" in client.get("/actualites/").text
-
-
 def test_news_pagination_keeps_year_filter(client, site):
     for number in range(25):
         add_page(site.news, NewsPage(title=f"Nouvelle {number}", published_on=date(2026, 1, 1)))

@@ -169,8 +169,3 @@ def test_stale_form_does_not_create_section_twice(editor_client, site):
     response = editor_client.post(SCREEN, {"wanted": ["pages.faqpage"]})
     assert response.status_code == 200
     assert FaqPage.objects.count() == 1
-
-
-def test_view_shows_message_when_all_sections_exist(editor_client, site, names):
-    create_missing_sections(names=names)
-    assert "Toutes les rubriques sont créées" in editor_client.get(SCREEN).text

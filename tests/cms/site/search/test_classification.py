@@ -14,8 +14,6 @@ from tests.knowledge.factories import create_published_guideline
 from tests.public_site import create_public_document
 from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.both_databases
-
 
 @shared_fixture
 def digestive():

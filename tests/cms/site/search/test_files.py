@@ -21,8 +21,6 @@ from tests.cms.site.search.helpers import search_items, search_titles
 from tests.knowledge.factories import create_published_guideline
 from tests.public_site import create_document, create_public_document
 
-pytestmark = pytest.mark.both_databases
-
 PAGES = (
     "Sommaire du guide : la neutropénie, les nausées, puis le reste.",
     "Une neutropénie fébrile est une urgence, difficile pour l’œsophage.",

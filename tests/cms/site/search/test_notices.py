@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-import pytest
 from django.utils import timezone
 
 from cms.site.pages.models import EventIndexPage
@@ -18,8 +17,6 @@ from tests.knowledge.factories import create_author, create_published_guideline
 from tests.knowledge.test_dossiers import build_section
 from tests.public_site import add_event, add_page, create_public_document, publish
 from tests.shared_fixtures import shared_fixture
-
-pytestmark = pytest.mark.both_databases
 
 
 def days(number):

@@ -10,8 +10,6 @@ from tests.public_site import add_news
 from tests.queries import count_page_queries
 from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.both_databases
-
 #: It counts the pins, the synonyms and the list of entries, which are cached unless a test never commits.
 MAX_QUERIES = 9
 
@@ -37,6 +35,7 @@ def get_facet_counts(response, facet):
     return {choice.label: choice.count for choice in getattr(response.context["search_results"], facet)}
 
 
+@pytest.mark.both_databases
 def test_facets_show_result_counts(client, library, themes):
     response = client.get("/recherche/?q=traitement")
     assert get_facet_counts(response, "kinds") == {"Référentiels": 1, "Pages": 2, "Actualités": 1}
@@ -138,6 +137,7 @@ HOSTILE = [
 ]
 
 
+@pytest.mark.both_databases
 def test_any_query_gets_a_clear_page(client, library):
     for query in HOSTILE:
         for path in ("/recherche/", "/recherche/suggestions/"):
@@ -176,6 +176,7 @@ def test_search_meets_query_budget_for_any_result_count(client, library, themes,
     assert max(initial_count, count_page_queries(client, address)) <= budget
 
 
+@pytest.mark.both_databases
 def test_suggestions_match_title_prefix(client, site, reindex):
     add_news(site, 3)
     reindex()
@@ -201,6 +202,7 @@ def test_entry_of_unregistered_kind_is_hidden(client, search_source):
     assert client.get("/recherche/suggestions/?q=fiche").json() == {"suggestions": []}
 
 
+@pytest.mark.both_databases
 def test_title_is_found_in_any_unicode_normalization(site, search_source):
     search_source.put("Te\u0301le\u0301radio\u00adlogie")
     search_source.store()

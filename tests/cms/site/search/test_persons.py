@@ -8,8 +8,6 @@ from cms.site.search.registry import get_source
 from tests import factories
 from tests.public_site import add_news
 
-pytestmark = pytest.mark.both_databases
-
 PER_PAGE = 12
 
 

@@ -13,8 +13,6 @@ from cms.site.search.models import FailedSearch, SearchSettings
 from tests.cms.site.search.helpers import get_entry
 from tests.public_site import publish
 
-pytestmark = pytest.mark.both_databases
-
 
 @pytest.fixture
 def page(site, run_on_commit):

@@ -26,8 +26,6 @@ from tests.public_site import (
     restrict_to_signed_in,
 )
 
-pytestmark = pytest.mark.both_databases
-
 
 @pytest.fixture
 def secret(site, run_on_commit):

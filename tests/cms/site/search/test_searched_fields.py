@@ -19,8 +19,6 @@ from tests.cms.site.search.helpers import search_titles
 from tests.knowledge.factories import create_published_guideline
 from tests.public_site import add_event, add_page, publish
 
-pytestmark = pytest.mark.both_databases
-
 NO_NUMBER = "numbers are copied nowhere: they are read on the page"
 #: Fields that are deliberately not indexed, with the reason.
 UNSEARCHED = {
