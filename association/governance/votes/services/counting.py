@@ -445,9 +445,12 @@ def choose_among_tied(
         candidate: For a list, the candidate whose ID represents it in `Ballot.options`.
 
     Raises:
-        BusinessRuleError: The reason is blank, or the candidate is not tied in the latest round.
+        BusinessRuleError: The reason is blank, the candidate is not tied in the latest round, or the
+            election is proclaimed, so that they would get no mandate.
     """
     locked_ballot = lock_ballot(ballot)
+    if locked_ballot.resolution.state == Resolution.State.PROCLAIMED:
+        raise BusinessRuleError("L’élection est proclamée : il est trop tard pour départager.")
     tied = locked_ballot.result_sheet.get("tied", [])
     later_ballots = locked_ballot.resolution.ballots.filter(pk__gt=locked_ballot.pk).exclude(
         state=Ballot.State.VOID

@@ -422,3 +422,12 @@ def test_lists_share_the_seats_without_an_absolute_majority_and_a_tie_gives_one(
         "Alix Blanc",
         "Alix Castan",
     ]
+
+
+def test_tie_is_not_broken_once_the_election_is_proclaimed(meeting, members):
+    election = create_election(meeting, create_seats(2), state="proclaimed")
+    tied = [stand(election, member) for member in members[:2]]
+    ballot = scenes.add_past_ballot(election, result_sheet={"tied": get_keys(*tied), "seated": []})
+    refusal = read_refusal(counting.choose_among_tied, ballot=ballot, candidate=tied[0], because="Âge")
+    assert "est proclamée" in refusal
+    assert not get_elected(election)
