@@ -264,7 +264,7 @@ def _describe_delegates(statutes: Statutes) -> tuple[Clause, ...]:
         text = "Un membre peut envoyer un délégué de son choix, nommé pour une seule séance."
     else:
         text = "Seuls le représentant d’un membre et ses suppléants peuvent siéger pour lui."
-    return (Clause("delegates", text, statutes.rules.proxies_article),)
+    return (Clause("delegates", text, format_article(statutes.rules.proxies_article)),)
 
 
 def _describe_vote_weights(statutes: Statutes) -> Clause:

@@ -168,3 +168,9 @@ def test_log_has_a_label_for_each_clause():
 )
 def test_article_number_is_cited_as_an_article(typed, cited):
     assert format_article_reference(typed) == cited
+
+
+def test_delegates_cite_the_article_on_proxies_in_the_same_words():
+    chapters = build_chapters(Statutes(RuleSet(proxies_article="12"), []))
+    articles = {clause.key: clause.article for chapter in chapters for clause in chapter.clauses}
+    assert articles["delegates"] == articles["proxies"] == "article 12 des statuts"
