@@ -20,7 +20,7 @@ from association.governance.votes.services import (
 )
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.governance.convocation_helpers import create_account_for
+from tests.association.governance import vote_helpers
 from tests.association.governance.factories import get_participant
 from tests.association.governance.recount import recount
 from tests.association.governance.vote_helpers import (
@@ -28,15 +28,12 @@ from tests.association.governance.vote_helpers import (
     create_open_assembly,
     create_resolution,
 )
-from tests.association.people.accounts.helpers import reauthenticate, sign_in
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@shared_fixture
-def meeting():
-    return create_open_assembly()
+meeting = shared_fixture(vote_helpers.meeting)
 
 
 @shared_fixture
@@ -150,9 +147,8 @@ def test_secret_vote_hides_figures_that_would_reveal_a_voter(meeting):
     assert render_result_sheet_pdf(ballot.result_sheet).startswith(b"%PDF")
 
 
-def test_secret_ballot_cannot_close_after_only_its_first_voters(monkeypatch):
+def test_secret_ballot_cannot_close_after_only_its_first_voters(meeting, monkeypatch):
     monkeypatch.setattr(counting, "MIN_NON_VOTERS_IF_CUT_SHORT", 6)
-    meeting = create_open_assembly()
     ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True, by_phone=True)
     cast_member_vote(ballot, meeting, "Hôpitaux 1", FOR)
     cast_member_vote(ballot, meeting, "Hôpitaux 2", AGAINST)
@@ -161,25 +157,14 @@ def test_secret_ballot_cannot_close_after_only_its_first_voters(monkeypatch):
         counting.close_without_manual_count(ballot=ballot)
 
 
-def test_secret_ballot_cannot_close_after_one_person_voted_for_several(monkeypatch):
+def test_secret_ballot_cannot_close_after_one_person_voted_for_several(meeting, monkeypatch):
     monkeypatch.setattr(counting, "MIN_NON_VOTERS_IF_CUT_SHORT", 1)
-    meeting = create_open_assembly()
     ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True, by_phone=True)
     voted = list(ballot.electors.order_by("pk").values_list("caster", flat=True)[:5])
     ballot.electors.filter(caster__in=voted).update(voted=True)
     assert not counting._is_cut_short(ballot)
     Presence.objects.filter(participant__in=voted[1:]).update(person=factories.create_person())
     assert counting._is_cut_short(ballot)
-
-
-def test_personal_data_export_omits_confidential_resolutions(meeting, client, site):
-    ballots.open_ballot(resolution=create_resolution(meeting), secret=False, by_phone=True)
-    Resolution.objects.update(text="Licencier le directeur")
-    sign_in(client, create_account_for(get_participant(meeting, "Hôpitaux 1").person))
-    reauthenticate(client)
-    assert "Licencier" in client.get("/espace/donnees/telecharger/").text
-    meeting.items.update(audience=meeting.items.model.Audience.CONFIDENTIAL)
-    assert "Licencier" not in client.get("/espace/donnees/telecharger/").text
 
 
 def test_upgrade_gives_a_ballot_the_votes_of_its_roll(meeting):

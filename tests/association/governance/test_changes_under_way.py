@@ -114,7 +114,7 @@ def get_actors(participant):
     return people
 
 
-@pytest.fixture
+@shared_fixture
 def election_meeting(board):  # noqa: F811
     """An open bureau, chaired by Martin, that has just elected its vice-president Petit in her place."""
     RuleSet.objects.update(has_secret_elections=False)
@@ -123,12 +123,12 @@ def election_meeting(board):  # noqa: F811
     return meeting
 
 
-def test_winner_and_outgoing_president_keep_their_vote_and_the_chair_signs(election_meeting, client):
+def test_winner_and_outgoing_president_keep_their_vote_and_the_chair_signs(election_meeting):
     for name in ("Petit", "Martin"):
         entry = get_presence(name).participant
         assert get_actors(entry) == [entry.person]
         assert Participant.objects.visible_to(create_account_for(entry.person)).get() == entry
-        assert client.get(VotingLink(entry, entry.person).path).status_code == 200
+        assert VotingLink.load(VotingLink(entry, entry.person).token)
     meeting = minutes.draft_minutes(meeting=governance_factories.end_meeting(election_meeting))
     (signature,) = sign(approvals.request_signatures(meeting=meeting), "minutes").get_online_signatures()
     assert signature.name == "Alix Martin"

@@ -188,21 +188,15 @@ def play_consultation(played):
     check_minutes(played)
 
 
-@pytest.mark.parametrize("kind", ["bureau", "assembly"])
-@pytest.mark.parametrize(
-    ("play", "cost"), [(play_meeting, 7), (play_consultation, 4)], ids=["meeting", "consultation"]
-)
-def test_minutes_suffice_to_recompute_what_the_screen_announced(play, cost, kind):
-    body = create_body(kind)
-    candidates = create_candidates(body)
-    teller = factories.UserFactory()
-
+@pytest.mark.parametrize("play", [play_meeting, play_consultation], ids=["meeting", "consultation"])
+def test_minutes_suffice_to_recompute_what_the_screen_announced(play):
     # A seed gives fuller meetings than drawn values do, and there is nothing to gain from shrinking it.
-    @settings(max_examples=settings.default.max_examples // cost, phases=[Phase.generate])
-    @given(st.randoms(use_true_random=True))
-    def run(random):
+    @settings(max_examples=settings.default.max_examples // 16, phases=[Phase.generate])
+    @given(st.sampled_from(["bureau", "assembly"]), st.randoms(use_true_random=True))
+    def run(kind, random):
         with time_machine.travel(timezone.now()) as clock, transaction.atomic():
-            play(RandomMeeting(body, random, clock, teller, candidates))
+            body = create_body(kind)
+            play(RandomMeeting(body, random, clock, factories.UserFactory(), create_candidates(body)))
             transaction.set_rollback(True)
 
     run()

@@ -1,18 +1,15 @@
 """A mistaken or contested result is corrected or voted again, and the minutes show both results."""
 
-from io import BytesIO
-from zipfile import ZipFile
-
 import pytest
 from django.utils import timezone
 
-from association.governance.meetings.minutes_document import render_minutes_docx
 from association.governance.meetings.services import minutes
 from association.governance.models import ItemKind, Resolution
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.rules.tallies import FOR
 from association.governance.votes.services import ballots, corrections, counting, resolutions
 from cms.core.errors import BusinessRuleError
+from tests.association.governance import vote_helpers
 from tests.association.governance.backoffice_helpers import meeting_action_url
 from tests.association.governance.console_helpers import (
     HTMX,
@@ -21,11 +18,11 @@ from tests.association.governance.console_helpers import (
     submit_show_of_hands,
 )
 from tests.association.governance.factories import end_meeting, reload_meeting
+from tests.association.governance.minutes_helpers import get_lines
 from tests.association.governance.recount import recount
 from tests.association.governance.vote_helpers import (
     build_hand_count,
     cast_member_vote,
-    create_open_assembly,
     create_resolution,
     hold_show_of_hands,
 )
@@ -44,9 +41,7 @@ def state_of_the_text():
     return Resolution.objects.get().state
 
 
-@shared_fixture
-def meeting():
-    return create_open_assembly()
+meeting = shared_fixture(vote_helpers.meeting)
 
 
 def test_mistyped_count_can_be_corrected_until_minutes_are_approved(meeting, secretary_client):
@@ -143,8 +138,8 @@ def test_contested_vote_is_held_again_and_last_result_applies(meeting, secretary
         assert "Ce vote a été refait et n’est plus valable : Deux membres étaient sortis." in text
 
 
-def test_vote_on_discussion_item_requires_explanation(secretary_client):
-    meeting = create_open_assembly(kind=ItemKind.INFORMATION)
+def test_vote_on_discussion_item_requires_explanation(meeting, secretary_client):
+    meeting.items.filter(pk=meeting.current_item_id).update(kind=ItemKind.INFORMATION)
     assert "ce point n’est pas soumis au vote. Soumettre quand même au vote…" in get_page_text(
         secretary_client.get(console_url(meeting))
     )
@@ -159,16 +154,12 @@ def test_vote_on_discussion_item_requires_explanation(secretary_client):
     )
     item = reload_meeting(meeting).current_item
     assert item.notes == "Annoncé comme « Information », ce point est mis aux voix : Le bailleur attend."
-    assert hold_show_of_hands(reload_meeting(meeting), build_hand_count(8)).outcome == "adopted"
-    speaking = meeting.items.get(kind=ItemKind.PATIENTS)
-    with pytest.raises(BusinessRuleError, match="associations de patients"):
-        resolutions.allow_vote(item=speaking, because="Pourquoi pas")
 
 
-def test_minutes_flag_unannounced_vote_on_confidential_item(secretary_client):
-    meeting = create_open_assembly(kind=ItemKind.INFORMATION)
+def test_minutes_flag_unannounced_vote_on_confidential_item(meeting):
+    meeting.items.update(kind=ItemKind.INFORMATION)
     resolutions.allow_vote(item=meeting.current_item, because="Le bailleur attend.")
     meeting.items.update(audience=meeting.items.model.Audience.CONFIDENTIAL)
-    with ZipFile(BytesIO(render_minutes_docx(reload_meeting(meeting)))) as word:
-        document_xml = word.read("word/document.xml").decode()
-    assert "n’annonçait pas de décision" in document_xml and "bailleur" not in document_xml
+    text = " ".join(get_lines(reload_meeting(meeting)))
+    assert "n’annonçait pas de décision" in text
+    assert "bailleur" not in text

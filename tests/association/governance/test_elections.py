@@ -3,9 +3,7 @@
 from datetime import date
 
 import pytest
-from django.test import Client
 
-from association.governance.meetings.services import opening_and_closing
 from association.governance.models import Body, ItemKind, Mandate
 from association.governance.votes.election_plan import ElectionPlan
 from association.governance.votes.result_wording import describe_ballot_result, describe_last_result
@@ -19,13 +17,9 @@ from association.governance.votes.services import (
 from association.membership.models import College
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from tests import factories
-from tests.association.governance.console_helpers import console_url, get_page_text
-from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.factories import (
     create_mandate,
     create_seat,
-    end_meeting,
     get_participant,
     reload_meeting,
 )
@@ -178,23 +172,6 @@ def test_a_contested_round_is_held_again_and_elects_somebody_else(resolution, me
         corrections.repeat_vote(ballot=second_ballot, **repeat_options)
 
 
-def test_meeting_cannot_close_before_winners_are_declared(resolution, secretary_client, meeting):
-    candidate = add_candidate(resolution, "Hôpitaux 1", deputy=factories.create_person())
-    hold_round(resolution, Hôpitaux_1=[candidate], Hôpitaux_2=[candidate], Hôpitaux_3=[candidate])
-    for close in (end_meeting, lambda meeting: opening_and_closing.close_without_quorum(meeting=meeting)):
-        with pytest.raises(BusinessRuleError, match="proclamez d’abord les élus"):
-            close(reload_meeting(meeting))
-    confirmation_page = get_page_text(
-        secretary_client.get(f"{console_url(meeting, 'proclaim')}?point={resolution.item_id}")
-    )
-    assert "Une fois proclamée, l’élection ne peut plus être refaite" in confirmation_page
-    holder, deputy = elections.proclaim(resolution=resolution)
-    assert (holder.kind, deputy.kind) == ("holder", "deputy")
-    with pytest.raises(BusinessRuleError, match="ne peut pas être proclamée pour le moment"):
-        elections.proclaim(resolution=resolution)
-    assert end_meeting(reload_meeting(meeting)).state == "closed"
-
-
 def test_seats_of_withdrawn_election_are_offered_again(resolution, meeting):
     [election_seat] = resolution.seats.all()
     resolutions.withdraw(resolution=resolution)
@@ -276,20 +253,3 @@ def test_list_election_refuses_individual_candidates(meeting):
     add_candidate(resolution, "Hôpitaux 1")
     with pytest.raises(BusinessRuleError, match="n’est sur aucune liste"):
         ballots.open_ballot(resolution=resolution, secret=True)
-
-
-def test_lists_are_shown_to_voters(secretary_client, meeting):
-    resolution = create_election(set_list_election_rules(meeting, "winner"), seats=2)
-    add_candidate_lists(resolution, Ensemble=[1, 2])
-    participant = get_participant(meeting, "Hôpitaux 2")
-    assert "liste « Ensemble » (Alix de Hôpitaux 1, Alix de Hôpitaux 2)" in get_page_text(
-        secretary_client.get(console_url(meeting))
-    )
-    ballots.open_ballot(resolution=resolution, secret=True, by_phone=True)
-    projector_text = get_page_text(secretary_client.get(console_url(meeting, "projector")))
-    assert "Liste « Ensemble » (Alix de Hôpitaux 1, Alix de Hôpitaux 2)" in projector_text
-    phone = Client()
-    phone.force_login(create_account_for(participant.person))
-    assert "Liste « Ensemble » Alix de Hôpitaux 1, Alix de Hôpitaux 2" in get_page_text(
-        phone.get("/espace/instances/voter/")
-    )

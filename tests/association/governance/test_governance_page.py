@@ -49,10 +49,6 @@ def sits(board, last_name, organisation=None, **fields):
     return person
 
 
-def test_page_without_bodies_shows_empty_state(client, site):
-    assert "Pas encore d’instance" in client.get("/instances/").text
-
-
 def test_each_body_shows_purpose_and_president(client, board):
     sits(board, "Petit", office="treasurer")
     sits(board, "Roux", office="president")

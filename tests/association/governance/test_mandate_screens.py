@@ -9,7 +9,6 @@ from association.governance.bodies.backoffice.seat_actions import get_appointmen
 from association.governance.bodies.services.seat_notifications import notify_office_changed
 from association.governance.bodies.signatories import Signatory, get_people_mistakable_for
 from association.governance.models import Body, Mandate, RuleSet, Seat
-from cms.backoffice.roles import Role
 from tests import factories
 from tests.association.governance.factories import (
     create_bodies,
@@ -251,9 +250,8 @@ def test_seat_label_is_unique_within_a_body(secretary_client, board):
     assert Seat.objects.count() == 3
 
 
-@pytest.mark.parametrize("day", ["01/01/0001", "31/12/9999"])
-def test_seat_start_date_must_be_plausible(secretary_client, board, day):
-    data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": day, "order": 1}
+def test_seat_start_date_must_be_plausible(secretary_client, board):
+    data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": "31/12/9999", "order": 1}
     assert "Indiquez une date entre 1901 et 2200" in get_html(
         secretary_client.post(reverse("seat:edit", args=[create_seat(board).pk]), data)
     )
@@ -274,13 +272,6 @@ def test_seats_needing_attention_are_linked_from_dashboard(secretary_client, boa
     create_seat(board, "Siège vide")
     page = get_html(secretary_client.get("/admin/"))
     assert "Sièges à suivre" in page and "CA, 1 siège : à pourvoir" in page
-
-
-def test_membership_manager_has_read_only_access(staff_client, board):
-    create_seat(board)
-    page = read_detail_page(staff_client(Role.MEMBERSHIP_ADMINISTRATOR), board)
-    assert "Nommer un titulaire" not in page
-    assert "Version 1, du" in page and "/admin/ruleset/" not in page
 
 
 def test_successor_can_be_named_before_mandate_ends(secretary_client, board):

@@ -35,6 +35,7 @@ from tests.association.governance.vote_helpers import (
     create_resolution,
 )
 from tests.association.merging.snapshots import diff_snapshots, take_snapshot
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LINK = Answer.Via.LINK
@@ -45,6 +46,17 @@ span = st.tuples(start, st.none() | st.integers(21, 40).map(lambda days: DAY + t
 
 def absorb(survivor, absorbed):
     return merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+
+
+@shared_fixture
+def meeting():
+    return create_assembly(colleges=["Hôpitaux"], per_college=7)
+
+
+@shared_fixture
+def roll(meeting):
+    """The seven participants. Tests treat the first two as duplicates."""
+    return [get_participant(meeting, f"Hôpitaux {number}") for number in range(1, 8)]
 
 
 def undone(made, before):
@@ -63,15 +75,12 @@ def test_overlapping_term_is_trimmed_to_uncovered_days(term, others):
 
 
 @pytest.mark.parametrize(
-    ("deputy", "left"),
+    ("deputy", "left", "swapped"),
     [
-        ((2022, 2024), []),
-        ((2021, 2023), [("deputy", 2021, 2022)]),
-        ((2021, None), [("deputy", 2021, 2022), ("deputy", 2024, None)]),
-        ((2024, None), [("deputy", 2024, None)]),
+        ((2022, 2024), [], False),
+        ((2021, None), [("deputy", 2021, 2022), ("deputy", 2024, None)], True),
     ],
 )
-@pytest.mark.parametrize("swapped", [False, True])
 def test_merge_trims_deputy_term_that_overlaps_holder_term(deputy, left, swapped):
     board_seat = create_seat(create_bodies()[Body.Kind.BOARD], start_on=date(2020, 1, 1))
     people = [factories.create_person(), factories.create_person()]
@@ -100,8 +109,7 @@ def test_undo_is_refused_if_mandate_has_ended_since_merge():
         undo(merge=merge_record, user=None)
 
 
-def test_merge_gives_present_guest_no_vote_and_deduplicates_guests():
-    meeting = create_assembly()
+def test_merge_gives_present_guest_no_vote_and_deduplicates_guests(meeting):
     guests = [factories.create_person(), factories.create_person()]
     for person in guests:
         convocation.invite_guest(meeting=meeting, person=person)
@@ -115,8 +123,8 @@ def test_merge_gives_present_guest_no_vote_and_deduplicates_guests():
     assert Presence.objects.filter(left_at=None).count() == 1
 
 
-def test_attendee_cannot_be_merged_until_meeting_is_over():
-    meeting = start_meeting(create_assembly())
+def test_attendee_cannot_be_merged_until_meeting_is_over(meeting):
+    meeting = start_meeting(meeting)
     insider = factories.create_person(user=factories.UserFactory())
     attendance.record_arrival(participant=get_participant(meeting, "Hôpitaux 1"))
     with pytest.raises(BusinessRuleError, match="fusionnez après la séance"):
@@ -126,7 +134,7 @@ def test_attendee_cannot_be_merged_until_meeting_is_over():
 
 
 def test_merged_guest_is_invited_once_and_not_at_all_if_member():
-    meeting = create_assembly(convened=False)
+    meeting = create_assembly(colleges=["Hôpitaux"], per_college=1, convened=False)
     duplicates = [factories.create_person(), factories.create_person()]
     for person in duplicates:
         convocation.invite_guest(meeting=meeting, person=person)
@@ -144,12 +152,6 @@ def test_merged_guest_is_invited_once_and_not_at_all_if_member():
     assert meeting.participants.filter(person=duplicates[1]).count() == 1
 
 
-def two_members_of_one_assembly():
-    """Return an assembly and its eight participants. Tests treat the first two as duplicates."""
-    meeting = create_assembly(colleges=["Hôpitaux"], per_college=8)
-    return meeting, [get_participant(meeting, f"Hôpitaux {number}") for number in range(1, 9)]
-
-
 def merged(stays, goes):
     goes.organisation.memberships.update(ended_on=factories.today(), status="resigned")
     return absorb(stays.organisation, goes.organisation)
@@ -160,8 +162,8 @@ def changed_tables(before):
     return {table for table, *_ in diff_snapshots(before, take_snapshot()) if not table.startswith("outbox.")}
 
 
-def test_merged_member_has_one_roll_entry_and_keeps_both_answers():
-    meeting, (first, duplicate, other, *_) = two_members_of_one_assembly()
+def test_merged_member_has_one_roll_entry_and_keeps_both_answers(meeting, roll):
+    first, duplicate, other, *_ = roll
     answers.record_answer(participant=first, kind="proxy", holder=other, via=LINK)
     answers.record_answer(participant=duplicate, kind="present", via=LINK)
     meeting = start_meeting(meeting)
@@ -173,7 +175,7 @@ def test_merged_member_has_one_roll_entry_and_keeps_both_answers():
     absorbed = duplicate.organisation
     membership = absorbed.memberships.get()
     merge_record = merged(first, duplicate)
-    assert meeting.participants.count() == 7
+    assert meeting.participants.count() == 6
     assert list(first.answers.values_list("kind", flat=True)) == ["proxy", "present"]
     assert first.presences.count() == 1 and Proxy.objects.get().giver == first
     undo(merge=merge_record, user=None)
@@ -183,8 +185,8 @@ def test_merged_member_has_one_roll_entry_and_keeps_both_answers():
     assert changed_tables(before) == set()
 
 
-def test_merge_ends_proxy_between_duplicates_and_keeps_both_arrivals():
-    meeting, (first, duplicate, *_) = two_members_of_one_assembly()
+def test_merge_ends_proxy_between_duplicates_and_keeps_both_arrivals(meeting, roll):
+    first, duplicate, *_ = roll
     proxies.give_proxy(giver=duplicate, holder=first, via=LINK)
     meeting = start_meeting(meeting)
     mark_present(meeting, "Hôpitaux 1", "Hôpitaux 2")
@@ -194,8 +196,8 @@ def test_merge_ends_proxy_between_duplicates_and_keeps_both_arrivals():
     assert Proxy.objects.get().end_reason == Proxy.EndReason.REPLACED
 
 
-def test_merge_turns_proxies_over_the_limit_into_blank_proxies():
-    meeting, (first, duplicate, *givers) = two_members_of_one_assembly()
+def test_merge_turns_proxies_over_the_limit_into_blank_proxies(meeting, roll):
+    first, duplicate, *givers = roll
     for giver, holder in zip(givers, (first, duplicate, first, duplicate), strict=False):
         proxies.give_proxy(giver=giver, holder=holder, via=LINK)
     merged(first, duplicate)

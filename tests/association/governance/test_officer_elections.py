@@ -22,7 +22,6 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from tests import factories
-from tests.association.governance.console_helpers import console_url, get_page_text
 from tests.association.governance.factories import (
     create_bodies,
     create_college,
@@ -202,14 +201,6 @@ def test_extract_and_minutes_name_the_office_and_the_term_as_voted(meeting):
     text = parse_pdf(extract_pdf(Resolution.objects.get())).words
     assert term in text and "Le quorum est atteint" in text
     assert term in parse_pdf(render_minutes_pdf(reload_meeting(meeting))).words
-
-
-def test_proclamation_warns_of_a_second_seat(secretary_client, meeting):
-    election = prepare(meeting, "Secrétariat", "Trésorerie")
-    stand(election, "Dumas", "Trésorerie")
-    hold_round(election, [[election.candidates.get(post_name="Trésorerie")]] * 5)
-    page = get_page_text(secretary_client.get(f"{console_url(meeting, 'proclaim')}?point={election.item_id}"))
-    assert "Noé Dumas garde aussi un autre siège" in page
 
 
 def test_office_that_somebody_held_can_be_opened_to_candidates_of_every_college(secretary_client, meeting):

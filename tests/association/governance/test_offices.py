@@ -188,11 +188,10 @@ def test_upgrade_keeps_each_office_on_the_body_where_it_is_held(board):
     assert AuditEntry.objects.for_instance(vacant).get().values == {"office": ["Trésorerie", ""]}
 
 
-def test_term_is_shown_and_can_be_changed_at_the_proclamation(board, secretary_client):
+def test_term_is_shown_and_can_be_changed_at_the_proclamation(meeting, secretary_client):
     held = Mandate.objects.filter(seat__label="Bureau 0")
     last_day = today() + timedelta(days=400)
     held.update(end_on=today() + timedelta(days=171))
-    meeting = start_full_meeting(board)
     election = prepare_election(meeting, "Petit", "Bureau 0")
     ballot = ballots.open_ballot(resolution=election)
     counting.enter_count(ballot=ballot, tallies=[Tally(4, 0, 0, {ballot.options[0]: 4})], user=None)
@@ -205,10 +204,9 @@ def test_term_is_shown_and_can_be_changed_at_the_proclamation(board, secretary_c
 
 
 def test_election_of_a_meeting_convened_outside_can_be_prepared_and_defaults_to_paper(
-    board, secretary_client
+    board, meeting, secretary_client
 ):
     board.rule_sets.update(has_secret_elections=True)
-    meeting = start_full_meeting(board)
     board.meetings.update(outside_convocation="par courrier")
     for page in (meeting.get_run_url(), console_url(meeting)):
         assert reverse("meeting:election", args=[meeting.pk]) in secretary_client.get(page).text

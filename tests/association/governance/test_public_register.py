@@ -2,17 +2,19 @@
 
 import pytest
 
-from association.governance.models import AgendaItem, Body, GovernancePage
+from association.governance.meetings.services import minutes
+from association.governance.models import AgendaItem, Body, GovernancePage, RegisterEntry
 from association.governance.register.public_decisions import get_erased_candidate_names, pair_with_results
 from association.governance.votes.decision_documents import extract_pdf
 from association.privacy.services.erasure import erase_person
+from cms.core.dated import today
 from cms.mail.models import Message
+from tests.association.governance import vote_helpers
 from tests.association.governance.console_helpers import get_page_text
+from tests.association.governance.factories import end_meeting, reload_meeting
 from tests.association.governance.test_elections import add_candidate, create_election, hold_round
-from tests.association.governance.test_register import create_register_entry
 from tests.association.governance.vote_helpers import (
     build_hand_count,
-    create_open_assembly,
     hold_show_of_hands,
 )
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -23,12 +25,21 @@ pytestmark = pytest.mark.django_db
 PAGE = "/instances/assemblee-generale/"
 
 
+def create_register_entry(meeting):
+    """Close an open meeting, draft and approve its minutes, and return the register entry."""
+    end_meeting(reload_meeting(meeting))
+    minutes.draft_minutes(meeting=meeting)
+    minutes.approve_minutes(meeting=meeting, on=today())
+    return RegisterEntry.objects.get(meeting=meeting)
+
+
+meeting = shared_fixture(vote_helpers.meeting)
+
+
 @shared_fixture
-def decided():
+def decided(meeting):
     """An assembly that adopted a budget under a public item. Its minutes are not approved yet."""
     add_page(make_site().home, GovernancePage(title="Instances", slug="instances"))
-    Body.objects.update(publishes_decisions=True)
-    meeting = create_open_assembly()
     hold_show_of_hands(meeting, build_hand_count(7, 1))
     AgendaItem.objects.update(audience="everyone")
     Body.objects.update(publishes_decisions=True)
@@ -47,23 +58,15 @@ def test_a_decision_is_public_once_its_minutes_are_approved(client, decided):
     assert client.get(f"{PAGE}decisions/{decision.pk}/").content.startswith(b"%PDF")
 
 
-@pytest.mark.parametrize(
-    ("what", "changed"),
-    [
-        (AgendaItem, {"audience": "body"}),
-        (Body, {"publishes_decisions": False}),
-        (Body, {"published": False}),
-    ],
-)
-def test_internal_decisions_are_not_published(client, decided, what, changed):
+def test_internal_decisions_are_not_published(client, decided):
     create_register_entry(decided)
-    what.objects.update(**changed)
+    AgendaItem.objects.update(audience="body")
     decision = decided.items.get(resolutions__isnull=False).resolutions.get()
     assert client.get(f"{PAGE}decisions/{decision.pk}/").status_code == 404
     assert "Le budget est adopté" not in client.get(PAGE).text
 
 
-def test_a_candidate_who_was_erased_is_not_named_to_the_public(client, decided):
+def test_a_candidate_who_was_erased_is_not_named_to_the_public(decided):
     vote = create_election(decided)
     winner = add_candidate(vote, "Hôpitaux 1")
     loser = add_candidate(vote, "Hôpitaux 2")

@@ -435,3 +435,18 @@ def test_written_vote_awaits_its_ballot_until_one_is_opened_and_not_cancelled():
         resolution = row_factories.create_ballot(participant.meeting, state=state).resolution
         votes[state] = resolution.written_votes.create(participant=participant, text="Texte", choice=[])
     assert list(WrittenVote.objects.awaiting_ballot()) == [votes["void"]]
+
+
+def test_only_another_holder_takes_away_the_right_to_answer():
+    anne = create_person_with_account()
+    meeting = row_factories.create_meeting()
+    shared = create_representative(
+        factories.create_person(), create_representative(anne, kind="deputy"), kind="deputy"
+    )
+    seat = row_factories.create_mandate(kind="deputy").seat
+    own = {
+        row_factories.create_participant(meeting, organisation=shared),
+        row_factories.create_participant(meeting, seat=seat),
+        row_factories.create_participant(meeting, seat=row_factories.create_mandate(anne).seat, person=None),
+    }
+    assert get_matching_rows(Participant.objects.with_right_to_answer(anne.user), "can_answer") == own

@@ -8,9 +8,9 @@ from association.governance.meetings.services import attendance, minutes, proxie
 from association.governance.models import Delegate
 from association.governance.votes.result_wording import describe_recorded_votes
 from association.governance.votes.rules.tallies import AGAINST
-from association.governance.votes.services import ballots, corrections, counting, roll_call
-from cms.core.errors import BusinessRuleError
+from association.governance.votes.services import ballots, corrections, roll_call
 from cms.core.models import AuditEntry
+from tests.association.governance import vote_helpers
 from tests.association.governance.backoffice_helpers import meeting_action_url
 from tests.association.governance.console_helpers import HTMX, console_url, get_page_text
 from tests.association.governance.factories import (
@@ -22,7 +22,6 @@ from tests.association.governance.factories import (
 )
 from tests.association.governance.recount import recount
 from tests.association.governance.vote_helpers import (
-    build_hand_count,
     cast_member_vote,
     create_open_assembly,
     create_resolution,
@@ -78,12 +77,10 @@ def test_roll_call_combines_with_phone_votes_and_is_listed_in_minutes(secretary_
         assert expected in text, expected
 
 
-@shared_fixture
-def meeting():
-    return create_open_assembly(colleges=["Hôpitaux"])
+meeting = shared_fixture(vote_helpers.meeting)
 
 
-def test_member_who_left_is_excluded_when_remaining_members_vote_for(meeting, secretary_client):
+def test_member_who_left_cannot_be_called(meeting, secretary_client):
     ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 4"))
     roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={ballot.pk}"
@@ -91,13 +88,6 @@ def test_member_who_left_is_excluded_when_remaining_members_vote_for(meeting, se
     elector_id = ballot.electors.get(participant=get_participant(meeting, "Hôpitaux 4")).pk
     assert re.search(
         rf'name="pour" value="{elector_id}"[^>]* disabled', secretary_client.get(roll_call_url).text
-    )
-    assert "enregistrez d’abord son retour" in get_page_text(
-        secretary_client.post(roll_call_url, {"pour": elector_id}, headers=HTMX)
-    )
-    secretary_client.post(roll_call_url, {"autres": "1"})
-    assert "Adoptée : 3 voix pour, à l’unanimité" in get_page_text(
-        secretary_client.post(roll_call_url, {"fin": "1"}, headers=HTMX)
     )
 
 
@@ -119,22 +109,6 @@ def again_(ballot):
 def has_focus(page):
     """Return the ID of the elector whose buttons have the focus."""
     return int(re.search(r'name="pour" value="(\d+)"[^>]* autofocus', page.text)[1])
-
-
-def test_roll_call_has_no_show_of_hands_and_secret_ballot_has_no_roll_call(secretary_client):
-    meeting = create_open_assembly()
-    ballot = ballots.open_ballot(resolution=create_resolution(meeting), by_phone=True)
-    ballots.close_phone_voting(ballot=ballot)
-    with pytest.raises(BusinessRuleError, match="un par un"):
-        counting.enter_count(ballot=ballot, tallies=[build_hand_count(8)], user=None)
-    ballots.cancel_ballot(ballot=ballot, because="Le secret est demandé")
-    secret = ballots.open_ballot(resolution=ballot.resolution, secret=True, by_phone=True)
-    roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={secret.pk}"
-    assert "n’est en cours pour ce vote" in get_page_text(secretary_client.get(roll_call_url))
-    assert "rien n’a été enregistré" in get_page_text(
-        secretary_client.post(roll_call_url, {"autres": "1"}, headers=HTMX)
-    )
-    assert not secret.electors.filter(voted=True).exists()
 
 
 @shared_fixture

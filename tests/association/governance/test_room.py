@@ -12,12 +12,12 @@ from association.governance.votes.services import interests, resolutions
 from association.governance.votes.services.show_of_hands import get_fingerprint, record_unanimous_vote
 from association.membership.models import College
 from cms.core.errors import BusinessRuleError
+from tests.association.governance import vote_helpers
 from tests.association.governance.console_helpers import HTMX, console_url, get_page_text
 from tests.association.governance.factories import create_seat, get_participant, reload_meeting
 from tests.association.governance.recount import recount
 from tests.association.governance.vote_helpers import (
     cast_member_vote,
-    create_open_assembly,
     create_resolution,
 )
 from tests.shared_fixtures import shared_fixture
@@ -26,9 +26,7 @@ pytestmark = pytest.mark.django_db
 COLLEGES = ("Hôpitaux", "Libéraux")
 
 
-@shared_fixture
-def meeting():
-    return create_open_assembly(colleges=COLLEGES)
+meeting = shared_fixture(vote_helpers.meeting)
 
 
 def get_button_value(page, name):

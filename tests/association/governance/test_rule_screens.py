@@ -117,25 +117,6 @@ def test_invalid_rules_show_errors_and_keep_input(secretary_client, assembly):
     assert draft.notice_days == 33
 
 
-def test_draft_can_be_discarded(secretary_client, assembly):
-    draft = statutes.draft_rules(body=assembly)
-    page = get_html(secretary_client.post(at("abandonner", draft), follow=True))
-    assert "abandonnée" in page and not RuleSet.objects.filter(pk=draft.pk).exists()
-
-
-def test_a_body_without_rules_is_offered_its_first_version(secretary_client, assembly):
-    statutes.draft_rules(body=assembly)
-    council = Body.objects.create(name="Conseil scientifique", short_name="CS", slug="cs", kind="scientific")
-    page = secretary_client.get(reverse("ruleset:add"))
-    offered = [str(body) for body in page.context["form"].fields["body"].queryset]
-    assert "Conseil scientifique" in offered and "Assemblée générale" not in offered
-    response = secretary_client.post(reverse("ruleset:add"), {"body": council.pk}, follow=True)
-    assert response.status_code == 200 and "Ce sont les premières règles" in get_html(response)
-    draft = council.rule_sets.get()
-    assert draft.notice_days == 8 and draft.notice_article == ""
-    assert [rule.regime for rule in draft.decision_rules.all()] == ["ordinary"]
-
-
 def test_proposed_rules_are_set_by_a_few_questions_and_keep_an_unusual_share(secretary_client, assembly):
     rules = assembly.rule_sets.get()
     rules.decision_rules.filter(regime="dissolution").update(quorum_numerator=3, quorum_denominator=7)

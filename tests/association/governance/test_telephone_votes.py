@@ -12,13 +12,14 @@ from association.governance.models import Participant, RuleSet, SecretVote
 from association.governance.votes.receipts import make_vote_receipt
 from association.governance.votes.services import ballots, counting, voting_codes
 from cms.core.models import AuditEntry
+from tests.association.governance import vote_helpers
 from tests.association.governance.console_helpers import console_url, get_page_text
 from tests.association.governance.convocation_helpers import (
     create_account_for,
     get_voting_link,
 )
 from tests.association.governance.factories import create_deputy, get_participant
-from tests.association.governance.vote_helpers import create_open_assembly, create_resolution
+from tests.association.governance.vote_helpers import create_resolution
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -36,9 +37,7 @@ def vote_form_data(phone, choice, page=PAGE):
     return dict(fields) | {"choix": choice}
 
 
-@shared_fixture
-def meeting():
-    return create_open_assembly()
+meeting = shared_fixture(vote_helpers.meeting)
 
 
 def test_open_vote_is_shown_to_voter_and_editable_until_close(meeting):
@@ -154,7 +153,7 @@ def test_wrong_code_is_logged_without_its_value(client, site, caplog):
     assert line == {"event": "voting_code_refused", "ip": "127.0.0.1"}
 
 
-def test_audit_log_records_signed_in_user_who_enters_a_code(secretary_client):
-    code = voting_codes.issue_code(participant=get_participant(create_open_assembly(), "Hôpitaux 1"))
+def test_audit_log_records_signed_in_user_who_enters_a_code(meeting, secretary_client):
+    code = voting_codes.issue_code(participant=get_participant(meeting, "Hôpitaux 1"))
     secretary_client.post("/vote/", {"code": code})
     assert AuditEntry.objects.get(action="governance.use_voting_code").user

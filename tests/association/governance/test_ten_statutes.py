@@ -18,6 +18,7 @@ from association.organisations.models import OrganisationType
 from tests.association.governance.backoffice_helpers import build_post_data
 from tests.association.governance.factories import create_bodies, create_college
 from tests.cms.backoffice.helpers import get_html
+from tests.shared_fixtures import shared_fixture
 
 ASSEMBLY = Body.Kind.ASSEMBLY
 BOARD = Body.Kind.BOARD
@@ -198,11 +199,19 @@ def needed(loaded_statutes, rule, whole):
     return decision.quorum_rule(second_call=kind == "second").share.get_minimum(whole)
 
 
-@pytest.mark.django_db
+@shared_fixture
+def colleges():
+    return {name: create_college(name) for name in ("Hôpitaux", "Partenaires")}
+
+
+@shared_fixture
+def drafts(colleges):
+    return {kind: statutes.draft_rules(body=body) for kind, body in create_bodies().items()}
+
+
 @pytest.mark.parametrize("text", TEXTS, ids=lambda text: text.name)
-def test_statutes_entered_in_form_give_expected_thresholds_and_wording(text, secretary_client):
-    colleges = {item.name: item for item in (create_college("Hôpitaux"), create_college("Partenaires"))}
-    draft = statutes.draft_rules(body=create_bodies()[text.body])
+def test_statutes_entered_in_form_give_expected_thresholds_and_wording(text, colleges, drafts):
+    draft = drafts[text.body]
     default_voices = {"voices": dict.fromkeys((item.pk for item in colleges.values()), 1)}
     types = {OrganisationType(pk=pk, label=label): None for pk, label in TYPES.items()}
     form_kwargs = default_voices | {"instance": draft, "colleges": College.objects.all(), "types": types}
@@ -222,6 +231,8 @@ def test_statutes_entered_in_form_give_expected_thresholds_and_wording(text, sec
     )
     for phrase in text.read:
         assert phrase in rules_text.replace("\u00a0", " "), phrase
-    page = get_html(secretary_client.get(f"/admin/ruleset/modifier/{draft.pk}/"))
-    for phrase in text.unsaid:
-        assert phrase in page, phrase
+
+
+def test_form_names_the_rules_that_it_cannot_express(secretary_client, drafts):
+    page = get_html(secretary_client.get(f"/admin/ruleset/modifier/{drafts[ASSEMBLY].pk}/"))
+    assert [phrase for text in TEXTS for phrase in text.unsaid if phrase not in page] == []

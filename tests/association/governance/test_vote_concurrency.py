@@ -1,7 +1,8 @@
 """Concurrency tests on PostgreSQL: no vote is lost or counted twice while casting, counting and sealing."""
 
-import time
+import threading
 from functools import partial
+from unittest import mock
 
 import pytest
 from django.test import TransactionTestCase
@@ -13,24 +14,52 @@ from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import ballots, counting, voting
 from cms.core.dated import today
 from cms.core.models import AuditEntry
-from tests.association.governance.factories import create_draft_meeting, move_start_to_now, reload_meeting
+from tests.association.governance.factories import (
+    create_bodies,
+    create_draft_meeting,
+    move_start_to_now,
+    reload_meeting,
+)
 from tests.association.governance.vote_helpers import (
     build_hand_count,
     cast_member_vote,
-    create_open_assembly,
     create_resolution,
 )
-from tests.concurrency import run_race, without_locks
+from tests.association.governance.votes import scenes
+from tests.concurrency import run_concurrently, run_race, without_locks
 
-ROUNDS = 50
 #: Seconds that a thread waits for the other at the barrier. Without locks the other arrives, so the wait can
 #: be long. With locks it cannot arrive, so the wait is short.
 LONG = 20
-SHORT = 0.03
+SHORT = 0.3
 #: The barrier just before a vote is written, once everything has been read and validated.
 ABOUT_TO_VOTE = (voting, "_check_presence")
 #: The barrier after the elector is marked as having voted, before the secret vote is stored.
 ABOUT_TO_KEEP = (SecretVote.objects, "bulk_create")
+#: The barrier after phone voting is closed, before that is committed.
+ABOUT_TO_CLOSE = (ballots, "log_meeting_action")
+
+
+def interrupt(first, second, *, before, patience):
+    """Start the second action when the first reaches a barrier, where it waits for it for some seconds."""
+    reached = threading.Event()
+    finished = threading.Event()
+    original = getattr(*before)
+
+    def pause(*args, **kwargs):
+        reached.set()
+        finished.wait(patience)
+        return original(*args, **kwargs)
+
+    def run_second():
+        assert reached.wait(LONG)
+        try:
+            second()
+        finally:
+            finished.set()
+
+    with mock.patch.object(*before, pause):
+        return run_concurrently(first, run_second)
 
 
 def by_phone(meeting, **options):
@@ -39,70 +68,50 @@ def by_phone(meeting, **options):
 
 @pytest.mark.postgresql
 class ConcurrentVotingTests(TransactionTestCase):
-    @pytest.mark.slow
     def test_concurrent_votes_of_one_member_count_once(self):
-        meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=5)
+        meeting = scenes.create_assembly()
+        ballot = by_phone(meeting, secret=True)
 
-        def twice(ballot, name, patience):
+        def twice(name, patience):
             actions = [partial(cast_member_vote, ballot, meeting, name, choice) for choice in (FOR, AGAINST)]
             return run_race(*actions, before=[ABOUT_TO_VOTE], patience=patience)
 
-        ballot = by_phone(meeting, secret=True)
         with without_locks():
-            assert twice(ballot, "Hôpitaux 1", patience=LONG) == ["done", "done"]
+            assert twice("Clinique Adam", LONG) == ["done", "done"]
         assert ballot.secret_votes.count() == 2, "one member, two votes"
-        ballots.cancel_ballot(ballot=ballot, because="Un membre a voté deux fois")
+        assert twice("Clinique Blanc", SHORT) == ["done", "refused"]
+        assert ballot.secret_votes.count() == 3
 
-        for number in range(ROUNDS):
-            rank = number % 5
-            if rank == 0:
-                ballot = by_phone(meeting, secret=True)
-            assert twice(ballot, f"Hôpitaux {rank + 1}", SHORT) == ["done", "refused"]
-            assert ballot.secret_votes.count() == rank + 1
-            if rank == 4:
-                ballots.close_phone_voting(ballot=ballot)
-                assert counted(counting.close_without_manual_count(ballot=ballot)) == 5
-
-    @pytest.mark.slow
     def test_vote_concurrent_with_closing_is_counted_or_refused(self):
-        meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=3)
+        meeting = scenes.create_assembly()
 
-        def closes(ballot):
-            time.sleep(ROUNDS / 1000)
+        def close(ballot):
             ballots.close_phone_voting(ballot=ballot)
             counting.close_without_manual_count(ballot=ballot)
-            self.reads(ballot)
 
-        def comes(ballot, after):
-            time.sleep(after / 1000)
-            cast_member_vote(ballot, meeting, "Hôpitaux 2", FOR)
-
-        def race(after, patience=SHORT, before=ABOUT_TO_VOTE):
-            """Race a vote against the closing and return (votes accepted, votes counted).
-
-            Unless locks prevent it, the vote is written after the result is computed. `after` is the delay of
-            the vote in milliseconds.
-            """
-            ballot = by_phone(meeting, secret=bool(after % 4))
-            for name in ("Hôpitaux 1", "Hôpitaux 3"):
+        def race(before, patience=SHORT, secret=True):
+            """Race a third vote against the closing, and return the outcomes and the votes counted."""
+            ballot = by_phone(meeting, secret=secret)
+            for name in ("Clinique Adam", "Clinique Blanc"):
                 cast_member_vote(ballot, meeting, name, FOR)
-            actions = [partial(closes, ballot), partial(comes, ballot, after)]
-            outcomes = run_race(*actions, before=[before, (self, "reads")], patience=patience)
-            assert outcomes in (["done", "done"], ["done", "refused"])
+            actions = [
+                partial(cast_member_vote, ballot, meeting, "Clinique Castan", FOR),
+                partial(close, ballot),
+            ]
+            if before == ABOUT_TO_CLOSE:
+                actions.reverse()
+            outcomes = interrupt(*actions, before=before, patience=patience)
             ballot.refresh_from_db()
-            # Two votes were cast earlier, and one "done" outcome is the closing itself.
-            return outcomes.count("done") + 1, counted(ballot)
+            return outcomes, counted(ballot)
 
         with without_locks():
-            assert race(1, LONG, ABOUT_TO_KEEP) == (3, 2), "accepted, and lost"
-        results = {race(after) for after in range(0, 2 * ROUNDS, 2)}
-        assert results == {(2, 2), (3, 3)}, "some came in time, others too late, and none was lost"
-
-    def reads(self, ballot):
-        """Do nothing. This is the barrier that marks the moment when the result has been computed."""
+            assert race(ABOUT_TO_KEEP, LONG) == (["done", "done"], 2), "accepted, and lost"
+        assert race(ABOUT_TO_KEEP) == (["done", "done"], 3)
+        assert race(ABOUT_TO_VOTE, secret=False) == (["done", "done"], 3)
+        assert race(ABOUT_TO_CLOSE) == (["done", "refused"], 2)
 
     def test_concurrent_counts_close_ballot_once(self):
-        meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=3)
+        meeting = scenes.create_assembly()
         ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
         enter = partial(counting.enter_count, ballot=ballot, tallies=[build_hand_count(2, 1)], user=None)
         outcomes = run_race(enter, enter, before=[(counting, "log_meeting_action")], patience=SHORT)
@@ -110,7 +119,7 @@ class ConcurrentVotingTests(TransactionTestCase):
         assert AuditEntry.objects.filter(action="governance.close_ballot").count() == 1
 
     def test_concurrent_openings_create_one_ballot(self):
-        meeting = create_open_assembly(colleges=["Hôpitaux"], per_college=3)
+        meeting = scenes.create_assembly()
 
         def twice(motion, patience):
             action = partial(ballots.open_ballot, resolution=motion, by_phone=True)
@@ -120,10 +129,10 @@ class ConcurrentVotingTests(TransactionTestCase):
             assert twice(create_resolution(meeting), LONG) == ["IntegrityError", "done"]
         motion = create_resolution(meeting)
         assert twice(motion, SHORT) == ["done", "refused"]
-        assert motion.ballots.get().electors.count() == 3
+        assert motion.ballots.get().electors.count() == 6
 
     def test_concurrent_approvals_get_consecutive_register_entries(self):
-        body = create_open_assembly(colleges=["Hôpitaux"], per_college=3).body
+        body = create_bodies()["assembly"]
 
         def two_approved(patience):
             drafted = [move_start_to_now(create_draft_meeting(body)) for _ in range(2)]

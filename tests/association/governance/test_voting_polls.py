@@ -28,7 +28,7 @@ def meeting(transactional_db, tmp_path, settings):
     """Create an assembly in session with real commits, because uncommitted data is never cached."""
     settings.PAGES_DIR = tmp_path / "pages"
     versions.get_store.cache_clear()
-    yield create_open_assembly()
+    yield create_open_assembly(colleges=["Hôpitaux"])
     versions.get_store.cache_clear()
 
 
@@ -60,7 +60,7 @@ def test_verified_link_costs_no_query_until_something_ends_it(meeting, django_as
         assert VotingLink.load(token) is None, number
 
     Meeting.objects.filter(pk=meeting.pk).update(state=Meeting.State.CONVENED)
-    token = make_verified_token(get_participant(meeting, "Libéraux 1"))
+    token = make_verified_token(get_participant(meeting, "Hôpitaux 4"))
     assert VotingLink.load(f"{token}x") is None
     with time_machine.travel(meeting.ends_at + timedelta(days=1)):
         assert VotingLink.load(token) is None
@@ -98,7 +98,7 @@ def test_sign_in_and_vote_change_no_cached_table(meeting):
 def test_polls_follow_the_meeting_and_are_cheap_while_others_vote(
     meeting, door, poll_queries, django_assert_num_queries
 ):
-    participant, neighbour = (get_participant(meeting, name) for name in ("Hôpitaux 2", "Libéraux 2"))
+    participant, neighbour = (get_participant(meeting, name) for name in ("Hôpitaux 2", "Hôpitaux 3"))
     phone = Client()
     page = VotingLink(participant, participant.person).path
     if door == "account":

@@ -8,6 +8,7 @@ from django.test import Client
 from association.governance.meetings.services import attendance
 from association.governance.models import Ballot, Proxy, Resolution
 from association.governance.votes.services import ballots, counting, voting_codes
+from tests.association.governance import vote_helpers
 from tests.association.governance.console_helpers import (
     HTMX,
     console_url,
@@ -41,9 +42,7 @@ def vote(phone, ballot, choice, **data):
     return get_page_text(phone.post("/espace/instances/voter/", form_data, follow=True))
 
 
-@shared_fixture
-def meeting():
-    return create_open_assembly()
+meeting = shared_fixture(vote_helpers.meeting)
 
 
 def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(meeting, secretary_client):
@@ -201,8 +200,8 @@ def test_decision_has_detail_page_extract_and_follow_up(meeting, secretary_clien
     assert "En retard" in get_page_text(secretary_client.get("/admin/resolution/?follow=late"))
 
 
-def test_resolution_is_editable_until_put_to_the_vote(secretary_client):
-    motion = create_resolution(create_open_assembly())
+def test_resolution_is_editable_until_put_to_the_vote(meeting, secretary_client):
+    motion = create_resolution(meeting)
     edit_url = f"/admin/resolution/modifier/{motion.pk}/"
     assert "Modifier le texte" in get_page_text(secretary_client.get(motion.get_backoffice_url()))
     assert "le texte est modifié" in get_page_text(

@@ -4,11 +4,9 @@ from datetime import timedelta
 
 import pytest
 import time_machine
-from django.utils import timezone
 
 from association.governance.meetings.minutes_document import build_minutes
 from association.governance.meetings.services import (
-    answers,
     attendance,
     convocation,
     opening_and_closing,
@@ -182,20 +180,6 @@ def test_extension_keeps_votes_and_links_moves_the_reminder_and_is_minuted(consu
     minutes = repr(build_minutes(governance_factories.reload_meeting(consultation)))
     assert "a été reporté du" in minutes and "Congés de fin d’année" in minutes
     assert consultation.items.get().resolutions.get().state == "adopted"
-
-
-def test_changes_of_vote_are_limited_until_the_link_is_replaced(consultation, secretary_client, monkeypatch):
-    monkeypatch.setattr(answers, "MAX_ANSWERS", 1)
-    participant = consultation.participants.first()
-    vote(participant, FOR)
-    with pytest.raises(BusinessRuleError, match="trop souvent"):
-        vote(participant, AGAINST)
-    with time_machine.travel(timezone.now() + timedelta(minutes=1)):
-        secretary_client.post(
-            meeting_action_url(consultation, "remplacer-un-lien"), {"participant": participant.pk}
-        )
-        vote(participant, AGAINST)
-    assert Message.objects.filter(subject__startswith="Votre nouveau lien").count() == 1
 
 
 @shared_fixture

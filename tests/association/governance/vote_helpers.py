@@ -25,6 +25,11 @@ def create_open_assembly(
     return reload_meeting(meeting)
 
 
+def meeting():
+    """An assembly of eight in session. The files that pass it to shared_fixture() share it."""
+    return create_open_assembly()
+
+
 def create_resolution(meeting, text="Le budget est adopté."):
     return resolutions.prepare_resolution(item=meeting.current_item, text=text)
 

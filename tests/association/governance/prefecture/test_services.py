@@ -58,6 +58,7 @@ def test_officers_whose_details_are_missing_are_asked_once_a_day(director):
     complete = hold(create_seat("Blanc"), create_named_person("Blanc")).person
     OfficerDetails.objects.create(person=complete, **DETAILS)
     hold(create_seat("Sans adresse"), factories.create_person())
+    hold(create_seat("Parti"), create_named_person("Faure", departed_on=today()))
     with record_effects() as effects:
         for _ in range(2):
             assert services.request_officer_details() == [director.person]

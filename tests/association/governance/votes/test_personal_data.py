@@ -81,3 +81,17 @@ def test_voting_codes_expire_after_their_meeting(meeting, members):
     [rule] = [rule for rule in get_retention_rules() if rule.code == "governance.voting_codes"]
     assert list(rule.find_expired(meeting.ends_at + timedelta(days=1))) == [code]
     assert list(rule.find_expired(meeting.ends_at - timedelta(days=1))) == []
+
+
+def test_export_does_not_quote_a_confidential_text(meeting, members):
+    def export():
+        models = ("governance.Ballot", "governance.Elector", "governance.WrittenVote")
+        columns = {policy.model: policy.export_columns for policy in get_table_policies()}
+        return [columns[model]["Vote"](reload(row)) for model, row in zip(models, rows, strict=True)]
+
+    text = scenes.create_text(meeting, "Licencier le directeur")
+    ballot = scenes.create_ballot(text)
+    rows = [ballot, ballot.electors.first(), scenes.vote_ahead(text, members[0])]
+    assert all("Licencier" in label for label in export())
+    meeting.items.update(audience="confidential")
+    assert export() == ["un texte confidentiel"] * 3

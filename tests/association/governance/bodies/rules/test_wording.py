@@ -111,6 +111,7 @@ def test_two_versions_are_compared_rule_by_rule():
     ("key", "rules", "words"),
     [
         ("callers", {"president_can_convene": False, "callers_numerator": 0}, "par le conseil"),
+        ("notice", {"notice_days": 0}, "jusqu’au jour de la séance"),
         ("speaking", {}, "obligatoire"),
         ("proxies", {"proxy_cap": 1}, "un seul pouvoir"),
         ("blank", {}, "attribué au membre présent"),

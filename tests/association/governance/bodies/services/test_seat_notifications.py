@@ -51,6 +51,7 @@ def test_successor_outgoing_holder_and_deputy_each_get_one_email(board):
 
 def test_re_elected_holder_hears_only_of_the_new_mandate(board):
     old = seat_somebody("Adam")
+    hold(old.seat, factories.create_person(), kind="deputy")
     with record_effects() as effects, notify_on_mandate_change(old.seat):
         update(old, end_on=today())
         hold(old.seat, old.person, start_on=today())
@@ -83,6 +84,7 @@ def test_end_of_a_mandate_is_announced_once_within_a_week_unless_another_follows
     seat_somebody("Dumas", end_on=days_from_today(1))
     seat_somebody("Even", create_seat("Ancien", row_factories.create_body(in_use=False)), end_on=today())
     hold(create_seat("Sans adresse"), factories.create_person(), end_on=today())
+    hold(create_seat("Parti"), create_named_person("Faure", departed_on=today()), end_on=today())
     with record_effects() as effects:
         for _ in range(2):
             notify_expired_mandates()

@@ -10,7 +10,13 @@ from hypothesis import strategies as st
 from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember
 from association.governance.meetings.rules.quorum import QuorumRule, compute_quorum, explain_quorum
-from association.governance.votes.rules.decisions import BallotOutcome, decide_outcome
+from association.governance.votes.rules.decisions import (
+    BallotOutcome,
+    MajorityThreshold,
+    decide_outcome,
+    explain_majority,
+    get_majority_threshold,
+)
 from association.governance.votes.rules.elections import ElectionResult, absolute_majority, elect
 from association.governance.votes.rules.electorate import VotingRight, get_electorate
 from association.governance.votes.rules.majorities import MajorityBase, MajorityRule
@@ -368,3 +374,33 @@ def test_quorum_tells_votes_by_correspondence_from_proxies():
     )
     expected = "1 est présent, 1 est représenté et 2 ont voté par correspondance, soit 4"
     assert expected in explain_quorum(quorum, rule=rule, names={})
+
+
+def test_blank_and_void_ballots_count_against_a_majority_of_all_ballots():
+    rule = MajorityRule(RequiredFraction(1, 2, strict=True), MajorityBase.BALLOTS)
+    votes = Tally(10, blank=2, void=3, votes={FOR: 4, AGAINST: 1})
+    assert votes.valid == 5
+    assert decide_outcome(rule, votes, present=10, casting=False) == BallotOutcome.REJECTED
+    assert get_majority_threshold(rule, votes, present=10) == MajorityThreshold(needed=6, base_votes=10)
+    counted_votes, _, verdict = explain_majority(rule, votes, present=10)
+    assert counted_votes.endswith("5 sans choix = 10")
+    assert verdict.endswith("il en manque 2")
+
+
+def test_explanation_says_that_the_majority_is_reached_at_the_exact_number():
+    rule = MajorityRule(RequiredFraction(2, 3), MajorityBase.CAST)
+    assert explain_majority(rule, split(4, 2), present=6)[-1].endswith("est atteinte")
+
+
+@pytest.mark.parametrize("share", [RequiredFraction(1, 2), RequiredFraction(2, 3, strict=True)])
+def test_only_more_than_half_is_a_simple_majority(share):
+    assert not MajorityRule(share, MajorityBase.CAST).is_simple
+
+
+def test_ballot_that_names_nothing_is_blank():
+    assert tally_choices([[FOR], [FOR], []]) == Tally(3, blank=1, votes={FOR: 2})
+
+
+def test_box_is_published_from_five_ballots_of_which_two_dissent():
+    assert can_publish_per_ballot_box([split(3, 2)])
+    assert not can_publish_per_ballot_box([split(2, 2)])

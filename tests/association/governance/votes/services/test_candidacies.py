@@ -103,3 +103,10 @@ def test_candidate_for_one_office_is_offered_neither_the_others_nor_a_seat_that_
     assert [row.post.name for row in get_posts(members[0])] == ["Présidence", "Secrétariat"]
     stand(election, members[0], secretariat)
     assert [row.post.name for row in get_posts(members[0])] == ["Secrétariat"]
+
+
+def test_outgoing_member_who_declined_may_still_stand(members, election):
+    [row] = get_posts(members[0])
+    for stands in (False, True):
+        answer(members[0], row.post.key, stands)
+    assert election.candidates.get(withdrawn=False).deputy == members[1].person

@@ -264,3 +264,17 @@ def test_outgoing_member_stays_if_their_election_was_not_held(meeting, members):
     ]
     elections.end_unrenewed_terms(meeting, None)
     assert set(get_holders()) == {election.seats.get() for election in staying}
+
+
+def test_one_term_that_ends_too_early_stops_the_whole_proclamation(meeting, members):
+    election = elect(meeting, create_seats(2), *members[:2])
+    ends = {election.candidates.first().pk: today()}
+    assert "avant le jour" in read_refusal(elections.proclaim, resolution=election, term_ends=ends)
+
+
+def test_deputy_who_is_elected_has_no_claim_to_their_seat(meeting, members):
+    first, second = create_seats(2)
+    hold(second, members[0].person, kind="deputy")
+    hold(second, members[1].person)
+    [row] = elections.preview_proclamation(elect(meeting, [first, second], members[0]))
+    assert (row.seat, row.outgoing) == (first, None)

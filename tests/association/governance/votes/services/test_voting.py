@@ -171,3 +171,12 @@ def test_vote_names_several_candidates_for_identical_seats(meeting, members):
     ballot = open_ballot(election, max_choices=2)
     vote(ballot, members[0], *keys)
     assert get_votes(ballot) == {members[0]: keys}
+
+
+def test_vote_sent_again_with_one_more_member_is_cast_for_that_member(meeting, members):
+    adam, blanc, *_ = members
+    ballot = open_ballot(create_text(meeting))
+    hand_over(ballot, blanc, adam)
+    vote(ballot, adam)
+    vote(ballot, adam, members=[adam, blanc])
+    assert get_votes(ballot) == {adam: [], blanc: []}

@@ -5,11 +5,13 @@ from datetime import timedelta
 import pytest
 
 from association.governance.meetings.services import answers
+from association.governance.meetings.services.link_replacement import replace_links
 from association.governance.models import Answer, WrittenVote
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import written_votes
+from cms.core import audit
 from tests.association.governance.votes import scenes
-from tests.association.governance.votes.scenes import create_text, read_refusal, update
+from tests.association.governance.votes.scenes import create_text, read_refusal, reload, update
 from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
@@ -96,3 +98,13 @@ def test_changes_of_vote_are_limited_for_each_member_and_door_but_not_for_staff(
     assert vote(adam, text, FOR) == ""
     assert "trop souvent" in vote(adam, text, AGAINST)
     assert vote(adam, text, AGAINST, "space") == ""
+
+
+def test_limit_counts_only_the_votes_since_the_link_was_replaced(meeting, members, text, monkeypatch):
+    monkeypatch.setattr(answers, "MAX_ANSWERS", 1)
+    adam = members[0]
+    assert vote(adam, text, FOR) == ""
+    advance_clock(timedelta(minutes=1))
+    replace_links(meeting=reload(meeting), participant=adam)
+    audit.record(meeting, "governance.answer", data={"participant": adam.pk, "via": "link"})
+    assert vote(adam, text, AGAINST) == ""
